@@ -144,7 +144,7 @@ public interface GossipClient {
   }
 
   /**
-   * Sends a user event to all members, this one included. TOO_LARGE beyond 512 bytes of name and
+   * Sends a user event to all members, this one included. TOO_LARGE beyond 1,024 bytes of name and
    * payload.
    */
   default Future<EventHeard> event(String name, Buffer payload) {

@@ -3,8 +3,7 @@ package io.gossip.serf;
 /**
  * Limits and times of Serf's layer (serf §11).
  *
- * @param eventBytes longest user event, name and payload, 1 to 9,216; beyond what fits a packet
- *     nothing would be sent, so the default of 512 is wise
+ * @param eventBytes longest user event, name and payload
  * @param queryBytes longest query and longest answer, encoded
  * @param gossipMillis of the protocol, from which query times follow
  * @param replayEvents whether the application is told of events from before this peer joined
@@ -12,6 +11,14 @@ package io.gossip.serf;
 public record SerfConfig(int eventBytes, int queryBytes, long gossipMillis, boolean replayEvents) {
   /** Room for a user message in a packet of 1,400 bytes beside its wrapping. */
   private static final int MAX_BYTES = 1_300;
+
+  /**
+   * Fits a packet beside the longest label and encryption. Serf's own limit, 512 by default, binds
+   * only the sender: its agents take these events and gossip them on.
+   */
+  private static final int EVENT_BYTES = 1_024;
+
+  private static final int QUERY_BYTES = 1_024;
 
   public SerfConfig {
     if (eventBytes < 1 || eventBytes > MAX_BYTES) {
@@ -24,9 +31,9 @@ public record SerfConfig(int eventBytes, int queryBytes, long gossipMillis, bool
     }
   }
 
-  /** Serf's defaults. */
+  /** Serf's defaults, but for longer events. */
   public static SerfConfig defaults(long gossipMillis) {
-    return new SerfConfig(512, 1_024, gossipMillis, false);
+    return new SerfConfig(EVENT_BYTES, QUERY_BYTES, gossipMillis, false);
   }
 
   /** The same with old events, or without. */

@@ -53,7 +53,7 @@ import org.slf4j.LoggerFactory;
 /** Serves the addresses of a peer on the event bus, from members and state in memory. */
 final class FakePeer {
   /** Of an event's name and payload, as a real peer's. */
-  private static final int MAX_EVENT_BYTES = 512;
+  private static final int MAX_EVENT_BYTES = 1_024;
 
   /** Of a query and of an answer, encoded. */
   private static final int MAX_QUERY_BYTES = 1_024;

@@ -10,6 +10,8 @@ import io.gossip.member.Bytes;
 import io.gossip.node.Waiting;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonObject;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -19,6 +21,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
@@ -87,6 +90,32 @@ class TalkIT {
       pool.awaitLog(Pool.RUMOUR, "serf-3", line -> line.endsWith("output: now"));
       assertTrue(pool.theirs("serf-3").log().stream().noneMatch(line -> line.contains("number")));
       SerfLogs.assertQuiet(pool, SerfLogs.dead("serf-1", pool.theirs("serf-1").address()));
+    }
+  }
+
+  @Test
+  void theLongestEventsOfBothSidesCross(@TempDir Path folder) throws Exception {
+    Path raised =
+        Files.writeString(folder.resolve("serf.json"), "{\"user_event_size_limit\": 9216}");
+    try (Pool pool = new Pool("long-events", Secrecy.PLAIN)) {
+      pool.startOurs("ours-1");
+      pool.startTheirs("serf-1").done("join", pool.address("ours-1"));
+      SerfAgent sender = pool.startTheirs("serf-2", "-config-file=" + raised);
+      sender.done("join", pool.address("ours-1"));
+      List<EventHeard> heard = new CopyOnWriteArrayList<>();
+      pool.client("ours-1").onEvents(heard::add);
+
+      String ours = "o".repeat(1_023);
+      pool.client("ours-1").event("e", Bytes.ofText(ours), false).await(5, TimeUnit.SECONDS);
+      for (SerfAgent agent : pool.agents()) {
+        pool.awaitLog(Pool.RUMOUR, agent.name(), line -> line.endsWith("output: " + ours));
+      }
+
+      String theirs = "t".repeat(9_000);
+      sender.done("event", "-coalesce=false", "e", theirs);
+      sender.done("join", pool.address("ours-1")); // it fits no packet: a push/pull carries it
+      await(pool, heard, 2);
+      assertEquals(theirs, heard.get(1).payload().text());
     }
   }
 

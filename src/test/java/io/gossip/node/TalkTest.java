@@ -21,8 +21,10 @@ import io.gossip.member.Bytes;
 import io.vertx.core.Future;
 import io.vertx.core.eventbus.ReplyException;
 import io.vertx.core.json.JsonObject;
+import java.util.Base64;
 import java.util.List;
 import java.util.Map;
+import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -74,13 +76,30 @@ class TalkTest {
   }
 
   @Test
+  void theLongestEventIsGossipedBesideTheLongestLabelAndEncryption() throws Exception {
+    String key = Base64.getEncoder().encodeToString(new byte[32]);
+    String label = "l".repeat(255);
+    int port = peers.start(LoopbackPeers.quick("a").setLabel(label).setEncrypt(key)).actualPort();
+    List<String> seeds = List.of("127.0.0.1:" + port);
+    peers.start(LoopbackPeers.quick("b").setLabel(label).setEncrypt(key).setSeeds(seeds));
+    peers.awaitView("a", 10, Map.of("a", ALIVE, "b", ALIVE));
+    peers.awaitView("b", 10, Map.of("a", ALIVE, "b", ALIVE));
+    BlockingQueue<JsonObject> heard = listen(new Addresses("b").events());
+    byte[] payload = new byte[1_024 - 255];
+    new Random(1).nextBytes(payload);
+    // Only gossip carries the flag: after a push/pull the event would be heard without it.
+    EventHeard sent = await(peers.client("a").event("e".repeat(255), Bytes.wrap(payload), true));
+    assertEquals(sent, event(heard));
+  }
+
+  @Test
   void anEventThatIsTooLongIsRefusedWithItsSizeAndLimit() throws Exception {
     peers.start("a");
     ReplyException failure =
-        failure(peers.client("a").event("e", Bytes.wrap(new byte[600]), false));
+        failure(peers.client("a").event("e", Bytes.wrap(new byte[1_024]), false));
     assertEquals(FailureCode.TOO_LARGE.code(), failure.failureCode());
-    assertTrue(failure.getMessage().contains("512"), failure.getMessage());
-    assertTrue(failure.getMessage().contains("601"), failure.getMessage());
+    assertTrue(failure.getMessage().contains("1024"), failure.getMessage());
+    assertTrue(failure.getMessage().contains("1025"), failure.getMessage());
   }
 
   @Test

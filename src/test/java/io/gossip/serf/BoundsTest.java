@@ -114,9 +114,9 @@ class BoundsTest {
             () ->
                 peer.peer()
                     .serf()
-                    .event(sim.now(), "n", Bytes.wrap(new byte[512]), false, peer.world()));
-    assertEquals(513, refusal.size());
-    assertEquals(512, refusal.limit());
+                    .event(sim.now(), "n", Bytes.wrap(new byte[1_024]), false, peer.world()));
+    assertEquals(1_025, refusal.size());
+    assertEquals(1_024, refusal.limit());
   }
 
   @Test

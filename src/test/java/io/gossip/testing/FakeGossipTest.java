@@ -214,7 +214,7 @@ class FakeGossipTest {
     said.add(outcome(client.everywhere(0)));
     said.add(outcome(client.state().set("vertx.node", 1)));
     said.add(outcome(client.tags(Map.of("k", "v".repeat(600)))));
-    said.add(outcome(client.event("k", Bytes.ofText("v".repeat(600)), false)));
+    said.add(outcome(client.event("k", Bytes.ofText("v".repeat(1_024)), false)));
     said.add(outcome(client.state().set("k", "v".repeat(70_000))));
     said.add(outcome(client.state().set("gossip.k", 1)));
     said.add(outcome(client.state().get("nothing")));
