@@ -32,8 +32,10 @@ public final class LoadBalancing {
    */
   public static Future<String> ask(HttpClient client) {
     // tag::request[]
+    RequestOptions api =
+        new RequestOptions().setServer(new ServiceAddress("api")).setHost("api").setPort(80);
     return client
-        .request(new RequestOptions().setServer(new ServiceAddress("api")).setURI("/"))
+        .request(api.setURI("/"))
         .compose(request -> request.send().compose(HttpClientResponse::body))
         .map(Buffer::toString);
     // end::request[]

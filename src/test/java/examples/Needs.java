@@ -45,7 +45,8 @@ final class Needs {
             .withAddressResolver(GossipResolver.create())
             .withLoadBalancer(LoadBalancer.ROUND_ROBIN)
             .build();
-    RequestOptions orders = new RequestOptions().setServer(new ServiceAddress("orders"));
+    RequestOptions orders =
+        new RequestOptions().setServer(new ServiceAddress("orders")).setHost("orders").setPort(80);
     // end::service[]
     return http.request(orders.setURI("/"))
         .compose(request -> request.send().compose(HttpClientResponse::body));

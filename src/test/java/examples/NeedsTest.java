@@ -47,11 +47,11 @@ class NeedsTest {
     HttpServer server =
         vertx
             .createHttpServer()
-            .requestHandler(request -> request.response().end("tea"))
+            .requestHandler(request -> request.response().end("tea at " + request.authority()))
             .listen(0, "127.0.0.1")
             .await(20, TimeUnit.SECONDS);
     gossip.join("shop", Map.of("service.orders", Integer.toString(server.actualPort())));
-    assertEquals(Buffer.buffer("tea"), needs.service().await(20, TimeUnit.SECONDS));
+    assertEquals(Buffer.buffer("tea at orders"), needs.service().await(20, TimeUnit.SECONDS));
   }
 
   @Test

@@ -3,7 +3,9 @@ package io.gossip.integration.resolver;
 import io.vertx.core.net.Address;
 
 /**
- * A service by its name, as the server of a request ({@code RequestOptions.setServer}).
+ * A service by its name, as the server of a request ({@code RequestOptions.setServer}). Give the
+ * request a host and a port too: they make its {@code Host} header. Without them Vert.x 5.2 sends
+ * none, and servers answer 400.
  *
  * @param name as members announce it behind the prefix: {@code api} for {@code service.api=8080}
  */

@@ -2,7 +2,6 @@ package io.gossip.integration.resolver;
 
 import io.gossip.member.HostAndPort;
 import io.vertx.core.Future;
-import io.vertx.core.json.JsonObject;
 import io.vertx.core.net.Address;
 import io.vertx.core.net.SocketAddress;
 import io.vertx.core.spi.endpoint.EndpointBuilder;
@@ -35,11 +34,6 @@ final class ServiceEndpoints<E>
   public SocketAddress addressOf(Server server) {
     // The header Host is made of it.
     return SocketAddress.inetSocketAddress(server.port(), HostAndPort.inUrl(server.host()));
-  }
-
-  @Override
-  public JsonObject propertiesOf(Server server) {
-    return new JsonObject().put("member", server.member()).put("zone", server.zone());
   }
 
   @Override
