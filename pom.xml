@@ -22,6 +22,7 @@
     <!-- The newest for which all of its modules are there, and the newest of those that listen. -->
     <vertx.version>5.0.10</vertx.version>
     <vertx.core.version>5.0.12</vertx.core.version>
+    <vertx.discovery.version>5.0.10</vertx.discovery.version>
     <netty.version>4.2.21.Final</netty.version>
     <junit.version>5.13.4</junit.version>
     <sqlite.version>3.54.1.0</sqlite.version>
@@ -228,6 +229,7 @@
     <dependency>
       <groupId>io.vertx</groupId>
       <artifactId>vertx-service-discovery</artifactId>
+      <version>${vertx.discovery.version}</version>
       <optional>true</optional>
     </dependency>
     <dependency>
@@ -1140,6 +1142,35 @@
                 </goals>
               </execution>
             </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <!-- An application's own BOM decides its Vert.x, of which we use internals: deploy/test.sh runs the
+         classes as they were compiled with the newest one, too. -->
+    <profile>
+      <id>newest-vertx</id>
+      <properties>
+        <vertx.version>5.2.3</vertx.version>
+        <vertx.core.version>${vertx.version}</vertx.core.version>
+      </properties>
+    </profile>
+    <!-- Unit tests two at a time, each JVM in a network namespace of its own, which takes root: on one
+         loopback a test may take the port that another has just freed. -->
+    <profile>
+      <id>namespaces</id>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-surefire-plugin</artifactId>
+            <configuration>
+              <forkCount>2</forkCount>
+              <jvm>${project.basedir}/src/build/namespace/bin/java</jvm>
+              <environmentVariables>
+                <JAVA_HOME>${java.home}</JAVA_HOME>
+              </environmentVariables>
+            </configuration>
           </plugin>
         </plugins>
       </build>

@@ -71,7 +71,9 @@ deploy/lint.sh
 # Real sockets, processes and browsers on a busy build server: a test that fails gets one more try.
 # Whoever needed it is named below, and more than a few of them fail the run.
 again=(-Dsurefire.rerunFailingTestsCount=1 -Dfailsafe.rerunFailingTestsCount=1)
-./mvnw -B verify "${again[@]}"
+namespaces='-P!namespaces'
+if unshare -n ip link set lo up 2>/dev/null; then namespaces=-Pnamespaces; fi
+./mvnw -B verify "$namespaces" "${again[@]}"
 awk '
   /<testcase / { match($0, / name="[^"]*"/); test = substr($0, RSTART + 7, RLENGTH - 8)
                  match($0, /classname="[^"]*"/); test = substr($0, RSTART + 11, RLENGTH - 12) "." test }
@@ -89,6 +91,11 @@ awk '
     print "skipped" (bad ? " WITHOUT NEED" : "") ": " test ": " reason
   }
   END { exit wrong > 0 }' target/surefire-reports/TEST-*.xml target/failsafe-reports/TEST-*.xml
+
+echo "once more with the newest Vert.x"
+./mvnw -B surefire:test -Pnewest-vertx "$namespaces" "${again[@]}" -Dtest="$(printf %s, \
+  'io.gossip.bus.*Test' GossipVerticleTest NativeTransportTest DnsSeedsTest StorageLifeTest WebVerticleTest \
+  MethodsTest PiecesTest GossipResolverTest GossipConfigTest NeedsTest ClusteringTest)GossipClusterManagerTest"
 
 # The compiled tests and the jar once more on each newer Java that is installed: a selection, short.
 newer() { # newer: the homes of Java here that are newer than the one above, one for each version
