@@ -2,7 +2,12 @@ package io.gossip.web;
 
 import io.gossip.bus.FailureCode;
 import io.netty.handler.codec.http.HttpResponseStatus;
+import io.netty.handler.codec.http.TooLongHttpHeaderException;
+import io.netty.handler.codec.http.TooLongHttpLineException;
 import io.vertx.core.eventbus.ReplyException;
+import io.vertx.core.http.HttpServerOptions;
+import io.vertx.core.http.HttpServerRequest;
+import io.vertx.core.http.HttpServerResponse;
 import io.vertx.core.json.JsonObject;
 import io.vertx.ext.web.Router;
 import io.vertx.ext.web.RoutingContext;
@@ -50,6 +55,27 @@ final class Problem {
       rc.request().connection().close();
       return;
     }
+    write(rc.response(), status, detail, tokenFile);
+  }
+
+  /** Answers a request that could not be decoded, and so reaches no router. */
+  static void answerInvalid(HttpServerRequest request) {
+    HttpServerResponse response = request.response().putHeader("connection", "close");
+    Throwable cause = request.decoderResult().cause();
+    if (cause instanceof TooLongHttpLineException) {
+      int most = HttpServerOptions.DEFAULT_MAX_INITIAL_LINE_LENGTH;
+      write(response, 414, "The request line may have at most " + most + " bytes.", "");
+    } else if (cause instanceof TooLongHttpHeaderException) {
+      int most = HttpServerOptions.DEFAULT_MAX_HEADER_SIZE;
+      write(response, 431, "Headers and cookies may have at most " + most + " bytes.", "");
+    } else {
+      write(response, 400, "The request is not valid HTTP.", "");
+    }
+    request.connection().close();
+  }
+
+  private static void write(
+      HttpServerResponse response, int status, String detail, String tokenFile) {
     JsonObject problem =
         new JsonObject()
             .put("type", "about:blank")
@@ -59,7 +85,7 @@ final class Problem {
     if (!tokenFile.isEmpty()) {
       problem.put("tokenFile", tokenFile);
     }
-    rc.response()
+    response
         .setStatusCode(status)
         .putHeader("content-type", "application/problem+json")
         .end(problem.toBuffer());

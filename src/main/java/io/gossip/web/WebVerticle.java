@@ -198,6 +198,7 @@ public final class WebVerticle extends VerticleBase {
     router = router(options, streams, log);
     return server
         .requestHandler(router)
+        .invalidRequestHandler(Problem::answerInvalid)
         .listen(options.getPort(), options.getHost())
         .onSuccess(listening -> listens(options, listening.actualPort()))
         .onSuccess(listening -> tls.ifPresent(served -> follow(options, served)))

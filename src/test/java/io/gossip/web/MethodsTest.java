@@ -55,6 +55,21 @@ class MethodsTest {
   }
 
   @Test
+  void aRequestThatReachesNoRouteIsToldWhy() throws Exception {
+    assertProblem(
+        414, "The request line may have at most 4096 bytes.", site.get("/" + "n".repeat(4_096)));
+    assertProblem(
+        431,
+        "Headers and cookies may have at most 8192 bytes.",
+        site.ask(HttpMethod.GET, "/", null, "cookie", "c=" + "x".repeat(8_192)));
+    assertProblem(
+        400,
+        "The request is not valid HTTP.",
+        site.ask(HttpMethod.GET, "/", null, "content-length", "many"));
+    assertEquals(404, site.get("/" + "n".repeat(4_000)).status());
+  }
+
+  @Test
   void namesOfAllLanguagesAreText() throws Exception {
     for (String name : List.of("b%C3%A4r", "%D8%AE", "100%25", "%f0%9f%90%9f")) {
       assertEquals(404, site.get("/api/v1/members/" + name).status(), name);

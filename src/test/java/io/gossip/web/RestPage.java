@@ -42,7 +42,7 @@ final class RestPage {
       of the page xref:contract.adoc[The contract]; besides, 401 wants a login, 403 says that the one who asks may
       not act, 405 that the method does not fit, 415 that the body is not `application/json`, 421 that the Host
       header does not fit, and 429 that one has guessed too often (`retry-after` says how long to wait). Only
-      `/health/ready` answers its 503 with its own body, and 414 and 431 (path or headers too long) have none.
+      `/health/ready` answers its 503 with its own body, and over HTTP/2 a refusal of too long headers has none.
 
       Who may act:: Reading is open to whoever reaches the port, unless the option `reading` is `login`. What changes something is `POST` with a body of
       `application/json`, at most 64 KiB (8 KiB to log in), and is taken as the option `actions` says: by default
