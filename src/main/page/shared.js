@@ -22,10 +22,15 @@ const others = () => {
   return `${n.toLocaleString(LANGUAGE)} other member${n === 1 ? "" : "s"}`;
 };
 
-/** What is no JSON is a text. */
+/** What is no JSON is a text; so is a number that would be sent as null, such as the commit 12e4567. */
 function valueOf({ value }) {
   try {
-    return JSON.parse(value);
+    let overflows = false;
+    const json = JSON.parse(value, (_, part) => {
+      overflows ||= part === Infinity || part === -Infinity;
+      return part;
+    });
+    return overflows ? value : json;
   } catch {
     return value;
   }

@@ -4,11 +4,15 @@ import com.fasterxml.jackson.core.JsonLocation;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import io.vertx.core.json.DecodeException;
+import io.vertx.core.json.Json;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import io.vertx.core.json.jackson.JacksonCodec;
+import java.util.List;
+import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Reads JSON that people have written. Vert.x's own reader keeps the last of two equal fields, and
@@ -44,6 +48,16 @@ public final class JsonText {
     return read(text, JsonArray.class, "array");
   }
 
+  /** What was typed as JSON, or as the text it is if it is none, such as the commit 12e4567. */
+  public static @Nullable Object valueOrText(String typed) {
+    try {
+      Object value = Json.decodeValue(typed);
+      return overflows(value) ? typed : value;
+    } catch (DecodeException e) {
+      return typed;
+    }
+  }
+
   /** A value for a message: short ones as they are, others by their kind. */
   public static String described(Object value) {
     if (value instanceof String text) {
@@ -54,8 +68,26 @@ public final class JsonText {
         : value instanceof JsonObject ? "an object" : String.valueOf(value);
   }
 
+  /** Whether it holds a number such as 1e999, which would be written as the text "Infinity". */
+  private static boolean overflows(Object value) {
+    Iterable<?> parts =
+        value instanceof JsonObject object
+            ? object.stream().map(Map.Entry::getValue).toList()
+            : value instanceof JsonArray array ? array : List.of();
+    for (Object part : parts) {
+      if (overflows(part)) {
+        return true;
+      }
+    }
+    return value instanceof Double number && number.isInfinite();
+  }
+
   private static <T> T read(String text, Class<T> type, String kind) {
     Object value = read(text);
+    if (overflows(value)) {
+      throw new IllegalArgumentException(
+          "a number with a fraction or an exponent must lie between -1.79e308 and 1.79e308");
+    }
     if (type.isInstance(value)) {
       return type.cast(value);
     }
@@ -87,6 +119,7 @@ public final class JsonText {
     }
     // Jackson names its own switches, which nobody can set here.
     message = message.replaceFirst(": enable `.*", " is no value of JSON");
+    message = message.replaceFirst(", from `StreamReadConstraints[^`]*`", "");
     message = TOKEN.matcher(message).replaceFirst("a text without quotes; ");
     JsonLocation place = cause.getLocation();
     return place == null

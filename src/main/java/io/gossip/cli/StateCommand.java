@@ -1,10 +1,10 @@
 package io.gossip.cli;
 
+import io.gossip.bus.JsonText;
 import io.gossip.cli.common.AgentApi;
 import io.gossip.cli.common.Answer;
 import io.gossip.cli.common.DurationText;
 import io.gossip.member.Printable;
-import io.vertx.core.json.DecodeException;
 import io.vertx.core.json.Json;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
@@ -98,7 +98,8 @@ final class StateCommand {
 
     @Override
     public Integer call() throws Exception {
-      JsonObject body = new JsonObject().put("key", key).put("value", text ? value : json(value));
+      JsonObject body =
+          new JsonObject().put("key", key).put("value", text ? value : JsonText.valueOrText(value));
       if (ttl != null) {
         body.put("ttlMillis", ttl.toMillis());
       }
@@ -108,14 +109,6 @@ final class StateCommand {
       JsonObject entry = agent.post("state/set", body);
       answer.print(entry, "set " + Printable.of(key));
       return 0;
-    }
-
-    private static Object json(String value) {
-      try {
-        return Json.decodeValue(value);
-      } catch (DecodeException e) {
-        return value;
-      }
     }
   }
 

@@ -29,6 +29,7 @@ class JsonTextTest {
         "{\"a\": 1`n\"b\": 2} | line 2, column 1: Unexpected character",
         "{\"a\": | line 1, column 6: Unexpected end-of-input",
         "{\"a\": NaN} | line 1, column 10: Non-standard token 'NaN' is no value of JSON",
+        "{\"a\": [{\"b\": -1e999}]} | a number with a fraction or an exponent must lie between",
         "{} {} | something follows the end of the JSON",
         "[] | must be a JSON object, was a list",
         "\"a\" | must be a JSON object, was the text \"a\"",
@@ -40,6 +41,14 @@ class JsonTextTest {
         assertThrows(IllegalArgumentException.class, () -> JsonText.object(text)).getMessage();
     assertTrue(actual.startsWith(message), actual);
     assertFalse(actual.contains("Source"), actual);
+  }
+
+  @Test
+  void aLimitIsNamedWithoutTheParsersSwitch() {
+    String deep = "[".repeat(1_001);
+    String message =
+        assertThrows(IllegalArgumentException.class, () -> JsonText.array(deep)).getMessage();
+    assertTrue(message.endsWith("exceeds the maximum allowed (1000)"), message);
   }
 
   @Test

@@ -53,6 +53,8 @@ class StateCommandTest {
         agent.body("state/set", "state-set-request"));
     run("state", "set", "zip", "01234", "--text");
     assertEquals("01234", agent.body("state/set", "state-set-request").getString("value"));
+    run("state", "set", "commit", "12e4567");
+    assertEquals("12e4567", agent.body("state/set", "state-set-request").getValue("value"));
     run("state", "set", "empty", "");
     assertEquals("", agent.body("state/set", "state-set-request").getValue("value"));
     run("state", "set", "nothing", "null");

@@ -151,6 +151,10 @@ class ActionsIT extends Operator {
     assertThat(row).containsText("for ops");
     look.shots("member-keys");
     row.getByText("Change").click();
+    field("Value").fill("12e4567");
+    press("Continue");
+    assertThat(dialog().locator(".effect")).containsText("the text \"12e4567\"");
+    press("Back");
     field("Value").fill("not so much");
     press("Continue");
     assertThat(dialog().locator(".effect")).containsText("the text \"not so much\"");

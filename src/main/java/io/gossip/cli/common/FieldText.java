@@ -1,7 +1,6 @@
 package io.gossip.cli.common;
 
-import io.vertx.core.json.DecodeException;
-import io.vertx.core.json.Json;
+import io.gossip.bus.JsonText;
 import io.vertx.core.json.JsonObject;
 
 /** One field of the gossip options, written {@code gossip.FIELD=VALUE}; fields may be nested. */
@@ -28,15 +27,6 @@ public final class FieldText {
       }
       inner = inner.getJsonObject(path[i]);
     }
-    inner.put(path[path.length - 1], value(text.substring(equals + 1)));
-  }
-
-  /** JSON where it is some, or else a text. */
-  private static Object value(String text) {
-    try {
-      return Json.decodeValue(text);
-    } catch (DecodeException e) {
-      return text;
-    }
+    inner.put(path[path.length - 1], JsonText.valueOrText(text.substring(equals + 1)));
   }
 }
