@@ -82,6 +82,8 @@ class BusTest {
   void eachReachesAndSharesWithTheOtherUntilItIsGone() throws Exception {
     int port = freePort();
     Node first = start("first", port, "");
+    // Of two nodes one votes. This makes it the survivor, whichever name sorts first.
+    assertEquals("done", first.does("put apples 6"));
     Node second = start("second", 0, "\"127.0.0.1:" + port + "\"");
     assertEquals("second is here", first.does("ask second"));
     assertEquals("first is here", second.does("ask first"));
