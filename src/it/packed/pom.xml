@@ -24,6 +24,11 @@
   </dependencies>
 
   <build>
+    <resources>
+      <resource>
+        <directory>@project.basedir@/src/test/resources/released</directory>
+      </resource>
+    </resources>
     <plugins>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>

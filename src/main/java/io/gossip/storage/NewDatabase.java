@@ -91,7 +91,8 @@ final class NewDatabase {
     return (int) crc.getValue();
   }
 
-  private static String read(String script) throws IOException {
+  /** Not from db/migration: an application's own Flyway would find ours there. */
+  static String read(String script) throws IOException {
     try (InputStream in = NewDatabase.class.getResourceAsStream("migration/" + script)) {
       if (in == null) {
         throw new IOException("vertx-gossip was not built whole: no " + script);

@@ -11,7 +11,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import org.flywaydb.core.Flyway;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.sqlite.SQLiteConfig;
@@ -28,9 +27,6 @@ import org.sqlite.SQLiteException;
  */
 final class SqliteFile {
   private static final Logger LOG = LoggerFactory.getLogger(StorageVerticle.class);
-
-  // Not db/migration: an application's own Flyway would find ours there, and ours its.
-  private static final String MIGRATIONS = "classpath:io/gossip/storage/migration";
 
   /** The newest one: where it was done there is nothing to migrate. */
   private static final String LAST_MIGRATION =
@@ -138,11 +134,7 @@ final class SqliteFile {
       LOG.warn(said);
     }
     if (!migrated()) {
-      Flyway.configure(SqliteFile.class.getClassLoader())
-          .dataSource(writer())
-          .locations(MIGRATIONS)
-          .load()
-          .migrate();
+      Migrations.apply(writer());
     }
     return said;
   }

@@ -11,8 +11,13 @@ import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpClient;
 import io.vertx.core.http.HttpClientResponse;
 import io.vertx.core.http.HttpMethod;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.Statement;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
@@ -25,8 +30,9 @@ public final class Main {
   /** Argument: how this program was packed, to be told again at the end. */
   public static void main(String[] arguments) throws Exception {
     Path file = Files.createTempDirectory("packed").resolve("gossip.db");
+    writeReleased(file);
     Vertx vertx = Vertx.vertx();
-    GossipOptions gossip = new GossipOptions().setName("a").setHost("127.0.0.1").setPort(0);
+    GossipOptions gossip = new GossipOptions().setName("ann").setHost("127.0.0.1").setPort(0);
     WebVerticle web = new WebVerticle(new WebOptions().setHost("127.0.0.1").setPort(0));
     try {
       vertx
@@ -35,7 +41,7 @@ public final class Main {
           .compose(id -> vertx.deployVerticle(web))
           .await(60, TimeUnit.SECONDS);
       HttpClient http = vertx.createHttpClient();
-      for (String path : List.of("/", "/lib/vue.js", "/docs/", "/api/v1/members")) {
+      for (String path : List.of("/", "/lib/vue.js", "/docs/", "/api/v1/members", "/api/v1/film")) {
         int status =
             http.request(HttpMethod.GET, web.actualPort(), "127.0.0.1", path)
                 .compose(request -> request.send())
@@ -45,6 +51,8 @@ public final class Main {
           throw new IllegalStateException(path + " answers " + status);
         }
       }
+      // Fails with NOT_FOUND unless the store has remembered it.
+      GossipClient.create(vertx).state().get("load").await(20, TimeUnit.SECONDS);
       int members =
           GossipClient.create(vertx).members().await(20, TimeUnit.SECONDS).members().size();
       if (members != 1 || Files.size(file) == 0) {
@@ -55,5 +63,14 @@ public final class Main {
     }
     String module = GossipClient.class.getModule().getName();
     System.out.println("packed as " + arguments[0] + ": all answer, module " + module);
+  }
+
+  /** The store has to find its migrations, however it was packed. */
+  private static void writeReleased(Path file) throws Exception {
+    try (InputStream dump = Main.class.getResourceAsStream("/schema-3.sql");
+        Connection database = DriverManager.getConnection("jdbc:sqlite:" + file);
+        Statement statement = database.createStatement()) {
+      statement.executeUpdate(new String(dump.readAllBytes(), StandardCharsets.UTF_8));
+    }
   }
 }
