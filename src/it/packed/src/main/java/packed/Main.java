@@ -29,8 +29,16 @@ public final class Main {
 
   /** Argument: how this program was packed, to be told again at the end. */
   public static void main(String[] arguments) throws Exception {
-    Path file = Files.createTempDirectory("packed").resolve("gossip.db");
-    writeReleased(file);
+    Path folder = Files.createTempDirectory("packed");
+    run(folder.resolve("new.db"), List.of());
+    Path released = folder.resolve("released.db");
+    writeReleased(released);
+    run(released, List.of("load"));
+    String module = GossipClient.class.getModule().getName();
+    System.out.println("packed as " + arguments[0] + ": all answer, module " + module);
+  }
+
+  private static void run(Path file, List<String> storedKeys) throws Exception {
     Vertx vertx = Vertx.vertx();
     GossipOptions gossip = new GossipOptions().setName("ann").setHost("127.0.0.1").setPort(0);
     WebVerticle web = new WebVerticle(new WebOptions().setHost("127.0.0.1").setPort(0));
@@ -51,8 +59,10 @@ public final class Main {
           throw new IllegalStateException(path + " answers " + status);
         }
       }
-      // Fails with NOT_FOUND unless the store has remembered it.
-      GossipClient.create(vertx).state().get("load").await(20, TimeUnit.SECONDS);
+      for (String key : storedKeys) {
+        // Fails with NOT_FOUND unless the store has remembered it.
+        GossipClient.create(vertx).state().get(key).await(20, TimeUnit.SECONDS);
+      }
       int members =
           GossipClient.create(vertx).members().await(20, TimeUnit.SECONDS).members().size();
       if (members != 1 || Files.size(file) == 0) {
@@ -61,8 +71,6 @@ public final class Main {
     } finally {
       vertx.close().await(20, TimeUnit.SECONDS);
     }
-    String module = GossipClient.class.getModule().getName();
-    System.out.println("packed as " + arguments[0] + ": all answer, module " + module);
   }
 
   /** The store has to find its migrations, however it was packed. */
