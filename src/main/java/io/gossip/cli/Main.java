@@ -5,7 +5,6 @@ import io.gossip.cli.agent.AgentCommand;
 import io.gossip.cli.agent.EnvironmentDefaults;
 import io.gossip.cli.agent.Lifetime;
 import io.gossip.cli.agent.LogSetup;
-import io.gossip.cli.agent.Relaunch;
 import io.gossip.cli.agent.WarmUpCommand;
 import io.gossip.cli.bench.BenchCommand;
 import io.gossip.cli.common.WrongUsage;
@@ -80,9 +79,6 @@ public final class Main implements Runnable {
 
   /** Runs one command and ends the JVM: 0 done, 1 it failed, 2 wrong usage. */
   public static void main(String[] args) {
-    if (args.length > 0 && args[0].equals("agent")) {
-      Relaunch.withFlags();
-    }
     LogSetup.apply(args.length == 0 ? "" : args[0]);
     // Seeds are looked up afresh each time: the JVM would answer from memory for half a minute.
     Security.setProperty("networkaddress.cache.ttl", "0");

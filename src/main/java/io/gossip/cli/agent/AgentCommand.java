@@ -6,7 +6,6 @@ import io.gossip.cli.common.SettingText;
 import io.gossip.cli.common.SmallVertx;
 import io.gossip.client.GossipClient;
 import io.gossip.member.Printable;
-import io.gossip.storage.StorageOptions;
 import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
@@ -217,9 +216,6 @@ public final class AgentCommand implements Callable<Integer> {
   @Override
   public Integer call() throws Exception {
     AgentSettings settings = settings(System.getenv());
-    if (settings.db().isPresent() && settings.storage().getKind().equals(StorageOptions.SQLITE)) {
-      SqliteAhead.load();
-    }
     Vertx vertx = SmallVertx.create(1);
     LocalPeer peer = new LocalPeer(vertx, settings);
     Lifetime.endsWith(vertx, peer::stop);
@@ -244,7 +240,6 @@ public final class AgentCommand implements Callable<Integer> {
         Printable.of(peer.name()),
         peer.address(),
         peer.dashboard().map(url -> ", dashboard " + url).orElse(""));
-    SpareMemory.returnSoon(vertx);
     // A process without its peer would look alive and serve nobody: whoever supervises it decides.
     NameConflict lost = outvoted.get();
     throw new CommandFailed(

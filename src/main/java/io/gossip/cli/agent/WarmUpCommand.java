@@ -31,7 +31,6 @@ public final class WarmUpCommand implements Callable<Integer> {
     Path folder = TemporaryFolder.create("gossip-warm-up");
     List<Vertx> running = new ArrayList<>();
     try {
-      SqliteAhead.load();
       String first = start("a", List.of(), folder, running);
       start("b", List.of("--join", first), folder, running);
     } finally {
