@@ -10,62 +10,61 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** A map that all nodes agree on. Keys and values are equal if their bytes are. */
-record AgreedMap<K, V>(RaftAgreement agreement, String name) implements LimitedMap<K, V> {
-  private Operation of(Kind kind, K key) {
-    return Operation.of(kind, name, Values.encode(key));
+/** A map in the state that Raft replicates. */
+final class AgreedMap<K, V> extends EncodedMap<K, V> {
+  private final RaftAgreement agreement;
+  private final String name;
+
+  AgreedMap(RaftAgreement agreement, String name) {
+    this.agreement = agreement;
+    this.name = name;
   }
 
-  private @Nullable V value(Outcome outcome) {
-    Bytes value = outcome.value();
-    return value == null ? null : Values.decode(value);
+  private Operation of(Kind kind, Bytes key) {
+    return Operation.of(kind, name, key);
   }
 
-  @Override
-  public Future<V> get(K key) {
-    return agreement.ask(of(Kind.GET, key)).map(this::value);
+  private Future<@Nullable Bytes> value(Operation operation) {
+    return agreement.ask(operation).map(Outcome::value);
   }
 
-  @Override
-  public Future<Void> put(K key, V value, long ttl) {
-    return agreement.ask(of(Kind.PUT, key).with(Values.encode(value)).with(ttl, 0)).mapEmpty();
-  }
-
-  @Override
-  public Future<V> putIfAbsent(K key, V value, long ttl) {
-    return agreement
-        .ask(of(Kind.PUT_IF_ABSENT, key).with(Values.encode(value)).with(ttl, 0))
-        .map(this::value);
+  private Future<Attempt> attempt(Operation operation) {
+    return agreement.ask(operation).map(outcome -> new Attempt(outcome.done(), outcome.value()));
   }
 
   @Override
-  public Future<V> remove(K key) {
-    return agreement.ask(of(Kind.REMOVE, key)).map(this::value);
+  Future<@Nullable Bytes> getBytes(Bytes key) {
+    return value(of(Kind.GET, key));
   }
 
   @Override
-  public Future<Boolean> removeIfPresent(K key, V value) {
-    return agreement
-        .ask(of(Kind.REMOVE_IF, key).expecting(Values.encode(value)))
-        .map(Outcome::done);
+  Future<Void> putBytes(Bytes key, Bytes value, long ttl) {
+    return agreement.ask(of(Kind.PUT, key).with(value).with(ttl, 0)).mapEmpty();
   }
 
   @Override
-  public Future<V> replace(K key, V value, long ttl) {
-    return agreement
-        .ask(of(Kind.REPLACE, key).with(Values.encode(value)).with(ttl, 0))
-        .map(this::value);
+  Future<@Nullable Bytes> putBytesIfAbsent(Bytes key, Bytes value, long ttl) {
+    return value(of(Kind.PUT_IF_ABSENT, key).with(value).with(ttl, 0));
   }
 
   @Override
-  public Future<Boolean> replaceIfPresent(K key, V old, V value, long ttl) {
-    return agreement
-        .ask(
-            of(Kind.REPLACE_IF, key)
-                .expecting(Values.encode(old))
-                .with(Values.encode(value))
-                .with(ttl, 0))
-        .map(Outcome::done);
+  Future<@Nullable Bytes> removeBytes(Bytes key) {
+    return value(of(Kind.REMOVE, key));
+  }
+
+  @Override
+  Future<Attempt> removeBytesIf(Bytes key, Bytes expected) {
+    return attempt(of(Kind.REMOVE_IF, key).expecting(expected));
+  }
+
+  @Override
+  Future<@Nullable Bytes> replaceBytes(Bytes key, Bytes value, long ttl) {
+    return value(of(Kind.REPLACE, key).with(value).with(ttl, 0));
+  }
+
+  @Override
+  Future<Attempt> replaceBytesIf(Bytes key, Bytes expected, Bytes value, long ttl) {
+    return attempt(of(Kind.REPLACE_IF, key).expecting(expected).with(value).with(ttl, 0));
   }
 
   @Override

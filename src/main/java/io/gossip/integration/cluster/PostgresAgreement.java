@@ -3,7 +3,6 @@ package io.gossip.integration.cluster;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
-import io.vertx.core.buffer.Buffer;
 import io.vertx.core.shareddata.AsyncMap;
 import io.vertx.core.shareddata.Counter;
 import io.vertx.core.shareddata.Lock;
@@ -209,20 +208,5 @@ public final class PostgresAgreement implements Agreement {
     return pool.preparedQuery("UPDATE gossip_lock SET until = '-infinity' WHERE node = $1")
         .execute(Tuple.of(node))
         .mapEmpty();
-  }
-
-  /** The first column of the first row as what {@link Values} made of it. */
-  @SuppressWarnings("TypeParameterUnusedInFormals")
-  static <V> @Nullable V value(RowSet<Row> rows) {
-    return rows.size() == 0 ? null : decode(rows.iterator().next(), 0);
-  }
-
-  @SuppressWarnings("TypeParameterUnusedInFormals")
-  static <V> V decode(Row row, int column) {
-    return Values.decode(io.gossip.member.Bytes.wrap(row.getBuffer(column).getBytes()));
-  }
-
-  static Buffer encode(Object value) {
-    return Buffer.buffer(Values.encode(value).toArray());
   }
 }

@@ -1,15 +1,22 @@
 package io.gossip.integration.cluster;
 
+import io.gossip.member.Bytes;
 import io.vertx.core.Future;
+import io.vertx.core.buffer.Buffer;
+import io.vertx.sqlclient.Row;
+import io.vertx.sqlclient.RowSet;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Map;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
-/** A map in rows of {@code gossip_map}. Keys and values are equal if their bytes are. */
-record PostgresMap<K, V>(PostgresAgreement database, String name) implements LimitedMap<K, V> {
+/** A map stored as rows of {@code gossip_map}. */
+final class PostgresMap<K, V> extends EncodedMap<K, V> {
   private static final String LIVES = "(ends IS NULL OR ends > clock_timestamp())";
   private static final String ENTRY = " WHERE map = $1 AND key = $2 AND " + LIVES;
 
-  /** When an entry ends that lives for so many milliseconds, 0 for ever. */
+  /** The expiry time for a TTL in milliseconds; NULL for 0. */
   private static final String ENDS =
       "CASE WHEN $4::float8 > 0 THEN clock_timestamp() + $4::float8 * interval '1 ms' END";
 
@@ -18,101 +25,68 @@ record PostgresMap<K, V>(PostgresAgreement database, String name) implements Lim
           + ENDS
           + ") ON CONFLICT (map, key) DO UPDATE SET value = excluded.value, ends = excluded.ends";
 
-  /** As {@code interval} takes it; beyond a thousand years is for ever. */
-  private static double millis(long ttl) {
-    return ttl > 1_000L * 365 * 86_400_000 ? 0 : ttl;
+  private final PostgresAgreement database;
+  private final String name;
+
+  PostgresMap(PostgresAgreement database, String name) {
+    this.database = database;
+    this.name = name;
   }
 
   @Override
-  public Future<V> get(K key) {
+  Future<@Nullable Bytes> getBytes(Bytes key) {
     return database
-        .ask("SELECT value FROM gossip_map" + ENTRY, name, PostgresAgreement.encode(key))
-        .map(PostgresAgreement::<V>value);
+        .ask("SELECT value FROM gossip_map" + ENTRY, name, buffer(key))
+        .map(PostgresMap::value);
   }
 
   @Override
-  public Future<Void> put(K key, V value, long ttl) {
-    return database
-        .ask(
-            INSERT,
-            name,
-            PostgresAgreement.encode(key),
-            PostgresAgreement.encode(value),
-            millis(ttl))
-        .mapEmpty();
+  Future<Void> putBytes(Bytes key, Bytes value, long ttl) {
+    return database.ask(INSERT, name, buffer(key), buffer(value), millis(ttl)).mapEmpty();
   }
 
   @Override
-  public Future<V> putIfAbsent(K key, V value, long ttl) {
-    return database
-        .ask(
-            INSERT + " WHERE gossip_map.ends <= clock_timestamp()",
-            name,
-            PostgresAgreement.encode(key),
-            PostgresAgreement.encode(value),
-            millis(ttl))
+  Future<@Nullable Bytes> putBytesIfAbsent(Bytes key, Bytes value, long ttl) {
+    String sql = INSERT + " WHERE gossip_map.ends <= clock_timestamp()";
+    return attempt(key, database.ask(sql, name, buffer(key), buffer(value), millis(ttl)))
         .compose(
-            rows ->
-                rows.rowCount() > 0
-                    ? Future.succeededFuture()
-                    // It may have been removed since.
-                    : get(key)
-                        .compose(
-                            old ->
-                                old == null
-                                    ? putIfAbsent(key, value, ttl)
-                                    : Future.succeededFuture(old)));
+            attempt ->
+                attempt.applied() || attempt.current() != null
+                    ? Future.succeededFuture(attempt.current())
+                    // The entry was removed between the two statements.
+                    : putBytesIfAbsent(key, value, ttl));
   }
 
   @Override
-  public Future<V> remove(K key) {
+  Future<@Nullable Bytes> removeBytes(Bytes key) {
     return database
-        .ask(
-            "DELETE FROM gossip_map" + ENTRY + " RETURNING value",
-            name,
-            PostgresAgreement.encode(key))
-        .map(PostgresAgreement::<V>value);
+        .ask("DELETE FROM gossip_map" + ENTRY + " RETURNING value", name, buffer(key))
+        .map(PostgresMap::value);
   }
 
   @Override
-  public Future<Boolean> removeIfPresent(K key, V value) {
-    return database
-        .ask(
-            "DELETE FROM gossip_map" + ENTRY + " AND value = $3",
-            name,
-            PostgresAgreement.encode(key),
-            PostgresAgreement.encode(value))
-        .map(rows -> rows.rowCount() > 0);
+  Future<Attempt> removeBytesIf(Bytes key, Bytes expected) {
+    String sql = "DELETE FROM gossip_map" + ENTRY + " AND value = $3";
+    return attempt(key, database.ask(sql, name, buffer(key), buffer(expected)));
   }
 
   @Override
-  public Future<V> replace(K key, V value, long ttl) {
-    return database
-        .ask(
-            "WITH old AS (SELECT * FROM gossip_map"
-                + ENTRY
-                + " FOR UPDATE) UPDATE gossip_map SET value = $3, ends = "
-                + ENDS
-                + " FROM old WHERE gossip_map.map = old.map AND gossip_map.key = old.key"
-                + " RETURNING old.value",
-            name,
-            PostgresAgreement.encode(key),
-            PostgresAgreement.encode(value),
-            millis(ttl))
-        .map(PostgresAgreement::<V>value);
+  Future<@Nullable Bytes> replaceBytes(Bytes key, Bytes value, long ttl) {
+    String sql =
+        "WITH old AS (SELECT * FROM gossip_map"
+            + ENTRY
+            + " FOR UPDATE) UPDATE gossip_map SET value = $3, ends = "
+            + ENDS
+            + " FROM old WHERE gossip_map.map = old.map AND gossip_map.key = old.key"
+            + " RETURNING old.value";
+    return database.ask(sql, name, buffer(key), buffer(value), millis(ttl)).map(PostgresMap::value);
   }
 
   @Override
-  public Future<Boolean> replaceIfPresent(K key, V old, V value, long ttl) {
-    return database
-        .ask(
-            "UPDATE gossip_map SET value = $3, ends = " + ENDS + ENTRY + " AND value = $5",
-            name,
-            PostgresAgreement.encode(key),
-            PostgresAgreement.encode(value),
-            millis(ttl),
-            PostgresAgreement.encode(old))
-        .map(rows -> rows.rowCount() > 0);
+  Future<Attempt> replaceBytesIf(Bytes key, Bytes expected, Bytes value, long ttl) {
+    String sql = "UPDATE gossip_map SET value = $3, ends = " + ENDS + ENTRY + " AND value = $5";
+    return attempt(
+        key, database.ask(sql, name, buffer(key), buffer(value), millis(ttl), buffer(expected)));
   }
 
   @Override
@@ -122,22 +96,59 @@ record PostgresMap<K, V>(PostgresAgreement database, String name) implements Lim
 
   @Override
   public Future<Integer> size() {
-    return database
-        .ask("SELECT count(*) FROM gossip_map WHERE map = $1 AND " + LIVES, name)
-        .map(rows -> rows.iterator().next().getInteger(0));
+    return select("count(*)").map(rows -> rows.iterator().next().getInteger(0));
+  }
+
+  @Override
+  public Future<Set<K>> keys() {
+    return select("key")
+        .map(
+            rows -> {
+              Set<K> keys = new HashSet<>();
+              rows.forEach(row -> keys.add(Values.decode(bytes(row, 0))));
+              return keys;
+            });
   }
 
   @Override
   public Future<Map<K, V>> entries() {
-    return database
-        .ask("SELECT key, value FROM gossip_map WHERE map = $1 AND " + LIVES, name)
+    return select("key, value")
         .map(
             rows -> {
               Map<K, V> all = new HashMap<>();
               rows.forEach(
-                  row ->
-                      all.put(PostgresAgreement.decode(row, 0), PostgresAgreement.decode(row, 1)));
+                  row -> all.put(Values.decode(bytes(row, 0)), Values.decode(bytes(row, 1))));
               return all;
             });
+  }
+
+  private Future<RowSet<Row>> select(String columns) {
+    return database.ask("SELECT " + columns + " FROM gossip_map WHERE map = $1 AND " + LIVES, name);
+  }
+
+  /** Reads the current value if a conditional write changed no row. */
+  private Future<Attempt> attempt(Bytes key, Future<RowSet<Row>> write) {
+    return write.compose(
+        rows ->
+            rows.rowCount() > 0
+                ? Future.succeededFuture(new Attempt(true, null))
+                : getBytes(key).map(current -> new Attempt(false, current)));
+  }
+
+  /** A TTL of more than a thousand years means no expiry, so that the timestamp cannot overflow. */
+  private static double millis(long ttl) {
+    return ttl > 1_000L * 365 * 86_400_000 ? 0 : ttl;
+  }
+
+  private static @Nullable Bytes value(RowSet<Row> rows) {
+    return rows.size() == 0 ? null : bytes(rows.iterator().next(), 0);
+  }
+
+  private static Bytes bytes(Row row, int column) {
+    return Bytes.wrap(row.getBuffer(column).getBytes());
+  }
+
+  private static Buffer buffer(Bytes bytes) {
+    return Buffer.buffer(bytes.toArray());
   }
 }

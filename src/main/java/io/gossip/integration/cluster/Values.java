@@ -11,10 +11,11 @@ import java.io.ObjectOutputStream;
 import java.io.ObjectStreamClass;
 import java.lang.reflect.InvocationTargetException;
 import java.util.Arrays;
+import java.util.Objects;
 
 /**
- * Keys and values of maps as bytes. Two are equal if their bytes are. What is neither a basic type
- * nor {@link ClusterSerializable} goes by Java's serialization, whose filter ({@code
+ * Encodes map keys and values. The format is stored and must not change. Anything other than a
+ * basic type or a {@link ClusterSerializable} uses Java serialization, whose filter ({@code
  * jdk.serialFilter}) applies.
  */
 final class Values {
@@ -94,6 +95,22 @@ final class Values {
           case JAVA -> java(rest);
           default -> throw new IllegalStateException("value of an unknown kind " + all[0]);
         };
+  }
+
+  /** Returns whether a stored value satisfies a compare-and-set that expects the other value. */
+  static boolean matches(Bytes stored, Bytes expected) {
+    if (stored.equals(expected)) {
+      return true;
+    }
+    Object value;
+    try {
+      value = decode(stored);
+    } catch (IllegalStateException unreadable) {
+      // The caller cannot hold an instance of a class that this node cannot load.
+      return false;
+    }
+    // The second test recognizes the value just read even if its class does not override equals.
+    return Objects.deepEquals(value, decode(expected)) || encode(value).equals(expected);
   }
 
   private static ClusterSerializable own(String name, Buffer content) {
