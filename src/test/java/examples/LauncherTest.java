@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gossip.client.GossipClient;
+import io.gossip.interop.LoopbackPorts;
 import io.gossip.member.Member;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpClientResponse;
@@ -14,8 +15,6 @@ import io.vertx.core.json.JsonObject;
 import io.vertx.launcher.application.HookContext;
 import io.vertx.launcher.application.VertxApplication;
 import io.vertx.launcher.application.VertxApplicationHooks;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
@@ -58,12 +57,6 @@ class LauncherTest {
     return deployed.vertx.get(30, TimeUnit.SECONDS);
   }
 
-  private static int freePort() throws Exception {
-    try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getByName("127.0.0.1"))) {
-      return socket.getLocalPort();
-    }
-  }
-
   /** The sample of conf, with a file and ports of this test. */
   private JsonObject sample(int webPort) throws Exception {
     JsonObject sample = new JsonObject(Files.readString(Path.of("conf/launcher/verticles.json")));
@@ -84,7 +77,7 @@ class LauncherTest {
 
   @Test
   void allThreeByNameAndJson() throws Exception {
-    int port = freePort();
+    int port = LoopbackPorts.next();
     Vertx vertx = launch(MainVerticle.class.getName(), sample(port));
     try {
       JsonObject list =

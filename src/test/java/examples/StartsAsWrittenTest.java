@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.gossip.client.GossipClient;
+import io.gossip.interop.InstalledProgram;
 import io.vertx.core.Vertx;
 import java.io.File;
 import java.io.IOException;
@@ -30,7 +31,9 @@ class StartsAsWrittenTest {
 
   @Test
   void anApplicationStartsWithNothingPreparedAndKeepsItsName() throws Exception {
-    assumeTrue(permitted(), "no network namespace can be made here");
+    assumeTrue(
+        InstalledProgram.succeeds("unshare", "-rn", "ip", "link", "set", "lo", "up"),
+        "needs user namespaces, unshare and iproute2");
     String first = run("here");
     assertEquals("here-vertx-7946", first);
     assertTrue(Files.exists(folder.resolve("gossip.db")));
@@ -80,15 +83,6 @@ class StartsAsWrittenTest {
       return Files.readString(file);
     } catch (IOException e) {
       throw new AssertionError(e);
-    }
-  }
-
-  private static boolean permitted() throws Exception {
-    try {
-      Process trial = new ProcessBuilder("unshare", "-rn", "ip", "link", "set", "lo", "up").start();
-      return trial.waitFor(10, TimeUnit.SECONDS) && trial.exitValue() == 0;
-    } catch (IOException none) {
-      return false; // no such program: not Linux
     }
   }
 

@@ -3,7 +3,9 @@ package io.gossip;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assertions.fail;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.gossip.interop.InstalledProgram;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -22,8 +24,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * Carries out each command of README and manual as it stands there: page by page, each page in a
- * folder and, for root, on a network of its own. An agent that a page takes for granted is started
- * before.
+ * folder and on a network of its own. An agent that a page takes for granted is started before.
  */
 @Timeout(900)
 class PagesIT {
@@ -183,10 +184,10 @@ class PagesIT {
 
   /** One for all commands of the page: what they listen on is free there. */
   private void openNetwork() throws Exception {
-    if (!"root".equals(System.getProperty("user.name"))
-        || !Files.exists(Path.of("/proc/self/ns/net"))) {
-      return;
-    }
+    // The commands use fixed ports and example addresses, which must not reach the real network.
+    assumeTrue(
+        InstalledProgram.succeeds("unshare", "-n", "ip", "link", "set", "lo", "up"),
+        "network namespaces need root and iproute2");
     Path ready = folder.resolve("network");
     Process holder =
         begin(
@@ -198,11 +199,10 @@ class PagesIT {
   }
 
   private void carryOut(String command) throws Exception {
+    Stream.of("curl", "sqlite3").filter(command::startsWith).forEach(InstalledProgram::assume);
     boolean lasting = LASTING.matcher(command).find();
     List<String> words = new ArrayList<>();
-    if (network != 0) {
-      words.addAll(List.of("nsenter", "-t", String.valueOf(network), "-n"));
-    }
+    words.addAll(List.of("nsenter", "-t", String.valueOf(network), "-n"));
     words.addAll(List.of("bash", "-c", command));
     Path said = folder.resolve("said-" + running.size());
     Process process = begin(said, words);

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.gossip.interop.SerfProgram;
 import io.vertx.core.json.JsonObject;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -33,6 +34,7 @@ class ChildProcessesIT {
 
   @Test
   void aKilledChildIsKnownToRealSerfAgentsToo() throws Exception {
+    SerfProgram.path();
     BenchSetup setup = Setups.of(5, "serf", 2);
     JsonObject report = new CrashBench(setup, Duration.ZERO, false).run(1);
     assertEquals(2, report.getInteger("serf_agents"));

@@ -138,7 +138,7 @@ class DeployFilesTest {
   @Timeout(60)
   void composeTakesItsFile() throws Exception {
     Optional<Path> compose = InstalledProgram.find("docker-compose");
-    Assumptions.assumeTrue(compose.isPresent(), "no docker-compose on the PATH");
+    Assumptions.assumeTrue(compose.isPresent(), "docker-compose is not installed");
     String file = DEPLOY.resolve("compose.yaml").toString();
     InstalledProgram.Result result =
         InstalledProgram.run(

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.gossip.interop.InstalledProgram;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
@@ -48,6 +49,7 @@ class DeployedIT {
   void open() throws Exception {
     String problem = NetworkNamespaces.problem();
     assumeTrue(problem.isEmpty(), "network namespaces need root and iproute2: " + problem);
+    InstalledProgram.assume("wget");
     hosts = new NetworkNamespaces(NETWORK + "1/24");
   }
 

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gossip.bus.Schemas;
+import io.gossip.interop.LoopbackPorts;
 import io.gossip.node.GossipOptions;
 import io.gossip.node.GossipVerticle;
 import io.gossip.node.LoopbackPeers;
@@ -11,8 +12,6 @@ import io.vertx.core.datagram.DatagramSocket;
 import io.vertx.core.json.JsonObject;
 import io.vertx.core.net.NetClient;
 import io.vertx.core.net.NetServer;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -65,10 +64,7 @@ class DoctorCommandTest {
   @Test
   void nobodyThereIsSaidOnce() throws Exception {
     patience = "2s";
-    int port;
-    try (var socket = new ServerSocket(0, 5, InetAddress.getByName("127.0.0.1"))) {
-      port = socket.getLocalPort();
-    }
+    int port = LoopbackPorts.next();
     Map<String, String> found = examine(1, port);
     assertEquals("failed", found.get("tcp"));
     assertEquals("failed", found.get("udp"));

@@ -6,12 +6,12 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.gossip.client.GossipClient;
+import io.gossip.interop.InstalledProgram;
 import io.gossip.node.GossipOptions;
 import io.gossip.node.GossipVerticle;
 import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
-import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -51,7 +51,9 @@ class FullDiskIT {
   /** Nothing that waited is lost: the film has each event that was heard. */
   @Test
   void aPeerWithAFullDiskServesOnSaysSoAndWritesAgainOnceThereIsRoom() throws Exception {
-    assumeTrue(permitted(), "no mount namespace can be made here");
+    assumeTrue(
+        InstalledProgram.succeeds("unshare", "-rm", "mount", "-t", "tmpfs", "tmpfs", "/mnt"),
+        "needs user namespaces, unshare and mount");
     int seed = besideIt().actualPort();
     try (Agent agent = onASmallDisk("--join", "127.0.0.1:" + seed)) {
       String dashboard = agent.dashboardUntil(System.nanoTime() + PATIENCE.toNanos());
@@ -127,16 +129,6 @@ class FullDiskIT {
     Process started = process.command(command).start();
     pid = started.pid(); // each of the commands takes the place of the one before
     return Agent.of(started);
-  }
-
-  private static boolean permitted() throws Exception {
-    try {
-      Process trial =
-          new ProcessBuilder("unshare", "-rm", "mount", "-t", "tmpfs", "tmpfs", "/mnt").start();
-      return trial.waitFor(10, TimeUnit.SECONDS) && trial.exitValue() == 0;
-    } catch (IOException none) {
-      return false; // no such program: not Linux
-    }
   }
 
   private JsonObject get(String url) throws Exception {

@@ -27,7 +27,7 @@ public final class NetworkNamespaces implements AutoCloseable {
       }
       return refused;
     } catch (IOException e) {
-      return "no program ip: " + e.getMessage();
+      return "ip is not installed";
     }
   }
 

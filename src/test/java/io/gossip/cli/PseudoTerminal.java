@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Assumptions;
+import org.junit.jupiter.api.condition.OS;
 
 /** A command on a terminal of its own, which {@code script} of util-linux makes. */
 final class PseudoTerminal implements AutoCloseable {
@@ -30,7 +31,8 @@ final class PseudoTerminal implements AutoCloseable {
    * @param words as a shell takes them, redirections too
    */
   static PseudoTerminal of(String... words) throws IOException {
-    Assumptions.assumeTrue(Files.exists(SCRIPT), "no script of util-linux");
+    Assumptions.assumeTrue(
+        OS.LINUX.isCurrentOs() && Files.exists(SCRIPT), "script (util-linux) is not installed");
     String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
     String command =
         String.format(

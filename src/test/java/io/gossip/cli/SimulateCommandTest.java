@@ -162,7 +162,7 @@ class SimulateCommandTest {
 
   @Test
   void aFullDiskCostsTheReportButNotTheFigures() {
-    assumeTrue(Files.exists(Path.of("/dev/full")));
+    assumeTrue(Files.exists(Path.of("/dev/full")), "needs /dev/full");
     Console done = run(SMALL + "--html /dev/full");
     assertEquals(1, done.exit(), done.toString());
     assertTrue(done.out().contains("agreed again after"), done.out());

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gossip.cli.common.ThisProgram;
+import io.gossip.interop.InstalledProgram;
 import java.io.File;
 import java.lang.ProcessBuilder.Redirect;
 import java.nio.charset.StandardCharsets;
@@ -38,7 +39,7 @@ class UnwrittenOutputTest {
 
   @Test
   void aFullDiskIsAFailure() throws Exception {
-    Assumptions.assumeTrue(FULL.exists());
+    Assumptions.assumeTrue(FULL.exists(), "needs /dev/full");
     String end = ended(keygen(Redirect.to(FULL)).start());
     assertTrue(end.startsWith("1 gossip: the output could not be written: "), end);
   }
@@ -53,14 +54,16 @@ class UnwrittenOutputTest {
   /** Systems name the reason in the user's language: "Tubería rota". */
   @Test
   void whoReadsNoMoreHasHadEnoughInSpanishToo() throws Exception {
-    Assumptions.assumeTrue(new File("/usr/share/i18n/locales/es_ES").exists());
+    Assumptions.assumeTrue(
+        new File("/usr/share/i18n/locales/es_ES").exists(), "the locales package is not installed");
+    InstalledProgram.assume("localedef");
     String spanish = folder.resolve("es_ES.UTF-8").toString();
     Process made =
         new ProcessBuilder("localedef", "-i", "es_ES", "-f", "UTF-8", spanish)
             .redirectError(Redirect.DISCARD)
             .redirectOutput(Redirect.DISCARD)
             .start();
-    Assumptions.assumeTrue(made.waitFor() == 0);
+    Assumptions.assumeTrue(made.waitFor() == 0, "needs a localedef that can compile es_ES");
     ProcessBuilder keygen = keygen(Redirect.PIPE);
     keygen.environment().putAll(Map.of("LOCPATH", folder.toString(), "LC_ALL", "es_ES.UTF-8"));
     Process process = keygen.start();

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import io.gossip.cli.NetworkNamespaces;
 import io.gossip.integration.cluster.CountNode;
 import io.gossip.integration.cluster.GossipClusterOptions;
+import io.gossip.interop.InstalledProgram;
 import io.gossip.node.GossipOptions;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
@@ -119,9 +120,10 @@ class AgreementIT {
 
   @Test
   void noConfirmedCountIsLost() throws Exception {
-    assumeTrue(Boolean.getBoolean("long"), "with -Plong: it waits for real failure detection");
+    assumeTrue(Boolean.getBoolean("long"), "needs ./mvnw verify -Plong");
     String problem = NetworkNamespaces.problem();
     assumeTrue(problem.isEmpty(), "network namespaces need root and iproute2: " + problem);
+    InstalledProgram.assume("nft");
     try (FaultyNetwork network = new FaultyNetwork(HOSTS)) {
       for (String host : HOSTS) {
         start(network, host);

@@ -5,6 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.gossip.cli.NetworkNamespaces;
+import io.gossip.interop.InstalledProgram;
+import io.gossip.interop.SerfProgram;
 import io.gossip.node.Waiting;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
@@ -43,6 +45,8 @@ class FaultsIT {
   void aPartitionAndAPauseCostNoHealthyMemberItsPlace() throws Exception {
     String problem = NetworkNamespaces.problem();
     assumeTrue(problem.isEmpty(), "network namespaces need root and iproute2: " + problem);
+    InstalledProgram.assume("nft");
+    SerfProgram.path();
     try (FaultLab lab = new FaultLab(folder, HOSTS)) {
       lab.formed(PATIENCE * 2);
       long split = System.currentTimeMillis();

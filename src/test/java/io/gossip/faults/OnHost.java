@@ -49,7 +49,7 @@ final class OnHost {
     Optional<Process> running = process().filter(Process::isAlive);
     if (running.isPresent()) {
       Process kill =
-          new ProcessBuilder("kill", "-" + name, Long.toString(running.get().pid())).start();
+          new ProcessBuilder("sh", "-c", "kill -" + name + " " + running.get().pid()).start();
       if (!kill.waitFor(20, TimeUnit.SECONDS) || kill.exitValue() != 0) {
         throw new IOException("no signal " + name + " to " + running.get().pid());
       }

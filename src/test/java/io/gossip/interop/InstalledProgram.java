@@ -1,5 +1,8 @@
 package io.gossip.interop;
 
+import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assumptions.abort;
+
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -27,21 +30,30 @@ public final class InstalledProgram {
         .findFirst();
   }
 
-  /** What this variable names, or else as above. */
+  /** Returns the first of these programs that is installed, or skips the test. */
+  public static Path assume(String... names) {
+    return find(names).orElseGet(() -> abort(names[0] + " is not installed"));
+  }
+
+  /** Like {@link #assume}, but an environment variable can supply the program's path. */
   public static Path require(String variable, String... names) {
-    return Optional.ofNullable(System.getenv(variable))
-        .filter(named -> !named.isEmpty())
-        .map(Path::of)
-        .or(() -> find(names))
-        .filter(Files::isExecutable)
-        .orElseThrow(
-            () ->
-                new AssertionError(
-                    "no program in $"
-                        + variable
-                        + " and no "
-                        + names[0]
-                        + " on the PATH; deploy/test.sh installs it"));
+    String named = System.getenv(variable);
+    if (named == null || named.isEmpty()) {
+      return assume(names);
+    }
+    Path program = Path.of(named);
+    assertTrue(
+        Files.isExecutable(program), variable + " must name an executable file, was " + named);
+    return program;
+  }
+
+  /** Whether the command can be started and exits with 0. */
+  public static boolean succeeds(String... command) throws InterruptedException {
+    try {
+      return run(new ProcessBuilder(command), 30).exitCode() == 0;
+    } catch (IOException unavailable) {
+      return false;
+    }
   }
 
   /** What a program wrote, on both of its streams, and how it ended. */

@@ -38,7 +38,7 @@ final class Pool implements AutoCloseable {
 
   private final Path folder;
   private final Secrecy secrecy;
-  private final LoopbackPeers peers = new LoopbackPeers();
+  private final LoopbackPeers peers;
   private final Stalls stalls;
   private final Map<String, SerfAgent> theirs = new TreeMap<>();
   private final Map<String, GossipVerticle> ours = new TreeMap<>();
@@ -46,6 +46,8 @@ final class Pool implements AutoCloseable {
 
   /** An empty pool that keeps its logs under this name. */
   Pool(String name, Secrecy secrecy) throws Exception {
+    SerfProgram.path(); // skips the test before anything is started
+    peers = new LoopbackPeers();
     this.secrecy = secrecy;
     folder = LOGS.resolve(name + "-" + secrecy.name().toLowerCase(Locale.ROOT));
     Files.createDirectories(folder);

@@ -8,7 +8,8 @@ import java.util.List;
 public final class SerfProgram {
   private SerfProgram() {}
 
-  static Path path() {
+  /** Skips the test if Serf is not installed. */
+  public static Path path() {
     return InstalledProgram.require("SERF", "serf");
   }
 

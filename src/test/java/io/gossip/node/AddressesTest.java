@@ -32,7 +32,7 @@ class AddressesTest {
   }
 
   @Test
-  @EnabledIf("ipv6")
+  @EnabledIf(value = "ipv6", disabledReason = "needs IPv6 on loopback")
   void peersMeetOverIpv6() throws Exception {
     GossipVerticle a = peers.start(LoopbackPeers.quick("a").setHost("::1"));
     peers.start(

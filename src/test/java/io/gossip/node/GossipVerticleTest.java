@@ -14,6 +14,7 @@ import io.gossip.bus.JoinResult;
 import io.gossip.bus.LocalBus;
 import io.gossip.bus.MemberJson;
 import io.gossip.bus.Schemas;
+import io.gossip.interop.LoopbackPorts;
 import io.gossip.member.Member;
 import io.gossip.member.MemberEvent;
 import io.vertx.core.DeploymentOptions;
@@ -151,7 +152,7 @@ class GossipVerticleTest {
   void anAddressWhereNobodyListensIsNamedInTheResult() throws Exception {
     GossipVerticle a = peers.start("a");
     peers.start("b");
-    int free = freePort();
+    int free = LoopbackPorts.next();
     String good = "127.0.0.1:" + a.actualPort();
     String bad = "127.0.0.1:" + free;
     JsonObject answer =
@@ -294,11 +295,5 @@ class GossipVerticleTest {
     return assertThrows(
         ReplyException.class,
         () -> new LocalBus(peers.vertx()).request(address, body).await(10, TimeUnit.SECONDS));
-  }
-
-  private static int freePort() throws Exception {
-    try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getByName("127.0.0.1"))) {
-      return socket.getLocalPort();
-    }
   }
 }

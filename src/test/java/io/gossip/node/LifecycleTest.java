@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.gossip.bus.Addresses;
 import io.gossip.bus.LocalBus;
 import io.gossip.bus.StorageOpened;
+import io.gossip.interop.LoopbackPorts;
 import io.vertx.core.DeploymentOptions;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
@@ -41,7 +42,7 @@ class LifecycleTest {
     LoopbackDns dns = new LoopbackDns(vertx);
     int taken = 0;
     for (int i = 0; i < 50; i++) {
-      int port = freePort();
+      int port = LoopbackPorts.next();
       GossipOptions options =
           LoopbackPeers.quick("a")
               .setPort(port)
@@ -56,7 +57,7 @@ class LifecycleTest {
 
   @Test
   void aStartThatIsBrokenOffByTheEndOfVertxFreesItsPorts() throws Exception {
-    int port = freePort();
+    int port = LoopbackPorts.next();
     for (int i = 0; i < 10; i++) {
       Vertx other = Vertx.vertx();
       other.deployVerticle(new GossipVerticle(LoopbackPeers.quick("a").setPort(port)));
@@ -76,7 +77,7 @@ class LifecycleTest {
 
   @Test
   void aNodeThatIsClosedWhileItStartsDoesNotStart() throws Exception {
-    int port = freePort();
+    int port = LoopbackPorts.next();
     Promise<Void> asked = Promise.promise();
     Promise<Optional<Remembered>> answer = Promise.promise();
     GossipNode node = new GossipNode(vertx, LoopbackPeers.quick("a").setPort(port), event -> {});
@@ -224,12 +225,6 @@ class LifecycleTest {
       name = found;
     }
     return name;
-  }
-
-  private static int freePort() throws Exception {
-    try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-      return socket.getLocalPort();
-    }
   }
 
   private static boolean free(int port) throws Exception {

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertNull;
 
+import io.gossip.interop.LoopbackPorts;
 import io.gossip.member.MemberAddress;
 import io.gossip.message.GossipMessage;
 import io.gossip.message.Watch;
@@ -111,10 +112,8 @@ class WatchDialTest implements WatchStreams.Owner {
     assertEquals(1, counted("watches.unreadable"));
     assertEquals(1, counted("drops.malformed"));
 
-    NetServer gone = vertx.createNetServer().connectHandler(socket -> {});
-    int port = gone.listen(0, "127.0.0.1").await(10, TimeUnit.SECONDS).actualPort();
-    gone.close().await(10, TimeUnit.SECONDS);
-    watch(3, MemberAddress.parse("127.0.0.1:" + port));
+    // Not the port of a closed server: NIO keeps accepting on it until the next select.
+    watch(3, MemberAddress.parse("127.0.0.1:" + LoopbackPorts.next()));
     assertEquals("3 ended", next());
     watch(4, MemberAddress.parse("127.0.0.1:0"));
     assertEquals("4 ended", next());

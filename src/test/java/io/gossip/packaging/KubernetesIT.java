@@ -39,7 +39,8 @@ class KubernetesIT {
 
   @BeforeAll
   static void start() throws Exception {
-    assumeTrue(ControlPlane.installed(), "no kube-apiserver and etcd on the PATH");
+    assumeTrue(
+        ControlPlane.installed(), "Kubernetes (kube-apiserver, kubectl, etcd) is not installed");
     cluster = new ControlPlane(Files.createDirectory(folder.resolve("cluster")));
   }
 

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.gossip.interop.LoopbackPorts;
 import io.gossip.member.MemberAddress;
 import io.gossip.message.Ack;
 import io.gossip.message.Announcement;
@@ -13,8 +14,6 @@ import io.gossip.message.Announcement.Called;
 import io.gossip.message.Ping;
 import io.gossip.message.Source;
 import io.gossip.node.LoopbackPeers;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -43,10 +42,7 @@ class CallBackTest {
   @Test
   void aClosedPortIsNotAndOneOfNobodyIsNotTried() throws Exception {
     MemberAddress peer = peers.start("a").node().address();
-    int port;
-    try (var socket = new ServerSocket(0, 5, InetAddress.getByName("127.0.0.1"))) {
-      port = socket.getLocalPort();
-    }
+    int port = LoopbackPorts.next();
     assertFalse(ask(peer, "", port).field(Called.class).reached());
     assertNull(ask(peer, "", 0).field(Called.class), "no port at all");
     assertNull(ask(peer, "a", port).field(Called.class), "an ordinary ping by name");

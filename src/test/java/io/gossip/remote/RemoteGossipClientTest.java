@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.gossip.interop.LoopbackPorts;
 import io.gossip.member.Bytes;
 import io.gossip.member.Dialect;
 import io.gossip.member.HostAndPort;
@@ -152,10 +153,7 @@ class RemoteGossipClientTest {
 
   @Test
   void aClosedPortIsNamed() throws Exception {
-    int port;
-    try (var socket = new ServerSocket(0, 5, InetAddress.getByName("127.0.0.1"))) {
-      port = socket.getLocalPort();
-    }
+    int port = LoopbackPorts.next();
     String problem = problem(client.listOverTcp(at(port)));
     assertTrue(problem.startsWith("127.0.0.1:" + port + " over TCP: cannot connect"), problem);
   }

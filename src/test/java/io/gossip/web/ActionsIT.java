@@ -58,6 +58,9 @@ class ActionsIT extends Operator {
 
   @AfterAll
   static void closeGroup() throws Exception {
+    if (chromium == null) {
+      return;
+    }
     try {
       look.close();
     } finally {

@@ -53,7 +53,9 @@ class DashboardIT {
 
   @AfterAll
   static void closeBrowser() {
-    chromium.close();
+    if (chromium != null) {
+      chromium.close();
+    }
   }
 
   @BeforeEach

@@ -16,6 +16,8 @@ abstract class InTheBrowser {
 
   @AfterAll
   static void closeBrowser() {
-    chromium.close();
+    if (chromium != null) {
+      chromium.close();
+    }
   }
 }

@@ -1,10 +1,10 @@
 package io.gossip.web;
 
 import io.gossip.interop.InstalledProgram;
+import io.gossip.interop.LoopbackPorts;
 import java.io.File;
 import java.io.IOException;
 import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -24,9 +24,7 @@ final class Nginx implements AutoCloseable {
    * @param server a block {@code server} in which {@code PORT} stands for what to listen on
    */
   Nginx(Path folder, String server) throws Exception {
-    try (ServerSocket free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-      port = free.getLocalPort();
-    }
+    port = LoopbackPorts.next();
     Path settings = folder.resolve("nginx.conf");
     String temporary =
         String.join(

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.gossip.interop.InstalledProgram;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -85,7 +86,7 @@ class OwnerTokenTest {
 
   @Test
   void anotherUsersFolderIsLeftAlone() throws Exception {
-    assumeTrue(Files.getAttribute(session, "unix:uid").equals(0), "only root could write to it");
+    assumeTrue(Files.getAttribute(session, "unix:uid").equals(0), "needs root");
     Files.setAttribute(session, "unix:uid", NOBODY);
     assertEquals(temporary, listening(8080).file().orElseThrow().getParent());
     assertEquals(List.of(), in(session));
@@ -110,7 +111,8 @@ class OwnerTokenTest {
 
   @Test
   void anotherUserOfThisMachineCannotReadIt() throws Exception {
-    assumeTrue(Files.getAttribute(session, "unix:uid").equals(0), "only root can be another");
+    assumeTrue(Files.getAttribute(session, "unix:uid").equals(0), "needs root");
+    InstalledProgram.assume("setpriv");
     environment.clear();
     OwnerToken token =
         new OwnerToken(environment::get, Path.of(System.getProperty("java.io.tmpdir")));

@@ -4,15 +4,18 @@ import com.microsoft.playwright.Browser;
 import com.microsoft.playwright.BrowserType;
 import com.microsoft.playwright.Playwright;
 import io.gossip.interop.InstalledProgram;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 
-/** The browser that the system has: no test downloads one, and none is skipped for want of it. */
+/** The installed browser. Tests never download one; they are skipped if there is none. */
 public final class SystemChromium implements AutoCloseable {
   private final Playwright playwright;
   private final Browser browser;
 
   public SystemChromium() {
+    Path program =
+        InstalledProgram.require("CHROMIUM", "chromium", "chromium-browser", "google-chrome");
     playwright =
         Playwright.create(
             new Playwright.CreateOptions().setEnv(Map.of("PLAYWRIGHT_SKIP_BROWSER_DOWNLOAD", "1")));
@@ -21,9 +24,7 @@ public final class SystemChromium implements AutoCloseable {
             .chromium()
             .launch(
                 new BrowserType.LaunchOptions()
-                    .setExecutablePath(
-                        InstalledProgram.require(
-                            "CHROMIUM", "chromium", "chromium-browser", "google-chrome"))
+                    .setExecutablePath(program)
                     .setArgs(
                         List.of(
                             "--no-sandbox",

@@ -23,6 +23,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.OS;
 
 @Timeout(60)
 class TopTest {
@@ -210,7 +211,9 @@ class TopTest {
   /** {@code script} of util-linux gives the command a terminal of its own. */
   @Test
   void onATerminalKeysAreTakenAndTheScreenIsGivenBack() throws Exception {
-    Assumptions.assumeTrue(Files.exists(Path.of("/usr/bin/script")), "no script of util-linux");
+    Assumptions.assumeTrue(
+        OS.LINUX.isCurrentOs() && Files.exists(Path.of("/usr/bin/script")),
+        "script (util-linux) is not installed");
     try (StubAgent agent = agent()) {
       String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
       String command =

@@ -8,7 +8,7 @@ import org.junit.Rule;
 public class GossipClusteredAsyncMapTest extends ClusteredAsyncMapTest {
   @Rule
   public final Slice slice =
-      new Slice(
+      Slice.unlessFull(
           "testMapPutTtlThenPut",
           "testMapReplaceIfPresentTtl",
           "testMapPutGetBuffer",

@@ -9,7 +9,7 @@ import org.junit.Test;
 public class GossipClusteredAsynchronousLockTest extends ClusteredAsynchronousLockTest {
   @Rule
   public final Slice slice =
-      new Slice(
+      Slice.unlessFull(
           "testReleaseTwice",
           "testAcquireTimeout",
           "testLockReleasedForClosedNode",

@@ -2,25 +2,21 @@ package io.gossip.integration.cluster;
 
 import io.vertx.core.spi.cluster.ClusterManager;
 import io.vertx.tests.eventbus.ClusteredEventBusTest;
+import java.lang.reflect.Method;
 import java.util.Arrays;
-import org.junit.Assume;
 import org.junit.Rule;
-import org.junit.rules.TestRule;
 
 /**
  * Vert.x' own tests of a clustered event bus. Those that it inherits from the bus of one process
- * only vary what is in a message: they run with {@code -Plong}.
+ * only vary what is in a message: they run with {@code -Dfull}.
  */
 public class GossipClusteredEventBusTest extends ClusteredEventBusTest {
   @Rule
-  public final TestRule chosen =
-      (test, description) -> {
-        boolean ofClusters =
-            Arrays.stream(ClusteredEventBusTest.class.getDeclaredMethods())
-                .anyMatch(method -> method.getName().equals(description.getMethodName()));
-        Assume.assumeTrue("with -Plong", ofClusters || Boolean.getBoolean("long"));
-        return test;
-      };
+  public final Slice slice =
+      Slice.unlessFull(
+          Arrays.stream(ClusteredEventBusTest.class.getDeclaredMethods())
+              .map(Method::getName)
+              .toArray(String[]::new));
 
   private final Managers managers = new Managers();
 

@@ -6,7 +6,7 @@ import org.junit.Rule;
 
 /** Vert.x' own tests. */
 public class GossipClusteredSharedCounterTest extends ClusteredSharedCounterTest {
-  @Rule public final Slice slice = new Slice("testCompareAndSet", "testGetAndIncrement");
+  @Rule public final Slice slice = Slice.unlessFull("testCompareAndSet", "testGetAndIncrement");
 
   private final Managers managers = new Managers();
 

@@ -1,23 +1,37 @@
 package io.gossip.integration.cluster;
 
+import java.util.Arrays;
 import java.util.Set;
 import org.junit.Assume;
 import org.junit.rules.TestRule;
 import org.junit.runner.Description;
 import org.junit.runners.model.Statement;
 
-/** Runs some of Vert.x' own tests in each build, and all of them with {@code -Plong}. */
+/** Limits one of Vert.x' slow suites to the named tests, unless the build asks for all of them. */
 final class Slice implements TestRule {
+  private final boolean complete;
+  private final String command;
   private final Set<String> always;
 
+  /** The other tests run with {@code -Plong}. */
   Slice(String... always) {
-    this.always = Set.of(always);
+    this(false, "./mvnw verify -Plong", always);
+  }
+
+  private Slice(boolean complete, String command, String[] always) {
+    this.complete = complete || Boolean.getBoolean("long");
+    this.command = command;
+    this.always = Set.copyOf(Arrays.asList(always));
+  }
+
+  /** The other tests also run with {@code -Dfull}, and therefore in CI. */
+  static Slice unlessFull(String... always) {
+    return new Slice(Boolean.getBoolean("full"), "deploy/test.sh --full", always);
   }
 
   @Override
   public Statement apply(Statement test, Description description) {
-    Assume.assumeTrue(
-        "with -Plong", always.contains(description.getMethodName()) || Boolean.getBoolean("long"));
+    Assume.assumeTrue("needs " + command, complete || always.contains(description.getMethodName()));
     return test;
   }
 }
