@@ -28,7 +28,7 @@ final class Chain {
   }
 
   // tag::append[]
-  /** False if the block is forged: it does not follow on the last one, or nobody has signed it. */
+  /** Returns false if the block does not extend the chain or its signature is invalid. */
   boolean append(Block block) {
     boolean fits =
         block.height() == height() + 1

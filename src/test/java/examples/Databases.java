@@ -32,7 +32,7 @@ public final class Databases extends VerticleBase {
             "shop.midnight",
             midnight -> {
               if (shops.isSelfFirst()) {
-                cleanUp(); // one shop does it; twice must do no harm
+                cleanUp(); // normally runs on one member; must be idempotent
               }
               midnight.reply(cleaned);
             });

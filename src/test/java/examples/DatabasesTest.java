@@ -18,7 +18,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 class DatabasesTest {
   @Test
   void aDatabaseThatFailsIsNotListed(Vertx vertx, VertxTestContext test) {
-    FakeGossip gossip = FakeGossip.create(vertx); // in place of a GossipVerticle
+    FakeGossip gossip = FakeGossip.create(vertx); // replaces GossipVerticle
     gossip.join("db-1", Map.of("role", "db"));
     gossip.join("db-2", Map.of("role", "db"));
     vertx

@@ -19,7 +19,7 @@ public final class GroupSettings {
     ConfigStoreOptions group =
         new ConfigStoreOptions()
             .setType("gossip")
-            .setOptional(true) // the application starts before its peer
+            .setOptional(true) // the peer may not be running yet
             .setConfig(new JsonObject().put("address", address).put("sources", "from"));
     return ConfigRetriever.create(
         vertx, new ConfigRetrieverOptions().setScanPeriod(1_000).addStore(group));

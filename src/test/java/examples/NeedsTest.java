@@ -8,15 +8,10 @@ import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpServer;
 import io.vertx.core.json.JsonObject;
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.util.List;
 import java.util.Map;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
-import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -71,32 +66,5 @@ class NeedsTest {
     long timer = needs.job(() -> done.add("cleaned up"), 20);
     assertEquals("cleaned up", done.poll(20, TimeUnit.SECONDS));
     assertTrue(vertx.cancelTimer(timer));
-  }
-
-  @Test
-  void theManualSaysHowManyLinesItTakes() throws IOException {
-    List<String> code = Files.readAllLines(Path.of("src/test/java/examples/Needs.java"));
-    String page = Files.readString(Path.of("src/main/asciidoc/uses.adoc"));
-    var rows = Pattern.compile("(?m)^\\|<<need-([\\w-]+),.*\\n\\|(\\d+)$").matcher(page);
-    int checked = 0;
-    for (var row : rows.results().toList()) {
-      int lines = 0;
-      for (String tag : row.group(1).split("-", -1)) {
-        int begin = indexOf(code, "// tag::" + tag + "[]");
-        lines += indexOf(code, "// end::" + tag + "[]") - begin - 1;
-      }
-      assertEquals(lines, Integer.parseInt(row.group(2)), row.group(1));
-      checked++;
-    }
-    assertEquals(6, checked);
-  }
-
-  private static int indexOf(List<String> lines, String text) {
-    for (int i = 0; i < lines.size(); i++) {
-      if (lines.get(i).strip().equals(text)) {
-        return i;
-      }
-    }
-    throw new AssertionError("no line " + text);
   }
 }

@@ -40,7 +40,7 @@ public final class SharedValues {
         .compose(
             missing ->
                 missing.isEmpty()
-                    ? Future.succeededFuture() // whoever asks another member finds us from now on
+                    ? Future.succeededFuture() // every member now has the value
                     : Future.failedFuture("not heard by " + missing));
     // end::everywhere[]
   }

@@ -17,16 +17,16 @@ class SimulatedGroupTest {
 
   // tag::group[]
   @Test
-  void oneOfFiveDiesAndTheOthersNotice() {
+  void survivorsDetectACrash() {
     Simulation group =
         new Simulation(7, Profiles.of("lan"), Conditions.LAN.withLoss(0.05)); // 7 is the seed
     group.startGroup(5);
-    assertTrue(group.runUntilAgreed(MINUTE) >= 0, "the group has formed");
+    assertTrue(group.runUntilAgreed(MINUTE) >= 0, "the cluster has formed");
 
     group.crash("peer-3");
     long noticed = group.runUntilAgreed(MINUTE);
 
-    assertTrue(noticed >= 0, "all agree again");
+    assertTrue(noticed >= 0, "the views have converged");
     for (SimPeer peer : group.peers()) {
       if (peer.running()) {
         assertEquals(MemberState.DEAD, peer.stateOf("peer-3"), peer.name());
@@ -39,7 +39,7 @@ class SimulatedGroupTest {
 
   // tag::settings[]
   @Test
-  void settingsOfOnesOwnCanBeTried() {
+  void detectsACrashWithCustomSettings() {
     Simulation group =
         new Simulation(7, Profiles.of("lan", Map.of("suspicionMult", 2L)), Conditions.LAN);
     group.startGroup(5);

@@ -18,36 +18,38 @@ class LimitsTest {
 
   @ParameterizedTest
   @CsvSource({
-    "Name of a member,bus.Requests,MAX_NAME_BYTES",
-    "Tags of a member,node.GossipOptions,MAX_TAG_BYTES",
-    "Seeds that are asked at a time,protocol.Rejoiner,MAX_OPEN",
-    "Addresses of one `join`,bus.Requests,MAX_ADDRESSES",
-    "Addresses of one `join`,node.JoinAll,AT_ONCE",
+    "Member name,bus.Requests,MAX_NAME_BYTES",
+    "Tags per member,node.GossipOptions,MAX_TAG_BYTES",
+    "Seeds contacted concurrently,protocol.Rejoiner,MAX_OPEN",
+    "Addresses per `join` request,bus.Requests,MAX_ADDRESSES",
+    "Addresses per `join` request,node.JoinAll,AT_ONCE",
     "'User event, name and payload',serf.SerfConfig,EVENT_BYTES",
-    "Query with its filters,serf.SerfConfig,QUERY_BYTES",
-    "Answer to a query,serf.SerfConfig,QUERY_BYTES",
-    "User events that wait until a seed has answered,serf.UserEvents,MAX_WAITING",
-    "User events that a peer can be behind,serf.UserEvents,SLOTS",
+    "Query including filters,serf.SerfConfig,QUERY_BYTES",
+    "Query response,serf.SerfConfig,QUERY_BYTES",
+    "User events queued before joining,serf.UserEvents,MAX_WAITING",
+    "User event backlog of a peer,serf.UserEvents,SLOTS",
     "Message to one member or a channel,peer.Messages,MAX_BYTES",
-    "Keys of a member,state.OwnState,MAX_KEYS",
-    "Keys and values of a member,state.OwnState,MAX_BYTES",
-    "'Key, name of a channel',bus.StateRequests,MAX_TEXT_BYTES",
-    "Levels of arrays and objects in a value,bus.StateJson,MAX_DEPTH",
-    "Body of a request,web.ActionRoutes,MAX_BODY_BYTES",
-    "Body of a request,web.ActionRoutes,MAX_STATE_BYTES",
+    "Keys per peer,state.OwnState,MAX_KEYS",
+    "State size per peer,state.OwnState,MAX_BYTES",
+    "Subscription state per node,state.OwnState,MAX_CLUSTER_BYTES",
+    "`vertx.` state keys per node,state.OwnState,MAX_CLUSTER_KEYS",
+    "Key or channel name,bus.StateRequests,MAX_TEXT_BYTES",
+    "Nesting depth of a value,bus.StateJson,MAX_DEPTH",
+    "Request body,web.ActionRoutes,MAX_BODY_BYTES",
+    "Request body,web.ActionRoutes,MAX_STATE_BYTES",
     "Live streams,web.WebOptions,DEFAULT_MAX_STREAMS",
-    "Events that a cut stream finds again,web.WebOptions,DEFAULT_EVENTS_KEPT",
-    "'Recordings, `why` and `members?at=` that are read at a time',storage.Readings,MAX_OPEN",
-    "Events of a recording,bus.Film,MAX_EVENTS",
-    "Members of the latency matrix,web.RttTable,MAX_MEMBERS",
-    "'Configuration, keyring, scenario',bus.TextFile,MAX_BYTES",
-    "File of users,web.UsersFile,MAX_BYTES",
+    "Events buffered for resuming a stream,web.WebOptions,DEFAULT_EVENTS_KEPT",
+    "Concurrent history reads,storage.Readings,MAX_OPEN",
+    "Events per recording,bus.Film,MAX_EVENTS",
+    "Members in the latency matrix,web.RttTable,MAX_MEMBERS",
+    "'Configuration, keyring or scenario file',bus.TextFile,MAX_BYTES",
+    "Users file,web.UsersFile,MAX_BYTES",
     "Payload from stdin,cli.common.Payload,MAX_BYTES",
-    "Peers of `demo`,cli.DemoCommand,MAX_PEERS",
-    "Peers of `demo`,cli.DemoCommand,MAX_SIMULATED",
-    "Peers of a scenario,cli.sim.ScenarioJson,MAX_PEERS",
-    "Events that are kept,storage.StorageOptions,DEFAULT_HISTORY_MAX_EVENTS",
-    "Members that are gone and still known,storage.PeerStore,MAX_PEERS",
+    "Peers in `demo`,cli.DemoCommand,MAX_PEERS",
+    "Peers in `demo`,cli.DemoCommand,MAX_SIMULATED",
+    "Peers in a scenario,cli.sim.ScenarioJson,MAX_PEERS",
+    "Retained events,storage.StorageOptions,DEFAULT_HISTORY_MAX_EVENTS",
+    "Retained departed members,storage.PeerStore,MAX_PEERS",
   })
   void aLimitIsThatOfTheCode(String what, String type, String constant) throws Exception {
     Field field = Class.forName("io.gossip." + type).getDeclaredField(constant);
@@ -67,7 +69,7 @@ class LimitsTest {
   void noRowStandsTwice() throws Exception {
     List<String> rows =
         Files.readAllLines(PAGE).stream()
-            .filter(line -> !line.startsWith("|What "))
+            .filter(line -> !line.startsWith("|Item "))
             .filter(line -> line.startsWith("|") && line.chars().filter(c -> c == '|').count() > 3)
             .map(line -> line.split("\\|", -1)[1])
             .toList();

@@ -94,11 +94,11 @@ class CommandsInTextTest {
     double from = said.suspicionMinMillis();
     double to = said.suspicionMaxMillis();
     assertEquals(Numbers.seconds(dead), cell("First suspected after", column));
-    assertEquals(span(from, to), cell("Suspicion", column));
-    assertEquals(span(dead + from, dead + to), cell("First known dead", column));
-    assertEquals(span(known + from, known + to), cell("Known to all", column));
+    assertEquals(span(from, to), cell("Suspicion timeout", column));
+    assertEquals(span(dead + from, dead + to), cell("First declared failed after", column));
+    assertEquals(span(known + from, known + to), cell("Detected by all after", column));
     String idle = Numbers.whole(said.idlePayloadBytes()) + " B/s";
-    assertEquals(idle, cell("Idle payload for each peer", column));
+    assertEquals(idle, cell("Idle payload per peer", column));
   }
 
   private static String span(double from, double to) {
