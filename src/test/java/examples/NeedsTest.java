@@ -16,7 +16,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** What the manual offers for the needs of an application does it, in as many lines as it says. */
+/** Runs the examples of common tasks in the manual. */
 @Timeout(60)
 class NeedsTest {
   private final Vertx vertx = Vertx.vertx();

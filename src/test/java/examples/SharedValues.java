@@ -41,7 +41,7 @@ public final class SharedValues {
             missing ->
                 missing.isEmpty()
                     ? Future.succeededFuture() // every member now has the value
-                    : Future.failedFuture("not heard by " + missing));
+                    : Future.failedFuture("not confirmed by " + missing));
     // end::everywhere[]
   }
 
