@@ -19,7 +19,7 @@ while [ $# -gt 0 ]; do
   shift
 done
 
-rules=(--config conf/memberlist-rules.json) # every step beyond memberlist switched off
+rules=(--config conf/memberlist-rules.json) # configurable protocol extensions disabled
 theirs=(--peer scalecube)
 build=target/with-scalecube
 out=target/bench
