@@ -5,7 +5,7 @@ FROM eclipse-temurin:21-jre-alpine
 RUN addgroup -S -g 10001 gossip && adduser -S -D -H -u 10001 -G gossip gossip \
     && mkdir /data && chown gossip:gossip /data
 COPY target/gossip.jar /app/gossip.jar
-# The classes that an agent's start takes, ready to be used: half the time until it has joined.
+# A CDS archive of the agent's classes shortens start-up.
 RUN java -XX:+UseSerialGC -XX:ArchiveClassesAtExit=/app/classes.jsa -jar /app/gossip.jar warm-up
 
 USER 10001:10001
@@ -22,5 +22,6 @@ HEALTHCHECK --interval=10s --timeout=3s --start-period=20s --retries=3 \
 
 # java itself gets SIGTERM, which makes the peer leave its group.
 STOPSIGNAL SIGTERM
+# To override these flags, set _JAVA_OPTIONS, for example to "-XX:-UseSerialGC -XX:+UseG1GC".
 ENTRYPOINT ["java", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "-Xms8m", "-XX:-UsePerfData", "-XX:MaxRAMPercentage=70", "-XX:SharedArchiveFile=/app/classes.jsa", "-jar", "/app/gossip.jar"]
 CMD ["agent"]

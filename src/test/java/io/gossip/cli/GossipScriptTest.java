@@ -4,9 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.gossip.node.Waiting;
-import io.vertx.core.Future;
-import io.vertx.core.Vertx;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -15,12 +12,15 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** {@code deploy/gossip} with a java that only says how it was called. */
 @Timeout(120)
@@ -28,11 +28,12 @@ class GossipScriptTest {
   private static final String JAVA =
       """
       #!/bin/sh
+      echo "$*" >> calls
       for word; do
         case $word in -XX:ArchiveClassesAtExit=*) echo classes > "${word#*=}" ;; esac
         printf '%s\\n' "$word"
       done
-      exit "${CODE:-0}"
+      [ "$word" = -version ] || exit "${CODE:-0}"
       """;
 
   @TempDir private Path folder;
@@ -62,37 +63,79 @@ class GossipScriptTest {
     assertTrue(Files.isSameFile(folder.resolve("opt/gossip/target/gossip.jar"), jar));
   }
 
-  /** It ends late or by force, which would leave none. */
   @Test
-  void anAgentStartsAtOnceWhileItsClassesAreKeptForTheNext() throws Exception {
-    String used = "-XX:SharedArchiveFile=";
-    List<String> first = run(0, script.toString(), "agent");
-    assertFalse(has(first, "Archive"), first.toString());
-    Path cache = folder.resolve("cache/gossip");
-    Vertx vertx = Vertx.vertx();
-    try {
-      Waiting.until(vertx, 60, () -> Future.succeededFuture(archives(cache)), count -> count == 1);
-    } finally {
-      vertx.close().await(10, TimeUnit.SECONDS);
-    }
-    assertTrue(has(run(0, script.toString(), "agent"), used));
+  void followsARelativeLinkInTheWorkingDirectory() throws Exception {
+    Files.createSymbolicLink(folder.resolve("gossip"), folder.relativize(script));
+    environment.put("CDPATH", folder.toString());
+    assertTrue(run(0, "sh", "gossip", "agent").contains("agent"));
+    Path jar = Files.writeString(folder.resolve("other.jar"), "jar");
+    environment.put("GOSSIP_JAR", "other.jar");
+    assertTrue(run(0, "sh", "gossip", "agent").contains(jar.toRealPath().toString()));
   }
 
-  /** It would do so each time, for nothing, and take memory from the agent. */
   @Test
-  void inAContainerAnAgentKeepsNoClasses() throws Exception {
-    environment.put("KUBERNETES_SERVICE_HOST", "10.0.0.1");
-    run(0, script.toString(), "agent");
-    TimeUnit.SECONDS.sleep(1); // it would be made beside the agent
-    assertEquals(0, archives(folder.resolve("cache/gossip")));
+  void onlyWarmUpCreatesTheAgentsArchive() throws Exception {
+    assertFalse(has(run(0, script.toString(), "agent"), "Archive"));
+    assertFalse(has(run(0, script.toString(), "warm-up", "--help"), "Archive"));
+    assertEquals(2, Files.readAllLines(folder.resolve("calls")).size(), "one JVM per command");
+    try (Stream<Path> files = Files.list(folder.resolve("cache/gossip"))) {
+      assertEquals(List.of(), files.toList());
+    }
+    assertTrue(has(run(0, script.toString(), "warm-up"), "gossip: created CDS archive"));
+    environment.put("TZ", "XYZ-9");
+    environment.put("JAVA_OPTS", "-Xmx1g -Da=b");
+    assertTrue(has(run(0, script.toString(), "agent"), "-XX:SharedArchiveFile="));
   }
 
-  private static long archives(Path cache) {
-    try (Stream<Path> files = Files.list(cache)) {
-      return files.filter(file -> file.toString().endsWith(".jsa")).count();
-    } catch (IOException e) {
-      return 0;
-    }
+  @ParameterizedTest
+  @CsvSource({
+    "-Xms64m, -Xms8m",
+    "-XX:MinHeapSize=64m, -Xms8m",
+    "-XX:TieredStopAtLevel=4, -XX:TieredStopAtLevel=1",
+    "-XX:+UsePerfData, -XX:-UsePerfData",
+    "-XX:+AggressiveHeap, -XX:+UseSerialGC",
+    "@options, -XX:+UseSerialGC",
+    "-XX:VMOptionsFile=options, -XX:+UseSerialGC",
+    "-Xshare:off, Archive",
+    "-javaagent:profiler.jar, Archive",
+  })
+  void omitsDefaultsThatConflictWithTheUsersOptions(String option, String omitted)
+      throws Exception {
+    assertTrue(has(run(0, script.toString(), "members"), omitted));
+    environment.put("JDK_JAVA_OPTIONS", option);
+    assertFalse(has(run(0, script.toString(), "members"), omitted));
+  }
+
+  @Test
+  void createsNoArchiveOnAFullDisk() throws Exception {
+    program(folder.resolve("df"), "#!/bin/sh\necho header; echo disk 1000 990 10 99% /\n");
+    environment.put("PATH", folder + ":" + System.getenv("PATH"));
+    assertFalse(has(run(0, script.toString(), "members"), "Archive"));
+    assertTrue(has(run(0, script.toString(), "warm-up"), "has less than 100 MiB free"));
+  }
+
+  @Test
+  void fallsBackToThePathWhenJavaHomeIsStale() throws Exception {
+    environment.put("JAVA_HOME", folder.resolve("none").toString());
+    environment.put("PATH", folder.resolve("my java/bin") + ":" + System.getenv("PATH"));
+    assertTrue(run(0, script.toString(), "members").contains("members"));
+  }
+
+  @Test
+  @EnabledOnOs(value = OS.LINUX, disabledReason = "needs Linux, as systemd does")
+  void theSystemdUnitRebuildsATruncatedArchive() throws Exception {
+    String command =
+        Files.readString(Path.of("deploy/systemd/gossip.service"))
+            .replace("\\\n", " ")
+            .replaceFirst("(?s).*ExecStartPre=-/bin/sh -c '([^']*)'.*", "$1")
+            .replace("/var/cache/gossip", ".")
+            .replace("/usr/bin/java", "'my java/bin/java'")
+            .replace("/opt/gossip/", "opt/gossip/target/");
+    assertTrue(run(0, "sh", "-c", command).contains("warm-up"));
+    assertEquals(List.of(), run(0, "sh", "-c", command));
+    Path archive = Files.writeString(folder.resolve("classes.jsa"), "cl");
+    run(0, "sh", "-c", command);
+    assertEquals("classes\n", Files.readString(archive));
   }
 
   @Test
@@ -120,13 +163,15 @@ class GossipScriptTest {
 
   @Test
   void whatIsMissingIsSaidInOneLine() throws Exception {
-    environment.put("JAVA_HOME", folder.resolve("none").toString());
-    List<String> java = run(1, script.toString(), "members");
-    assertEquals(List.of("gossip: no java, neither in JAVA_HOME nor on the PATH"), java);
     environment.put("GOSSIP_JAR", "no.jar");
-    List<String> jar = run(1, script.toString(), "members");
-    assertEquals(1, jar.size());
-    assertTrue(jar.get(0).startsWith("gossip: no no.jar; GOSSIP_JAR names it"), jar.get(0));
+    assertEquals(
+        List.of("gossip: cannot find no.jar; set GOSSIP_JAR to the path of the jar"),
+        run(1, script.toString(), "members"));
+    environment.put("JAVA_HOME", folder.resolve("none").toString());
+    environment.put("PATH", folder.resolve("none").toString());
+    assertEquals(
+        List.of("gossip: cannot find java in JAVA_HOME or on the PATH"),
+        run(1, script.toString(), "members"));
   }
 
   private static boolean has(List<String> words, String part) {
@@ -137,7 +182,7 @@ class GossipScriptTest {
     ProcessBuilder builder =
         new ProcessBuilder(command).directory(folder.toFile()).redirectErrorStream(true);
     builder.environment().keySet().removeIf(name -> name.startsWith("GOSSIP_"));
-    builder.environment().remove("JAVA_OPTS");
+    builder.environment().keySet().removeIf(name -> name.contains("JAVA_"));
     builder.environment().putAll(environment);
     Process process = builder.start();
     String out = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);

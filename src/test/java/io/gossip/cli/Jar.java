@@ -18,13 +18,18 @@ public final class Jar {
   /** One command that ends by itself, with what it wrote. */
   static Console run(Path folder, String command, String... options)
       throws IOException, InterruptedException {
+    return run(folder, process(folder, command, options));
+  }
+
+  /** Runs a process to completion, capturing its output in files under {@code folder}. */
+  static Console run(Path folder, ProcessBuilder builder) throws IOException, InterruptedException {
     File out = Files.createTempFile(folder, "out", ".txt").toFile();
     File err = Files.createTempFile(folder, "err", ".txt").toFile();
-    Process process =
-        process(folder, command, options).redirectOutput(out).redirectError(err).start();
+    Process process = builder.redirectOutput(out).redirectError(err).start();
     try {
       if (!process.waitFor(SECONDS, TimeUnit.SECONDS)) {
-        throw new AssertionError(command + " did not end: " + Files.readString(err.toPath()));
+        throw new AssertionError(
+            builder.command() + " did not end: " + Files.readString(err.toPath()));
       }
       return new Console(
           process.exitValue(), Files.readString(out.toPath()), Files.readString(err.toPath()));
