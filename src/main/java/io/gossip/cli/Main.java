@@ -83,7 +83,10 @@ public final class Main implements Runnable {
     // Seeds are looked up afresh each time: the JVM would answer from memory for half a minute.
     Security.setProperty("networkaddress.cache.ttl", "0");
     Security.setProperty("networkaddress.cache.negative.ttl", "0");
-    System.exit(written(run(meant(List.of(args)))));
+    // HttpURLConnection would resend an unanswered POST, which could run an action twice.
+    System.setProperty("sun.net.http.retryPost", "false");
+    String[] words = meant(List.of(args)).toArray(new String[0]);
+    System.exit(written(commandLine(words).execute(words)));
   }
 
   /** {@code help agent} is {@code agent --help}. */
@@ -131,25 +134,6 @@ public final class Main implements Runnable {
     }
   }
 
-  private static int run(List<String> args) {
-    AgentCommand agent =
-        !args.isEmpty() && args.get(0).equals("agent")
-            ? AgentCommand.plain(args.subList(1, args.size()), System.getenv())
-            : null;
-    if (agent == null) {
-      String[] words = args.toArray(new String[0]);
-      return commandLine(words).execute(words);
-    }
-    try {
-      return agent.call();
-    } catch (Exception e) {
-      if (!Lifetime.ending()) {
-        System.err.println("gossip agent: " + line(e));
-      }
-      return code(e);
-    }
-  }
-
   /**
    * The command line, ready to be executed; tests give it their own writers.
    *
@@ -157,7 +141,7 @@ public final class Main implements Runnable {
    *     longer than most commands do
    */
   static CommandLine commandLine(String... args) {
-    Object named = args.length == 0 ? null : command(args[0]);
+    Class<?> named = args.length == 0 ? null : command(args[0]);
     CommandLine line =
         named == null
             ? new CommandLine(new Main())
@@ -179,40 +163,14 @@ public final class Main implements Runnable {
     return new CommandLine.Help(command, colors);
   }
 
-  /** The sub-command of this name, or {@code null}; the class of no other is loaded. */
-  private static @Nullable Object command(String name) {
-    return switch (name) {
-      case "agent" -> new AgentCommand();
-      case "members" -> new MembersCommand();
-      case "demo" -> new DemoCommand();
-      case "join" -> new JoinCommand();
-      case "leave" -> new LeaveCommand();
-      case "rejoin" -> new RejoinCommand();
-      case "force-leave" -> new ForceLeaveCommand();
-      case "away" -> new AwayCommand();
-      case "tags" -> new TagsCommand();
-      case "event" -> new EventCommand();
-      case "query" -> new QueryCommand();
-      case "keys" -> new KeysCommand();
-      case "rtt" -> new RttCommand();
-      case "state" -> new StateCommand();
-      case "bus" -> new BusCommand();
-      case "gossipinfo" -> new GossipInfoCommand();
-      case "why" -> new WhyCommand();
-      case "monitor" -> new MonitorCommand();
-      case "top" -> new TopCommand();
-      case "doctor" -> new DoctorCommand();
-      case "keygen" -> new KeygenCommand();
-      case "password" -> new PasswordCommand();
-      case "token" -> new TokenCommand();
-      case "bench" -> new BenchCommand();
-      case "simulate" -> new SimulateCommand();
-      case "predict" -> new PredictCommand();
-      case "steps" -> new StepsCommand();
-      case "experiment" -> new ExperimentCommand();
-      case "warm-up" -> new WarmUpCommand();
-      default -> null;
-    };
+  /** Finds a subcommand in this class's annotation without instantiating any of them. */
+  private static @Nullable Class<?> command(String name) {
+    for (Class<?> type : Main.class.getAnnotation(Command.class).subcommands()) {
+      if (type.getAnnotation(Command.class).name().equals(name)) {
+        return type;
+      }
+    }
+    return null;
   }
 
   @Override
@@ -244,17 +202,9 @@ public final class Main implements Runnable {
 
   private static int failed(Exception failure, CommandLine command) {
     if (!Lifetime.ending()) {
-      print(command, line(failure));
+      print(command, Objects.requireNonNullElse(failure.getMessage(), failure.toString()));
     }
-    return code(failure);
-  }
-
-  private static int code(Exception failure) {
     return failure instanceof WrongUsage ? WRONG_USAGE : FAILED;
-  }
-
-  private static String line(Exception failure) {
-    return line(Objects.requireNonNullElse(failure.getMessage(), failure.toString()));
   }
 
   private static String line(String message) {

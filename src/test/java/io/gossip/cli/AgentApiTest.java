@@ -11,11 +11,14 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.UnknownHostException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
 
 /** The commands for a running agent, against a web server that answers what the test wants. */
@@ -102,6 +105,16 @@ class AgentApiTest {
     assertEquals(1, done.exit());
     assertEquals("gossip tags: tags take 600 bytes of 512\n", done.err());
     assertEquals("", done.out());
+  }
+
+  @Test
+  void rejectsAMultiLineTokenFileWithoutPrintingIt(@TempDir Path folder) throws IOException {
+    Path file = Files.writeString(folder.resolve("token"), "first\nsecond\n");
+    String error =
+        "gossip leave: --token-file: " + file + " must contain one token on a single line\n";
+    assertEquals(
+        new Console(2, "", error),
+        Console.run("leave", "--web", web, "--token-file", file.toString()));
   }
 
   @Test

@@ -15,6 +15,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.RepeatedTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -88,7 +89,8 @@ class AgentTlsTest {
     assertTrue(done.err().contains("--web-ca"), done.err());
   }
 
-  @Test
+  /** Repeated because the server may disconnect before or after the request is written. */
+  @RepeatedTest(20)
   void withoutACertificateOfOursNothingIsTold() {
     Console done =
         Console.run("why", "--web", web, "--web-ca", server.certificate().toString(), "a");

@@ -10,20 +10,16 @@ import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.HashSet;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
@@ -138,75 +134,13 @@ public final class AgentCommand implements Callable<Integer> {
       description = "JSON file with these settings.")
   private Path config;
 
-  /**
-   * The command with these arguments if they are as plain as those of most service files: to read
-   * them with picocli takes an eighth of a start.
-   *
-   * @param words after {@code agent}
-   * @return {@code null} if picocli has to say what they mean, or what is wrong with them
-   */
-  public static @Nullable AgentCommand plain(List<String> words, Map<String, String> environment) {
+  /** Parses the arguments that follow {@code agent}, ignoring the environment of this process. */
+  static AgentSettings parse(List<String> arguments) {
     AgentCommand command = new AgentCommand();
-    Set<String> given = new HashSet<>();
-    for (int i = 0; i < words.size(); i++) {
-      String option = words.get(i);
-      int equals = option.indexOf('=');
-      String value = equals < 0 ? i + 1 < words.size() ? words.get(++i) : "" : "";
-      if (equals >= 0) {
-        value = option.substring(equals + 1);
-        option = option.substring(0, equals);
-      }
-      boolean plain = !value.isEmpty() && "-@\"'".indexOf(value.charAt(0)) < 0;
-      if (!plain || !command.take(option, value, !given.add(option))) {
-        return null;
-      }
-    }
-    String file = SettingText.plain(environment.getOrDefault("GOSSIP_CONFIG", ""));
-    if (command.config == null && !file.isEmpty()) {
-      command.config = Path.of(file);
-    }
-    return command;
-  }
-
-  /** Whether the option is known, and may be given again. */
-  private boolean take(String option, String value, boolean again) {
-    switch (option) {
-      case "--join" -> {
-        join = join == null ? new ArrayList<>() : join;
-        return join.add(value);
-      }
-      case "--tag" -> {
-        tags = tags == null ? new LinkedHashMap<>() : tags;
-        return put(value, tags);
-      }
-      case "--on-query" -> {
-        onQuery = onQuery == null ? new LinkedHashMap<>() : onQuery;
-        return put(value, onQuery);
-      }
-      case "--name" -> name = value;
-      case "--bind" -> bind = value;
-      case "--advertise" -> advertise = value;
-      case "--profile" -> profile = value;
-      case "--dialect" -> dialect = value;
-      case "--label" -> label = value;
-      case "--encrypt" -> encrypt = value;
-      case "--keyring" -> keyring = value;
-      case "--db" -> db = value;
-      case "--web" -> web = value;
-      case "--web-actions" -> webActions = value;
-      case "--web-users" -> webUsers = value;
-      case "--config" -> config = Path.of(value);
-      default -> {
-        return false;
-      }
-    }
-    return !again;
-  }
-
-  private static boolean put(String entry, Map<String, String> entries) {
-    int equals = entry.indexOf('=');
-    return equals > 0
-        && entries.put(entry.substring(0, equals), entry.substring(equals + 1)) == null;
+    new CommandLine(command)
+        .setDefaultValueProvider(new EnvironmentDefaults(Map.of()))
+        .parseArgs(arguments.toArray(new String[0]));
+    return command.settings(Map.of());
   }
 
   AgentSettings settings(Map<String, String> environment) {

@@ -18,7 +18,9 @@ public final class LogSetup {
           "dateTimeFormat", "yyyy-MM-dd'T'HH:mm:ss.SSSXXX",
           "showThreadName", "false",
           "showShortLogName", "true",
-          "log.org.flywaydb", "warn");
+          "log.org.flywaydb", "warn",
+          // Flyway's package in the packaged jars.
+          "log.io.gossip.storage.shaded.flyway", "warn");
 
   private LogSetup() {}
 

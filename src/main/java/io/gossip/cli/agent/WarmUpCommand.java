@@ -7,8 +7,6 @@ import io.vertx.core.Vertx;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
-import java.util.Objects;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -18,9 +16,10 @@ import picocli.CommandLine.Command;
 @Command(
     name = "warm-up",
     description = {
-      "Do once what an agent does when it starts, alone on this machine, and end.",
-      "With java -XX:ArchiveClassesAtExit=FILE, Java keeps the classes that it took; an agent with",
-      "-XX:SharedArchiveFile=FILE starts in less time. deploy/gossip does so by itself."
+      "Load the agent's classes for a CDS archive, which shortens its start-up.",
+      "Starts two temporary agents on the loopback interface and exits. Run it through",
+      "deploy/gossip after each installation or upgrade. Without the launcher, pass",
+      "-XX:ArchiveClassesAtExit=FILE to java and start the agent with -XX:SharedArchiveFile=FILE."
     },
     mixinStandardHelpOptions = true)
 public final class WarmUpCommand implements Callable<Integer> {
@@ -48,8 +47,7 @@ public final class WarmUpCommand implements Callable<Integer> {
     List<String> words = new ArrayList<>(List.of("--name", name, "--bind", "127.0.0.1:0"));
     words.addAll(List.of("--web", "127.0.0.1:0", "--db", folder.resolve(name + ".db").toString()));
     words.addAll(join);
-    AgentSettings settings =
-        Objects.requireNonNull(AgentCommand.plain(words, Map.of())).settings(Map.of());
+    AgentSettings settings = AgentCommand.parse(words);
     Vertx vertx = SmallVertx.create(1);
     running.add(vertx);
     LocalPeer peer = new LocalPeer(vertx, settings);

@@ -6,6 +6,7 @@ import io.gossip.member.Printable;
 import io.vertx.core.json.DecodeException;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
+import java.net.ProtocolException;
 import java.net.SocketException;
 import java.net.URI;
 import java.net.URLEncoder;
@@ -126,11 +127,7 @@ public final class AgentApi {
       throw new WrongUsage("--user and --token-file do not go together");
     }
     if (tokenFile != null) {
-      try {
-        return Optional.of("Bearer " + TextFile.read(SettingText.file(tokenFile)).strip());
-      } catch (IllegalArgumentException e) {
-        throw new WrongUsage("--token-file: " + e.getMessage());
-      }
+      return Optional.of("Bearer " + token(tokenFile));
     }
     if (user == null) {
       return Optional.empty();
@@ -141,6 +138,20 @@ public final class AgentApi {
     }
     byte[] both = (user + ":" + password).getBytes(StandardCharsets.UTF_8);
     return Optional.of("Basic " + Base64.getEncoder().encodeToString(both));
+  }
+
+  private static String token(String file) {
+    String token;
+    try {
+      token = TextFile.read(SettingText.file(file)).strip();
+    } catch (IllegalArgumentException e) {
+      throw new WrongUsage("--token-file: " + e.getMessage());
+    }
+    // HttpURLConnection rejects line breaks too, but its message would reveal the token.
+    if (token.lines().count() > 1) {
+      throw new WrongUsage("--token-file: " + file + " must contain one token on a single line");
+    }
+    return token;
   }
 
   /**
@@ -182,7 +193,7 @@ public final class AgentApi {
         return said;
       }
     }
-    if (HttpCall.SLOW.equals(cause.getMessage())) {
+    if (cause instanceof AgentHttp.ResponseTimeout) {
       return new CommandFailed(
           "the agent at " + at + " has not answered in time; it may still do what was asked",
           cause);
@@ -192,7 +203,7 @@ public final class AgentApi {
     }
     // Whoever misses a certificate of ours may as well hang up.
     boolean hungUp =
-        cause.getClass() == SocketException.class || HttpCall.NO_HTTP.equals(cause.getMessage());
+        cause.getClass() == SocketException.class || cause instanceof ProtocolException;
     if (cause instanceof SSLException || at.tls() && hungUp) {
       return new CommandFailed(
           "no TLS with "
@@ -219,17 +230,17 @@ public final class AgentApi {
       if (OWNERS.matcher(path).lookingAt() && !headers.containsKey("Authorization")) {
         // Asked before: without the proof the agent would refuse it, and put that on record.
         String session = agent.path() + ROOT + "session";
-        proof(HttpCall.send(at, secured, session, headers, "", ANSWER), at)
+        proof(AgentHttp.send(at, secured, session, headers, "", ANSWER), at)
             .ifPresent(token -> headers.put("Authorization", "Bearer " + token));
       }
-      return read(HttpCall.send(at, secured, resource, headers, body, patience));
+      return read(AgentHttp.send(at, secured, resource, headers, body, patience));
     } catch (IOException e) {
       throw nobody(e);
     }
   }
 
   /** What proves that this user runs the agent, if it wants to know that. */
-  private static Optional<String> proof(HttpCall.Answer answer, HostAndPort at) {
+  private static Optional<String> proof(AgentHttp.Response answer, HostAndPort at) {
     if (!answer.body().contains(TOKEN_FILE)) {
       return Optional.empty();
     }
@@ -241,7 +252,7 @@ public final class AgentApi {
     }
   }
 
-  private JsonObject read(HttpCall.Answer answer) throws CommandFailed {
+  private JsonObject read(AgentHttp.Response answer) throws CommandFailed {
     JsonObject body;
     try {
       body = answer.body().isBlank() ? new JsonObject() : new JsonObject(answer.body());

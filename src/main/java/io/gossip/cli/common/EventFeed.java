@@ -7,7 +7,6 @@ import java.io.InputStreamReader;
 import java.net.HttpURLConnection;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
-import javax.net.ssl.HttpsURLConnection;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -27,14 +26,14 @@ public final class EventFeed implements AutoCloseable {
   static final class Refused extends IOException {
     private static final long serialVersionUID = 1L;
 
-    private final transient HttpCall.Answer answer;
+    private final transient AgentHttp.Response answer;
 
-    Refused(HttpCall.Answer answer) {
+    Refused(AgentHttp.Response answer) {
       super("no stream of events but status " + answer.status());
       this.answer = answer;
     }
 
-    HttpCall.Answer answer() {
+    AgentHttp.Response answer() {
       return answer;
     }
   }
@@ -42,7 +41,6 @@ public final class EventFeed implements AutoCloseable {
   /** The server speaks every 5 s; a connection that is silent for longer is dead. */
   private static final int SILENCE_MILLIS = 17_000;
 
-  private static final int CONNECT_MILLIS = 3_000;
   private static final int LONGEST_REFUSAL = 65_536;
 
   private final HttpURLConnection connection;
@@ -66,11 +64,7 @@ public final class EventFeed implements AutoCloseable {
   static EventFeed open(URI uri, @Nullable WebTls tls, String authorization, String place)
       throws IOException {
     HttpURLConnection connection = (HttpURLConnection) uri.toURL().openConnection();
-    if (tls != null && connection instanceof HttpsURLConnection https) {
-      https.setSSLSocketFactory(tls.sockets());
-    }
-    connection.setConnectTimeout(CONNECT_MILLIS);
-    connection.setReadTimeout(SILENCE_MILLIS);
+    AgentHttp.configure(connection, tls, SILENCE_MILLIS);
     connection.setRequestProperty("accept", "text/event-stream");
     if (!authorization.isEmpty()) {
       connection.setRequestProperty("authorization", authorization);
@@ -78,27 +72,16 @@ public final class EventFeed implements AutoCloseable {
     if (!place.isEmpty()) {
       connection.setRequestProperty("last-event-id", place);
     }
-    int status = connection.getResponseCode(); // sends the request
+    int status = AgentHttp.status(connection);
     String type = connection.getHeaderField("content-type");
     if (status != HttpURLConnection.HTTP_OK || type == null || !type.contains("event-stream")) {
       try {
-        throw new Refused(new HttpCall.Answer(status, words(connection, status)));
+        throw new Refused(AgentHttp.read(connection, LONGEST_REFUSAL));
       } finally {
         connection.disconnect();
       }
     }
     return new EventFeed(connection, connection.getInputStream(), place);
-  }
-
-  private static String words(HttpURLConnection connection, int status) throws IOException {
-    try (InputStream body =
-        status < HttpURLConnection.HTTP_BAD_REQUEST
-            ? connection.getInputStream()
-            : connection.getErrorStream()) {
-      return body == null
-          ? ""
-          : new String(body.readNBytes(LONGEST_REFUSAL), StandardCharsets.UTF_8);
-    }
   }
 
   /**

@@ -1,9 +1,7 @@
 package io.gossip.cli.common;
 
-import io.gossip.member.HostAndPort;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
-import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.security.GeneralSecurityException;
@@ -23,8 +21,6 @@ import java.util.regex.Pattern;
 import javax.net.ssl.KeyManager;
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
-import javax.net.ssl.SSLParameters;
-import javax.net.ssl.SSLSocket;
 import javax.net.ssl.SSLSocketFactory;
 import javax.net.ssl.TrustManager;
 import javax.net.ssl.TrustManagerFactory;
@@ -69,17 +65,6 @@ final class WebTls {
 
   SSLSocketFactory sockets() {
     return sockets;
-  }
-
-  /** Begins TLS on a connection, which is closed with what is given back. */
-  Socket over(Socket connection, HostAndPort at) throws IOException {
-    SSLSocket socket =
-        (SSLSocket) sockets.createSocket(connection, at.host(), at.port(), /* autoClose= */ true);
-    SSLParameters parameters = socket.getSSLParameters();
-    parameters.setEndpointIdentificationAlgorithm("HTTPS");
-    socket.setSSLParameters(parameters);
-    socket.startHandshake();
-    return socket;
   }
 
   private static TrustManager[] trusted(String file) throws GeneralSecurityException, IOException {

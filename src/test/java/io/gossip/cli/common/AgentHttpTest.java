@@ -19,28 +19,48 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import picocli.CommandLine;
 
-class HttpCallTest {
+class AgentHttpTest {
   private String heard = "";
 
   @Test
   void sendsOneRequestAndReadsAWholeAnswer() throws Exception {
     String body = "{\"name\":\"Jürgen\"}";
     String answer = "HTTP/1.1 201 Created\r\ncontent-length: 18\r\nx: y\r\n\r\n" + body + "more";
-    assertEquals(new HttpCall.Answer(201, body), call(answer, body));
+    assertEquals(new AgentHttp.Response(201, body), call(answer, body));
     String[] lines = heard.split("\r\n", -1);
-    assertEquals("POST /a?b=c HTTP/1.0", lines[0]);
-    assertEquals("Content-Length: 18", lines[3]);
+    assertEquals("POST /a?b=c HTTP/1.1", lines[0]);
+    assertEquals(body, lines[lines.length - 1]);
   }
 
   @Test
   void withoutALengthTheAnswerEndsWithTheConnection() throws Exception {
-    assertEquals(new HttpCall.Answer(200, "all"), call("HTTP/1.0 200 OK\r\n\r\nall", ""));
+    assertEquals(new AgentHttp.Response(200, "all"), call("HTTP/1.0 200 OK\r\n\r\nall", ""));
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"", "SSH-2.0-x\r\n", "HTTP/1.1 200 OK\r\nContent-Length: 9\r\n\r\nhalf"})
   void whatIsNoWholeAnswerFails(String answer) {
     assertThrows(IOException.class, () -> call(answer, ""));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"", "{\"name\":\"Jürgen\"}"})
+  void returnsTheBodyOfA401Response(String request) throws Exception {
+    String response = "HTTP/1.1 401 Unauthorized\r\nWWW-Authenticate: Basic realm=\"x\"\r\n\r\nwhy";
+    assertEquals(new AgentHttp.Response(401, "why"), call(response, request));
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {301, 302, 303, 307})
+  void doesNotFollowRedirects(int status) throws Exception {
+    String response = "HTTP/1.1 " + status + " Moved\r\nLocation: /elsewhere\r\n\r\n";
+    assertEquals(new AgentHttp.Response(status, ""), call(response, ""));
+  }
+
+  @Test
+  void readsChunkedResponses() throws Exception {
+    String response = "HTTP/1.1 200 OK\r\nTransfer-Encoding: chunked\r\n\r\n2\r\nok\r\n0\r\n\r\n";
+    assertEquals(new AgentHttp.Response(200, "ok"), call(response, ""));
   }
 
   @Test
@@ -50,7 +70,7 @@ class HttpCallTest {
       IOException slow =
           assertThrows(
               IOException.class,
-              () -> HttpCall.send(at, null, "/", Map.of(), "{}", Duration.ofMillis(50)));
+              () -> AgentHttp.send(at, null, "/", Map.of(), "{}", Duration.ofMillis(50)));
       AgentApi api = CommandLine.populateCommand(new AgentApi(), "--web", at.toString());
       assertEquals(
           "the agent at http://" + at + " has not answered in time; it may still do what was asked",
@@ -58,12 +78,12 @@ class HttpCallTest {
     }
   }
 
-  private HttpCall.Answer call(String answer, String body) throws Exception {
+  private AgentHttp.Response call(String answer, String body) throws Exception {
     try (ServerSocket server = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
       CompletableFuture<Void> served = CompletableFuture.runAsync(() -> serve(server, answer));
       HostAndPort at = new HostAndPort("127.0.0.1", server.getLocalPort());
       try {
-        return HttpCall.send(at, null, "/a?b=c", Map.of("X", "y"), body, Duration.ofSeconds(20));
+        return AgentHttp.send(at, null, "/a?b=c", Map.of("X", "y"), body, Duration.ofSeconds(20));
       } finally {
         served.get(20, TimeUnit.SECONDS);
       }
@@ -71,7 +91,8 @@ class HttpCallTest {
   }
 
   private void serve(ServerSocket server, String answer) {
-    try (Socket socket = server.accept()) {
+    try (server;
+        Socket socket = server.accept()) {
       InputStream in = socket.getInputStream();
       StringBuilder request = new StringBuilder();
       while (request.indexOf("\r\n\r\n") < 0) {
