@@ -137,7 +137,8 @@ class LauncherIT {
     Path db = Files.createTempDirectory(folder, "store").resolve("agent.db");
     builder.command().addAll(List.of("agent", "--name", NAME, "--bind=127.0.0.1:0", "--db=" + db));
     Process process = builder.start();
-    try (Agent agent = Agent.of(process)) {
+    Agent agent = Agent.of(process);
+    try {
       agent.await(Pattern.compile(Pattern.quote("gossip - peer " + NAME + " listens on")), TIMEOUT);
       Path proc = Path.of("/proc/" + process.pid());
       Observed observed =
@@ -152,6 +153,8 @@ class LauncherIT {
         assertFalse(line.contains("DbMigrate"), line); // Flyway's progress is not logged.
       }
       return observed;
+    } finally {
+      agent.close();
     }
   }
 
