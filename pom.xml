@@ -42,8 +42,6 @@
     <jol.version>0.17</jol.version>
     <microraft.version>0.9</microraft.version>
     <micrometer.version>1.15.10</micrometer.version>
-    <jna.version>5.19.1</jna.version>
-    <proguard.version>7.10.0</proguard.version>
     <jline.version>3.30.6</jline.version>
     <snakeyaml.version>2.4</snakeyaml.version>
     <jspecify.version>1.0.0</jspecify.version>
@@ -163,16 +161,25 @@
     <dependency>
       <groupId>io.vertx</groupId>
       <artifactId>vertx-jdbc-client</artifactId>
+      <exclusions>
+        <!-- Version 5.2 would add Oracle's JDBC driver to the application. -->
+        <exclusion>
+          <groupId>com.oracle.database.jdbc</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
     </dependency>
     <dependency>
       <groupId>org.xerial</groupId>
       <artifactId>sqlite-jdbc</artifactId>
       <version>${sqlite.version}</version>
     </dependency>
+    <!-- Relocated into the library jar. Optional, so that applications do not inherit it. -->
     <dependency>
       <groupId>org.flywaydb</groupId>
       <artifactId>flyway-core</artifactId>
       <version>${flyway.version}</version>
+      <optional>true</optional>
     </dependency>
 
     <!-- Dashboard. Its scripts and styles are unpacked into our own jar, see below. -->
@@ -272,13 +279,6 @@
       <groupId>info.picocli</groupId>
       <artifactId>picocli</artifactId>
       <version>${picocli.version}</version>
-      <optional>true</optional>
-    </dependency>
-    <!-- To start an agent anew with flags of the JVM: Java itself has no exec. -->
-    <dependency>
-      <groupId>net.java.dev.jna</groupId>
-      <artifactId>jna</artifactId>
-      <version>${jna.version}</version>
       <optional>true</optional>
     </dependency>
     <dependency>
@@ -410,14 +410,6 @@
         </includes>
         <targetPath>META-INF</targetPath>
       </resource>
-      <!-- With which an agent starts itself anew; see Relaunch. -->
-      <resource>
-        <directory>${project.basedir}/deploy</directory>
-        <includes>
-          <include>gossip</include>
-        </includes>
-        <targetPath>io/gossip/cli/agent</targetPath>
-      </resource>
     </resources>
     <plugins>
       <plugin>
@@ -531,10 +523,6 @@
         <configuration>
           <!-- deploy/lint.sh shows them, for newer files. -->
           <showWarnings>false</showWarnings>
-          <compilerArgs>
-            <!-- Classes made at run time for each + of texts take a twentieth of an agent's start. -->
-            <arg>-XDstringConcat=inline</arg>
-          </compilerArgs>
           <annotationProcessorPaths>
             <path>
               <groupId>io.vertx</groupId>
@@ -596,6 +584,8 @@
         <artifactId>maven-jar-plugin</artifactId>
         <version>3.4.2</version>
         <configuration>
+          <!-- Later steps modify the jar in place, so never reuse the previous one. -->
+          <forceCreation>true</forceCreation>
           <archive>
             <manifestEntries>
               <Implementation-Version>${project.version}</Implementation-Version>
@@ -627,6 +617,7 @@
           <trimStackTrace>false</trimStackTrace>
           <systemPropertyVariables>
             <gossip.jar>${project.build.directory}/gossip.jar</gossip.jar>
+            <library.jar>${project.build.directory}/${project.build.finalName}.jar</library.jar>
             <fork>${surefire.forkNumber}</fork>
             <org.slf4j.simpleLogger.defaultLogLevel>warn</org.slf4j.simpleLogger.defaultLogLevel>
             <!-- It warns of each change of members. -->
@@ -642,42 +633,60 @@
           </execution>
         </executions>
       </plugin>
-      <!-- The jar is a module; the build itself stays on the class path. -->
-      <plugin>
-        <groupId>org.moditect</groupId>
-        <artifactId>moditect-maven-plugin</artifactId>
-        <version>1.2.2.Final</version>
-        <executions>
-          <execution>
-            <id>module</id>
-            <phase>package</phase>
-            <goals>
-              <goal>add-module-info</goal>
-            </goals>
-            <configuration>
-              <overwriteExistingFiles>true</overwriteExistingFiles>
-              <jvmVersion>base</jvmVersion>
-              <module>
-                <moduleInfoFile>src/main/module/module-info.java</moduleInfoFile>
-              </module>
-            </configuration>
-          </execution>
-        </executions>
-      </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-shade-plugin</artifactId>
         <version>3.6.2</version>
+        <configuration>
+          <createDependencyReducedPom>false</createDependencyReducedPom>
+        </configuration>
         <executions>
+          <!-- Spring Boot runs Flyway on the application's database if it finds Flyway's classes. -->
           <execution>
-            <phase>package</phase>
+            <id>private-flyway</id>
             <goals>
               <goal>shade</goal>
             </goals>
             <configuration>
-              <!-- Beside the plain jar, never instead of it; gossip.jar is what is needed of this. -->
-              <outputFile>${project.build.directory}/whole.jar</outputFile>
-              <createDependencyReducedPom>false</createDependencyReducedPom>
+              <artifactSet>
+                <includes>
+                  <include>org.flywaydb:flyway-core</include>
+                </includes>
+              </artifactSet>
+              <relocations>
+                <relocation>
+                  <pattern>org.flywaydb</pattern>
+                  <shadedPattern>io.gossip.storage.shaded.flyway</shadedPattern>
+                </relocation>
+              </relocations>
+              <transformers>
+                <transformer implementation="org.apache.maven.plugins.shade.resource.ServicesResourceTransformer"/>
+              </transformers>
+              <filters>
+                <filter>
+                  <artifact>org.flywaydb:*</artifact>
+                  <excludes>
+                    <exclude>META-INF/MANIFEST.MF</exclude>
+                    <!-- install:install-file expects one POM in a jar. -->
+                    <exclude>META-INF/maven/**</exclude>
+                  </excludes>
+                </filter>
+              </filters>
+            </configuration>
+          </execution>
+          <!-- The command line: the library jar and all its dependencies. -->
+          <execution>
+            <id>gossip.jar</id>
+            <goals>
+              <goal>shade</goal>
+            </goals>
+            <configuration>
+              <outputFile>${project.build.directory}/gossip.jar</outputFile>
+              <artifactSet>
+                <excludes>
+                  <exclude>org.flywaydb:flyway-core</exclude>
+                </excludes>
+              </artifactSet>
               <transformers>
                 <transformer implementation="org.apache.maven.plugins.shade.resource.ServicesResourceTransformer"/>
                 <!-- What several libraries bring under one name: all of it. -->
@@ -696,7 +705,6 @@
                     <Implementation-Version>${project.version}</Implementation-Version>
                     <Multi-Release>true</Multi-Release>
                     <Enable-Native-Access>ALL-UNNAMED</Enable-Native-Access>
-                    <Class-Path>sqlite-jdbc.jar</Class-Path>
                   </manifestEntries>
                 </transformer>
               </transformers>
@@ -729,32 +737,29 @@
                     <exclude>io/prometheus/metrics/expositionformats/internal/**</exclude>
                   </excludes>
                 </filter>
-                <!-- For Linux alone; see Relaunch. -->
-                <filter>
-                  <artifact>net.java.dev.jna:jna</artifact>
-                  <includes>
-                    <include>com/sun/jna/linux-x86-64/**</include>
-                    <include>com/sun/jna/linux-aarch64/**</include>
-                    <include>com/sun/jna/*.class</include>
-                    <include>com/sun/jna/internal/**</include>
-                    <include>META-INF/**</include>
-                  </includes>
-                </filter>
-                <!-- SQLite for the systems that most people run; Class-Path finds the others. -->
-                <filter>
-                  <artifact>org.xerial:sqlite-jdbc</artifact>
-                  <excludes>
-                    <exclude>org/sqlite/native/FreeBSD/**</exclude>
-                    <exclude>org/sqlite/native/Linux/arm*/**</exclude>
-                    <exclude>org/sqlite/native/Linux/ppc64/**</exclude>
-                    <exclude>org/sqlite/native/Linux/riscv64/**</exclude>
-                    <exclude>org/sqlite/native/Linux/x86/**</exclude>
-                    <exclude>org/sqlite/native/Linux-Musl/x86/**</exclude>
-                    <exclude>org/sqlite/native/Windows/a*/**</exclude>
-                    <exclude>org/sqlite/native/Windows/x86/**</exclude>
-                  </excludes>
-                </filter>
               </filters>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <!-- The jar is a module; the build itself stays on the class path. -->
+      <plugin>
+        <groupId>org.moditect</groupId>
+        <artifactId>moditect-maven-plugin</artifactId>
+        <version>1.2.2.Final</version>
+        <executions>
+          <execution>
+            <id>module</id>
+            <phase>package</phase>
+            <goals>
+              <goal>add-module-info</goal>
+            </goals>
+            <configuration>
+              <overwriteExistingFiles>true</overwriteExistingFiles>
+              <jvmVersion>base</jvmVersion>
+              <module>
+                <moduleInfoFile>src/main/module/module-info.java</moduleInfoFile>
+              </module>
             </configuration>
           </execution>
         </executions>
@@ -764,39 +769,20 @@
         <artifactId>maven-antrun-plugin</artifactId>
         <version>3.1.0</version>
         <executions>
+          <!-- Moditect leaves the library jar readable only by its owner. -->
           <execution>
-            <id>gossip.jar</id>
+            <id>readable-jar</id>
             <phase>package</phase>
             <goals>
               <goal>run</goal>
             </goals>
             <configuration>
               <target>
-                <exec executable="${java.home}/bin/java" failonerror="true">
-                  <arg file="src/build/JavaClasses.java"/>
-                  <arg file="${project.build.directory}/java.jar"/>
-                </exec>
-                <java classname="proguard.ProGuard" classpathref="maven.plugin.classpath" fork="true"
-                      maxmemory="800m" failonerror="true">
-                  <arg value="-injars"/>
-                  <arg value="'${project.build.directory}/whole.jar'"/>
-                  <arg value="-outjars"/>
-                  <arg value="'${project.build.directory}/gossip.jar'"/>
-                  <arg value="-libraryjars"/>
-                  <arg value="'${project.build.directory}/java.jar'"/>
-                  <arg value="@src/build/proguard.txt"/>
-                </java>
+                <chmod file="${project.build.directory}/${project.build.finalName}.jar" perm="644"/>
               </target>
             </configuration>
           </execution>
         </executions>
-        <dependencies>
-          <dependency>
-            <groupId>com.guardsquare</groupId>
-            <artifactId>proguard-base</artifactId>
-            <version>${proguard.version}</version>
-          </dependency>
-        </dependencies>
       </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>

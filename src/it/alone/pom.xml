@@ -38,10 +38,6 @@
           <artifactId>vertx-web</artifactId>
         </exclusion>
         <exclusion>
-          <groupId>org.flywaydb</groupId>
-          <artifactId>flyway-core</artifactId>
-        </exclusion>
-        <exclusion>
           <groupId>org.xerial</groupId>
           <artifactId>sqlite-jdbc</artifactId>
         </exclusion>

@@ -13,14 +13,13 @@ open module io.gossip {
   requires io.netty.resolver.dns;
   requires io.netty.transport;
   requires java.management;
-  requires java.net.http;
 
   // StorageVerticle
   requires io.vertx.sql.client;
   requires io.vertx.sql.client.jdbc;
   requires java.sql;
   requires org.xerial.sqlitejdbc;
-  requires flyway.core;
+  requires static tools.jackson.databind; // Flyway uses it if the application has it
 
   // WebVerticle
   requires io.vertx.auth.common;
@@ -29,6 +28,7 @@ open module io.gossip {
   // io.gossip.integration
   requires io.vertx.config;
   requires static io.vertx.healthcheck;
+  requires static io.prometheus.metrics.model;
   requires static micrometer.core;
   requires static micrometer.registry.prometheus;
   requires static microraft;
@@ -74,7 +74,48 @@ open module io.gossip {
   exports io.gossip.wire;
 
   provides io.vertx.core.spi.VertxServiceProvider with
-      io.gossip.integration.cluster.GossipClusterManager;
+      io.gossip.integration.cluster.GossipServiceProvider;
   provides io.vertx.config.spi.ConfigStoreFactory with
       io.gossip.integration.config.GossipConfigStoreFactory;
+
+  // The relocated Flyway. A named module ignores service files; JarContentsIT compares the lists.
+  uses io.gossip.storage.shaded.flyway.core.extensibility.Plugin;
+  provides io.gossip.storage.shaded.flyway.core.extensibility.Plugin with
+      io.gossip.storage.shaded.flyway.core.internal.database.h2.H2DatabaseType,
+      io.gossip.storage.shaded.flyway.core.internal.database.sqlite.SQLiteDatabaseType,
+      io.gossip.storage.shaded.flyway.core.internal.database.base.TestContainersDatabaseType,
+      io.gossip.storage.shaded.flyway.core.internal.schemahistory.BaseAppliedMigration,
+      io.gossip.storage.shaded.flyway.core.internal.resource.CoreResourceTypeProvider,
+      io.gossip.storage.shaded.flyway.core.internal.configuration.resolvers.EnvironmentVariableResolver,
+      io.gossip.storage.shaded.flyway.core.internal.configuration.resolvers.EnvironmentProvisionerNone,
+      io.gossip.storage.shaded.flyway.core.internal.configuration.resolvers.PlaceholderPropertyResolver,
+      io.gossip.storage.shaded.flyway.core.internal.proprietaryStubs.CheckCommandExtensionStub,
+      io.gossip.storage.shaded.flyway.core.internal.proprietaryStubs.UndoCommandExtensionStub,
+      io.gossip.storage.shaded.flyway.core.api.migration.baseline.BaselineAppliedMigration,
+      io.gossip.storage.shaded.flyway.core.api.migration.baseline.BaselineMigrationConfigurationExtension,
+      io.gossip.storage.shaded.flyway.core.api.migration.baseline.BaselineMigrationResolver,
+      io.gossip.storage.shaded.flyway.core.api.migration.baseline.BaselineResourceTypeProvider,
+      io.gossip.storage.shaded.flyway.core.internal.proprietaryStubs.LicensingConfigurationExtensionStub,
+      io.gossip.storage.shaded.flyway.core.internal.proprietaryStubs.AuthCommandExtensionStub,
+      io.gossip.storage.shaded.flyway.core.internal.proprietaryStubs.DeployCommandExtensionStub,
+      io.gossip.storage.shaded.flyway.core.internal.proprietaryStubs.InitCommandExtensionStub,
+      io.gossip.storage.shaded.flyway.core.internal.proprietaryStubs.DiffCommandExtensionStub,
+      io.gossip.storage.shaded.flyway.core.internal.proprietaryStubs.ModelCommandExtensionStub,
+      io.gossip.storage.shaded.flyway.core.internal.proprietaryStubs.DiffTextCommandExtensionStub,
+      io.gossip.storage.shaded.flyway.core.internal.proprietaryStubs.GenerateCommandExtensionStub,
+      io.gossip.storage.shaded.flyway.core.internal.proprietaryStubs.PrepareCommandExtensionStub,
+      io.gossip.storage.shaded.flyway.core.internal.proprietaryStubs.PATTokenConfigurationExtensionStub,
+      io.gossip.storage.shaded.flyway.core.internal.proprietaryStubs.OfflinePermitConfigurationExtensionStub,
+      io.gossip.storage.shaded.flyway.core.internal.proprietaryStubs.CherryPickConfigurationExtensionStub,
+      io.gossip.storage.shaded.flyway.core.internal.proprietaryStubs.CherryPickSupportStub,
+      io.gossip.storage.shaded.flyway.core.internal.proprietaryStubs.DryRunSupportStub,
+      io.gossip.storage.shaded.flyway.core.internal.proprietaryStubs.AwsSecretsManagerSupportStub,
+      io.gossip.storage.shaded.flyway.core.internal.proprietaryStubs.DryRunConfigurationExtensionStub,
+      io.gossip.storage.shaded.flyway.core.internal.proprietaryStubs.LicenseSupportStub,
+      io.gossip.storage.shaded.flyway.core.internal.scanner.classpath.ClasspathLocationHandlerImpl,
+      io.gossip.storage.shaded.flyway.core.internal.scanner.filesystem.FilesystemLocationHandler,
+      io.gossip.storage.shaded.flyway.core.internal.NullFlywayTelemetryManager,
+      io.gossip.storage.shaded.flyway.core.internal.proprietaryStubs.ShouldExecuteEvaluatorStub,
+      io.gossip.storage.shaded.flyway.core.internal.proprietaryStubs.ErrorOverrideInitializerStub,
+      io.gossip.storage.shaded.flyway.core.internal.proprietaryStubs.ErrorOverridesSupportStub;
 }

@@ -13,7 +13,9 @@ final class FileTaken extends IOException {
 
   static FileTaken here(Path file) {
     return new FileTaken(
-        file + " is in use by another peer of this process: give each peer a file of its own");
+        file
+            + " is in use by another peer of this process: give each peer a file of its own,"
+            + " or deploy StorageVerticle only once (one instance)");
   }
 
   static FileTaken elsewhere(Path file, Path lock) {

@@ -1,8 +1,10 @@
 package io.gossip.storage;
 
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.Reader;
 import java.io.StringReader;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
@@ -14,19 +16,42 @@ import org.flywaydb.core.api.resource.LoadableResource;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Brings the database of an earlier version up to date. Flyway is handed the scripts: its own scan
- * finds none in a jar without directory entries, and then reports success.
+ * Creates and upgrades the schema with Flyway. The build relocates Flyway into this library's jar,
+ * so the application and its frameworks cannot see it.
+ *
+ * <p>The scripts are listed explicitly: Flyway's own scan finds none in a jar without directory
+ * entries, and then reports success.
  */
 final class Migrations implements ResourceProvider {
+  /** All migration scripts, oldest first. */
+  static final List<String> SCRIPTS =
+      List.of(
+          "V1__peers_and_history.sql",
+          "V2__evidence.sql",
+          "V3__state.sql",
+          "V5__audit.sql",
+          "V6__signing_key.sql",
+          "V7__disagreements.sql");
+
   private final List<LoadableResource> scripts = new ArrayList<>();
 
   private Migrations() throws IOException {
-    for (String name : NewDatabase.MIGRATIONS) {
-      scripts.add(new Script(name, NewDatabase.read(name)));
+    for (String name : SCRIPTS) {
+      scripts.add(new Script(name, read(name)));
     }
   }
 
-  /** Runs those that the database lacks. Blocks. */
+  /** The scripts are not in db/migration, where the application's own Flyway would find them. */
+  private static String read(String script) throws IOException {
+    try (InputStream in = Migrations.class.getResourceAsStream("migration/" + script)) {
+      if (in == null) {
+        throw new IOException("The migration " + script + " is missing from the vertx-gossip jar");
+      }
+      return new String(in.readAllBytes(), StandardCharsets.UTF_8);
+    }
+  }
+
+  /** Applies the pending migrations in one transaction. Blocks. */
   static void apply(DataSource database) throws IOException {
     Flyway.configure(Migrations.class.getClassLoader())
         .dataSource(database)
@@ -34,6 +59,9 @@ final class Migrations implements ResourceProvider {
         // Neither scripts nor classes of the application's own Flyway are ours.
         .locations("classpath:io/gossip/storage/migration")
         .javaMigrationClassProvider(List::of)
+        .skipDefaultCallbacks(true)
+        .loggers("slf4j")
+        .group(true)
         .load()
         .migrate();
   }

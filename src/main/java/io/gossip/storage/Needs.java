@@ -9,8 +9,7 @@ final class Needs {
   static final List<Artifact> SQLITE =
       List.of(
           new Artifact("io.vertx:vertx-jdbc-client:5.0.10", "io.vertx.jdbcclient.JDBCPool"),
-          new Artifact("org.xerial:sqlite-jdbc:3.54.1.0", "org.sqlite.SQLiteDataSource"),
-          new Artifact("org.flywaydb:flyway-core:13.12.0", "org.flywaydb.core.Flyway"));
+          new Artifact("org.xerial:sqlite-jdbc:3.54.1.0", "org.sqlite.SQLiteDataSource"));
 
   private Needs() {}
 

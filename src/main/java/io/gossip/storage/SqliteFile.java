@@ -30,7 +30,7 @@ final class SqliteFile {
 
   /** The newest one: where it was done there is nothing to migrate. */
   private static final String LAST_MIGRATION =
-      NewDatabase.MIGRATIONS.get(NewDatabase.MIGRATIONS.size() - 1);
+      Migrations.SCRIPTS.get(Migrations.SCRIPTS.size() - 1);
 
   /** In the header of the file, where {@code file} and we find it though the rest is damaged. */
   static final int APPLICATION_ID = 0x676f7373; // "goss"
@@ -259,18 +259,14 @@ final class SqliteFile {
     }
   }
 
-  /** Whether all migrations were done; a new file is marked as ours, and they are done here. */
-  private boolean migrated() throws SQLException, IOException {
+  /** Whether all migrations were done; a new file is marked as ours. */
+  private boolean migrated() throws SQLException {
     try (Connection connection = writer().getConnection();
         Statement statement = connection.createStatement()) {
       String known = "select count(*) from sqlite_master where name = '" + HISTORY_TABLE + "'";
       if (text(statement, known).equals("0")) {
         mark(statement);
-        if (!text(statement, "select count(*) from sqlite_master").equals("0")) {
-          return false;
-        }
-        NewDatabase.fill(statement);
-        return true;
+        return false;
       }
       String newest =
           "select count(*) from "

@@ -34,10 +34,9 @@ final class SqliteLibrary {
     }
     if (!packed()) {
       throw new IOException(
-          "there is no SQLite for "
+          "sqlite-jdbc has no native library for "
               + OSInfo.getNativeLibFolderPathForCurrentOS()
-              + " in this program: put Maven's org.xerial:sqlite-jdbc beside gossip.jar, named"
-              + " sqlite-jdbc.jar");
+              + ": provide one with -Dorg.sqlite.lib.path, or use the storage kind \"file\"");
     }
     Files.createDirectories(folder);
     System.setProperty(FOLDER, folder.toString());
@@ -84,7 +83,7 @@ final class SqliteLibrary {
     return List.of(options.split(",")).contains("noexec");
   }
 
-  /** Whether the class path has a library for this system; gossip.jar has those of the usual. */
+  /** Whether the class path has a library for this system. */
   static boolean packed() {
     return LibraryLoaderUtil.hasNativeLib(
         LibraryLoaderUtil.getNativeLibResourcePath(), LibraryLoaderUtil.getNativeLibName());

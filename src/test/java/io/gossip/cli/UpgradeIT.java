@@ -11,25 +11,27 @@ import java.sql.Statement;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
-/** The runnable jar, not the classes, on the database of the first release. */
+/** The runnable jar, not the classes, on the database of each release. */
 @Timeout(120)
 @SuppressWarnings("try") // closing an agent waits for its process
 class UpgradeIT {
-  private static final Path RELEASED = Path.of("src/test/resources/released/schema-3.sql");
+  private static final Path RELEASED = Path.of("src/test/resources/released");
 
   @TempDir private Path folder;
 
-  @Test
-  void itKeepsWhatWasStoredAndStoresWhatIsNew() throws Exception {
+  @ParameterizedTest
+  @ValueSource(strings = {"schema-3.sql", "schema-7.sql"})
+  void itKeepsWhatWasStoredAndStoresWhatIsNew(String dump) throws Exception {
     try (Connection database = open();
         Statement statement = database.createStatement()) {
-      statement.executeUpdate(Files.readString(RELEASED));
+      statement.executeUpdate(Files.readString(RELEASED.resolve(dump)));
     }
-    String oldEvents = "select run || seq || type from events order by id limit 9";
+    String oldEvents = "select run || seq || type from events order by id";
     List<String> history = column(oldEvents);
     Files.writeString(folder.resolve("a.json"), "{\"storage\": {\"historyDays\": 36500}}");
 
@@ -46,7 +48,7 @@ class UpgradeIT {
               .toList());
     }
 
-    assertEquals(history, column(oldEvents));
+    assertEquals(history, column(oldEvents + " limit " + history.size()));
     assertEquals(
         List.of("ann about", "ann load", "ann new"),
         column("select peer || ' ' || key from state where key not like 'gossip.%' order by key"));

@@ -21,7 +21,6 @@ class LicencesIT {
         "Micrometer",
         "Gil Tene", // HdrHistogram
         "Red Gate Software", // Flyway
-        "Java Native Access",
         "David Crawshaw", // SQLite's driver
         "QOS.ch", // SLF4J
         "Jackson JSON processor",

@@ -32,8 +32,7 @@ class NeedsTest {
   @ParameterizedTest
   @CsvSource({
     "vertx-jdbc-client, io.vertx:vertx-jdbc-client:",
-    "sqlite-jdbc, org.xerial:sqlite-jdbc:",
-    "flyway-core, org.flywaydb:flyway-core:"
+    "sqlite-jdbc, org.xerial:sqlite-jdbc:"
   })
   void aMissingLibraryIsNamed(String jar, String named) throws Exception {
     String said = startedWithout("sqlite", jar);
@@ -88,8 +87,7 @@ class NeedsTest {
     assertEquals(
         List.of(
             "io.vertx:vertx-jdbc-client:" + version(pom, "vertx"),
-            "org.xerial:sqlite-jdbc:" + version(pom, "sqlite"),
-            "org.flywaydb:flyway-core:" + version(pom, "flyway")),
+            "org.xerial:sqlite-jdbc:" + version(pom, "sqlite")),
         Needs.SQLITE.stream().map(Needs.Artifact::name).toList());
   }
 

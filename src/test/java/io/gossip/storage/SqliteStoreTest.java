@@ -258,14 +258,13 @@ class SqliteStoreTest extends PeerStoreContract {
     assertEquals(List.of(plain("b", MemberState.ALIVE, 1)), await(store.peers()));
   }
 
-  /** Flyway, whose classes take long to load, is asked only for files of earlier versions. */
   @Test
   void aNewFileIsAsFlywayWouldHaveMadeIt() throws Exception {
     Path folder = Path.of("src/main/resources/io/gossip/storage/migration");
     try (Stream<Path> migrations = Files.list(folder)) {
       assertEquals(
           migrations.map(file -> file.getFileName().toString()).sorted().toList(),
-          NewDatabase.MIGRATIONS);
+          Migrations.SCRIPTS);
     }
     Path theirs = this.folder.resolve("flyway.db");
     flyway(theirs).migrate();
@@ -298,6 +297,20 @@ class SqliteStoreTest extends PeerStoreContract {
             old,
             "select name, (select count(*) from audit), (select count(*) from disagreements)"
                 + " from identity"));
+  }
+
+  /** A future migration validates the history first. */
+  @Test
+  void flywayAcceptsTheHistoryThatTheSecondReleaseWrote() throws Exception {
+    Path old = folder.resolve("old.db");
+    try (Connection connection = java.sql.DriverManager.getConnection("jdbc:sqlite:" + old);
+        Statement statement = connection.createStatement()) {
+      statement.executeUpdate(
+          Files.readString(Path.of("src/test/resources/released/schema-7.sql")));
+    }
+    Migrations.apply(new SqliteFile(old).writer());
+    flyway(old).validate();
+    assertEquals(List.of("about", "load"), rows(old, "select key from state order by key"));
   }
 
   private static Flyway flyway(Path file) {
