@@ -61,7 +61,8 @@ final class BusDoor {
           new IllegalStateException(
               "another peer serves "
                   + addresses.prefix()
-                  + " in this Vert.x; set address, which each of several peers needs for itself"));
+                  + " in this Vert.x; set address to run several peers, or deploy GossipVerticle"
+                  + " only once (one instance)"));
     }
     serve(addresses.list(), this::list);
     serve(addresses.join(), this::join);

@@ -53,6 +53,7 @@ public final class GossipNode {
   private final List<NodeListener> listeners = new ArrayList<>();
   private final UserState userState;
   private final MonotonicClock clock;
+  private final NodeResources resources;
   private final String run = HexFormat.of().toHexDigits(SECURE.nextLong());
   private final NodeCommands commands = new NodeCommands(this);
   private final NodeState state = new NodeState(this);
@@ -84,7 +85,13 @@ public final class GossipNode {
    */
   public GossipNode(
       Vertx vertx, GossipOptions options, NodeListener listener, UserState userState) {
-    this(vertx, options, listener, userState, new MonotonicClock());
+    this(
+        vertx,
+        options,
+        listener,
+        userState,
+        new MonotonicClock(),
+        new GossipVerticle.SocketAndTimer(vertx));
   }
 
   /** A node of a host with this clock. */
@@ -93,7 +100,9 @@ public final class GossipNode {
       GossipOptions options,
       NodeListener listener,
       UserState userState,
-      MonotonicClock clock) {
+      MonotonicClock clock,
+      NodeResources resources) {
+    this.resources = resources;
     this.vertx = vertx;
     this.clock = clock;
     this.options = new GossipOptions(options);
@@ -162,9 +171,11 @@ public final class GossipNode {
 
   private Future<Void> startHere(Memory memory, NodeKeys keys) {
     needStarting();
-    parts = NodeParts.of(vertx, context, clock, options, protocol, keys, listeners, userState);
+    parts =
+        NodeParts.of(
+            vertx, context, clock, resources, options, protocol, keys, listeners, userState);
     ProtocolConfig budget = ProtocolConfigs.without(parts.packets().overhead(), protocol);
-    start = new NodeStart(vertx, context, options, parts);
+    start = new NodeStart(vertx, context, options, parts, resources);
     return start
         .steps(memory)
         .compose(

@@ -2,14 +2,23 @@ package io.gossip.node;
 
 import io.gossip.bus.Addresses;
 import io.gossip.bus.LocalBus;
+import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.VerticleBase;
+import io.vertx.core.Vertx;
+import io.vertx.core.datagram.DatagramSocket;
+import io.vertx.core.datagram.DatagramSocketOptions;
 import java.util.List;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A peer on the event bus: publishes what its node sees and serves what the contract §2 says.
  * Deploy one instance for each peer; several in one Vert.x differ in the option {@code address}.
+ *
+ * <p>The verticle owns a {@link DatagramSocket}, which carries all probes and gossip, and a
+ * periodic timer, which drives the protocol period. It publishes membership changes on {@code
+ * gossip.members}.
  */
 public final class GossipVerticle extends VerticleBase {
   private final UserState userState;
@@ -58,7 +67,9 @@ public final class GossipVerticle extends VerticleBase {
     Addresses addresses = new Addresses(options.getAddress());
     LocalBus bus = new LocalBus(vertx);
     BusListener listener = new BusListener(bus, addresses);
-    node = new GossipNode(vertx, options, listener, userState);
+    node =
+        new GossipNode(
+            vertx, options, listener, userState, new MonotonicClock(), new SocketAndTimer(vertx));
     listeners.forEach(node::listen);
     listener.answerThrough(node);
     door = new BusDoor(vertx, bus, addresses, node);
@@ -67,6 +78,7 @@ public final class GossipVerticle extends VerticleBase {
 
   private Future<Void> open(LocalBus bus, Addresses addresses) {
     return door.open()
+        .compose(served -> RelayClaim.takeOver(context, options))
         .compose(served -> node.start(memory(bus, addresses)))
         .recover(problem -> door.close().transform(closed -> Future.<Void>failedFuture(problem)));
   }
@@ -96,5 +108,44 @@ public final class GossipVerticle extends VerticleBase {
   /** The node behind this verticle; {@code null} before the start. */
   public GossipNode node() {
     return node;
+  }
+
+  /**
+   * The peer's socket and timer. The node opens them during {@link #start()} and closes them during
+   * {@link #stop()}, after it has announced its leave. A standalone node uses this class too.
+   */
+  static final class SocketAndTimer implements NodeResources {
+    private final Vertx vertx;
+    private @Nullable DatagramSocket socket;
+    private long timer = -1;
+
+    SocketAndTimer(Vertx vertx) {
+      this.vertx = vertx;
+    }
+
+    @Override
+    public DatagramSocket openSocket(DatagramSocketOptions options) {
+      socket = vertx.createDatagramSocket(options);
+      return socket;
+    }
+
+    @Override
+    public Future<Void> closeSocket() {
+      return socket == null ? Future.succeededFuture() : socket.close();
+    }
+
+    @Override
+    public void startTimer(long delayMillis, long periodMillis, Runnable tick) {
+      // Vert.x runs each tick on a duplicate context; listeners expect the node's own.
+      Context context = vertx.getOrCreateContext();
+      timer =
+          vertx.setPeriodic(
+              delayMillis, periodMillis, id -> context.runOnContext(now -> tick.run()));
+    }
+
+    @Override
+    public void cancelTimer() {
+      vertx.cancelTimer(timer);
+    }
   }
 }

@@ -72,7 +72,8 @@ final class MonotonicClock {
     return ahead;
   }
 
-  private long elapsed() {
+  /** Real milliseconds since the start, as Vert.x timers count them. */
+  long elapsed() {
     return (nanos.getAsLong() - startNanos) / 1_000_000;
   }
 }

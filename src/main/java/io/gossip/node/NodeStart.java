@@ -29,14 +29,21 @@ final class NodeStart {
   private final Context context;
   private final GossipOptions options;
   private final NodeParts parts;
+  private final NodeResources resources;
   private Future<PortPair> binding;
   private boolean closed;
 
-  NodeStart(Vertx vertx, Context context, GossipOptions options, NodeParts parts) {
+  NodeStart(
+      Vertx vertx,
+      Context context,
+      GossipOptions options,
+      NodeParts parts,
+      NodeResources resources) {
     this.vertx = vertx;
     this.context = context;
     this.options = options;
     this.parts = parts;
+    this.resources = resources;
   }
 
   /** What the steps led to. */
@@ -64,7 +71,12 @@ final class NodeStart {
     needOpen();
     binding =
         PortPair.bind(
-            vertx, host, options.getPort(), parts.inbound()::accept, parts.packets()::received);
+            vertx,
+            resources,
+            host,
+            options.getPort(),
+            parts.inbound()::accept,
+            parts.packets()::received);
     return binding;
   }
 

@@ -26,15 +26,17 @@ record PortPair(NetServer server, PacketSocket socket, int port) {
   /** Binds TCP first, then UDP where TCP is; for port 0 again elsewhere if UDP is taken there. */
   static Future<PortPair> bind(
       Vertx vertx,
+      NodeResources resources,
       InetAddress host,
       int port,
       Handler<NetSocket> streams,
       PacketSocket.Receiver packets) {
-    return attempt(vertx, host, port, streams, packets, port == 0 ? ATTEMPTS : 1);
+    return attempt(vertx, resources, host, port, streams, packets, port == 0 ? ATTEMPTS : 1);
   }
 
   private static Future<PortPair> attempt(
       Vertx vertx,
+      NodeResources resources,
       InetAddress host,
       int port,
       Handler<NetSocket> streams,
@@ -47,7 +49,7 @@ record PortPair(NetServer server, PacketSocket socket, int port) {
         .recover(taken -> Future.failedFuture(explained("TCP", host, port, taken)))
         .compose(
             listening ->
-                PacketSocket.bind(vertx, host, server.actualPort(), packets)
+                PacketSocket.bind(vertx, resources, host, server.actualPort(), packets)
                     .recover(
                         taken ->
                             Future.failedFuture(explained("UDP", host, server.actualPort(), taken)))
@@ -60,7 +62,13 @@ record PortPair(NetServer server, PacketSocket socket, int port) {
                                     closed ->
                                         attempts > 1
                                             ? attempt(
-                                                vertx, host, port, streams, packets, attempts - 1)
+                                                vertx,
+                                                resources,
+                                                host,
+                                                port,
+                                                streams,
+                                                packets,
+                                                attempts - 1)
                                             : Future.failedFuture(taken))));
   }
 

@@ -14,10 +14,8 @@ import io.gossip.peer.Peer;
 import io.gossip.peer.PeerCodecs;
 import io.gossip.peer.PeerConfig;
 import io.gossip.peer.ViewAgreement;
-import io.gossip.protocol.Identity;
 import io.gossip.protocol.Ties;
 import io.gossip.serf.IncomingQuery;
-import io.gossip.wire.Interned;
 import io.gossip.wire.MessageCodec;
 import io.gossip.wire.SerfCodec;
 import io.vertx.core.Future;
@@ -40,8 +38,6 @@ final class RunningPeer {
 
   /** A join waits for the group's state for so long. */
   private static final long STATE_MILLIS = 1_000;
-
-  private static final Interned<Identity> IDENTITIES = new Interned<>();
 
   private final String run;
   private final NodeParts parts;
@@ -74,7 +70,6 @@ final class RunningPeer {
             random,
             new PeerCodecs(new MessageCodec(), tags, new SerfCodec()),
             parts.keys());
-    peer.sharing(RunningPeer::shared);
     prepared.accept(peer);
     if (parts.carried().anything()) {
       peer.carry(parts.carried()::local);
@@ -84,17 +79,6 @@ final class RunningPeer {
     state = new RunningState(peer, effects, parts, config.name());
     parts.inputs().attach(peer, effects);
     peer.start(now(), effects);
-  }
-
-  /** With the other peers of this process, of whom many may hold the same of a member. */
-  private static Identity shared(Identity said) {
-    return IDENTITIES.one(
-        new Identity(
-            Interned.text(said.name()),
-            said.address(),
-            said.meta(),
-            said.versions(),
-            said.signature()));
   }
 
   MemberList members() {

@@ -8,8 +8,9 @@ import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 
 /**
- * All wakeups of one peer behind a single Vert.x timer. Wakeups of the same millisecond come in the
- * order in which they were asked for. Used on the node's context only.
+ * All wakeups of one peer: the protocol period from the periodic timer, and deadlines from a single
+ * one-shot timer. Deadlines of the same millisecond fire in the order in which they were requested.
+ * Used on the node's context only.
  */
 final class WakeupQueue {
   private record Due(long at, long order, Wakeup wakeup) {}
@@ -23,12 +24,14 @@ final class WakeupQueue {
       new PriorityQueue<>(Comparator.comparingLong(Due::at).thenComparingLong(Due::order));
   private final Vertx vertx;
   private final MonotonicClock clock;
+  private final ProtocolPeriod period;
   private final Consumer<Wakeup> woken;
   private final LongConsumer lagged;
   private final LongConsumer late;
   private long order;
   private long timer = NONE;
   private long timerAt;
+  private long reportedAt;
   private boolean firing;
   private boolean closed;
 
@@ -39,11 +42,13 @@ final class WakeupQueue {
   WakeupQueue(
       Vertx vertx,
       MonotonicClock clock,
+      ProtocolPeriod period,
       Consumer<Wakeup> woken,
       LongConsumer lagged,
       LongConsumer late) {
     this.vertx = vertx;
     this.clock = clock;
+    this.period = period;
     this.woken = woken;
     this.lagged = lagged;
     this.late = late;
@@ -52,6 +57,18 @@ final class WakeupQueue {
   /** At the earliest in the next millisecond, so that no chain of wakeups can hold the loop. */
   void add(long millis, Wakeup wakeup) {
     long pause = Math.max(1, millis);
+    if (wakeup instanceof Wakeup.ProbeDue) {
+      // The core requests each period separately; the periodic timer serves all these requests.
+      if (!closed) {
+        period.start(
+            pause,
+            () -> {
+              reportDelay(clock.ticks());
+              woken.accept(wakeup);
+            });
+      }
+      return;
+    }
     long now = clock.ticks();
     long at = pause > Long.MAX_VALUE - now ? Long.MAX_VALUE : now + pause;
     queue.add(new Due(at, order++, wakeup));
@@ -66,6 +83,7 @@ final class WakeupQueue {
   void close() {
     closed = true;
     queue.clear();
+    period.stop();
     disarm();
   }
 
@@ -86,18 +104,24 @@ final class WakeupQueue {
     }
   }
 
+  /** A pause delays both timers. The first to fire reports all of it, before any wakeup runs. */
+  private void reportDelay(long now) {
+    Due first = queue.peek();
+    long overdue = Math.max(period.overdueMillis(), first == null ? 0 : now - first.at());
+    long delay = Math.min(overdue, now - reportedAt);
+    reportedAt = now;
+    late.accept(delay);
+    if (delay >= LAG_MILLIS) {
+      lagged.accept(delay);
+    }
+  }
+
   private void fire() {
     timer = NONE;
     firing = true;
     try {
       long now = clock.ticks();
-      Due first = queue.peek();
-      if (first != null) {
-        late.accept(Math.max(0, now - first.at()));
-      }
-      if (first != null && now - first.at() >= LAG_MILLIS) {
-        lagged.accept(now - first.at());
-      }
+      reportDelay(now);
       while (!queue.isEmpty() && queue.peek().at() <= now) {
         woken.accept(queue.poll().wakeup());
       }

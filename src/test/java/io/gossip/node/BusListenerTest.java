@@ -100,7 +100,13 @@ class BusListenerTest {
     AtomicLong nanos = new AtomicLong();
     MonotonicClock clock = new MonotonicClock(() -> 7_000, nanos::get);
     listener.answerThrough(
-        new GossipNode(vertx, LoopbackPeers.quick("a"), event -> {}, UserState.NONE, clock));
+        new GossipNode(
+            vertx,
+            LoopbackPeers.quick("a"),
+            event -> {},
+            UserState.NONE,
+            clock,
+            new GossipVerticle.SocketAndTimer(vertx)));
     List<JsonObject> conflicts = heard(Addresses.DEFAULT.conflict());
     listener.conflicted("b", THERE, RIVAL);
     nanos.set(TimeUnit.MILLISECONDS.toNanos(999));

@@ -53,6 +53,7 @@ final class LonePeer {
         vertx,
         vertx.getOrCreateContext(),
         clock,
+        new GossipVerticle.SocketAndTimer(vertx),
         options,
         options.toProtocolConfig(),
         new NodeKeys(Keyring.off(), null),

@@ -15,17 +15,23 @@ import io.vertx.core.metrics.MetricsOptions;
 import io.vertx.core.net.SocketAddress;
 import io.vertx.core.spi.metrics.DatagramSocketMetrics;
 import io.vertx.core.spi.metrics.VertxMetrics;
+import io.vertx.launcher.application.VertxApplication;
 import java.net.BindException;
 import java.net.DatagramSocket;
 import java.net.InetAddress;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
 
 /** Datagrams by themselves, and what the metrics of Vert.x say of them. */
 @Timeout(60)
@@ -33,6 +39,7 @@ class PacketSocketTest {
   private static final InetAddress LOOPBACK = InetAddress.getLoopbackAddress();
 
   private final List<String> measured = new CopyOnWriteArrayList<>();
+  private final AtomicBoolean failNextRead = new AtomicBoolean();
   private final Vertx vertx =
       Vertx.builder()
           .with(new VertxOptions().setMetricsOptions(new MetricsOptions().setEnabled(true)))
@@ -47,9 +54,8 @@ class PacketSocketTest {
   @Test
   void whoMeasuresVertxSeesPacketsAsThoseOfAnyOtherSocket() throws Exception {
     BlockingQueue<byte[]> received = new LinkedBlockingQueue<>();
-    PacketSocket to =
-        await(PacketSocket.bind(vertx, LOOPBACK, 0, (datagram, from) -> received.add(datagram)));
-    PacketSocket from = await(PacketSocket.bind(vertx, LOOPBACK, 0, (datagram, sender) -> {}));
+    PacketSocket to = await(bind(0, (datagram, from) -> received.add(datagram)));
+    PacketSocket from = await(bind(0, (datagram, sender) -> {}));
     int there = to.address().getPort();
     int here = from.address().getPort();
     byte[] datagram = {1, 2, 3};
@@ -72,11 +78,59 @@ class PacketSocketTest {
   void aPortThatIsTakenIsLeftToItsOwner() throws Exception {
     try (DatagramSocket owner = new DatagramSocket(0, LOOPBACK)) {
       int port = owner.getLocalPort();
-      assertThrows(
-          BindException.class,
-          () -> await(PacketSocket.bind(vertx, LOOPBACK, port, (datagram, from) -> {})));
+      assertThrows(BindException.class, () -> await(bind(port, (datagram, from) -> {})));
     }
     assertTrue(measured.stream().noneMatch(said -> said.startsWith("listens")));
+  }
+
+  @Test
+  void reopensThePortAfterAReadError() throws Exception {
+    BlockingQueue<byte[]> received = new LinkedBlockingQueue<>();
+    PacketSocket to = await(bind(0, (datagram, from) -> received.add(datagram)));
+    PacketSocket from = await(bind(0, (datagram, sender) -> {}));
+    MemberAddress target = MemberAddress.of(LOOPBACK, to.address().getPort());
+    failNextRead.set(true);
+    await(from.send(target, new byte[] {1}));
+    Waiting.until(
+        vertx,
+        20,
+        () -> Future.succeededFuture(measured),
+        all -> Collections.frequency(all, "listens on " + target.port()) == 2);
+    await(from.send(target, new byte[] {2}));
+    assertArrayEquals(new byte[] {2}, received.poll(20, TimeUnit.SECONDS));
+  }
+
+  /** Netty chooses its allocator once, so this needs a separate JVM. */
+  @Test
+  void refusesTheUnpooledAllocator(@TempDir Path folder) throws Exception {
+    Path log = folder.resolve("log");
+    Process peer =
+        new ProcessBuilder(
+                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                "-Dio.netty.allocator.type=unpooled",
+                "-cp",
+                System.getProperty("java.class.path"),
+                VertxApplication.class.getName(),
+                GossipVerticle.class.getName(),
+                "-conf",
+                "{\"host\":\"127.0.0.1\",\"port\":0,\"storage\":false}")
+            .redirectErrorStream(true)
+            .redirectOutput(log.toFile())
+            .start();
+    try {
+      assertTrue(peer.waitFor(50, TimeUnit.SECONDS), "the peer must not start");
+    } finally {
+      peer.destroyForcibly();
+    }
+    String output = Files.readString(log);
+    assertTrue(
+        output.contains("io.netty.allocator.type must be adaptive or pooled, was unpooled"),
+        output);
+  }
+
+  private Future<PacketSocket> bind(int port, PacketSocket.Receiver receiver) {
+    return PacketSocket.bind(
+        vertx, new GossipVerticle.SocketAndTimer(vertx), LOOPBACK, port, receiver);
   }
 
   /** Writes down what sockets tell. */
@@ -91,6 +145,9 @@ class PacketSocketTest {
 
         @Override
         public void bytesRead(Void socket, SocketAddress remote, long bytes) {
+          if (failNextRead.getAndSet(false)) {
+            throw new IllegalStateException("injected read error");
+          }
           measured.add(bytes + " bytes from " + remote.port());
         }
 

@@ -21,6 +21,8 @@ import org.junit.jupiter.api.Timeout;
 class WakeupQueueTest {
   private final Vertx vertx = Vertx.vertx();
   private final MonotonicClock clock = new MonotonicClock();
+  private final ProtocolPeriod period =
+      new ProtocolPeriod(new GossipVerticle.SocketAndTimer(vertx), clock, 1_000);
   private final List<Long> woken = new ArrayList<>();
   private final List<Long> at = new ArrayList<>();
   private final List<Long> lags = new ArrayList<>();
@@ -94,10 +96,12 @@ class WakeupQueueTest {
     vertx.runOnContext(
         now -> {
           WakeupQueue queue =
-              new WakeupQueue(vertx, clock, wakeup -> woken.add(1L), lag -> {}, late -> {});
+              new WakeupQueue(vertx, clock, period, wakeup -> woken.add(1L), lag -> {}, late -> {});
           queue.add(5, new Wakeup.ProbeDue());
+          queue.add(5, new Wakeup.PingLate(1));
           queue.close();
           queue.add(5, new Wakeup.ProbeDue());
+          queue.add(5, new Wakeup.PingLate(1));
           vertx.setTimer(50, over -> later.complete());
         });
     later.future().await(5, TimeUnit.SECONDS);
@@ -114,6 +118,7 @@ class WakeupQueueTest {
         new WakeupQueue(
             timers.vertx(),
             new MonotonicClock(() -> 0, () -> TimeUnit.MILLISECONDS.toNanos(millis.get())),
+            period,
             wakeup -> woken.add(((Wakeup.PingLate) wakeup).seqNo()),
             lags::add,
             late::add);
@@ -148,6 +153,7 @@ class WakeupQueueTest {
                 new WakeupQueue(
                     vertx,
                     clock,
+                    period,
                     wakeup -> {
                       woken.add(((Wakeup.PingLate) wakeup).seqNo());
                       at.add(clock.now());
