@@ -7,9 +7,7 @@ import io.gossip.integration.cluster.GossipClusterManager;
 import io.gossip.integration.cluster.GossipClusterOptions;
 import io.gossip.integration.cluster.PostgresAgreement;
 import io.gossip.storage.StorageOptions;
-import io.gossip.storage.StorageVerticle;
 import io.gossip.web.WebOptions;
-import io.gossip.web.WebVerticle;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.VertxOptions;
@@ -27,21 +25,11 @@ final class Clustering {
 
   static Future<Vertx> withDashboard(GossipClusterOptions options, String file, int port) {
     // tag::relay[]
-    GossipClusterManager manager =
-        new GossipClusterManager(options)
-            .before(
-                new StorageVerticle(new StorageOptions().setFile(file))); // if it shall remember
+    options.setStorage(new StorageOptions().setFile(file)).setWeb(new WebOptions().setPort(port));
     return Vertx.builder()
-        .withClusterManager(manager)
+        .withClusterManager(new GossipClusterManager(options))
         .buildClustered()
-        .compose(vertx -> vertx.deployVerticle(manager.relay()).map(vertx))
-        .compose(
-            vertx ->
-                vertx
-                    .deployVerticle(new WebVerticle(new WebOptions().setPort(port)))
-                    .onSuccess(
-                        id -> GossipClient.create(vertx).group().onChange(System.out::println))
-                    .map(vertx));
+        .onSuccess(vertx -> GossipClient.create(vertx).group().onChange(System.out::println));
     // end::relay[]
   }
 

@@ -9,6 +9,8 @@ import io.gossip.integration.cluster.GossipClusterOptions;
 import io.gossip.integration.cluster.Managers;
 import io.gossip.interop.LoopbackPorts;
 import io.gossip.node.GossipOptions;
+import io.gossip.node.Waiting;
+import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.VertxOptions;
 import io.vertx.core.eventbus.EventBusOptions;
@@ -135,8 +137,17 @@ class ClusteringTest {
         HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + port + "/api/v1/members"))
             .timeout(Duration.ofSeconds(10))
             .build();
+    HttpClient http = HttpClient.newHttpClient();
     String answer =
-        HttpClient.newHttpClient().send(request, HttpResponse.BodyHandlers.ofString()).body();
+        Waiting.until(
+            started.get(0),
+            20,
+            () ->
+                Future.fromCompletionStage(
+                        http.sendAsync(request, HttpResponse.BodyHandlers.ofString()))
+                    .map(HttpResponse::body)
+                    .otherwise(""),
+            body -> !body.isEmpty());
     assertEquals(2, new JsonObject(answer).getJsonArray("members").size());
     assertTrue(Files.exists(Path.of(store)));
   }

@@ -48,7 +48,7 @@ class LayersTest {
           entry("sim", Set.of("peer", "protocol", "serf", "state", "message", "member", "wire")),
           entry("web", Set.of("client", "bus", "member")),
           entry("integration", Set.of("client", "bus", "member")),
-          entry(CLUSTER, Set.of("node", "bus", "member")),
+          entry(CLUSTER, Set.of("node", "storage", "web", "bus", "member")),
           entry("bench", Set.of(CLUSTER, "node", "client", "bus", "member")),
           entry(
               "cli",

@@ -1,9 +1,13 @@
 package io.gossip.integration.cluster;
 
 import io.gossip.node.GossipNode;
+import io.gossip.web.WebOptions;
+import io.gossip.web.WebVerticle;
 import io.vertx.core.Completable;
 import io.vertx.core.Deployable;
+import io.vertx.core.DeploymentOptions;
 import io.vertx.core.Future;
+import io.vertx.core.VerticleBase;
 import io.vertx.core.Vertx;
 import io.vertx.core.internal.VertxBootstrap;
 import io.vertx.core.shareddata.AsyncMap;
@@ -21,6 +25,8 @@ import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Clusters the event bus of Vert.x by gossip, without a data grid:
@@ -41,6 +47,8 @@ import org.jspecify.annotations.Nullable;
  * Vert.x.
  */
 public final class GossipClusterManager implements ClusterManager {
+  private static final Logger LOG = LoggerFactory.getLogger(GossipClusterManager.class);
+
   /** The version that this library is tested with. */
   private static final String MICRORAFT = "0.9";
 
@@ -54,6 +62,7 @@ public final class GossipClusterManager implements ClusterManager {
   private @Nullable RegistrationListener selector;
   private @Nullable NodeListener listener;
   private volatile @Nullable ClusterNode node;
+  private volatile @Nullable ManagedRelay relay;
 
   /**
    * With the options of the file that the system property {@code vertx.gossip.config} names, or of
@@ -87,12 +96,24 @@ public final class GossipClusterManager implements ClusterManager {
   }
 
   /**
-   * A verticle for the clustered Vert.x, which serves there what the peer and its store serve:
-   * {@code GossipClient}, the dashboard and all integrations work as if the peer were deployed
-   * there.
+   * A verticle that makes the peer's event bus API available in another Vert.x instance. The
+   * clustered instance does not need it: the manager runs a relay there itself, and deploying this
+   * verticle only waits for that relay.
    */
   public Deployable relay() {
-    return new GossipRelay(() -> node().peer(), () -> agreement);
+    return new VerticleBase() {
+      @Override
+      public Future<?> start() {
+        ManagedRelay running = relay;
+        return running != null && vertx.equals(application)
+            ? running.ready()
+            : vertx.deployVerticle(newRelay());
+      }
+    };
+  }
+
+  private GossipRelay newRelay() {
+    return new GossipRelay(node().peer(), () -> agreement);
   }
 
   /**
@@ -169,9 +190,11 @@ public final class GossipClusterManager implements ClusterManager {
       done.succeed();
     } else {
       Agreement used = agreement;
+      ManagedRelay running = relay;
+      Future<Void> stopped = running == null ? Future.succeededFuture() : running.stop();
       // An application's own may throw, too, and above all if it has never begun.
-      Future.succeededFuture()
-          .compose(now -> used == null ? Future.succeededFuture() : used.leave())
+      stopped
+          .transform(now -> used == null ? Future.succeededFuture() : used.leave())
           .timeout(HAND_OVER_MILLIS, TimeUnit.MILLISECONDS)
           .transform(any -> joined.peer().leave())
           .onComplete(done);
@@ -208,7 +231,34 @@ public final class GossipClusterManager implements ClusterManager {
 
   @Override
   public void setNodeInfo(NodeInfo info, Completable<Void> done) {
-    node().info(info, done);
+    if (relay != null) {
+      node().info(info, done);
+      return;
+    }
+    // The first call is the last step in the start of the event bus.
+    Vertx vertx = Objects.requireNonNull(application, "init");
+    ManagedRelay starting = new ManagedRelay(vertx, node().peer(), newRelay());
+    Future.<Void>future(announced -> node().info(info, announced))
+        .onFailure(done::fail)
+        .onSuccess(
+            announced -> {
+              relay = starting;
+              starting
+                  .startAfter(done::succeed)
+                  .onFailure(cause -> LOG.error("Cannot relay the peer to the event bus", cause))
+                  .onSuccess(ready -> deployDashboard(vertx, node().peer()));
+            });
+  }
+
+  private static void deployDashboard(Vertx vertx, InnerPeer peer) {
+    WebOptions web = peer.options().getWeb();
+    if (web != null) {
+      vertx
+          .deployVerticle(
+              () -> new WebVerticle(new WebOptions(web).setAddress(peer.addresses().prefix())),
+              new DeploymentOptions())
+          .onFailure(cause -> LOG.error("Cannot start the dashboard (option web)", cause));
+    }
   }
 
   @Override

@@ -4,9 +4,13 @@ import io.gossip.bus.JsonText;
 import io.gossip.bus.OptionRule;
 import io.gossip.integration.cluster.raft.Settings;
 import io.gossip.node.GossipOptions;
+import io.gossip.storage.StorageOptions;
+import io.gossip.web.WebOptions;
 import io.vertx.codegen.annotations.DataObject;
 import io.vertx.codegen.json.annotations.JsonGen;
 import io.vertx.core.json.JsonObject;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * How a clustered Vert.x finds the others. Setters name the field, the rule and the value they
@@ -24,6 +28,8 @@ public final class GossipClusterOptions {
   public static final int DEFAULT_RESTART_MILLIS = 0;
 
   private GossipOptions gossip = new GossipOptions();
+  private @Nullable StorageOptions storage;
+  private @Nullable WebOptions web;
   private int joinMillis = DEFAULT_JOIN_MILLIS;
   private boolean startAlone = DEFAULT_START_ALONE;
   private int confirmMillis = DEFAULT_CONFIRM_MILLIS;
@@ -38,6 +44,8 @@ public final class GossipClusterOptions {
   /** A copy. */
   public GossipClusterOptions(GossipClusterOptions other) {
     gossip = new GossipOptions(other.gossip);
+    setStorage(other.storage);
+    setWeb(other.web);
     joinMillis = other.joinMillis;
     startAlone = other.startAlone;
     confirmMillis = other.confirmMillis;
@@ -55,9 +63,11 @@ public final class GossipClusterOptions {
    */
   public GossipClusterOptions(JsonObject json) {
     OptionRule.allKnown(json, GossipClusterOptions.class);
-    Object peer = json.getValue("gossip");
-    if (peer != null && !(peer instanceof JsonObject)) {
-      throw OptionRule.broken("gossip", "be an object", JsonText.described(peer));
+    for (String name : List.of("gossip", "storage", "web")) {
+      Object section = json.getValue(name);
+      if (section != null && !(section instanceof JsonObject)) {
+        throw OptionRule.broken(name, "be an object", JsonText.described(section));
+      }
     }
     GossipClusterOptionsConverter.fromJson(json, this);
   }
@@ -76,6 +86,33 @@ public final class GossipClusterOptions {
 
   public GossipOptions getGossip() {
     return gossip;
+  }
+
+  /**
+   * The options of a {@code StorageVerticle} that the manager starts before its peer, at the peer's
+   * event bus address. By default, the manager starts no store.
+   */
+  public GossipClusterOptions setStorage(@Nullable StorageOptions value) {
+    storage = value == null ? null : new StorageOptions(value);
+    return this;
+  }
+
+  public @Nullable StorageOptions getStorage() {
+    return storage;
+  }
+
+  /**
+   * The options of a {@code WebVerticle} that the manager deploys once the node has joined, at the
+   * peer's event bus address. If the dashboard cannot start, the node logs an error and keeps
+   * running. By default, the manager starts no dashboard.
+   */
+  public GossipClusterOptions setWeb(@Nullable WebOptions value) {
+    web = value == null ? null : new WebOptions(value);
+    return this;
+  }
+
+  public @Nullable WebOptions getWeb() {
+    return web;
   }
 
   /**

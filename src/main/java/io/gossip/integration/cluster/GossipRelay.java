@@ -26,7 +26,7 @@ final class GossipRelay extends VerticleBase {
   /** Whoever asks has a limit of its own; this one only ends what is forgotten. */
   private static final long LONGEST_MILLIS = 3_700_000;
 
-  private final Supplier<InnerPeer> source;
+  private final InnerPeer peer;
   private final Supplier<@Nullable Agreement> agreement;
   private final List<MessageConsumer<?>> consumers = new ArrayList<>();
   private Runnable end = () -> {};
@@ -34,11 +34,10 @@ final class GossipRelay extends VerticleBase {
   /**
    * A relay.
    *
-   * @param source of the peer; throws as long as there is none
    * @param agreement by which one of all nodes gets a task
    */
-  GossipRelay(Supplier<InnerPeer> source, Supplier<@Nullable Agreement> agreement) {
-    this.source = source;
+  GossipRelay(InnerPeer peer, Supplier<@Nullable Agreement> agreement) {
+    this.peer = peer;
     this.agreement = agreement;
   }
 
@@ -90,7 +89,6 @@ final class GossipRelay extends VerticleBase {
 
   @Override
   public Future<?> start() {
-    InnerPeer peer = source.get();
     Addresses addresses = peer.addresses();
     LocalBus here = new LocalBus(vertx);
     LocalBus there = new LocalBus(peer.vertx());

@@ -6,6 +6,8 @@ import io.gossip.node.GossipNode;
 import io.gossip.node.GossipOptions;
 import io.gossip.node.GossipVerticle;
 import io.gossip.node.NodeListener;
+import io.gossip.storage.StorageOptions;
+import io.gossip.storage.StorageVerticle;
 import io.vertx.core.Context;
 import io.vertx.core.Deployable;
 import io.vertx.core.Future;
@@ -64,7 +66,12 @@ final class InnerPeer {
 
   /** Starts the peer and waits until it knows what its group knows. */
   Future<Void> start(List<Deployable> before) {
-    Future<String> deployed = Future.succeededFuture();
+    StorageOptions storage = options.getStorage();
+    Future<String> deployed =
+        storage == null
+            ? Future.succeededFuture()
+            : vertx.deployVerticle(
+                new StorageVerticle(new StorageOptions(storage).setAddress(addresses().prefix())));
     for (Deployable each : before) {
       deployed = deployed.compose(done -> vertx.deployVerticle(each));
     }
@@ -130,6 +137,10 @@ final class InnerPeer {
     context.runOnContext(
         now -> Future.succeededFuture().compose(any -> action.get()).onComplete(done));
     return done.future();
+  }
+
+  GossipClusterOptions options() {
+    return options;
   }
 
   GossipNode node() {

@@ -2,9 +2,9 @@
  * A cluster manager of Vert.x over gossip: {@code Vertx.builder().withClusterManager(new
  * GossipClusterManager(options)).buildClustered()}.
  *
- * <p>May import {@code node}, {@code bus}, {@code member} and vertx-core; never another
- * integration; the SQL client's API for {@code PostgresAgreement}. {@code raft} below it knows none
- * of this.
+ * <p>May import {@code node}, {@code storage}, {@code web}, {@code bus}, {@code member} and
+ * vertx-core; never another integration; the SQL client's API for {@code PostgresAgreement}. {@code
+ * raft} below it knows none of this.
  */
 @ModuleGen(name = "vertx-gossip-cluster", groupPackage = "io.gossip")
 package io.gossip.integration.cluster;

@@ -7,7 +7,6 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gossip.bus.Addresses;
-import io.gossip.bus.FailureCode;
 import io.gossip.bus.LocalBus;
 import io.gossip.bus.QueryRequest;
 import io.gossip.bus.Schemas;
@@ -237,10 +236,6 @@ class GossipClusterManagerTest {
     GossipClusterManager manager = managers.next();
     Vertx one = start(manager);
     GossipClient client = GossipClient.create(one);
-    ReplyException before =
-        assertThrows(ReplyException.class, () -> client.members().await(10, TimeUnit.SECONDS));
-    assertEquals(FailureCode.NOT_STARTED.code(), before.failureCode());
-    one.deployVerticle(manager.relay()).await(10, TimeUnit.SECONDS);
     BlockingQueue<String> heard = new LinkedBlockingQueue<>();
     client.onEvents(event -> heard.add(event.name()));
 

@@ -4,6 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.gossip.node.GossipOptions;
+import io.gossip.storage.StorageOptions;
+import io.gossip.web.WebOptions;
 import io.vertx.core.json.JsonObject;
 import java.util.List;
 import java.util.Map;
@@ -15,6 +17,8 @@ class GossipClusterOptionsTest {
     GossipClusterOptions options =
         new GossipClusterOptions()
             .setGossip(new GossipOptions().setName("a").setSeeds(List.of("10.0.0.1")))
+            .setStorage(new StorageOptions().setFile("a.db"))
+            .setWeb(new WebOptions().setPort(8081))
             .setJoinMillis(1)
             .setStartAlone(false)
             .setConfirmMillis(2)
@@ -34,13 +38,22 @@ class GossipClusterOptionsTest {
   @Test
   void aWrongValueIsNamedWithItsRule() {
     Map.of(
-            "{\"joinMillis\":0}", "joinMillis must lie between 1 and 600000, was 0",
-            "{\"confirmMillis\":60001}", "confirmMillis must lie between 1 and 60000, was 60001",
-            "{\"voters\":2}", "voters must be 1, 3 or 5, was 2",
-            "{\"restartMillis\":9}", "restartMillis must lie between 1000 and 86400000, was 9",
-            "{\"startAlone\":1}", "startAlone must be true or false, was 1",
-            "{\"gossip\":[]}", "gossip must be an object, was a list",
-            "{\"seeds\":[]}", "seeds is no option")
+            "{\"joinMillis\":0}",
+            "joinMillis must lie between 1 and 600000, was 0",
+            "{\"confirmMillis\":60001}",
+            "confirmMillis must lie between 1 and 60000, was 60001",
+            "{\"voters\":2}",
+            "voters must be 1, 3 or 5, was 2",
+            "{\"restartMillis\":9}",
+            "restartMillis must lie between 1000 and 86400000, was 9",
+            "{\"startAlone\":1}",
+            "startAlone must be true or false, was 1",
+            "{\"gossip\":[]}",
+            "gossip must be an object, was a list",
+            "{\"web\":8081}",
+            "web must be an object, was 8081",
+            "{\"seeds\":[]}",
+            "seeds is no option")
         .forEach(
             (json, message) ->
                 assertEquals(

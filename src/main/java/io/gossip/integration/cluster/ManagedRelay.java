@@ -1,0 +1,92 @@
+package io.gossip.integration.cluster;
+
+import io.gossip.node.RelayClaim;
+import io.vertx.core.Context;
+import io.vertx.core.Future;
+import io.vertx.core.Handler;
+import io.vertx.core.Promise;
+import io.vertx.core.Vertx;
+import io.vertx.core.eventbus.DeliveryContext;
+import io.vertx.core.eventbus.EventBus;
+import java.util.HashSet;
+import java.util.Set;
+import java.util.concurrent.Callable;
+
+/**
+ * The lifecycle of the one relay that the manager runs in the application's Vert.x instance. It is
+ * not a deployment, so the application's verticles can still use it while they stop.
+ */
+final class ManagedRelay {
+  private final Context context;
+  private final InnerPeer peer;
+  private final GossipRelay relay;
+  private final Promise<Void> ready = Promise.promise();
+
+  /** Called on the context that starts the clustered event bus. */
+  ManagedRelay(Vertx application, InnerPeer peer, GossipRelay relay) {
+    this.context = application.getOrCreateContext();
+    this.peer = peer;
+    this.relay = relay;
+  }
+
+  /**
+   * Starts the relay right after the event bus. Vert.x accepts no consumer earlier, and hands the
+   * instance to the application in the same step, so early requests to the peer are held back.
+   *
+   * @param startEventBus lets Vert.x finish starting its event bus
+   */
+  Future<Void> startAfter(Runnable startEventBus) {
+    RelayClaim.register(
+        context.owner(),
+        peer.addresses().prefix(),
+        peer.host(),
+        peer.node().actualPort(),
+        this::stop);
+    holdRequestsUntilReady();
+    onContext(
+            () -> {
+              startEventBus.run();
+              return relay.deploy(context);
+            })
+        .onComplete(ready);
+    return ready();
+  }
+
+  Future<Void> ready() {
+    return ready.future();
+  }
+
+  /** May be called more than once. */
+  Future<Void> stop() {
+    return ready().transform(started -> onContext(relay::stop));
+  }
+
+  private void holdRequestsUntilReady() {
+    Set<String> served = new HashSet<>(GossipRelay.requests(peer.addresses()));
+    served.add(peer.addresses().lead());
+    Handler<DeliveryContext<Object>> hold =
+        delivery -> {
+          if (served.contains(delivery.message().address())) {
+            ready().onComplete(started -> delivery.next());
+          } else {
+            delivery.next();
+          }
+        };
+    EventBus bus = context.owner().eventBus();
+    bus.addOutboundInterceptor(hold);
+    ready().onComplete(started -> bus.removeOutboundInterceptor(hold));
+  }
+
+  private Future<Void> onContext(Callable<Future<?>> action) {
+    Promise<Void> done = Promise.promise();
+    context.runOnContext(
+        now -> {
+          try {
+            action.call().<Void>mapEmpty().onComplete(done);
+          } catch (Exception e) {
+            done.fail(e);
+          }
+        });
+    return done.future();
+  }
+}
