@@ -334,6 +334,11 @@
       <scope>test</scope>
     </dependency>
     <dependency>
+      <groupId>org.junit.platform</groupId>
+      <artifactId>junit-platform-launcher</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
       <groupId>org.hamcrest</groupId>
       <artifactId>hamcrest</artifactId>
       <version>${hamcrest.version}</version>
@@ -1141,8 +1146,67 @@
         <vertx.core.version>${vertx.version}</vertx.core.version>
       </properties>
     </profile>
-    <!-- Unit tests two at a time, each JVM in a network namespace of its own, which takes root: on one
-         loopback a test may take the port that another has just freed. -->
+    <!-- The session and discovery suites of Vert.x (src/suites/java). They are built separately because
+         their test jars would replace the logging and the discovery backend of every other test. -->
+    <profile>
+      <id>vertx-suites</id>
+      <properties>
+        <test>*Suite</test>
+        <spotless.check.skip>true</spotless.check.skip>
+      </properties>
+      <dependencies>
+        <dependency>
+          <groupId>io.vertx</groupId>
+          <artifactId>vertx-web</artifactId>
+          <version>${vertx.core.version}</version>
+          <type>test-jar</type>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>io.vertx</groupId>
+          <artifactId>vertx-service-discovery</artifactId>
+          <version>${vertx.discovery.version}</version>
+          <type>test-jar</type>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>io.vertx</groupId>
+          <artifactId>vertx-service-proxy</artifactId>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>com.jayway.awaitility</groupId>
+          <artifactId>awaitility</artifactId>
+          <version>1.7.0</version>
+          <scope>test</scope>
+        </dependency>
+      </dependencies>
+      <build>
+        <directory>${project.basedir}/target/vertx-suites</directory>
+        <plugins>
+          <plugin>
+            <groupId>org.codehaus.mojo</groupId>
+            <artifactId>build-helper-maven-plugin</artifactId>
+            <version>3.6.1</version>
+            <executions>
+              <execution>
+                <id>vertx-suites</id>
+                <goals>
+                  <goal>add-test-source</goal>
+                </goals>
+                <configuration>
+                  <sources>
+                    <source>src/suites/java</source>
+                  </sources>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <!-- Runs unit tests in two JVMs, each in its own network namespace. On a shared loopback, a test
+         could take a port that another has just freed. -->
     <profile>
       <id>namespaces</id>
       <build>
@@ -1168,8 +1232,8 @@
         <directory>${project.basedir}/target/again</directory>
       </build>
     </profile>
-    <!-- Ten minutes of churn with real Serf agents, 200 kills, a million hostile packets; and runs all tests that
-         Vert.x has of a clustered event bus. -->
+    <!-- Ten minutes of churn with real Serf agents, 200 kills, a million hostile packets, and the complete
+         Vert.x suites against every backend. -->
     <profile>
       <id>long</id>
       <build>

@@ -59,7 +59,9 @@ wrong=0
 checked main "$nulls" ${main[@]+"${main[@]}"} || wrong=1
 checked tests -Xep:NullAway:OFF ${tests[@]+"${tests[@]}"} || wrong=1
 
-if [ $# = 0 ]; then
+if [ $# = 0 ] && ! command -v "${SHELLCHECK:-shellcheck}" >/dev/null; then
+  echo "lint: skipping shell scripts: shellcheck is not installed"
+elif [ $# = 0 ]; then
   mapfile -t scripts < <(grep -rlE '^#!.*\b(ba|da)?sh\b' .ci deploy src/build src/it src/test 2>/dev/null | sort)
   echo "lint: ${#scripts[@]} shell scripts"
   "${SHELLCHECK:-shellcheck}" "${scripts[@]}" || wrong=1

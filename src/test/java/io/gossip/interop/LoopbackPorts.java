@@ -41,7 +41,7 @@ public final class LoopbackPorts {
     throw new AssertionError("no free port");
   }
 
-  private static boolean free(int port) {
+  public static boolean free(int port) {
     InetSocketAddress address = new InetSocketAddress(InetAddress.getLoopbackAddress(), port);
     try (ServerSocket tcp = new ServerSocket();
         DatagramSocket udp = new DatagramSocket(address)) {
