@@ -1,0 +1,100 @@
+package io.gossip.packaging;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Runs {@code deploy/test.sh} against a mock Maven. */
+class TestScriptTest {
+  private ScriptSandbox sandbox;
+
+  @BeforeEach
+  void mockStages(@TempDir Path root) throws Exception {
+    sandbox = new ScriptSandbox(root, "deploy/test.sh", "deploy/test-summary.awk", ".ci/run");
+    sandbox.mock("bin/java", "echo java.specification.version = 999");
+    sandbox.mock("bin/shellcheck", "");
+    sandbox.mock("deploy/install-test-tools.sh", "");
+    sandbox.mock("deploy/lint.sh", "");
+    sandbox.mock("deploy/newcomer.sh", "");
+    sandbox.mock("mvnw", "cat outcomes >target/test-outcomes/1.tsv");
+    outcomes("");
+  }
+
+  private void outcomes(String lines) throws Exception {
+    Files.writeString(sandbox.file("outcomes"), lines);
+  }
+
+  @Test
+  void listsSkippedSuitesAndInstallsNothingByDefault() throws Exception {
+    outcomes(
+        """
+        skipped\tAIT\tserf is not installed
+        skipped\tBIT#one\tserf is not installed
+        skipped\tBIT#two\tserf is not installed
+        """);
+    assertThat(sandbox.run(0, "deploy/test.sh"))
+        .contains(
+            "serf is not installed\n    AIT, BIT (2)\n", "needs deploy/test.sh --full\n    Lint,");
+    assertThat(sandbox.calls("install-test-tools.sh")).isEmpty();
+  }
+
+  @Test
+  void ciInstallsProgramsAndRunsTheCompleteSuites() throws Exception {
+    outcomes("skipped\tAIT\tneeds IPv6\n");
+    sandbox.run(0, "bash .ci/run");
+    assertThat(sandbox.calls("install-test-tools.sh")).hasSize(1);
+    assertThat(sandbox.calls("mvnw"))
+        .allMatch(call -> call.contains("-Dfull=true"))
+        .anyMatch(call -> call.contains("-Pvertx-suites"));
+  }
+
+  @Test
+  void aMissingProgramFailsWithInstall() throws Exception {
+    outcomes("skipped\tAIT\tserf is not installed\n");
+    assertThat(sandbox.run(1, "deploy/test.sh --install")).contains("AIT was skipped despite");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"", "assumption is not true", "void a() is @Disabled"})
+  void aSkipWithoutAReasonFails(String reason) throws Exception {
+    outcomes("skipped\tATest#a\t" + reason + "\n");
+    assertThat(sandbox.run(1, "deploy/test.sh")).contains("ATest was skipped without a reason");
+  }
+
+  @Test
+  void aFailedStageFailsTheRunAfterTheOtherStages() throws Exception {
+    sandbox.mock("deploy/lint.sh", "exit 1");
+    assertThat(sandbox.run(1, "deploy/test.sh --full")).contains("stage failed: Lint");
+    assertThat(sandbox.calls("newcomer.sh")).hasSize(1);
+  }
+
+  @Test
+  void flakyTestsAreReportedAndLimited() throws Exception {
+    String flaky = "flaky\tATest#a\texpected 2\n";
+    outcomes(flaky);
+    assertThat(sandbox.run(0, "deploy/test.sh"))
+        .contains("ATest#a\n    expected 2")
+        .endsWith("flaky tests: 1\n");
+    outcomes(flaky.repeat(4));
+    assertThat(sandbox.run(1, "deploy/test.sh")).contains("4 tests needed a retry");
+  }
+
+  @Test
+  void theRetryCanBeTurnedOff() throws Exception {
+    sandbox.run(0, "deploy/test.sh --no-retry");
+    assertThat(sandbox.calls("mvnw").get(0))
+        .contains("surefire.rerunFailingTestsCount=0", "failsafe.rerunFailingTestsCount=0");
+  }
+
+  @Test
+  void rejectsAnUnknownOption() throws Exception {
+    assertThat(sandbox.run(2, "deploy/test.sh --ful")).contains("Unknown option: --ful", "Usage");
+    assertThat(sandbox.calls("mvnw")).isEmpty();
+  }
+}
