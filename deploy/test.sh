@@ -4,8 +4,8 @@ set -euo pipefail
 cd "$(dirname "$0")/.."
 
 usage='Usage: deploy/test.sh [--full] [--install] [--no-retry]
-  --full      Also run the linter, the complete Vert.x suites, the README walkthrough,
-              and selected tests on the newest Vert.x and on newer JDKs.
+  --full      Also run the linter, the complete Vert.x suites, the README walkthrough, the Spring Boot
+              and Quarkus applications, and selected tests on the newest Vert.x and on newer JDKs.
   --install   Install missing programs (Debian, as root), and fail if a test lacks one.
   --no-retry  Do not give a failed test a second attempt.'
 full=false install=false retries=1
@@ -65,12 +65,19 @@ newer_jdks() { # Prints "VERSION HOME" once for each installed version above the
 namespaces='-P!namespaces'
 if src/build/namespace/bin/java -version >/dev/null 2>&1; then namespaces=-Pnamespaces; fi
 
+applications='*/pom.xml' # in src/it
+if ! $full; then # These two download entire frameworks.
+  applications+=',!spring/pom.xml,!quarkus/pom.xml'
+  record skipped 'Spring Boot and Quarkus applications' 'needs deploy/test.sh --full'
+fi
+
 full_stage Lint lint
-stage 'Unit and integration tests' maven verify "$namespaces"
+stage 'Unit and integration tests' maven verify "$namespaces" "-Dinvoker.test=$applications"
 full_stage 'Vert.x session and discovery suites' maven test -Pvertx-suites "$namespaces"
 full_stage 'README walkthrough' deploy/newcomer.sh
 full_stage 'Newest Vert.x' maven surefire:test -Pnewest-vertx "$namespaces" -Dtest="$(printf %s, \
   'io.gossip.bus.*Test' GossipVerticleTest NativeTransportTest DnsSeedsTest StorageLifeTest WebVerticleTest \
+  ManagedRelayTest PacketSocketTest \
   MethodsTest PiecesTest GossipResolverTest GossipConfigTest NeedsTest ClusteringTest)GossipClusterManagerTest"
 
 jdks=$(newer_jdks)
@@ -79,7 +86,7 @@ if [ -z "$jdks" ]; then
 else
   while read -r version home; do
     full_stage "Java $version" maven surefire:test failsafe:integration-test failsafe:verify \
-      "-Djvm=$home/bin/java" '-Dit.test=DemoIT,LauncherIT' \
+      "-Djvm=$home/bin/java" '-Dit.test=DemoIT,LauncherIT,HttpClientIT' \
       '-Dtest=io.gossip.bus.*Test,GossipVerticleTest,SharedStateTest,NativeTransportTest'
   done <<<"$jdks"
 fi

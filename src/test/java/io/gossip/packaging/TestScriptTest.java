@@ -40,7 +40,7 @@ class TestScriptTest {
         """);
     assertThat(sandbox.run(0, "deploy/test.sh"))
         .contains(
-            "serf is not installed\n    AIT, BIT (2)\n", "needs deploy/test.sh --full\n    Lint,");
+            "serf is not installed\n    AIT, BIT (2)\n", "needs deploy/test.sh --full\n", " Lint,");
     assertThat(sandbox.calls("install-test-tools.sh")).isEmpty();
   }
 
