@@ -1,13 +1,18 @@
 package examples;
 
 import static org.junit.Assert.assertEquals;
+import static org.junit.Assert.assertFalse;
 
+import io.gossip.integration.cluster.FencedLock;
 import io.gossip.integration.cluster.Managers;
 import io.gossip.integration.cluster.PostgresServer;
+import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import io.vertx.core.VertxOptions;
 import io.vertx.core.eventbus.EventBusOptions;
 import io.vertx.core.shareddata.Counter;
+import io.vertx.pgclient.PgBuilder;
+import io.vertx.sqlclient.Pool;
 import java.util.concurrent.TimeUnit;
 import org.junit.ClassRule;
 import org.junit.Test;
@@ -33,6 +38,32 @@ public class PostgresExampleTest {
       } finally {
         vertx.close().await(20, TimeUnit.SECONDS);
       }
+    }
+  }
+
+  @Test
+  public void aLostLockStopsTheWork() throws Exception {
+    Pool pool = PgBuilder.pool().connectingTo(POSTGRES.database()).build();
+    Promise<String> stopped = Promise.promise();
+    Vertx vertx =
+        Vertx.builder()
+            .with(new VertxOptions().setEventBusOptions(new EventBusOptions().setHost("127.0.0.1")))
+            .withClusterManager(
+                new Managers()
+                    .next()
+                    .agreement(PostgresSettings.configure(pool, stopped::complete)))
+            .buildClustered()
+            .await(20, TimeUnit.SECONDS);
+    try {
+      FencedLock lock = (FencedLock) vertx.sharedData().getLock("job").await(20, TimeUnit.SECONDS);
+      pool.query("UPDATE gossip_lock SET until = '-infinity'")
+          .execute()
+          .await(10, TimeUnit.SECONDS);
+      assertFalse(lock.held().await(20, TimeUnit.SECONDS));
+      assertEquals("job", stopped.future().await(10, TimeUnit.SECONDS));
+    } finally {
+      vertx.close().await(20, TimeUnit.SECONDS);
+      pool.close().await(10, TimeUnit.SECONDS);
     }
   }
 }

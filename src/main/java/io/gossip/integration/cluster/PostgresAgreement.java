@@ -1,212 +1,176 @@
 package io.gossip.integration.cluster;
 
 import io.vertx.core.Future;
-import io.vertx.core.Promise;
+import io.vertx.core.Handler;
 import io.vertx.core.Vertx;
+import io.vertx.core.internal.VertxInternal;
 import io.vertx.core.shareddata.AsyncMap;
 import io.vertx.core.shareddata.Counter;
 import io.vertx.core.shareddata.Lock;
 import io.vertx.core.spi.cluster.ClusteredNode;
 import io.vertx.sqlclient.Pool;
-import io.vertx.sqlclient.Row;
-import io.vertx.sqlclient.RowSet;
-import io.vertx.sqlclient.Tuple;
-import java.util.List;
-import java.util.Set;
-import java.util.UUID;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
-import java.util.function.BooleanSupplier;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
- * Maps, locks and counters in the application's PostgreSQL, where they survive a restart of all
- * nodes. It makes its tables {@code gossip_map}, {@code gossip_counter} and {@code gossip_lock}.
+ * Stores maps, locks and counters in PostgreSQL, where they survive a restart of all nodes. It uses
+ * the tables {@code gossip_map}, {@code gossip_counter} and {@code gossip_lock}, and creates them
+ * if they are missing.
  *
- * <p>A lock is had for ten seconds by the database's clock and renewed while the node lives; that
- * of a killed node is free after them.
+ * <p>A lock is a lease that the node renews in the background. While the node holds any lock, it
+ * reserves one of the pool's connections for renewal, unless the pool has only one.
+ *
+ * <p>An instance serves one node. Configure it before the node starts.
  */
 public final class PostgresAgreement implements Agreement {
-  private static final Logger LOG = LoggerFactory.getLogger(GossipClusterManager.class);
+  /** An unreachable database must not block shutdown: the leases expire anyway. */
+  private static final long LEAVE_MILLIS = 2_500;
 
-  private static final String SCHEMA =
-      """
-      SELECT set_config('client_min_messages', 'warning', true);
-      SELECT pg_advisory_xact_lock(hashtext('io.gossip'));
-      CREATE TABLE IF NOT EXISTS gossip_map (
-        map text, key bytea, value bytea NOT NULL, ends timestamptz, PRIMARY KEY (map, key));
-      CREATE INDEX IF NOT EXISTS gossip_map_ends ON gossip_map (ends);
-      CREATE TABLE IF NOT EXISTS gossip_counter (name text PRIMARY KEY, value bigint NOT NULL);
-      CREATE TABLE IF NOT EXISTS gossip_lock (
-        name text PRIMARY KEY, node text NOT NULL, holder uuid NOT NULL, fence bigint NOT NULL,
-        until timestamptz NOT NULL);
-      """;
-
-  /** The row stays when a lock is free: it keeps the number that the next holder's exceeds. */
-  private static final String LOCK =
-      """
-      INSERT INTO gossip_lock VALUES ($1, $2, $3, 1, clock_timestamp() + interval '10 s')
-      ON CONFLICT (name) DO UPDATE SET node = excluded.node, holder = excluded.holder,
-        fence = gossip_lock.fence + 1, until = clock_timestamp() + interval '10 s'
-      WHERE gossip_lock.until <= clock_timestamp() RETURNING fence""";
-
-  private static final long RENEW_MILLIS = 3_000;
-  private static final long PURGE_MILLIS = 60_000;
-  private static final long TRY_MILLIS = 50;
+  private record Started(
+      VertxInternal vertx, PostgresDatabase database, PostgresLocks locks, PostgresPurge purge) {}
 
   private final Pool pool;
-
-  /** What this node has and renews; a lock whose release did not arrive ends by itself. */
-  private final Set<UUID> held = ConcurrentHashMap.newKeySet();
-
-  private @Nullable Future<Void> tables;
-  private @Nullable Vertx vertx;
-  private String node = "";
+  private final PostgresThread thread = new PostgresThread();
+  private long leaseMillis = 10_000;
+  private long timeoutMillis = 30_000;
+  private boolean purgeLocks;
+  private volatile Handler<String> onLockLost = name -> {};
+  private volatile @Nullable Started started;
 
   /**
-   * Over a pool of the application, which also closes it.
+   * Uses a pool that the application owns and closes.
    *
-   * @param pool of vertx-pg-client, made by another Vert.x or without one: the clustered one closes
-   *     what is its own before its locks are released
+   * @param pool a vertx-pg-client pool, built without a Vert.x instance or with one other than the
+   *     clustered instance, which closes its own pools before its locks are released
    */
   public PostgresAgreement(Pool pool) {
-    this.pool = pool;
+    this.pool = Objects.requireNonNull(pool, "pool");
+  }
+
+  /**
+   * Sets how long a lock stays valid without renewal. A longer lease survives longer database
+   * outages; a shorter one frees the locks of a crashed node sooner.
+   *
+   * @param millis at least 1,000; the default is 10,000
+   */
+  public PostgresAgreement leaseMillis(long millis) {
+    leaseMillis = checkMillis("leaseMillis", millis, 1_000);
+    return this;
+  }
+
+  /**
+   * Sets the deadline for each statement, including the wait for a connection.
+   *
+   * @param millis at least 1; the default is 30,000
+   */
+  public PostgresAgreement timeoutMillis(long millis) {
+    timeoutMillis = checkMillis("timeoutMillis", millis, 1);
+    return this;
+  }
+
+  /**
+   * Sets whether the rows of free locks are deleted once a minute. The default is false. Enable it
+   * only when all nodes run a release that has this method: older nodes restart the fencing token
+   * of a deleted row at 1.
+   */
+  public PostgresAgreement purgeLocks(boolean purge) {
+    checkNotStarted("purgeLocks");
+    purgeLocks = purge;
+    return this;
+  }
+
+  /**
+   * Sets a handler that receives the name of each lock whose lease ends before it is released. The
+   * handler runs on the context that acquired the lock and may be set at any time.
+   */
+  public PostgresAgreement onLockLost(Handler<String> handler) {
+    onLockLost = Objects.requireNonNull(handler, "handler");
+    return this;
   }
 
   @Override
   public void joined(Vertx clustered, ClusteredNode self) {
-    vertx = clustered;
-    node = self.getNodeId();
-    clustered.setPeriodic(RENEW_MILLIS, due -> renew());
-    clustered.setPeriodic(
-        PURGE_MILLIS, due -> run("DELETE FROM gossip_map WHERE ends <= clock_timestamp()"));
-  }
-
-  private void renew() {
-    if (!held.isEmpty()) {
-      Object holders = held.toArray(new UUID[0]);
-      run(
-          "UPDATE gossip_lock SET until = clock_timestamp() + interval '10 s'"
-              + " WHERE holder = ANY ($1) AND until > clock_timestamp()",
-          holders);
-    }
-  }
-
-  /** Done when the tables are there; a database that was not there is asked again. */
-  private synchronized Future<Void> ready() {
-    Future<Void> made = tables;
-    if (made == null || made.failed()) {
-      made = pool.withTransaction(connection -> connection.query(SCHEMA).execute()).mapEmpty();
-      tables = made;
-    }
-    return made;
-  }
-
-  /** What is repeated anyway may fail. */
-  private void run(String sql, Object... values) {
-    ask(sql, values)
-        .onFailure(problem -> LOG.warn("PostgreSQL refused {}: {}", sql, problem.getMessage()));
-  }
-
-  private Vertx vertx() {
-    Vertx joined = vertx;
-    if (joined == null) {
-      throw new IllegalStateException("this Vert.x has not joined its cluster");
-    }
-    return joined;
-  }
-
-  /** Ends on the caller's context. */
-  Future<RowSet<Row>> ask(String sql, Object... values) {
-    Promise<RowSet<Row>> done = Promise.promise();
-    var context = vertx().getOrCreateContext();
-    ready()
-        .compose(there -> pool.preparedQuery(sql).execute(Tuple.from(List.of(values))))
-        .onComplete(
-            rows -> context.runOnContext(now -> done.complete(rows)),
-            problem -> context.runOnContext(now -> done.fail(problem)));
-    return done.future();
+    VertxInternal vertx = (VertxInternal) clustered;
+    var database = new PostgresDatabase(pool, vertx, thread, timeoutMillis, leaseMillis);
+    var leases = new PostgresLeases(database, thread, leaseMillis);
+    var locks =
+        new PostgresLocks(
+            vertx, database, thread, leases, self.getNodeId(), name -> onLockLost.handle(name));
+    var purge = new PostgresPurge(database, thread, purgeLocks);
+    started = new Started(vertx, database, locks, purge);
+    thread.execute(purge::schedule);
   }
 
   @Override
   public <K, V> Future<AsyncMap<K, V>> map(String name) {
-    return Future.succeededFuture(new PostgresMap<>(this, name));
+    return Future.succeededFuture(new PostgresMap<>(started().database, name));
   }
 
   @Override
   public Future<Lock> lock(String name, long timeoutMillis) {
-    Promise<Lock> done = Promise.promise();
-    // Differences alone: an end would lie in the past for who waits for ever.
-    long start = System.nanoTime();
-    long wait = TimeUnit.MILLISECONDS.toNanos(timeoutMillis);
-    attempt(name, UUID.randomUUID(), () -> System.nanoTime() - start >= wait, done);
-    return done.future();
-  }
-
-  private void attempt(String name, UUID holder, BooleanSupplier late, Promise<Lock> done) {
-    ask(LOCK, name, node, holder)
-        .onComplete(
-            rows -> {
-              if (rows.size() > 0) {
-                held.add(holder);
-                done.complete(new Held(name, holder, rows.iterator().next().getLong(0)));
-              } else if (late.getAsBoolean()) {
-                done.fail(new TimeoutException("Timed out waiting to get lock " + name));
-              } else {
-                vertx().setTimer(TRY_MILLIS, due -> attempt(name, holder, late, done));
-              }
-            },
-            done::fail);
-  }
-
-  private final class Held implements FencedLock {
-    private final String name;
-    private final UUID holder;
-    private final long fence;
-
-    Held(String name, UUID holder, long fence) {
-      this.name = name;
-      this.holder = holder;
-      this.fence = fence;
+    if (name.indexOf('\0') >= 0) {
+      // Checked here because locks are released in batches, which one invalid name would fail.
+      return Future.failedFuture(
+          new IllegalArgumentException(
+              "Lock name must not contain NUL, was " + name.replace("\0", "\\0")));
     }
-
-    @Override
-    public long fence() {
-      return fence;
-    }
-
-    @Override
-    public Future<Boolean> held() {
-      return ask(
-              "SELECT 1 FROM gossip_lock"
-                  + " WHERE name = $1 AND holder = $2 AND until > clock_timestamp()",
-              name,
-              holder)
-          .map(rows -> rows.size() > 0);
-    }
-
-    @Override
-    public void release() {
-      held.remove(holder);
-      run(
-          "UPDATE gossip_lock SET until = '-infinity' WHERE name = $1 AND holder = $2",
-          name,
-          holder);
-    }
+    return started().locks.lock(name, timeoutMillis);
   }
 
   @Override
   public Future<Counter> counter(String name) {
-    return Future.succeededFuture(new PostgresCounter(this, name));
+    if (name.equals(PostgresLocks.FENCE_FLOOR)) {
+      return Future.failedFuture(
+          new IllegalArgumentException("Counter name " + name + " is reserved for fencing tokens"));
+    }
+    return Future.succeededFuture(new PostgresCounter(started().database, name));
   }
 
   @Override
   public Future<Void> leave() {
-    return pool.preparedQuery("UPDATE gossip_lock SET until = '-infinity' WHERE node = $1")
-        .execute(Tuple.of(node))
-        .mapEmpty();
+    Started node = started;
+    if (node == null) {
+      return Future.succeededFuture();
+    }
+    return thread.call(
+        node.vertx.getOrCreateContext(),
+        () -> {
+          node.purge.close();
+          return thread.within(
+              LEAVE_MILLIS,
+              node.locks.close(),
+              () ->
+                  "Cannot release locks in PostgreSQL; they expire within " + leaseMillis + " ms");
+        });
+  }
+
+  /** Runs the periodic purge immediately. */
+  Future<Void> purge() {
+    Started node = started();
+    return thread.call(node.vertx.getOrCreateContext(), node.purge::run);
+  }
+
+  private Started started() {
+    Started node = started;
+    if (node == null) {
+      throw new IllegalStateException("this Vert.x has not joined its cluster");
+    }
+    return node;
+  }
+
+  /** PostgreSQL's timeout settings are 32-bit integers. */
+  private long checkMillis(String option, long millis, long minimum) {
+    checkNotStarted(option);
+    if (millis < minimum || millis > Integer.MAX_VALUE) {
+      throw new IllegalArgumentException(
+          option + " must be between " + minimum + " and " + Integer.MAX_VALUE + ", was " + millis);
+    }
+    return millis;
+  }
+
+  private void checkNotStarted(String option) {
+    if (started != null) {
+      throw new IllegalStateException(option + " must be set before the node starts");
+    }
   }
 }

@@ -3,7 +3,15 @@ package io.gossip.integration.cluster;
 import io.vertx.core.Future;
 
 /** A counter in a row of {@code gossip_counter}; without one it is 0. */
-record PostgresCounter(PostgresAgreement database, String name) implements SummedCounter {
+record PostgresCounter(PostgresDatabase database, String name) implements SummedCounter {
+  /** Wraps like a Java long, where bigint would fail: (sum + 3 * 2^63) mod 2^64 - 2^63. */
+  private static final String ADD =
+      """
+      INSERT INTO gossip_counter VALUES ($1, $2) ON CONFLICT (name) DO UPDATE
+      SET value = (gossip_counter.value::numeric + excluded.value + 27670116110564327424)
+        % 18446744073709551616 - 9223372036854775808
+      RETURNING value""";
+
   @Override
   public Future<Long> get() {
     return database
@@ -13,13 +21,7 @@ record PostgresCounter(PostgresAgreement database, String name) implements Summe
 
   @Override
   public Future<Long> addAndGet(long value) {
-    return database
-        .ask(
-            "INSERT INTO gossip_counter VALUES ($1, $2) ON CONFLICT (name)"
-                + " DO UPDATE SET value = gossip_counter.value + $2 RETURNING value",
-            name,
-            value)
-        .map(rows -> rows.iterator().next().getLong(0));
+    return database.ask(ADD, name, value).map(rows -> rows.iterator().next().getLong(0));
   }
 
   @Override

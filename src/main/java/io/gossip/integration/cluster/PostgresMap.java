@@ -25,10 +25,10 @@ final class PostgresMap<K, V> extends EncodedMap<K, V> {
           + ENDS
           + ") ON CONFLICT (map, key) DO UPDATE SET value = excluded.value, ends = excluded.ends";
 
-  private final PostgresAgreement database;
+  private final PostgresDatabase database;
   private final String name;
 
-  PostgresMap(PostgresAgreement database, String name) {
+  PostgresMap(PostgresDatabase database, String name) {
     this.database = database;
     this.name = name;
   }

@@ -45,8 +45,17 @@ public final class PostgresServer extends ExternalResource {
           folder.getFileSystem().getUserPrincipalLookupService().lookupPrincipalByName("postgres"));
     }
     run("initdb", "-A", "trust", "-U", "postgres", "-E", "UTF8", "--locale=C", "--no-sync");
-    run("pg_ctl", "-w", "-l", folder + "/log", "-o", options(), "start");
+    start();
     pool = PgBuilder.pool().connectingTo(database()).using(vertx).build();
+  }
+
+  void start() throws Exception {
+    run("pg_ctl", "-w", "-l", folder + "/log", "-o", options(), "start");
+  }
+
+  /** Stops the server as a crash would. */
+  void stop() throws Exception {
+    run("pg_ctl", "-w", "-m", "immediate", "stop");
   }
 
   private static Optional<Path> newest() throws IOException {
@@ -114,7 +123,7 @@ public final class PostgresServer extends ExternalResource {
     try {
       if (pool != null) {
         pool.close().await(10, TimeUnit.SECONDS);
-        run("pg_ctl", "-w", "-m", "immediate", "stop");
+        stop();
       }
       vertx.close().await(10, TimeUnit.SECONDS);
       if (folder != null) {

@@ -1,0 +1,111 @@
+package io.gossip.integration.cluster;
+
+import static org.junit.Assert.assertTrue;
+
+import io.vertx.core.Future;
+import io.vertx.core.Vertx;
+import io.vertx.core.VertxOptions;
+import io.vertx.core.shareddata.SharedData;
+import io.vertx.pgclient.PgBuilder;
+import io.vertx.pgclient.PgConnectOptions;
+import io.vertx.sqlclient.Pool;
+import io.vertx.sqlclient.PoolOptions;
+import io.vertx.sqlclient.Row;
+import io.vertx.sqlclient.RowSet;
+import io.vertx.sqlclient.SqlConnection;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.Callable;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import org.junit.rules.ExternalResource;
+
+/** Starts nodes and pools on an empty database for one test, and closes them afterwards. */
+final class PostgresNodes extends ExternalResource {
+  private final PostgresServer server;
+  private final List<Vertx> nodes = new ArrayList<>();
+  private Vertx pools;
+  private Pool admin;
+
+  PostgresNodes(PostgresServer server) {
+    this.server = server;
+  }
+
+  @Override
+  protected void before() throws Exception {
+    pools = Vertx.vertx();
+    admin = pool(4);
+    sql(
+        "SET client_min_messages = warning; DROP TABLE IF EXISTS gossip_map, gossip_counter, gossip_lock");
+  }
+
+  @Override
+  protected void after() {
+    try {
+      await(Future.join(nodes.stream().map(Vertx::close).toList()));
+      await(pools.close());
+    } catch (TimeoutException e) {
+      throw new AssertionError(e);
+    }
+  }
+
+  Pool pool(int size) {
+    return pool(size, server.database());
+  }
+
+  Pool pool(int size, PgConnectOptions database) {
+    return PgBuilder.pool()
+        .with(new PoolOptions().setMaxSize(size))
+        .connectingTo(database)
+        .using(pools)
+        .build();
+  }
+
+  /** Starts a node with a single event loop. Nodes share nothing but the database. */
+  Vertx start(PostgresAgreement agreement) throws TimeoutException {
+    GossipClusterManager manager = new Managers().next().agreement(agreement);
+    Vertx node = await(Managers.start(manager, new VertxOptions().setEventLoopPoolSize(1)));
+    nodes.add(node);
+    return node;
+  }
+
+  SharedData start(Pool pool) throws TimeoutException {
+    return start(new PostgresAgreement(pool)).sharedData();
+  }
+
+  RowSet<Row> sql(String sql) throws TimeoutException {
+    return await(admin.query(sql).execute());
+  }
+
+  long number(String sql) throws TimeoutException {
+    return sql(sql).iterator().next().getLong(0);
+  }
+
+  /** Runs a statement in a transaction that keeps its locks until the connection is closed. */
+  SqlConnection begin(String sql) throws TimeoutException {
+    SqlConnection connection = await(admin.getConnection());
+    await(connection.begin());
+    await(connection.query(sql).execute());
+    return connection;
+  }
+
+  static <T> T await(Future<T> future) throws TimeoutException {
+    try {
+      return future.await(40, TimeUnit.SECONDS);
+    } catch (TimeoutException e) {
+      // A call that hangs must not pass for one that timed out as expected.
+      assertTrue("The call did not complete", future.isComplete());
+      throw e;
+    }
+  }
+
+  static void eventually(String what, Callable<Boolean> condition) throws Exception {
+    long start = System.nanoTime();
+    while (!condition.call()) {
+      assertTrue(
+          "Timed out waiting until " + what,
+          System.nanoTime() - start < TimeUnit.SECONDS.toNanos(30));
+      Thread.sleep(20);
+    }
+  }
+}
