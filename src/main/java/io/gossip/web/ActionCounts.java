@@ -2,37 +2,22 @@ package io.gossip.web;
 
 import io.gossip.bus.AuditEntry;
 import java.util.Map;
-import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
 
-/** How many logged in and acted over HTTP, by outcome, in Prometheus' text format. */
+/** Counts HTTP logins and actions by outcome. Thread-safe: metrics are formatted on a worker. */
 final class ActionCounts {
-  private final Map<String, Long> logins = new TreeMap<>();
-  private final Map<String, Long> actions = new TreeMap<>();
+  private final Map<String, Long> logins = new ConcurrentHashMap<>();
+  private final Map<String, Long> actions = new ConcurrentHashMap<>();
 
   void add(AuditEntry entry) {
     (entry.action().equals("login") ? logins : actions).merge(entry.outcome(), 1L, Long::sum);
   }
 
-  /** Nothing of what has not happened yet. */
-  String text() {
-    return text("gossip_logins_total", "Logins over HTTP", logins)
-        + text("gossip_actions_total", "Actions over HTTP, and readings of the keys", actions);
+  Map<String, Long> logins() {
+    return Map.copyOf(logins);
   }
 
-  private static String text(String name, String help, Map<String, Long> counts) {
-    if (counts.isEmpty()) {
-      return "";
-    }
-    StringBuilder text = new StringBuilder("# HELP " + name + " " + help + "\n");
-    text.append("# TYPE ").append(name).append(" counter\n");
-    counts.forEach(
-        (outcome, count) ->
-            text.append(name)
-                .append("{outcome=\"")
-                .append(outcome)
-                .append("\"} ")
-                .append(count)
-                .append('\n'));
-    return text.toString();
+  Map<String, Long> actions() {
+    return Map.copyOf(actions);
   }
 }

@@ -32,16 +32,12 @@ final class MetricsRoute {
   private void metrics(RoutingContext rc) {
     peer.stats()
         .transform((stats, silent) -> rc.vertx().<String>executeBlocking(() -> text(stats)))
-        .onSuccess(
-            text ->
-                rc.response()
-                    .putHeader("content-type", PrometheusText.TYPE)
-                    .end(text + counts.text()))
+        .onSuccess(text -> rc.response().putHeader("content-type", PrometheusText.TYPE).end(text))
         .onFailure(rc::fail);
   }
 
-  private static String text(JsonObject stats) {
-    return stats == null ? PrometheusText.down() : PrometheusText.of(stats);
+  private String text(JsonObject stats) {
+    return stats == null ? PrometheusText.down(counts) : PrometheusText.of(stats, counts);
   }
 
   private static boolean present() {

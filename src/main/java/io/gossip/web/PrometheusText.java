@@ -1,13 +1,17 @@
 package io.gossip.web;
 
 import io.gossip.bus.MetricValue;
+import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.Tag;
 import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
+import io.prometheus.metrics.model.registry.Collector;
+import io.prometheus.metrics.model.snapshots.HistogramSnapshot;
 import io.vertx.core.json.JsonObject;
 import java.util.List;
+import java.util.Map;
 
 /**
  * The statistics of a peer as Prometheus reads them. Each text comes from a registry of its own, so
@@ -19,16 +23,17 @@ final class PrometheusText {
   private PrometheusText() {}
 
   /** The text of a peer that answers. */
-  static String of(JsonObject stats) {
-    return text(MetricValue.of(stats)) + HistogramText.of(stats);
+  static String of(JsonObject stats, ActionCounts counts) {
+    return text(MetricValue.of(stats), Histograms.of(stats), counts);
   }
 
   /** The text of a peer that does not: there is nothing to say but this. */
-  static String down() {
-    return text(List.of(MetricValue.up(false)));
+  static String down(ActionCounts counts) {
+    return text(List.of(MetricValue.up(false)), List.of(), counts);
   }
 
-  private static String text(List<MetricValue> values) {
+  private static String text(
+      List<MetricValue> values, List<HistogramSnapshot> histograms, ActionCounts counts) {
     PrometheusMeterRegistry registry = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
     for (MetricValue value : values) {
       String name = value.metric().name();
@@ -45,7 +50,28 @@ final class PrometheusText {
             .register(registry);
       }
     }
+    for (HistogramSnapshot histogram : histograms) {
+      Collector collector = () -> histogram;
+      registry.getPrometheusRegistry().register(collector);
+    }
+    count(registry, "gossip.logins", "Logins over HTTP", counts.logins());
+    count(
+        registry,
+        "gossip.actions",
+        "Actions over HTTP, and readings of the keys",
+        counts.actions());
     return registry.scrape();
+  }
+
+  private static void count(
+      PrometheusMeterRegistry registry, String name, String help, Map<String, Long> byOutcome) {
+    byOutcome.forEach(
+        (outcome, count) ->
+            Counter.builder(name)
+                .description(help)
+                .tag("outcome", outcome)
+                .register(registry)
+                .increment(count.doubleValue()));
   }
 
   private static List<Tag> tags(MetricValue value) {

@@ -119,8 +119,8 @@ class AuditTrailTest {
     assertEquals(List.of("local tags - done"), told(site.get("/api/v1/audit")));
     site.postJson("/api/v1/login", "{}");
     String metrics = site.get("/metrics").body();
-    assertTrue(metrics.contains("\ngossip_actions_total{outcome=\"done\"} 1\n"), metrics);
-    assertTrue(metrics.contains("\ngossip_logins_total{outcome=\"failed\"} 1\n"), metrics);
+    assertTrue(metrics.contains("\ngossip_actions_total{outcome=\"done\"} 1.0\n"), metrics);
+    assertTrue(metrics.contains("\ngossip_logins_total{outcome=\"failed\"} 1.0\n"), metrics);
   }
 
   @Test
