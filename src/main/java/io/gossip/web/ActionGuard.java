@@ -3,17 +3,18 @@ package io.gossip.web;
 import io.vertx.core.Future;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.http.HttpVersion;
-import io.vertx.core.net.HostAndPort;
 import io.vertx.ext.web.Route;
 import io.vertx.ext.web.RoutingContext;
 import io.vertx.ext.web.handler.SecurityPolicyHandler;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Lets an action through as the option {@code actions} says. With {@code loopback} only if it comes
@@ -38,7 +39,7 @@ final class ActionGuard {
    * @param login who acts; {@code null} unless it is {@code on}
    * @param owner the user who runs the peer; {@code null} unless it is {@code loopback}
    */
-  ActionGuard(String actions, Login login, OwnerToken owner) {
+  ActionGuard(String actions, @Nullable Login login, @Nullable OwnerToken owner) {
     this.actions = actions;
     this.login = login;
     this.owner = owner;
@@ -129,7 +130,7 @@ final class ActionGuard {
   Future<Optional<Path>> tokenFile(RoutingContext rc) {
     return owner == null
         ? Future.succeededFuture(Optional.empty())
-        : rc.vertx().executeBlocking(owner::file, false);
+        : rc.vertx().executeBlocking(() -> owner.file(rc.request().localAddress().port()), false);
   }
 
   private boolean proven(RoutingContext rc) {
@@ -142,11 +143,11 @@ final class ActionGuard {
         rc.next();
         return;
       }
-      rc.request().pause();
+      RequestBodies.pause(rc);
       tokenFile(rc)
           .onComplete(
               file -> {
-                rc.request().resume();
+                RequestBodies.resume(rc);
                 Problem.send(rc, LoginFailure.notTheOwner(file.result()));
               });
     };
@@ -184,44 +185,52 @@ final class ActionGuard {
   }
 
   private void whoever(RoutingContext rc, Consumer<Optional<Caller>> then) {
-    rc.request().pause(); // the body has to wait for its handler
+    RequestBodies.pause(rc); // the body has to wait for its handler
     who(rc)
         .onComplete(
             caller -> {
-              rc.request().resume();
+              RequestBodies.resume(rc);
               then.accept(caller);
             },
             problem -> {
-              rc.request().resume();
+              RequestBodies.resume(rc);
               Problem.send(rc, problem);
             });
   }
 
+  /** Whether the connection is from this machine and no header identifies a proxy. */
+  static boolean fromLoopback(HttpServerRequest request) {
+    return Loopback.is(Source.remoteAddress(request))
+        && PROXY_MARKS.stream().noneMatch(request.headers()::contains);
+  }
+
+  static boolean looksLikeNginx(HttpServerRequest request) {
+    return request.version() == HttpVersion.HTTP_1_0
+        && "close".equalsIgnoreCase(request.getHeader("connection"));
+  }
+
   private static String notFromHere(HttpServerRequest request) {
-    HostAndPort host = request.authority();
-    if (!Loopback.is(request.remoteAddress().hostAddress())
-        || PROXY_MARKS.stream().anyMatch(request.headers()::contains)) {
+    String host = Source.host(request);
+    if (!fromLoopback(request)) {
       return "Actions are taken from this machine only (option actions).";
     }
-    if (request.version() == HttpVersion.HTTP_1_0
-        && "close".equalsIgnoreCase(request.getHeader("connection"))) {
+    if (looksLikeNginx(request)) {
       // So asks nginx unless told otherwise, which then gives no other sign of itself. A client
       // that speaks HTTP/1.0, as our command line, need not say that it closes.
       return "Actions are not taken by way of a proxy, as this request seems to come: set actions to"
           + " on or off.";
     }
-    if (host == null || !Loopback.is(host.host())) {
-      return "Actions need a Host of loopback, was " + request.getHeader("host") + ".";
+    if (!Loopback.is(HostGuard.withoutPort(host))) {
+      return "Actions need a Host of loopback, was " + host + ".";
     }
     String scheme = request.isSSL() ? "https://" : "http://";
-    return anotherSite(request, List.of(scheme + request.getHeader("host")));
+    return anotherSite(request, List.of(scheme + host));
   }
 
   /** A proxy that speaks TLS has another scheme, and often another name. */
   private static List<String> ownOrigins(HttpServerRequest request) {
     List<String> own = new ArrayList<>();
-    for (String header : List.of("host", "x-forwarded-host")) {
-      String host = request.getHeader(header);
+    for (String host : Arrays.asList(Source.host(request), request.getHeader("x-forwarded-host"))) {
       if (host != null) {
         own.add("http://" + host);
         own.add("https://" + host);

@@ -4,12 +4,12 @@ import io.gossip.bus.FailureCode;
 import io.gossip.bus.JsonText;
 import io.gossip.bus.TextFile;
 import io.vertx.core.Future;
+import io.vertx.core.buffer.Buffer;
 import io.vertx.core.eventbus.ReplyException;
 import io.vertx.core.json.JsonObject;
 import io.vertx.ext.web.Route;
 import io.vertx.ext.web.Router;
 import io.vertx.ext.web.RoutingContext;
-import io.vertx.ext.web.handler.BodyHandler;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 
@@ -39,7 +39,7 @@ final class ActionRoutes {
     action(router, api + "/event", peer::event);
     guard
         .guard(router.post(api + "/query"))
-        .handler(BodyHandler.create(false).setBodyLimit(MAX_BODY_BYTES))
+        .handler(RequestBodies.upTo(MAX_BODY_BYTES))
         .handler(new QueryRoute(peer));
     forOwner(router, api + "/force-leave", (rc, body) -> peer.forceLeave(body));
     action(router, api + "/state/delete", peer::stateDelete);
@@ -69,17 +69,16 @@ final class ActionRoutes {
 
   private static void answer(
       Route route, long limit, BiFunction<RoutingContext, JsonObject, Future<JsonObject>> command) {
-    route
-        .handler(BodyHandler.create(false).setBodyLimit(limit))
-        .handler(rc -> PeerRoutes.answer(rc, run(rc, command)));
+    route.handler(RequestBodies.upTo(limit)).handler(rc -> PeerRoutes.answer(rc, run(rc, command)));
   }
 
   private static JsonObject body(RoutingContext rc) {
-    if (rc.body().length() <= 0) {
+    Buffer sent = RequestBodies.of(rc);
+    if (sent.length() == 0) {
       return new JsonObject();
     }
     try {
-      JsonObject body = JsonText.object(TextFile.decode(rc.body().buffer().getBytes()));
+      JsonObject body = JsonText.object(TextFile.decode(sent.getBytes()));
       Audit.about(rc, body);
       return body;
     } catch (IllegalArgumentException e) {

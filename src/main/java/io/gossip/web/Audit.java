@@ -20,6 +20,8 @@ import org.jspecify.annotations.Nullable;
  * as it may be a secret, but for the names of what an action is about.
  */
 final class Audit implements PlatformHandler {
+  static final String LOGGER = "gossip.audit";
+
   private static final String WHO = "gossip.audit.who";
   private static final String GUARDED = "gossip.audit.guarded";
   private static final String ABOUT = "gossip.audit.about";
@@ -53,11 +55,16 @@ final class Audit implements PlatformHandler {
 
   @Override
   public void handle(RoutingContext rc) {
-    String action = action(rc.request());
+    String action = action(rc);
     if (!action.isEmpty()) {
       // Also called for who hangs up before the answer: they may have acted all the same.
       long at = System.currentTimeMillis();
-      rc.addEndHandler(done -> write(rc, at, action));
+      MountedRequest mounted = MountedRequest.of(rc);
+      if (mounted == null) {
+        rc.addEndHandler(done -> write(rc, at, action));
+      } else {
+        mounted.ended().onComplete(done -> write(rc, at, action));
+      }
     }
     rc.next();
   }
@@ -74,7 +81,7 @@ final class Audit implements PlatformHandler {
 
   /** Notes what the action is about, if its body names it. */
   static void about(RoutingContext rc, JsonObject body) {
-    String field = SUBJECTS.get(action(rc.request()));
+    String field = SUBJECTS.get(action(rc));
     Object value = field == null ? null : body.getValue(field);
     if (value instanceof String || value instanceof JsonArray) {
       rc.put(ABOUT, value instanceof JsonArray list ? String.join(",", texts(list)) : value);
@@ -86,8 +93,11 @@ final class Audit implements PlatformHandler {
   }
 
   /** What is asked for; empty if that changes nothing and is no secret. */
-  private static String action(HttpServerRequest request) {
-    Matcher path = ACTION.matcher(request.path() == null ? "" : request.path());
+  private static String action(RoutingContext rc) {
+    HttpServerRequest request = rc.request();
+    // Routes match the normalized path, so /api/v1//leave is an action too.
+    Matcher path =
+        ACTION.matcher(PathGuard.isText(request.path()) ? rc.normalizedPath() : request.path());
     if (!path.matches()) {
       return "";
     }
@@ -105,7 +115,7 @@ final class Audit implements PlatformHandler {
       return; // There is no such action.
     }
     String from = source.address(rc.request());
-    String via = rc.request().remoteAddress().hostAddress();
+    String via = Source.remoteAddress(rc.request());
     trail.accept(
         new AuditEntry(
             at,

@@ -1,5 +1,6 @@
 package io.gossip.web;
 
+import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.http.HttpServerResponse;
 import io.vertx.core.json.JsonObject;
@@ -36,8 +37,13 @@ final class EventStream {
     this.place = place;
   }
 
-  void open(String problem) {
-    ServerSent.begin(response).drainHandler(drained -> pump());
+  /** An application's handler can end the response too, for example after a timeout. */
+  boolean finished() {
+    return response.closed() || response.ended();
+  }
+
+  void open(Context context, String problem) {
+    ServerSent.begin(response).drainHandler(drained -> context.runOnContext(turn -> pump()));
     response.write("retry: " + RECONNECT_MILLIS + "\n\n");
     pump();
     response.write(now(problem));
@@ -45,7 +51,7 @@ final class EventStream {
 
   /** Writes what the client does not have yet, as far as it takes it. */
   void pump() {
-    if (response.closed() || response.writeQueueFull()) {
+    if (finished() || response.writeQueueFull()) {
       return;
     }
     if (!log.reaches(place.run(), place.seq())) {
@@ -60,14 +66,14 @@ final class EventStream {
 
   /** Passes on what has no number: a client that does not keep up misses it. */
   void pass(String event, JsonObject body) {
-    if (!response.closed() && !response.writeQueueFull()) {
+    if (!finished() && !response.writeQueueFull()) {
       response.write(ServerSent.event(event, body));
     }
   }
 
   /** A sign of life that pages can see; the comment is for clients that only look for one. */
   void tick(String problem) {
-    if (response.closed()) {
+    if (finished()) {
       return;
     }
     if (!response.writeQueueFull()) {
@@ -92,7 +98,7 @@ final class EventStream {
 
   /** Another reader needs the place; the client may come back. */
   void end() {
-    if (!response.ended() && !response.closed()) {
+    if (!finished()) {
       response.end();
     }
   }

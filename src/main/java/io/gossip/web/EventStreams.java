@@ -1,5 +1,6 @@
 package io.gossip.web;
 
+import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpServerResponse;
@@ -21,6 +22,7 @@ final class EventStreams {
   private final Notices notices = new Notices();
   private final int max;
   private final Map<EventStream, String> streams = new LinkedHashMap<>();
+  private boolean stopped;
   private JsonObject partition;
   private String partitionRun = "";
 
@@ -40,6 +42,10 @@ final class EventStreams {
    * its last one to a source that has clearly fewer: one reader never shuts out the others.
    */
   boolean roomFor(String source) {
+    if (stopped) {
+      return false;
+    }
+    streams.keySet().removeIf(EventStream::finished);
     if (streams.size() < max) {
       return true;
     }
@@ -71,17 +77,25 @@ final class EventStreams {
       EventStream.Place place,
       PeerWatch watch,
       Supplier<Future<Boolean>> still) {
-    if (response.closed()) {
+    if (response.closed() || response.ended()) {
       return; // left while we found out who asks: nothing would ever take this stream away
     }
     EventStream stream = new EventStream(response, log, place, still);
     streams.put(stream, source);
-    response.closeHandler(closed -> streams.remove(stream));
-    response.exceptionHandler(broken -> streams.remove(stream));
-    stream.open(watch.problem());
+    // When mounted, the response calls its handlers on the application's context.
+    Context context = vertx.getOrCreateContext();
+    response.closeHandler(closed -> context.runOnContext(turn -> streams.remove(stream)));
+    response.exceptionHandler(broken -> context.runOnContext(turn -> streams.remove(stream)));
+    stream.open(context, watch.problem());
     if (partition != null && partitionRun.equals(log.run())) {
       stream.pass(PARTITION, partition);
     }
+  }
+
+  /** Ends all streams and accepts no more. */
+  void close() {
+    stopped = true;
+    new ArrayList<>(streams.keySet()).forEach(EventStream::end);
   }
 
   /** Events were added: each stream that keeps up gets them. */
@@ -113,6 +127,7 @@ final class EventStreams {
   }
 
   private void tick(PeerWatch watch) {
+    streams.keySet().removeIf(EventStream::finished);
     if (!streams.isEmpty()) {
       new ArrayList<>(streams.keySet()).forEach(EventStream::askWhetherStill);
       tell(watch.problem());

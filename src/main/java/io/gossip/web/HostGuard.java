@@ -24,10 +24,10 @@ final class HostGuard implements SecurityPolicyHandler {
 
   @Override
   public void handle(RoutingContext rc) {
-    HostAndPort host = rc.request().authority();
+    String host = Source.host(rc.request());
     String forwarded = rc.request().getHeader("x-forwarded-host");
-    if (!answersTo(host == null ? "" : host.host())) {
-      refuse(rc, "Host", rc.request().getHeader("host"));
+    if (!answersTo(withoutPort(host))) {
+      refuse(rc, "Host", host);
     } else if (!allowed.isEmpty() && forwarded != null && !answersTo(withoutPort(forwarded))) {
       refuse(rc, "X-Forwarded-Host", forwarded);
     } else {
@@ -46,8 +46,8 @@ final class HostGuard implements SecurityPolicyHandler {
     return NetUtil.isValidIpV6Address(host);
   }
 
-  private static String withoutPort(String authority) {
-    HostAndPort parsed = HostAndPort.parseAuthority(authority, -1);
+  static String withoutPort(String authority) {
+    HostAndPort parsed = authority.isEmpty() ? null : HostAndPort.parseAuthority(authority, -1);
     return parsed == null ? "" : parsed.host();
   }
 

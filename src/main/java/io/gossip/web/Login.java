@@ -66,8 +66,8 @@ final class Login {
   private int held;
 
   /** Cookies know no ports: the name keeps apart the peers of one host. */
-  private Login(Vertx vertx, Users users, WebOptions options, Lifetime lifetime) {
-    int port = options.getPort();
+  private Login(Vertx vertx, Users users, WebOptions options, Lifetime lifetime, boolean mounted) {
+    int port = mounted ? 0 : options.getPort();
     this.vertx = vertx;
     this.users = users;
     this.proxies = new Proxies(options.getTrustedProxies());
@@ -80,6 +80,11 @@ final class Login {
     this.store = LocalSessionStore.create(vertx, "gossip-sessions-" + UUID.randomUUID());
     this.plain = sessions(false);
     this.secure = sessions(true);
+    if (mounted) {
+      // Without a path, browsers send the cookie to our API only, not to the application's routes.
+      plain.setSessionCookiePath(null);
+      secure.setSessionCookiePath(null);
+    }
   }
 
   /** Whether looking needs a login, too. */
@@ -115,11 +120,12 @@ final class Login {
    * The login that the options ask for; empty if nothing needs one. Fails if the file of users is
    * missing or broken.
    */
-  static Future<Optional<Login>> open(Vertx vertx, WebOptions options, Lifetime lifetime) {
+  static Future<Optional<Login>> open(
+      Vertx vertx, WebOptions options, Lifetime lifetime, boolean mounted) {
     if (!options.getActions().equals("on") && !forReading(options)) {
       return Future.succeededFuture(Optional.empty());
     }
-    if (!Loopback.is(options.getHost()) && !TlsFiles.wanted(options)) {
+    if (!mounted && !Loopback.is(options.getHost()) && !TlsFiles.wanted(options)) {
       LOG.warn(
           "passwords come in unencrypted on {}: set tlsCertificate, or put a proxy with TLS before",
           options.getHost());
@@ -128,7 +134,7 @@ final class Login {
     Users users = new Users(vertx, file == null ? null : Path.of(file));
     return vertx
         .executeBlocking(users::check)
-        .map(checked -> Optional.of(new Login(vertx, users, options, lifetime)))
+        .map(checked -> Optional.of(new Login(vertx, users, options, lifetime, mounted)))
         .onFailure(problem -> users.close());
   }
 
@@ -167,7 +173,7 @@ final class Login {
   private Future<Caller> found(RoutingContext rc) {
     HttpServerRequest request = rc.request();
     List<String> named = userHeader == null ? List.of() : request.headers().getAll(userHeader);
-    if (!named.isEmpty() && proxies.knowUsers(request.remoteAddress().hostAddress())) {
+    if (!named.isEmpty() && proxies.knowUsers(Source.remoteAddress(request))) {
       return byProxy(named);
     }
     String authorization = request.getHeader("authorization");

@@ -71,10 +71,19 @@ final class OwnerToken {
 
   /** Writes the file once the port is ours, and takes away what a crash has left of it. */
   synchronized void listening(int port) {
-    prefix = "gossip-web-" + port + "-";
-    if (file().isEmpty()) {
+    if (file(port).isEmpty()) {
       LOG.warn("no folder takes the token of this peer's user: set actions to on for keys");
     }
+  }
+
+  /** The file for clients of this port. A mounted dashboard learns the port from each request. */
+  synchronized Optional<Path> file(int port) {
+    String wanted = "gossip-web-" + port + "-";
+    if (!prefix.equals(wanted)) {
+      remove();
+      prefix = wanted;
+    }
+    return file();
   }
 
   /** The file, written again if somebody has cleaned up; empty if no folder takes one. */

@@ -3,6 +3,8 @@ package io.gossip.web;
 import io.vertx.core.Future;
 import io.vertx.core.Handler;
 import io.vertx.core.Vertx;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
 import io.vertx.ext.web.Router;
 import io.vertx.ext.web.RoutingContext;
 import java.io.IOException;
@@ -27,7 +29,7 @@ final class PageAssets {
   private PageAssets() {}
 
   /** Serves them. Each is read and compressed when it is first asked for. */
-  static void mount(Vertx vertx, Router router) {
+  static void mount(Vertx vertx, Router router, boolean mounted) {
     for (String file : FILES) {
       Handler<RoutingContext> asset = kept(vertx, () -> Asset.of(file, bytes(FOLDER + file)));
       router.get("/" + file).handler(asset);
@@ -35,9 +37,8 @@ final class PageAssets {
         router.get("/").handler(asset);
       }
     }
-    Handler<RoutingContext> description = kept(vertx, PageAssets::description);
     for (String api : List.of("/api/v1", "/api")) {
-      router.get(api + OpenApi.PATH).handler(description);
+      router.get(api + OpenApi.PATH).handler(kept(vertx, () -> description(api, mounted)));
     }
   }
 
@@ -53,8 +54,14 @@ final class PageAssets {
     };
   }
 
-  private static Asset description() throws IOException {
-    return Asset.of(OpenApi.PATH, OpenApi.load().encodePrettily().getBytes(StandardCharsets.UTF_8));
+  private static Asset description(String api, boolean mounted) throws IOException {
+    JsonObject document = OpenApi.load();
+    if (mounted) {
+      // The server URL defaults to the application's root; this one is relative to the document.
+      String mountPoint = api.substring(1).replaceAll("[^/]+", "..");
+      document.put("servers", JsonArray.of(JsonObject.of("url", mountPoint)));
+    }
+    return Asset.of(OpenApi.PATH, document.encodePrettily().getBytes(StandardCharsets.UTF_8));
   }
 
   private static byte[] bytes(String resource) throws IOException {

@@ -37,7 +37,7 @@ final class Pieces {
       return;
     }
     Pieces pieces = new Pieces(Vertx.currentContext(), response, body);
-    response.drainHandler(drained -> pieces.drained());
+    response.drainHandler(drained -> pieces.context.runOnContext(turn -> pieces.drained()));
     pieces.next();
   }
 
@@ -49,7 +49,7 @@ final class Pieces {
   }
 
   private void next() {
-    if (response.closed()) {
+    if (response.closed() || response.ended()) {
       return;
     }
     int end = Math.min(sent + SIZE, body.length());

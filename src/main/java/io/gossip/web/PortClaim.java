@@ -3,13 +3,17 @@ package io.gossip.web;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.net.HostAndPort;
+import io.vertx.core.net.SocketAddress;
 import io.vertx.core.shareddata.LocalMap;
 import java.net.BindException;
+import java.net.Inet6Address;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
 
 /**
- * The port of one dashboard. Vert.x lets several servers of one instance share a port and gives
- * each every other request, so that a page would show two peers in turn: the second is refused
- * here.
+ * Reserves a port for one dashboard. Vert.x lets servers with the same host and port share a socket
+ * and distributes connections among them. A dashboard must share with neither another dashboard nor
+ * an application's server.
  */
 final class PortClaim {
   private static final String PORTS = "gossip.web.ports";
@@ -32,16 +36,42 @@ final class PortClaim {
   static Future<PortClaim> of(Vertx vertx, WebOptions options) {
     LocalMap<String, String> claimed = vertx.sharedData().getLocalMap(PORTS);
     PortClaim claim = new PortClaim(claimed, options.getHost(), options.getPort());
-    return options.getPort() == 0
-            || claimed.putIfAbsent(claim.address, options.getAddress()) == null
-        ? Future.succeededFuture(claim)
-        : Future.failedFuture(
-            new BindException(
-                "another dashboard listens on "
+    String peer =
+        options.getPort() == 0 ? null : claimed.putIfAbsent(claim.address, options.getAddress());
+    if (peer == null) {
+      return Future.succeededFuture(claim);
+    }
+    return Future.failedFuture(
+        new BindException(
+            peer.equals(options.getAddress())
+                ? "WebVerticle is already deployed on "
+                    + claim.address
+                    + " for the peer "
+                    + peer
+                    + ": deploy it once, with one instance"
+                : "another dashboard listens on "
                     + claim.address
                     + " in this Vert.x, that of the peer "
-                    + claimed.get(claim.address)
+                    + peer
                     + "; set port"));
+  }
+
+  /**
+   * The address to bind, under a host name that no other server uses. Vert.x shares servers by host
+   * name but binds the IP address, so the operating system rejects whichever server starts second.
+   */
+  Future<SocketAddress> exclusiveAddress(Vertx vertx, int port) {
+    return vertx.executeBlocking(
+        () -> {
+          InetAddress ip = InetAddress.getByName(host);
+          String name = "gossip-dashboard." + host.replaceAll("[^\\w.]", "-");
+          InetAddress named =
+              ip instanceof Inet6Address v6 && v6.getScopeId() != 0
+                  ? Inet6Address.getByAddress(name, ip.getAddress(), v6.getScopeId())
+                  : InetAddress.getByAddress(name, ip.getAddress());
+          return SocketAddress.inetSocketAddress(new InetSocketAddress(named, port));
+        },
+        false);
   }
 
   /** The system has chosen this port. */
@@ -56,7 +86,9 @@ final class PortClaim {
 
   /** Names the port and the option, which a system's "Address already in use" does not. */
   Throwable explained(Throwable problem) {
-    if (!(problem instanceof BindException)) {
+    // Native transports throw a plain IOException that names the system call.
+    if (!(problem instanceof BindException)
+        && !String.valueOf(problem.getMessage()).startsWith("bind(")) {
       return problem;
     }
     BindException named =
@@ -65,7 +97,8 @@ final class PortClaim {
                 + address
                 + " ("
                 + problem.getMessage()
-                + "); set port, or host");
+                + "); set port, or host. To share an application's port, mount GossipDashboard in"
+                + " its Router");
     named.initCause(problem);
     return named;
   }

@@ -52,7 +52,11 @@ final class Problem {
 
   private static void send(RoutingContext rc, int status, String detail, String tokenFile) {
     if (rc.response().ended() || rc.response().headWritten()) {
-      rc.request().connection().close();
+      if (MountedRequest.of(rc) == null) {
+        rc.request().connection().close();
+      } else if (!rc.response().ended()) {
+        rc.response().reset(); // An HTTP/2 connection also carries the application's requests.
+      }
       return;
     }
     write(rc.response(), status, detail, tokenFile);

@@ -5,8 +5,8 @@ import io.vertx.core.Future;
 import io.vertx.core.json.JsonObject;
 import io.vertx.ext.web.Router;
 import io.vertx.ext.web.RoutingContext;
-import io.vertx.ext.web.handler.BodyHandler;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Who may act: tells a page so that it does not offer what would be refused, and logs people in.
@@ -26,7 +26,7 @@ final class SessionRoutes {
    * @param guard what actions have to pass
    * @param login {@code null} if nothing needs one
    */
-  SessionRoutes(WebOptions options, ActionGuard guard, Login login) {
+  SessionRoutes(WebOptions options, ActionGuard guard, @Nullable Login login) {
     this.actions = options.getActions();
     this.reading = options.getReading();
     this.guard = guard;
@@ -39,11 +39,11 @@ final class SessionRoutes {
         .handler(rc -> tell(rc).onSuccess(rc::json).onFailure(rc::fail));
     guard
         .guardLogin(router.post(api + "/login"))
-        .handler(BodyHandler.create(false).setBodyLimit(MAX_BODY_BYTES))
+        .handler(RequestBodies.upTo(MAX_BODY_BYTES))
         .handler(rc -> PeerRoutes.answer(rc, ActionRoutes.run(rc, this::begin)));
     guard
         .guardLogin(router.post(api + "/logout"))
-        .handler(BodyHandler.create(false).setBodyLimit(MAX_BODY_BYTES))
+        .handler(RequestBodies.upTo(MAX_BODY_BYTES))
         .handler(rc -> PeerRoutes.answer(rc, ActionRoutes.run(rc, this::end)));
   }
 

@@ -2,9 +2,11 @@ package io.gossip.web;
 
 import io.netty.util.NetUtil;
 import io.vertx.core.http.HttpServerRequest;
+import io.vertx.core.net.SocketAddress;
 import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Objects;
 
 /** Where a request comes from: what guesses, streams and the log are counted by. */
 final class Source {
@@ -28,7 +30,7 @@ final class Source {
    * last one in the chain that is no such proxy itself, as those before it may be made up.
    */
   String address(HttpServerRequest request) {
-    String address = request.remoteAddress().hostAddress();
+    String address = remoteAddress(request);
     List<String> headers = request.headers().getAll("x-forwarded-for");
     if (headers.isEmpty() || !proxies.knowClients(address)) {
       return address;
@@ -41,6 +43,21 @@ final class Source {
       }
     }
     return address.length() > LONGEST ? address.substring(0, LONGEST) : address;
+  }
+
+  /**
+   * The IP address of the connection; empty for a domain socket. The request's own remote address
+   * is not used: a router with {@code allowForward} takes it from headers that any client can send.
+   */
+  static String remoteAddress(HttpServerRequest request) {
+    SocketAddress remote = request.connection().remoteAddress();
+    return remote == null || remote.hostAddress() == null ? "" : remote.hostAddress();
+  }
+
+  /** The {@code Host} header, or the authority of an HTTP/2 request; empty if both are missing. */
+  static String host(HttpServerRequest request) {
+    String header = request.getHeader("host");
+    return header != null ? header : Objects.toString(request.authority(), "");
   }
 
   /** Never looks a name up: who can write the header must not make this peer ask anybody. */

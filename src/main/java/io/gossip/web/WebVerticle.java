@@ -1,20 +1,15 @@
 package io.gossip.web;
 
-import io.gossip.bus.Addresses;
-import io.gossip.bus.LocalBus;
-import io.gossip.client.GossipClient;
 import io.gossip.member.HostAndPort;
 import io.vertx.core.Future;
 import io.vertx.core.VerticleBase;
 import io.vertx.core.http.HttpServer;
 import io.vertx.core.http.HttpServerOptions;
 import io.vertx.core.net.ServerSSLOptions;
+import io.vertx.core.net.SocketAddress;
 import io.vertx.ext.web.Route;
-import io.vertx.ext.web.Router;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.Executors;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -22,6 +17,8 @@ import org.slf4j.LoggerFactory;
 /**
  * Shows one peer over HTTP: {@code /api/v1}, health and the dashboard at {@code /}. Speaks with the
  * peer over the event bus only, and runs on while there is none.
+ *
+ * <p>It needs a port of its own. To use the application's port, see {@link GossipDashboard}.
  */
 public final class WebVerticle extends VerticleBase {
   private static final Logger LOG = LoggerFactory.getLogger(WebVerticle.class);
@@ -36,14 +33,11 @@ public final class WebVerticle extends VerticleBase {
   private final long certificateLookMillis;
 
   /** Takes the lines of {@link Audit}; a test sets its own before the start. */
-  Consumer<String> audit = LoggerFactory.getLogger("gossip.audit")::info;
+  Consumer<String> audit = LoggerFactory.getLogger(Audit.LOGGER)::info;
 
-  private Router router;
+  private WebRoutes routes;
   private HttpServer server;
   private PortClaim claim;
-  private PeerWatch watch;
-  private Login login;
-  private OwnerToken owner;
   private volatile String url;
   private volatile int port;
 
@@ -82,7 +76,7 @@ public final class WebVerticle extends VerticleBase {
         .compose(
             own ->
                 tls(options)
-                    .compose(tls -> openLogin(options).compose(opened -> listen(options, tls)))
+                    .compose(tls -> serve(options, tls))
                     .recover(
                         problem -> {
                           own.release();
@@ -96,8 +90,7 @@ public final class WebVerticle extends VerticleBase {
     if (claim != null) {
       closed = closed.onComplete(done -> claim.release());
     }
-    closed = closed.eventually(this::closeLogin).eventually(this::forgetOwner);
-    return watch == null ? closed : closed.eventually(watch::close);
+    return routes == null ? closed : closed.eventually(routes::close);
   }
 
   /**
@@ -130,35 +123,17 @@ public final class WebVerticle extends VerticleBase {
    * @throws IllegalStateException before the deployment has succeeded
    */
   public String ownerUrl() {
-    return owner == null ? url() : url() + "/#token=" + owner.text();
-  }
-
-  private Future<Void> openLogin(WebOptions options) {
-    return Login.open(vertx, options, sessions)
-        .onSuccess(opened -> login = opened.orElse(null))
-        .mapEmpty();
-  }
-
-  private Future<Void> closeLogin() {
-    return login == null ? Future.succeededFuture() : login.close();
-  }
-
-  private Future<?> forgetOwner() {
-    return owner == null ? Future.succeededFuture() : blocking(owner::remove);
-  }
-
-  private Future<?> blocking(Runnable work) {
-    return vertx.executeBlocking(Executors.callable(work), false);
+    return url() + routes.ownerToken().map(token -> "/#token=" + token).orElse("");
   }
 
   /** How many are logged in. */
   Future<Integer> sessions() {
-    return login == null ? Future.succeededFuture(0) : login.count();
+    return routes.sessionCount();
   }
 
   /** What is mounted, to be compared with {@link OpenApi}. */
   List<Route> routes() {
-    return router.getRoutes();
+    return routes.router().getRoutes();
   }
 
   /** What HTTPS is served with; empty for HTTP. */
@@ -187,83 +162,28 @@ public final class WebVerticle extends VerticleBase {
     new TlsReload(vertx, new TlsFiles(options), server, served).start(certificateLookMillis);
   }
 
-  private Future<HttpServer> listen(WebOptions options, Optional<ServerSSLOptions> tls) {
-    EventLog log = new EventLog(options.getEventsKept());
-    EventStreams streams = new EventStreams(vertx, log, options.getMaxStreams());
-    watch = new PeerWatch(GossipClient.create(vertx, options.getAddress()), log, streams::pump);
-    streams.start(watch);
-    listen(streams, new LocalBus(vertx), new Addresses(options.getAddress()));
-    watch.start();
+  private Future<Void> serve(WebOptions options, Optional<ServerSSLOptions> tls) {
+    return WebRoutes.open(vertx, options, false, sessions, audit)
+        .compose(
+            opened -> {
+              routes = opened;
+              return claim
+                  .exclusiveAddress(vertx, options.getPort())
+                  .compose(address -> listen(options, tls, address))
+                  .onFailure(problem -> opened.close());
+            });
+  }
+
+  private Future<Void> listen(
+      WebOptions options, Optional<ServerSSLOptions> tls, SocketAddress address) {
     server = server(tls);
-    router = router(options, streams, log);
     return server
-        .requestHandler(router)
+        .requestHandler(routes.router())
         .invalidRequestHandler(Problem::answerInvalid)
-        .listen(options.getPort(), options.getHost())
+        .listen(address)
         .onSuccess(listening -> listens(options, listening.actualPort()))
         .onSuccess(listening -> tls.ifPresent(served -> follow(options, served)))
-        .compose(
-            listening ->
-                owner == null
-                    ? Future.succeededFuture(listening)
-                    : blocking(() -> owner.listening(port)).map(listening))
-        .onFailure(problem -> watch.close())
-        .onFailure(problem -> closeLogin());
-  }
-
-  private void listen(EventStreams streams, LocalBus bus, Addresses addresses) {
-    bus.listen(addresses.events(), event -> streams.note("user-event", event));
-    bus.listen(addresses.partition(), streams::parted);
-    bus.listen(addresses.foreign(), packets -> streams.pass("foreign", packets));
-    bus.listen(
-        addresses.conflict(),
-        conflict -> {
-          watch.conflicted(conflict);
-          streams.note("conflict", conflict);
-        });
-  }
-
-  private Router router(WebOptions options, EventStreams streams, EventLog log) {
-    PeerRequests peer = new PeerRequests(new LocalBus(vertx), new Addresses(options.getAddress()));
-    Sampler sampler = new Sampler(peer);
-    sampler.start(vertx);
-    if (options.getActions().equals("loopback")) {
-      owner = new OwnerToken(System::getenv, Path.of(System.getProperty("java.io.tmpdir")));
-    }
-    ActionGuard guard = new ActionGuard(options.getActions(), login, owner);
-    Source source = new Source(new Proxies(options.getTrustedProxies()));
-    ActionCounts counts = new ActionCounts();
-    AuditTrail trail = new AuditTrail(peer, counts, audit);
-    boolean closed = Login.forReading(options);
-    Router router = Router.router(vertx);
-    router
-        .route()
-        .handler(new Audit(source, trail))
-        .handler(new SecurityHeaders())
-        .handler(new HostGuard(options))
-        .handler(new PathGuard());
-    for (String api : List.of("/api/v1", "/api")) {
-      new SessionRoutes(options, guard, login).mount(router, api);
-      if (closed) {
-        guard.guardLooking(router.route(api + "/*"));
-      }
-      new PeerRoutes(peer, watch, log).mount(router, api);
-      new SampleRoute(sampler).mount(router, api);
-      new FilmRoute(peer, log).mount(router, api);
-      new EventRoutes(log, watch, streams, source, guard).mount(router, api);
-      new ActionRoutes(peer, guard).mount(router, api);
-      trail.mount(router, api, guard);
-    }
-    new HealthRoutes(peer, watch, !closed).mount(router);
-    DocRoutes.mount(vertx, router);
-    if (closed) {
-      guard.guardLooking(router.route(MetricsRoute.PATH));
-    }
-    new MetricsRoute(peer, counts).mount(router);
-    PageAssets.mount(vertx, router);
-    Methods.headLikeGet(router);
-    Problem.answerFailuresOf(router);
-    return router;
+        .compose(listening -> routes.writeOwnerToken(port).mapEmpty());
   }
 
   private void listens(WebOptions options, int actualPort) {

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.vertx.core.Vertx;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
@@ -56,6 +57,15 @@ class AuditTest {
     site.post("/api/v1/force-leave", "{\"name\":\"b\"}", site.asOwner("content-type", JSON));
     line("user=owner from=127.0.0.1 action=force-leave about=b outcome=done status=200");
     assertTrue(lines.isEmpty(), lines.toString());
+  }
+
+  @Test
+  void auditsEverySpellingOfAPath() throws Exception {
+    Site site = site(new WebOptions());
+    for (String path : List.of("/api/v1//leave", "/api/v1/%6ceave", "/x/../api/v1/leave")) {
+      assertEquals(200, site.postJson(path, "{}").status());
+      line("user=local from=127.0.0.1 action=leave about=- outcome=done status=200");
+    }
   }
 
   @Test

@@ -5,6 +5,7 @@ import io.vertx.core.MultiMap;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpClient;
+import io.vertx.core.http.HttpClientOptions;
 import io.vertx.core.http.HttpClientRequest;
 import io.vertx.core.http.HttpClientResponse;
 import io.vertx.core.http.HttpMethod;
@@ -34,6 +35,7 @@ final class Site {
   private final HttpClient client;
   private final String deployment;
   private final Vertx vertx;
+  private final int port;
 
   Site(Vertx vertx, WebOptions options) throws Exception {
     this(vertx, new WebVerticle(options));
@@ -44,6 +46,16 @@ final class Site {
     this.verticle = verticle;
     this.client = vertx.createHttpClient(new PoolOptions().setHttp1MaxSize(MOST_AT_ONCE));
     this.deployment = vertx.deployVerticle(verticle).await(PATIENCE_SECONDS, TimeUnit.SECONDS);
+    this.port = verticle.actualPort();
+  }
+
+  /** A client of an application's server, which has no {@link WebVerticle}. */
+  Site(Vertx vertx, String deployment, int port, HttpClientOptions options) {
+    this.vertx = vertx;
+    this.verticle = null;
+    this.client = vertx.createHttpClient(options, new PoolOptions().setHttp1MaxSize(MOST_AT_ONCE));
+    this.deployment = deployment;
+    this.port = port;
   }
 
   static Site on(Vertx vertx, String prefix) throws Exception {
@@ -105,7 +117,7 @@ final class Site {
 
   private Future<Answer> asked(HttpMethod method, String path, String body, String... headers) {
     return client
-        .request(method, verticle.actualPort(), "127.0.0.1", path)
+        .request(method, port, "127.0.0.1", path)
         .compose(
             request ->
                 with(request, headers)
@@ -131,7 +143,7 @@ final class Site {
   LiveStream stream(String path, String... headers) throws Exception {
     LiveStream stream = new LiveStream();
     client
-        .request(HttpMethod.GET, verticle.actualPort(), "127.0.0.1", path)
+        .request(HttpMethod.GET, port, "127.0.0.1", path)
         .compose(
             request ->
                 with(request, headers)

@@ -1,0 +1,147 @@
+package io.gossip.web;
+
+import io.gossip.bus.OptionRule;
+import io.vertx.core.Future;
+import io.vertx.core.MultiMap;
+import io.vertx.core.Promise;
+import io.vertx.core.VerticleBase;
+import io.vertx.core.http.HttpServerRequest;
+import io.vertx.ext.web.RoutingContext;
+import java.util.Locale;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Runs the routes of a {@link GossipDashboard} on one event loop, whichever threads the
+ * application's servers use.
+ *
+ * <p>Each request gets a routing context of its own. A sub-router would share the application's
+ * context: Vert.x would then skip our session and body handlers after the application's, and pass
+ * our errors to the application's failure handlers.
+ */
+final class MountVerticle extends VerticleBase {
+  private static final int UNAVAILABLE = 503;
+
+  private final WebOptions options;
+  private final Runnable onStop;
+  private volatile @Nullable WebRoutes routes;
+
+  /** Set while {@link #dispatch} calls the router, which accepts no argument but the request. */
+  private @Nullable MountedRequest entering;
+
+  MountVerticle(WebOptions options, Runnable onStop) {
+    this.options = new WebOptions(options);
+    this.onStop = onStop;
+  }
+
+  @Override
+  public Future<?> start() {
+    checkOptions();
+    return WebRoutes.open(
+            vertx, options, true, Login.Lifetime.USUAL, LoggerFactory.getLogger(Audit.LOGGER)::info)
+        .map(
+            opened -> {
+              opened.router().route().order(-1).handler(this::enter);
+              routes = opened;
+              return opened;
+            });
+  }
+
+  @Override
+  public Future<?> stop() {
+    WebRoutes open = routes;
+    routes = null;
+    onStop.run();
+    return open == null ? Future.succeededFuture() : open.close();
+  }
+
+  /** Rejects restrictions that cannot be enforced on the application's server. */
+  private void checkOptions() {
+    if (Stream.of(
+            options.getTlsCertificate(),
+            options.getTlsKey(),
+            options.getTlsPasswordFile(),
+            options.getTlsClientAuthorities())
+        .anyMatch(Objects::nonNull)) {
+      throw new IllegalArgumentException(
+          "tlsCertificate, tlsKey, tlsPasswordFile and tlsClientAuthorities must not be set for a"
+              + " mounted dashboard: configure TLS on the application's server");
+    }
+    String host = options.getHost();
+    if (!Loopback.is(host) && !host.equals("0.0.0.0") && !host.equals("::")) {
+      throw OptionRule.broken(
+          "host",
+          "be 127.0.0.1 (local clients) or 0.0.0.0 (all clients) for a mounted dashboard",
+          host);
+    }
+    Login.checkTogether(options);
+  }
+
+  boolean running() {
+    return routes != null;
+  }
+
+  Optional<String> ownerToken() {
+    return Optional.ofNullable(routes).flatMap(WebRoutes::ownerToken);
+  }
+
+  /**
+   * Takes over a request. Called on the application's context.
+   *
+   * @param uri the path below the mount point, and the query
+   */
+  void serve(RoutingContext application, String uri) {
+    Promise<Void> ended = Promise.promise();
+    application.addEndHandler(done -> context.runOnContext(turn -> ended.tryComplete()));
+    MultiMap headers = inheritedHeaders(application);
+    RequestBodies.read(
+        application,
+        body -> {
+          MountedRequest mounted = new MountedRequest(uri, body, headers, ended.future());
+          context.runOnContext(turn -> dispatch(application.request(), mounted));
+        });
+  }
+
+  /** Omits CORS headers: the application's policy must not let other sites read the dashboard. */
+  private static MultiMap inheritedHeaders(RoutingContext application) {
+    MultiMap headers = MultiMap.caseInsensitiveMultiMap();
+    for (var header : application.response().headers()) {
+      if (!header.getKey().toLowerCase(Locale.ROOT).startsWith("access-control-")) {
+        headers.add(header.getKey(), header.getValue());
+      }
+    }
+    return headers;
+  }
+
+  private void dispatch(HttpServerRequest request, MountedRequest mounted) {
+    if (request.response().ended()) {
+      return; // The application has answered, for example after a timeout.
+    }
+    WebRoutes open = routes;
+    if (open == null) {
+      request.response().setStatusCode(UNAVAILABLE).end();
+      return;
+    }
+    entering = mounted;
+    try {
+      open.router().handle(request);
+    } finally {
+      entering = null;
+    }
+  }
+
+  /** Runs twice: it removes the mount point, then restores the headers that rerouting clears. */
+  private void enter(RoutingContext rc) {
+    MountedRequest mounted = Objects.requireNonNull(entering);
+    if (MountedRequest.of(rc) == null) {
+      mounted.attachTo(rc);
+      rc.reroute(mounted.uri());
+    } else {
+      rc.response().headers().addAll(mounted.responseHeaders());
+      rc.next();
+    }
+  }
+}

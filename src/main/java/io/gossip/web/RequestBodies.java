@@ -1,0 +1,96 @@
+package io.gossip.web;
+
+import io.vertx.core.Handler;
+import io.vertx.core.buffer.Buffer;
+import io.vertx.core.http.HttpMethod;
+import io.vertx.core.http.HttpServerRequest;
+import io.vertx.core.http.HttpVersion;
+import io.vertx.ext.web.RoutingContext;
+import io.vertx.ext.web.handler.BodyHandler;
+import java.util.Objects;
+import java.util.function.Consumer;
+
+/** Reads request bodies and limits their size, even if an application has already read them. */
+final class RequestBodies {
+  private static final int TOO_LARGE = 413;
+  private static final int SERVER_ERROR = 500;
+
+  private RequestBodies() {}
+
+  /** A handler that makes the body available to {@link #of}, or fails the request with 413. */
+  static Handler<RoutingContext> upTo(long bytes) {
+    BodyHandler reader = BodyHandler.create(false).setBodyLimit(bytes);
+    return rc -> {
+      MountedRequest mounted = MountedRequest.of(rc);
+      if (mounted == null) {
+        reader.handle(rc);
+      } else if (mounted.body().length() > bytes) {
+        rc.fail(TOO_LARGE);
+      } else {
+        rc.next();
+      }
+    };
+  }
+
+  /** The body that has been read; empty if there is none. */
+  static Buffer of(RoutingContext rc) {
+    MountedRequest mounted = MountedRequest.of(rc);
+    return mounted == null
+        ? Objects.requireNonNullElseGet(rc.body().buffer(), Buffer::buffer)
+        : mounted.body();
+  }
+
+  /** Holds back the body during an asynchronous check. HTTP/2 forbids this after the end. */
+  static void pause(RoutingContext rc) {
+    if (!rc.request().isEnded()) {
+      rc.request().pause();
+    }
+  }
+
+  static void resume(RoutingContext rc) {
+    if (!rc.request().isEnded()) {
+      rc.request().resume();
+    }
+  }
+
+  /**
+   * Reads a request to its end on the application's context. Unlike a {@link BodyHandler}, it
+   * discards excess data without failing, so that the dashboard rejects and audits the request.
+   */
+  static void read(RoutingContext application, Consumer<Buffer> then) {
+    HttpServerRequest request = application.request();
+    if (!request.isEnded()) {
+      collect(request, then);
+    } else if (application.body().available() || !mayHaveBody(request)) {
+      then.accept(of(application));
+    } else {
+      Problem.send(
+          application,
+          SERVER_ERROR,
+          "The request body was discarded before it reached the dashboard. Add a BodyHandler before"
+              + " the application's asynchronous handlers, or pause the request in them.");
+    }
+  }
+
+  private static void collect(HttpServerRequest request, Consumer<Buffer> then) {
+    if (request.version() != HttpVersion.HTTP_1_0
+        && "100-continue".equalsIgnoreCase(request.getHeader("expect"))) {
+      request.response().writeContinue();
+    }
+    Buffer body = Buffer.buffer();
+    request
+        .handler(
+            chunk -> {
+              if (body.length() <= ActionRoutes.MAX_STATE_BYTES) {
+                body.appendBuffer(chunk);
+              }
+            })
+        .endHandler(end -> then.accept(body))
+        .resume();
+  }
+
+  private static boolean mayHaveBody(HttpServerRequest request) {
+    return request.method().equals(HttpMethod.POST)
+        && !"0".equals(request.getHeader("content-length"));
+  }
+}

@@ -1,0 +1,153 @@
+package io.gossip.web;
+
+import io.gossip.bus.Addresses;
+import io.gossip.bus.LocalBus;
+import io.gossip.client.GossipClient;
+import io.vertx.core.Future;
+import io.vertx.core.Vertx;
+import io.vertx.ext.web.Route;
+import io.vertx.ext.web.Router;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.Executors;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The routes of the dashboard and HTTP API, and the state behind them. Both {@link WebVerticle} and
+ * {@link GossipDashboard} serve them. An instance is confined to the verticle that opens it, whose
+ * undeployment cancels the timers and event bus consumers.
+ */
+final class WebRoutes {
+  private final Vertx vertx;
+  private final WebOptions options;
+  private final @Nullable Login login;
+  private final @Nullable OwnerToken owner;
+  private final EventLog log;
+  private final EventStreams streams;
+  private final PeerWatch watch;
+  private final Router router;
+
+  private WebRoutes(Vertx vertx, WebOptions options, @Nullable Login login) {
+    this.vertx = vertx;
+    this.options = options;
+    this.login = login;
+    this.owner =
+        options.getActions().equals("loopback")
+            ? new OwnerToken(System::getenv, Path.of(System.getProperty("java.io.tmpdir")))
+            : null;
+    this.log = new EventLog(options.getEventsKept());
+    this.streams = new EventStreams(vertx, log, options.getMaxStreams());
+    this.watch =
+        new PeerWatch(GossipClient.create(vertx, options.getAddress()), log, streams::pump);
+    this.router = Router.router(vertx);
+  }
+
+  /**
+   * Reads the users file, subscribes to the peer and builds the router.
+   *
+   * @param mounted whether requests arrive through an application's router
+   * @param audit receives the audit log lines
+   */
+  static Future<WebRoutes> open(
+      Vertx vertx,
+      WebOptions options,
+      boolean mounted,
+      Login.Lifetime sessions,
+      Consumer<String> audit) {
+    return Login.open(vertx, options, sessions, mounted)
+        .map(
+            login -> {
+              WebRoutes routes = new WebRoutes(vertx, options, login.orElse(null));
+              routes.subscribe();
+              routes.addRoutes(mounted, audit);
+              return routes;
+            });
+  }
+
+  Router router() {
+    return router;
+  }
+
+  Optional<String> ownerToken() {
+    return Optional.ofNullable(owner).map(OwnerToken::text);
+  }
+
+  Future<Integer> sessionCount() {
+    return login == null ? Future.succeededFuture(0) : login.count();
+  }
+
+  /** Writes the owner token file for the given port, if there is a token. */
+  Future<?> writeOwnerToken(int port) {
+    return withOwnerToken(token -> token.listening(port));
+  }
+
+  Future<?> close() {
+    streams.close();
+    Future<Void> loginClosed = login == null ? Future.succeededFuture() : login.close();
+    return loginClosed
+        .eventually(() -> withOwnerToken(OwnerToken::remove))
+        .eventually(watch::close);
+  }
+
+  private Future<?> withOwnerToken(Consumer<OwnerToken> blocking) {
+    OwnerToken token = owner;
+    return token == null
+        ? Future.succeededFuture()
+        : vertx.executeBlocking(Executors.callable(() -> blocking.accept(token)), false);
+  }
+
+  private void subscribe() {
+    LocalBus bus = new LocalBus(vertx);
+    Addresses addresses = new Addresses(options.getAddress());
+    streams.start(watch);
+    bus.listen(addresses.events(), event -> streams.note("user-event", event));
+    bus.listen(addresses.partition(), streams::parted);
+    bus.listen(addresses.foreign(), packets -> streams.pass("foreign", packets));
+    bus.listen(
+        addresses.conflict(),
+        conflict -> {
+          watch.conflicted(conflict);
+          streams.note("conflict", conflict);
+        });
+    watch.start();
+  }
+
+  private void addRoutes(boolean mounted, Consumer<String> audit) {
+    PeerRequests peer = new PeerRequests(new LocalBus(vertx), new Addresses(options.getAddress()));
+    Sampler sampler = new Sampler(peer);
+    sampler.start(vertx);
+    ActionGuard guard = new ActionGuard(options.getActions(), login, owner);
+    Source source = new Source(new Proxies(options.getTrustedProxies()));
+    ActionCounts counts = new ActionCounts();
+    AuditTrail trail = new AuditTrail(peer, counts, audit);
+    boolean closed = Login.forReading(options);
+    Route all = router.route().handler(new Audit(source, trail)).handler(new SecurityHeaders());
+    if (mounted && Loopback.is(options.getHost())) {
+      all.handler(new LocalClientGuard());
+    }
+    all.handler(new HostGuard(options)).handler(new PathGuard());
+    for (String api : List.of("/api/v1", "/api")) {
+      new SessionRoutes(options, guard, login).mount(router, api);
+      if (closed) {
+        guard.guardLooking(router.route(api + "/*"));
+      }
+      new PeerRoutes(peer, watch, log).mount(router, api);
+      new SampleRoute(sampler).mount(router, api);
+      new FilmRoute(peer, log).mount(router, api);
+      new EventRoutes(log, watch, streams, source, guard).mount(router, api);
+      new ActionRoutes(peer, guard).mount(router, api);
+      trail.mount(router, api, guard);
+    }
+    new HealthRoutes(peer, watch, !closed).mount(router);
+    DocRoutes.mount(vertx, router);
+    if (closed) {
+      guard.guardLooking(router.route(MetricsRoute.PATH));
+    }
+    new MetricsRoute(peer, counts).mount(router);
+    PageAssets.mount(vertx, router, mounted);
+    Methods.headLikeGet(router);
+    Problem.answerFailuresOf(router);
+  }
+}
