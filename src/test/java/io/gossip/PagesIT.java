@@ -47,7 +47,7 @@ class PagesIT {
           new Elsewhere("start.adoc", "./mvnw -q install", NEWCOMER),
           new Elsewhere("bench.adoc", "java -jar target/gossip.jar bench", LONG),
           new Elsewhere("bench.adoc", "deploy/bench.sh", "takes minutes to hours"),
-          new Elsewhere("security.adoc", "./mvnw verify", "each of its tests runs by itself"),
+          new Elsewhere("security-tests.adoc", "./mvnw verify", "each of its tests runs by itself"),
           new Elsewhere("security.adoc", "gossip why b --web https", TLS),
           new Elsewhere("security.adoc", "gossip tags --web https", TLS),
           new Elsewhere(

@@ -16,10 +16,10 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Each claim of the page Security names a test that is there, and one command runs them all. */
+/** Every protection in the security appendix names an existing test; one command runs them all. */
 class SecurityPageTest {
   private static final Pattern CLAIMS =
-      Pattern.compile("(?s)\\|What holds \\|Test\\n\\n(.*?)\\n\\|===");
+      Pattern.compile("(?s)\\|Protection \\|Test\\n\\n(.*?)\\n\\|===");
 
   private static final Pattern TEST = Pattern.compile("`(\\w+(?:Test|IT))\\.(\\w+)`");
 
@@ -27,7 +27,7 @@ class SecurityPageTest {
 
   @BeforeEach
   void read() throws IOException {
-    page = Files.readString(WrittenPage.file("security"));
+    page = Files.readString(WrittenPage.file("security-tests"));
   }
 
   @Test
