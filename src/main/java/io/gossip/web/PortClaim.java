@@ -84,11 +84,15 @@ final class PortClaim {
     claimed.remove(address);
   }
 
+  /** Native transports throw a plain {@code IOException} that names the system call. */
+  static boolean isBindFailure(Throwable problem) {
+    return problem instanceof BindException
+        || String.valueOf(problem.getMessage()).startsWith("bind(");
+  }
+
   /** Names the port and the option, which a system's "Address already in use" does not. */
   Throwable explained(Throwable problem) {
-    // Native transports throw a plain IOException that names the system call.
-    if (!(problem instanceof BindException)
-        && !String.valueOf(problem.getMessage()).startsWith("bind(")) {
+    if (!isBindFailure(problem)) {
       return problem;
     }
     BindException named =

@@ -27,6 +27,8 @@ public final class WebVerticle extends VerticleBase {
   private static final int IDLE_SECONDS = 60;
 
   private static final long CERTIFICATE_LOOK_MILLIS = 10_000;
+  private static final int BIND_RETRIES = 5;
+  private static final long BIND_RETRY_MILLIS = 50;
 
   private final WebOptions given;
   private final Login.Lifetime sessions;
@@ -176,14 +178,25 @@ public final class WebVerticle extends VerticleBase {
 
   private Future<Void> listen(
       WebOptions options, Optional<ServerSSLOptions> tls, SocketAddress address) {
+    return bind(tls, address, BIND_RETRIES)
+        .onSuccess(listening -> listens(options, listening.actualPort()))
+        .onSuccess(listening -> tls.ifPresent(served -> follow(options, served)))
+        .compose(listening -> routes.writeOwnerToken(port).mapEmpty());
+  }
+
+  /** Retries briefly: NIO releases a port shortly after its server reports that it has closed. */
+  private Future<HttpServer> bind(
+      Optional<ServerSSLOptions> tls, SocketAddress address, int retries) {
     server = server(tls);
     return server
         .requestHandler(routes.router())
         .invalidRequestHandler(Problem::answerInvalid)
         .listen(address)
-        .onSuccess(listening -> listens(options, listening.actualPort()))
-        .onSuccess(listening -> tls.ifPresent(served -> follow(options, served)))
-        .compose(listening -> routes.writeOwnerToken(port).mapEmpty());
+        .recover(
+            problem ->
+                retries > 0 && PortClaim.isBindFailure(problem)
+                    ? vertx.timer(BIND_RETRY_MILLIS).compose(due -> bind(tls, address, retries - 1))
+                    : Future.failedFuture(problem));
   }
 
   private void listens(WebOptions options, int actualPort) {
