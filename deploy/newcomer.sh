@@ -58,15 +58,8 @@ answers() { # answers HOST PORT: an HTTP page is there
   [[ $status == *' 200 '* ]]
 }
 
-names() { # names COUNT FILE...: the last line of each is the same list of so many names
-  local count=$1 file said='' last
-  shift
-  for file in "$@"; do
-    last=$(grep '^\[' "$file" | tail -n 1) || return 1
-    [ -z "$said" ] || [ "$said" = "$last" ] || return 1
-    said=$last
-  done
-  [ "$(tr -cd , <<<"$said" | wc -c)" = $((count - 1)) ]
+printed() { # printed TYPE PORT FILE: the file has an event of that type for the member on that port
+  grep -qE "\"type\":\"$1\".*\"name\":\"[^\"]*-vertx-$2\"" "$3"
 }
 
 see_the_demo() {
@@ -77,15 +70,23 @@ see_the_demo() {
 
 see_three_processes() {
   cd "$folder/app"
-  local run
+  local run observer member
   run=$(line sh 2 2 | sed 's/ *#.*//')
   start 7946.log "$run"
   start 7947.log "${run/7946/7947}"
   start 7948.log "${run/7946/7948}"
-  await 'list of three in each process' 7948.log names 3 7946.log 7947.log 7948.log
-  grep '^\[' 7948.log | tail -n 1
-  kill "${running[2]}"
-  await 'list of two after one was stopped' 7946.log names 2 7946.log 7947.log
+  for observer in 7946 7947 7948; do
+    for member in 7946 7947 7948; do
+      await "join of $member" "$observer.log" printed member-join "$member" "$observer.log"
+    done
+    await dashboard "$observer.log" answers 127.0.0.1 $((observer + 1000))
+    test -s "gossip-$observer.db"
+  done
+  kill -9 "${running[2]}"
+  for observer in 7946 7947; do
+    await 'failure of 7948' "$observer.log" printed member-failed 7948 "$observer.log"
+  done
+  grep member-failed 7946.log
 }
 
 alone() { # alone FUNCTION: on a network of its own if that is possible

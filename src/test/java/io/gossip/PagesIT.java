@@ -44,6 +44,7 @@ class PagesIT {
           new Elsewhere("README.md", "java -jar target/gossip.jar demo", NEWCOMER),
           new Elsewhere("README.md", "mvn -q package", NEWCOMER),
           new Elsewhere("README.md", "java -cp", NEWCOMER),
+          new Elsewhere("README.md", "deploy/test.sh", "runs this test"),
           new Elsewhere("start.adoc", "./mvnw -q install", NEWCOMER),
           new Elsewhere("bench.adoc", "java -jar target/gossip.jar bench", LONG),
           new Elsewhere("bench.adoc", "deploy/bench.sh", "takes minutes to hours"),

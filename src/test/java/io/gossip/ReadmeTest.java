@@ -4,6 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.gossip.bus.Schemas;
+import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -43,6 +45,13 @@ class ReadmeTest {
           examples.stream().anyMatch(example -> example.contains(withoutIndent(block))),
           "in no file of src/test/java/examples:\n" + block);
     }
+  }
+
+  @Test
+  void theSampleEventMatchesTheSchema() throws IOException {
+    Matcher sample = Pattern.compile("(?s)```json\\n(.*?)```").matcher(Files.readString(README));
+    assertTrue(sample.find());
+    Schemas.assertValid("event", new JsonObject(sample.group(1)));
   }
 
   /** One who copies a dependency from README or manual gets what this build is made with. */
