@@ -39,7 +39,7 @@ final class RestPage {
 
       Errors:: Every answer that is no success has the type `application/problem+json` (RFC 9457) and the body
       `problem`: `detail` says in a sentence what is wrong, `status` is the code of the answer. The codes are those
-      of the page xref:contract.adoc[The contract]; besides, 401 wants a login, 403 says that the one who asks may
+      of the page xref:contract.adoc[Event bus API]; besides, 401 wants a login, 403 says that the one who asks may
       not act, 405 that the method does not fit, 415 that the body is not `application/json`, 421 that the Host
       header does not fit, and 429 that one has guessed too often (`retry-after` says how long to wait). Only
       `/health/ready` answers its 503 with its own body, and over HTTP/2 a refusal of too long headers has none.
@@ -52,7 +52,7 @@ final class RestPage {
       all but `/health/live`, `/health/ready` and `GET /api/v1/session` need it.
 
       For operation:: `/health/live` and `/health/ready` are for probes, `/metrics` is for Prometheus and there if
-      Micrometer is on the class path (xref:deploy.adoc[Running it] names each number), `/docs` is this manual,
+      Micrometer is on the class path (xref:deploy.adoc[Deployment and monitoring] names each number), `/docs` is this manual,
       if the build has rendered it.
 
       == The live stream
