@@ -16,7 +16,8 @@ data:
         "seeds": ["shop-cluster:7946"],
         "keyring": "/etc/gossip/keyring",
         "storage": false
-      }
+      },
+      "expectNodes": 2
     }
 ---
 # Stands for all pods as seeds. Those that are not ready as well: they have to find each other first.
@@ -40,14 +41,24 @@ metadata:
   labels: {app.kubernetes.io/name: shop}
 spec:
   replicas: 3
+  minReadySeconds: 5
+  strategy:
+    rollingUpdate: {maxSurge: 1, maxUnavailable: 0}
   selector:
     matchLabels: {app.kubernetes.io/name: shop}
   template:
     metadata:
       labels: {app.kubernetes.io/name: shop}
     spec:
-      # The application closes its Vert.x when it is asked to end: nothing more is sent to the pod.
+      # The application closes Vert.x on SIGTERM. Keep this above handoverMillis (20 s by default).
       terminationGracePeriodSeconds: 30
+      # Two voters on one host would lose the quorum together.
+      topologySpreadConstraints:
+        - maxSkew: 1
+          topologyKey: kubernetes.io/hostname
+          whenUnsatisfiable: ScheduleAnyway
+          labelSelector:
+            matchLabels: {app.kubernetes.io/name: shop}
       containers:
         - name: shop
           image: shop
@@ -57,6 +68,11 @@ spec:
             # The event bus takes a free port beside these, unless EventBusOptions name one.
             - {name: gossip-tcp, containerPort: 7946, protocol: TCP}
             - {name: gossip-udp, containerPort: 7946, protocol: UDP}
+            - {name: http, containerPort: 8080, protocol: TCP}
+          # The application serves GossipClusterManager.ready() here: an old pod may now be stopped.
+          readinessProbe:
+            httpGet: {path: /ready, port: http}
+            periodSeconds: 2
           volumeMounts:
             - {name: config, mountPath: /etc/vertx, readOnly: true}
             - {name: keyring, mountPath: /etc/gossip, readOnly: true}
@@ -65,3 +81,13 @@ spec:
           configMap: {name: shop}
         - name: keyring
           secret: {secretName: shop-gossip}
+---
+apiVersion: policy/v1
+kind: PodDisruptionBudget
+metadata:
+  name: shop
+  labels: {app.kubernetes.io/name: shop}
+spec:
+  maxUnavailable: 1
+  selector:
+    matchLabels: {app.kubernetes.io/name: shop}

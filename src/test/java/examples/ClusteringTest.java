@@ -16,6 +16,7 @@ import io.vertx.core.VertxOptions;
 import io.vertx.core.eventbus.EventBusOptions;
 import io.vertx.core.json.Json;
 import io.vertx.core.json.JsonObject;
+import io.vertx.ext.web.Router;
 import java.io.InputStream;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -114,6 +115,28 @@ class ClusteringTest {
     assertEquals("start", told.poll(20, TimeUnit.SECONDS));
     cron.close().await(20, TimeUnit.SECONDS);
     assertEquals("stop", told.poll(20, TimeUnit.SECONDS));
+  }
+
+  @Test
+  void readinessFollowsTheNode() throws Exception {
+    Vertx web = Vertx.vertx();
+    started.add(web);
+    GossipClusterManager manager = managers.next();
+    Router router = Router.router(web);
+    Clustering.readiness(router, manager);
+    int port =
+        web.createHttpServer()
+            .requestHandler(router)
+            .listen(0, "127.0.0.1")
+            .await(20, TimeUnit.SECONDS)
+            .actualPort();
+    HttpRequest probe =
+        HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + port + "/ready")).build();
+    HttpClient http = HttpClient.newHttpClient();
+    assertEquals(503, http.send(probe, HttpResponse.BodyHandlers.discarding()).statusCode());
+    started.add(
+        Vertx.builder().withClusterManager(manager).buildClustered().await(20, TimeUnit.SECONDS));
+    assertEquals(200, http.send(probe, HttpResponse.BodyHandlers.discarding()).statusCode());
   }
 
   /** Of the keys and certificates that Vert.x' own tests use. */

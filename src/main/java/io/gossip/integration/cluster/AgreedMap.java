@@ -1,13 +1,17 @@
 package io.gossip.integration.cluster;
 
+import io.gossip.integration.cluster.raft.Listing;
 import io.gossip.integration.cluster.raft.Operation;
 import io.gossip.integration.cluster.raft.Operation.Kind;
 import io.gossip.integration.cluster.raft.Outcome;
 import io.gossip.member.Bytes;
 import io.vertx.core.Future;
+import io.vertx.core.Promise;
 import java.util.HashMap;
-import java.util.List;
+import java.util.HashSet;
 import java.util.Map;
+import java.util.Set;
+import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
 /** A map in the state that Raft replicates. */
@@ -79,16 +83,39 @@ final class AgreedMap<K, V> extends EncodedMap<K, V> {
 
   @Override
   public Future<Map<K, V>> entries() {
-    return agreement
-        .ask(Kind.ENTRIES, name)
+    Map<K, V> entries = new HashMap<>();
+    return list(true, (key, value) -> entries.put(Values.decode(key), Values.decode(value)))
+        .map(entries);
+  }
+
+  @Override
+  public Future<Set<K>> keys() {
+    Set<K> keys = new HashSet<>();
+    return list(false, (key, value) -> keys.add(Values.decode(key))).map(keys);
+  }
+
+  private Future<Void> list(boolean withValues, BiConsumer<Bytes, Bytes> each) {
+    Promise<Void> done = agreement.promise();
+    readPages(Listing.first(name, withValues), each, done);
+    return done.future();
+  }
+
+  /** Uses one promise for all pages: a chain of composed futures would overflow the stack. */
+  private void readPages(
+      @Nullable Operation request, BiConsumer<Bytes, Bytes> each, Promise<Void> done) {
+    if (request == null) {
+      done.complete();
+      return;
+    }
+    agreement
+        .ask(request)
         .map(
-            outcome -> {
-              Map<K, V> all = new HashMap<>();
-              List<Bytes> each = outcome.all();
-              for (int i = 0; i < each.size(); i += 2) {
-                all.put(Values.decode(each.get(i)), Values.decode(each.get(i + 1)));
+            page -> {
+              for (int i = 0; i < page.all().size(); i += 2) {
+                each.accept(page.all().get(i), page.all().get(i + 1));
               }
-              return all;
-            });
+              return page;
+            })
+        .onComplete(page -> readPages(Listing.next(request, page), each, done), done::fail);
   }
 }

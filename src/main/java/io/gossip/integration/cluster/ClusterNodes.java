@@ -6,6 +6,7 @@ import io.gossip.member.Member;
 import io.gossip.member.MemberAddress;
 import io.gossip.member.MemberEvent;
 import io.gossip.member.MemberState;
+import io.gossip.member.Newest;
 import io.gossip.member.StateEntry;
 import io.vertx.core.spi.cluster.NodeInfo;
 import io.vertx.core.spi.cluster.NodeListener;
@@ -57,6 +58,10 @@ final class ClusterNodes implements io.gossip.node.NodeListener {
 
   private final Map<String, Told> members = new HashMap<>();
   private final Set<String> left = new LinkedHashSet<>();
+
+  /** The last id of each absent member. Its state may be gone before it is marked as left. */
+  private final Map<String, String> lastIds = Newest.added(MOST_LEFT);
+
   private final Map<String, NodeInfo> infos = new ConcurrentHashMap<>();
   private final Consumers consumers = new Consumers();
   private final RegistrationListener selector;
@@ -133,8 +138,9 @@ final class ClusterNodes implements io.gossip.node.NodeListener {
   private void left(String member) {
     Told told = members.get(member);
     VertxNode node = told == null ? null : told.node;
-    if (node != null) {
-      left.add(VertxNode.id(member, node.run()));
+    String id = node == null ? lastIds.get(member) : VertxNode.id(member, node.run());
+    if (id != null) {
+      left.add(id);
       if (left.size() > MOST_LEFT) {
         left.remove(left.iterator().next());
       }
@@ -197,12 +203,14 @@ final class ClusterNodes implements io.gossip.node.NodeListener {
 
   private void hide(String id, Told told, String run) {
     infos.remove(id);
+    lastIds.put(VertxNode.member(id), id);
     List<String> touched = set(id, told, run, false);
     touched.forEach(this::update);
     disappeared(id);
   }
 
   private void show(String id, Told told, String run) {
+    left.remove(id);
     appeared(id);
     set(id, told, run, true).forEach(this::update);
   }

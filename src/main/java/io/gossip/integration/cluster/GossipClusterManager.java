@@ -52,7 +52,7 @@ public final class GossipClusterManager implements ClusterManager {
   /** The version that this library is tested with. */
   private static final String MICRORAFT = "0.9";
 
-  /** What has not been handed over by then will not be: the group has to hear that we go. */
+  /** The limit for a custom agreement to leave, and the margin on top of {@code handoverMillis}. */
   private static final long HAND_OVER_MILLIS = 3_000;
 
   private final @Nullable GossipClusterOptions given;
@@ -125,6 +125,19 @@ public final class GossipClusterManager implements ClusterManager {
     return node().peer().node();
   }
 
+  /**
+   * A readiness check for deployments: whether an old node may now be stopped. It becomes true once
+   * this node has joined, the Raft group (if there is one) has all its voters, and this node has
+   * received the data if it is to hold a copy. It then stays true while the node is a member, so
+   * that a later loss of the quorum does not take every node out of service.
+   */
+  public Future<Boolean> ready() {
+    if (!isActive() || relay == null) {
+      return Future.succeededFuture(false);
+    }
+    return agreement instanceof RaftAgreement raft ? raft.ready() : Future.succeededFuture(true);
+  }
+
   /** Offers itself only where it is configured: its jar must not take the place of another. */
   @Override
   public void init(VertxBootstrap bootstrap) {
@@ -195,7 +208,12 @@ public final class GossipClusterManager implements ClusterManager {
       // An application's own may throw, too, and above all if it has never begun.
       stopped
           .transform(now -> used == null ? Future.succeededFuture() : used.leave())
-          .timeout(HAND_OVER_MILLIS, TimeUnit.MILLISECONDS)
+          .timeout(
+              HAND_OVER_MILLIS
+                  + (used instanceof RaftAgreement
+                      ? joined.peer().options().getHandoverMillis()
+                      : 0),
+              TimeUnit.MILLISECONDS)
           .transform(any -> joined.peer().leave())
           .onComplete(done);
     }

@@ -2,6 +2,7 @@ package io.gossip.integration.cluster;
 
 import io.gossip.bus.JsonText;
 import io.gossip.bus.OptionRule;
+import io.gossip.integration.cluster.raft.Limits;
 import io.gossip.integration.cluster.raft.Settings;
 import io.gossip.node.GossipOptions;
 import io.gossip.storage.StorageOptions;
@@ -26,8 +27,18 @@ public final class GossipClusterOptions {
   public static final int DEFAULT_VOTERS = 3;
   public static final int DEFAULT_REPLACE_MILLIS = 10_000;
   public static final int DEFAULT_RESTART_MILLIS = 0;
+  public static final int DEFAULT_HANDOVER_MILLIS = 20_000;
+  public static final int DEFAULT_MAX_VALUE_BYTES = 8 * 1024 * 1024;
+  public static final long DEFAULT_MAX_DATA_BYTES = 0;
+  public static final int DEFAULT_MAX_QUEUED_CALLS = 50_000;
+  public static final long DEFAULT_MAX_QUEUED_BYTES = 0;
 
   private GossipOptions gossip = new GossipOptions();
+  private int handoverMillis = DEFAULT_HANDOVER_MILLIS;
+  private int maxValueBytes = DEFAULT_MAX_VALUE_BYTES;
+  private long maxDataBytes = DEFAULT_MAX_DATA_BYTES;
+  private int maxQueuedCalls = DEFAULT_MAX_QUEUED_CALLS;
+  private long maxQueuedBytes = DEFAULT_MAX_QUEUED_BYTES;
   private @Nullable StorageOptions storage;
   private @Nullable WebOptions web;
   private int joinMillis = DEFAULT_JOIN_MILLIS;
@@ -44,6 +55,11 @@ public final class GossipClusterOptions {
   /** A copy. */
   public GossipClusterOptions(GossipClusterOptions other) {
     gossip = new GossipOptions(other.gossip);
+    handoverMillis = other.handoverMillis;
+    maxValueBytes = other.maxValueBytes;
+    maxDataBytes = other.maxDataBytes;
+    maxQueuedCalls = other.maxQueuedCalls;
+    maxQueuedBytes = other.maxQueuedBytes;
     setStorage(other.storage);
     setWeb(other.web);
     joinMillis = other.joinMillis;
@@ -187,8 +203,8 @@ public final class GossipClusterOptions {
   }
 
   /**
-   * How long a voter may be away before another node takes its place, 100 to 3,600,000 ms. One that
-   * has left is replaced at once.
+   * How long a failed voter keeps its seat if no node can replace it and at least three voters
+   * remain, 100 to 3,600,000 ms. A voter that has left or has been replaced is removed at once.
    */
   public GossipClusterOptions setReplaceMillis(int value) {
     replaceMillis = OptionRule.range("replaceMillis", value, 100, 3_600_000);
@@ -200,9 +216,10 @@ public final class GossipClusterOptions {
   }
 
   /**
-   * How long a majority of the voters may be away before the others begin anew with empty maps,
-   * 1,000 to 86,400,000 ms; 0 for never. It brings the service back without a restart of all nodes,
-   * but if the missing voters live on elsewhere, both sides serve until they see each other again.
+   * How long the quorum may be missing before the remaining nodes continue from their most advanced
+   * copy of the data, or empty if they have none, 1,000 to 86,400,000 ms; 0 for never. If the
+   * missing voters are only cut off, both sides serve until the partition heals, and the writes of
+   * the original group since then are lost.
    */
   public GossipClusterOptions setRestartMillis(int value) {
     restartMillis = value == 0 ? 0 : OptionRule.range("restartMillis", value, 1_000, 86_400_000);
@@ -213,8 +230,92 @@ public final class GossipClusterOptions {
     return restartMillis;
   }
 
+  /**
+   * How long closing a node waits for other nodes to take over its copy of the maps, locks and
+   * counters, 100 to 3,600,000 ms. Keep it below the grace period of the process, which is 30 s by
+   * default on Kubernetes.
+   */
+  public GossipClusterOptions setHandoverMillis(int value) {
+    handoverMillis = OptionRule.range("handoverMillis", value, 100, 3_600_000);
+    return this;
+  }
+
+  public int getHandoverMillis() {
+    return handoverMillis;
+  }
+
+  /**
+   * The largest encoded key or value that this node writes to a map, 1,024 to 67,108,864 bytes.
+   * Larger writes fail at once.
+   */
+  public GossipClusterOptions setMaxValueBytes(int value) {
+    maxValueBytes = OptionRule.range("maxValueBytes", value, 1_024, 64 * 1024 * 1024);
+    return this;
+  }
+
+  public int getMaxValueBytes() {
+    return maxValueBytes;
+  }
+
+  /**
+   * The total size of all maps, counting 200 bytes of overhead per entry; 0 for half of the maximum
+   * heap. Beyond the limit of the current leader, writes that add data fail.
+   */
+  public GossipClusterOptions setMaxDataBytes(long value) {
+    maxDataBytes = notNegative("maxDataBytes", value);
+    return this;
+  }
+
+  public long getMaxDataBytes() {
+    return maxDataBytes;
+  }
+
+  /**
+   * How many map and counter calls of this node may await a response, 1 to 10,000,000. Further
+   * calls fail at once. Lock requests are counted separately.
+   */
+  public GossipClusterOptions setMaxQueuedCalls(int value) {
+    maxQueuedCalls = OptionRule.range("maxQueuedCalls", value, 1, 10_000_000);
+    return this;
+  }
+
+  public int getMaxQueuedCalls() {
+    return maxQueuedCalls;
+  }
+
+  /**
+   * The total size of the calls of this node that await a response; 0 for a quarter of the maximum
+   * heap. Once it is reached, further calls fail at once.
+   */
+  public GossipClusterOptions setMaxQueuedBytes(long value) {
+    maxQueuedBytes = notNegative("maxQueuedBytes", value);
+    return this;
+  }
+
+  public long getMaxQueuedBytes() {
+    return maxQueuedBytes;
+  }
+
+  private static long notNegative(String field, long value) {
+    if (value < 0) {
+      throw OptionRule.broken(field, "be 0 or more", value);
+    }
+    return value;
+  }
+
   Settings toSettings() {
+    long heap = Runtime.getRuntime().maxMemory();
+    Limits limits =
+        new Limits(
+            maxValueBytes,
+            maxDataBytes == 0 ? heap / 2 : maxDataBytes,
+            maxQueuedCalls,
+            maxQueuedBytes == 0 ? heap / 4 : maxQueuedBytes);
     return new Settings(
-        expectNodes, voters, replaceMillis, restartMillis == 0 ? Long.MAX_VALUE : restartMillis);
+        expectNodes,
+        voters,
+        replaceMillis,
+        restartMillis == 0 ? Long.MAX_VALUE : restartMillis,
+        limits);
   }
 }

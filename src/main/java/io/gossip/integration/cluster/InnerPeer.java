@@ -17,6 +17,7 @@ import io.vertx.core.VertxOptions;
 import io.vertx.core.file.FileSystemOptions;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -134,8 +135,12 @@ final class InnerPeer {
   /** Does something on the peer's event loop, where all is that belongs to it. */
   <T> Future<T> call(Supplier<Future<T>> action) {
     Promise<T> done = Promise.promise();
-    context.runOnContext(
-        now -> Future.succeededFuture().compose(any -> action.get()).onComplete(done));
+    try {
+      context.runOnContext(
+          now -> Future.succeededFuture().compose(any -> action.get()).onComplete(done));
+    } catch (RejectedExecutionException closed) {
+      done.fail(new IllegalStateException("This node has left its cluster", closed));
+    }
     return done.future();
   }
 

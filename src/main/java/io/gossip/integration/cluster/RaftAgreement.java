@@ -29,12 +29,10 @@ final class RaftAgreement implements Agreement {
   /** After it nobody can tell whether a lock is still held. */
   private static final long HELD_MILLIS = 2_000;
 
-  /** Handing over takes some round trips; whoever is left replaces a voter that did not. */
-  private static final long LEAVE_MILLIS = 2_000;
-
   private final VertxInternal vertx;
   private final InnerPeer peer;
   private final RaftHost host;
+  private boolean ready;
 
   RaftAgreement(Vertx vertx, InnerPeer peer, RaftHost host) {
     this.vertx = (VertxInternal) vertx;
@@ -73,7 +71,8 @@ final class RaftAgreement implements Agreement {
       @Override
       public void release() {
         if (released.compareAndSet(false, true)) {
-          call(consensus -> consensus.unlock(held));
+          // Not on the caller's context, which may have been closed.
+          peer.call(() -> Future.fromCompletionStage(host.consensus().unlock(held)));
         }
       }
     };
@@ -95,11 +94,29 @@ final class RaftAgreement implements Agreement {
     return done.future();
   }
 
+  /** A promise that completes on the caller's context. */
+  <T> Promise<T> promise() {
+    return vertx.promise();
+  }
+
+  /** See {@link GossipClusterManager#ready}. */
+  Future<Boolean> ready() {
+    Promise<Boolean> done = vertx.promise();
+    peer.call(
+            () -> {
+              Consensus inUse = host.inUse();
+              ready = ready || inUse == null || inUse.ready();
+              return Future.succeededFuture(ready);
+            })
+        .onComplete(done);
+    return done.future();
+  }
+
   /** Adds who decides, and who has which lock, to the numbers of the peer. */
   Future<JsonObject> addTo(JsonObject stats) {
     return peer.call(
         () -> {
-          Consensus started = host.started();
+          Consensus started = host.inUse();
           GroupView group = started == null ? null : started.group();
           if (started != null && group != null) {
             Voting.add(stats, started, group, host.nodes());
@@ -111,11 +128,6 @@ final class RaftAgreement implements Agreement {
   @Override
   public Future<Void> leave() {
     return peer.call(
-        () -> {
-          Consensus started = host.started();
-          return started == null
-              ? Future.succeededFuture()
-              : Future.fromCompletionStage(started.leave(LEAVE_MILLIS));
-        });
+        () -> Future.fromCompletionStage(host.leave(peer.options().getHandoverMillis())));
   }
 }

@@ -15,6 +15,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -38,6 +39,7 @@ final class RaftHost implements Host, NodeListener {
   private final Map<String, Bytes> told = new HashMap<>();
   private @Nullable InnerPeer peer;
   private @Nullable Consensus consensus;
+  private boolean leaving;
   private String self = "";
 
   RaftHost(ClusterNodes nodes, Settings settings) {
@@ -71,9 +73,17 @@ final class RaftHost implements Host, NodeListener {
     return started;
   }
 
-  /** {@code null} if nothing has been agreed on here. */
-  @Nullable Consensus started() {
-    return consensus;
+  /** Returns {@code null} if no node is known to have used shared data. */
+  @Nullable Consensus inUse() {
+    return told.isEmpty() || leaving ? consensus : consensus();
+  }
+
+  /** Hands over this node's replica, and accepts no new one afterwards. */
+  CompletableFuture<Void> leave(long limitMillis) {
+    leaving = true;
+    return consensus == null
+        ? CompletableFuture.completedFuture(null)
+        : consensus.leave(limitMillis);
   }
 
   private void learn(Bytes group) {
@@ -112,6 +122,9 @@ final class RaftHost implements Host, NodeListener {
   @Override
   public void delivered(MessageHeard message) {
     if (peer == null || !ClusterMessage.is(message.payload())) {
+      return;
+    }
+    if (leaving && consensus == null) {
       return;
     }
     if (!ENGINE) {
@@ -168,7 +181,15 @@ final class RaftHost implements Host, NodeListener {
           .node()
           .commands()
           .message(ClusterMessage.payload(part), member)
-          .onFailure(gone -> LOG.debug("{} was not told: {}", node, gone.getMessage()));
+          .onFailure(cause -> sendFailed(node, cause));
+    }
+  }
+
+  private void sendFailed(String node, Throwable cause) {
+    LOG.debug("Cannot send to {}: {}", node, cause.getMessage());
+    if (leaving && consensus != null && cause instanceof IllegalStateException) {
+      // The peer has already stopped or left, so a handover could only time out.
+      consensus.close();
     }
   }
 

@@ -38,10 +38,21 @@ final class Voting {
       voting.put("snapshotAt", consensus.snapshotAt());
     }
     stats.put("voting", voting);
+    String problem = consensus.problem();
+    if (problem != null) {
+      stats.put(
+          "problems",
+          stats
+              .getJsonArray("problems", new JsonArray())
+              .copy()
+              .add("Maps, locks and counters are unavailable: " + problem));
+    }
     stats
         .getJsonObject("gauges")
         .put("voting.voters", group.voters().size())
         .put("voting.missing", missing.size())
+        .put("voting.quorum", problem == null ? 1 : 0)
+        .put("voting.recoveries", group.group().succession() - 1)
         .put("voting.term", group.term())
         .put("voting.locks", locks.size());
   }

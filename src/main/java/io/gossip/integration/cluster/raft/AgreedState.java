@@ -1,5 +1,6 @@
 package io.gossip.integration.cluster.raft;
 
+import io.gossip.integration.cluster.raft.MapStore.Entry;
 import io.gossip.integration.cluster.raft.Operation.Caller;
 import io.gossip.integration.cluster.raft.Operation.Kind;
 import io.gossip.member.Bytes;
@@ -7,13 +8,12 @@ import io.gossip.member.Newest;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
-import java.util.HashMap;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Objects;
-import java.util.PriorityQueue;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -36,19 +36,15 @@ final class AgreedState {
    * Somebody who has a lock or waits for it.
    *
    * @param owner by its number, one node can wait several times
-   * @param fence place in the log at which it got the lock, 0 as long as it waits
+   * @param fence its fencing token, or 0 while it waits
    * @param since when it got it or began to wait, in epoch ms
    */
   record Waiting(String lock, Caller owner, long fence, long since) {}
-
-  private record Entry(Bytes value, long ends) {}
 
   /** A node that was given up: its last life, and the last that it had done in it. */
   private record Gone(long life, long newest) {
     static final Gone NEVER = new Gone(0, 0);
   }
-
-  private record End(long at, String map, Bytes key) {}
 
   /** Answers that a node may ask for again. */
   private static final class Asked {
@@ -62,12 +58,12 @@ final class AgreedState {
     }
   }
 
+  private final long fenceBase;
   private final Consumer<Waiting> granted;
-  private final Map<String, Map<Bytes, Entry>> maps = new LinkedHashMap<>();
+  private MapStore maps = new MapStore();
   private final Map<String, Long> counters = new LinkedHashMap<>();
   private final Map<String, Deque<Waiting>> locks = new LinkedHashMap<>();
   private final Map<String, Asked> callers = new LinkedHashMap<>();
-  private final PriorityQueue<End> ends = new PriorityQueue<>((a, b) -> Long.compare(a.at, b.at));
   private final Map<String, Gone> gone = Newest.added(MOST_GONE);
   private long now;
 
@@ -76,7 +72,8 @@ final class AgreedState {
    *
    * @param granted hears who gets a lock that it had to wait for
    */
-  AgreedState(Consumer<Waiting> granted) {
+  AgreedState(long fenceBase, Consumer<Waiting> granted) {
+    this.fenceBase = fenceBase;
     this.granted = granted;
   }
 
@@ -87,8 +84,20 @@ final class AgreedState {
 
   /** When the next entry ends, in epoch ms. */
   long nextEnd() {
-    End next = ends.peek();
-    return next == null ? Long.MAX_VALUE : next.at;
+    return maps.nextExpiry();
+  }
+
+  /** Whether a read could return an entry that has expired by the given time. */
+  boolean seesExpired(Operation read, long time) {
+    if (read.kind() == Kind.GET) {
+      Entry entry = entry(read);
+      return entry != null && entry.expiresAt() <= time;
+    }
+    return (read.kind() == Kind.SIZE || read.kind() == Kind.ENTRIES) && nextEnd() <= time;
+  }
+
+  private @Nullable Entry entry(Operation operation) {
+    return maps.map(operation.name()).get(operation.key());
   }
 
   /** Nodes that have asked for something and are not known to be gone, with their lives. */
@@ -103,8 +112,43 @@ final class AgreedState {
     return locks.values().stream().map(Deque::getFirst).toList();
   }
 
-  int maps() {
-    return maps.size();
+  /** The size of all map entries. */
+  long bytes() {
+    return maps.bytes();
+  }
+
+  /** How many bytes a write that stores a value would add now. */
+  long growth(Operation write) {
+    Bytes before = value(entry(write));
+    return applies(write, before)
+        ? MapStore.size(write.key(), write.value()) - MapStore.size(write.key(), before)
+        : 0;
+  }
+
+  /** Lets an entry of an incoming snapshot share memory with an equal entry of this state. */
+  Operation share(Operation saved) {
+    if (saved.kind() != Kind.IS_ENTRY) {
+      return saved;
+    }
+    Entry own = entry(saved);
+
+    return saved(
+        own != null && own.value().equals(saved.value())
+            ? new Entry(own.map(), own.key(), own.value(), saved.number())
+            : new Entry(saved.name().intern(), saved.key(), saved.value(), saved.number()));
+  }
+
+  private static Operation saved(Entry entry) {
+    return new Operation(
+        Kind.IS_ENTRY,
+        Caller.NONE,
+        0,
+        entry.map(),
+        entry.key(),
+        entry.value(),
+        Bytes.EMPTY,
+        entry.expiresAt(),
+        0);
   }
 
   /** Does what is at a place of the log. */
@@ -142,19 +186,11 @@ final class AgreedState {
   /** What is there now; changes nothing. */
   Outcome look(Operation operation) {
     String name = operation.name();
-    Map<Bytes, Entry> map = maps.getOrDefault(name, Map.of());
+    NavigableMap<Bytes, Entry> map = maps.map(name);
     return switch (operation.kind()) {
       case GET -> Outcome.of(value(map.get(operation.key())));
       case SIZE -> Outcome.of(true, map.size());
-      case ENTRIES -> {
-        List<Bytes> all = new ArrayList<>(2 * map.size());
-        map.forEach(
-            (key, entry) -> {
-              all.add(key);
-              all.add(entry.value);
-            });
-        yield new Outcome(true, map.size(), null, all);
-      }
+      case ENTRIES -> Listing.page(operation, map);
       case COUNT -> Outcome.of(true, counters.getOrDefault(name, 0L));
       case HOLDER -> {
         Deque<Waiting> queue = locks.getOrDefault(name, new ArrayDeque<>());
@@ -171,7 +207,7 @@ final class AgreedState {
   }
 
   private static @Nullable Bytes value(@Nullable Entry entry) {
-    return entry == null ? null : entry.value;
+    return entry == null ? null : entry.value();
   }
 
   private Outcome change(long index, Operation operation) {
@@ -192,66 +228,48 @@ final class AgreedState {
       case LOCK -> lock(index, operation);
       case GIVE_UP, UNLOCK -> unlock(index, operation);
       case CLEAR -> {
-        maps.remove(name);
+        maps.clear(name);
         yield Outcome.of(true);
       }
       default -> write(operation);
     };
   }
 
-  /** The changes of one entry. They answer with what was there before. */
+  private static boolean applies(Operation operation, @Nullable Bytes before) {
+    return switch (operation.kind()) {
+      case PUT, REMOVE -> true;
+      case PUT_IF_ABSENT -> before == null;
+      case REPLACE -> before != null;
+      case REPLACE_IF, REMOVE_IF -> Objects.equals(operation.expected(), before);
+      default -> throw new IllegalArgumentException(operation.kind() + " changes nothing");
+    };
+  }
+
+  /** Changes one entry. All but {@code PUT} return the previous value. */
   private Outcome write(Operation operation) {
-    Bytes before = value(maps.getOrDefault(operation.name(), Map.of()).get(operation.key()));
-    boolean does =
-        switch (operation.kind()) {
-          case PUT, REMOVE -> true;
-          case PUT_IF_ABSENT -> before == null;
-          case REPLACE -> before != null;
-          case REPLACE_IF, REMOVE_IF -> Objects.equals(operation.expected(), before);
-          default -> throw new IllegalArgumentException(operation.kind() + " changes nothing");
-        };
+    Bytes before = value(entry(operation));
+    boolean does = applies(operation, before);
     if (does) {
       boolean removes = operation.kind() == Kind.REMOVE || operation.kind() == Kind.REMOVE_IF;
       if (removes) {
-        remove(operation.name(), operation.key());
+        maps.remove(operation.name(), operation.key());
       } else {
         long lives = operation.number();
         long ends = lives <= 0 || lives > Long.MAX_VALUE - now ? Long.MAX_VALUE : now + lives;
-        put(operation.name(), operation.key(), new Entry(operation.value(), ends));
+        maps.put(operation.name(), operation.key(), operation.value(), ends);
       }
     }
-    return new Outcome(does, 0, before, List.of());
-  }
-
-  private void put(String name, Bytes key, Entry entry) {
-    maps.computeIfAbsent(name, first -> new LinkedHashMap<>()).put(key, entry);
-    if (entry.ends != Long.MAX_VALUE) {
-      ends.add(new End(entry.ends, name, key));
-    }
-  }
-
-  private void remove(String name, Bytes key) {
-    Map<Bytes, Entry> map = maps.get(name);
-    if (map != null && map.remove(key) != null && map.isEmpty()) {
-      maps.remove(name);
-    }
+    return new Outcome(does, 0, operation.kind() == Kind.PUT ? null : before, List.of());
   }
 
   private void advance(long time) {
     now = Math.max(now, time);
-    while (nextEnd() <= now) {
-      End end = ends.remove();
-      Entry entry = maps.getOrDefault(end.map, Map.of()).get(end.key);
-      // It may have been written again since.
-      if (entry != null && entry.ends == end.at) {
-        remove(end.map, end.key);
-      }
-    }
+    maps.expire(now);
   }
 
   private Outcome lock(long index, Operation operation) {
     Deque<Waiting> queue = locks.computeIfAbsent(operation.name(), first -> new ArrayDeque<>());
-    long fence = queue.isEmpty() ? index : 0;
+    long fence = queue.isEmpty() ? fenceBase + index : 0;
     queue.add(new Waiting(operation.name(), operation.caller(), fence, now));
     return Outcome.of(fence > 0, fence);
   }
@@ -283,7 +301,7 @@ final class AgreedState {
     if (queue.isEmpty()) {
       locks.remove(name);
     } else if (queue.getFirst().fence == 0) {
-      Waiting first = new Waiting(name, queue.removeFirst().owner, index, now);
+      Waiting first = new Waiting(name, queue.removeFirst().owner, fenceBase + index, now);
       queue.addFirst(first);
       granted.accept(first);
     }
@@ -309,14 +327,7 @@ final class AgreedState {
   void save(Consumer<List<Operation>> part) {
     Parts parts = new Parts(part);
     parts.add(Operation.of(Kind.TIME, "", Bytes.EMPTY).at(now));
-    maps.forEach(
-        (name, map) ->
-            map.forEach(
-                (key, entry) ->
-                    parts.add(
-                        Operation.of(Kind.IS_ENTRY, name, key)
-                            .with(entry.value)
-                            .with(entry.ends, 0))));
+    maps.forEach(entry -> parts.add(saved(entry)));
     counters.forEach(
         (name, value) ->
             parts.add(Operation.of(Kind.IS_COUNTER, name, Bytes.EMPTY).with(value, 0)));
@@ -376,12 +387,11 @@ final class AgreedState {
 
   /** Replaces all by what {@link #save} gave. */
   void load(Iterator<Operation> saved) {
-    maps.clear();
+    maps = new MapStore();
     counters.clear();
     locks.clear();
     callers.clear();
     gone.clear();
-    ends.clear();
     now = 0;
     while (saved.hasNext()) {
       load(saved.next());
@@ -392,7 +402,7 @@ final class AgreedState {
     String name = is.name();
     switch (is.kind()) {
       case TIME -> now = is.time();
-      case IS_ENTRY -> put(name, is.key(), new Entry(is.value(), is.number()));
+      case IS_ENTRY -> maps.put(name, is.key(), is.value(), is.number());
       case IS_COUNTER -> counters.put(name, is.number());
       case IS_WAITING ->
           locks
@@ -413,15 +423,5 @@ final class AgreedState {
       case IS_GONE -> gone.put(name, new Gone(is.number(), is.second()));
       default -> throw new IllegalArgumentException(is.kind() + " is no part of a snapshot");
     }
-  }
-
-  /** Everything in comparable form, for tests that compare replicas. */
-  Map<String, Object> all() {
-    Map<String, Object> all = new HashMap<>();
-    all.put("maps", maps);
-    all.put("counters", counters);
-    all.put("locks", locks.values().stream().map(List::copyOf).toList());
-    all.put("gone", gone);
-    return all;
   }
 }

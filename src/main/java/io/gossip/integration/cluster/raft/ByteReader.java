@@ -49,6 +49,10 @@ final class ByteReader {
     return number() != 0;
   }
 
+  boolean trailingFlag() {
+    return more() && flag();
+  }
+
   String text() {
     return bytes().text();
   }

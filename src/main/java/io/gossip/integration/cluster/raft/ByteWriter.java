@@ -8,6 +8,9 @@ import org.jspecify.annotations.Nullable;
 
 /** Writes what {@link ByteReader} reads: numbers of 7 bits a byte, and bytes with their length. */
 final class ByteWriter {
+  /** Room for the fields after a large value, which would otherwise double the buffer. */
+  private static final int SLACK = 256;
+
   private byte[] buffer = new byte[256];
   private int length;
 
@@ -24,6 +27,11 @@ final class ByteWriter {
 
   ByteWriter flag(boolean value) {
     return number(value ? 1 : 0);
+  }
+
+  /** A flag at the end of a message, omitted if false. */
+  ByteWriter trailingFlag(boolean value) {
+    return value ? flag(true) : this;
   }
 
   ByteWriter text(String value) {
@@ -55,7 +63,7 @@ final class ByteWriter {
 
   private void room(int more) {
     if (buffer.length - length < more) {
-      buffer = Arrays.copyOf(buffer, Math.max(2 * buffer.length, length + more));
+      buffer = Arrays.copyOf(buffer, Math.max(2 * buffer.length, length + more + SLACK));
     }
   }
 }

@@ -15,9 +15,6 @@ final class Founding {
   /** A round that has not ended by then has met lost messages, or another that was quicker. */
   private static final long ROUND_MILLIS = 300;
 
-  /** For so long a question waits for all nodes, so that none is left out for being slow. */
-  private static final long ALL_MILLIS = 100;
-
   /**
    * A round of questions.
    *
@@ -125,11 +122,16 @@ final class Founding {
     }
   }
 
+  boolean agrees(String node) {
+    return agree.contains(node);
+  }
+
   /** Who of these nodes agrees to the present question, if they are enough to go on. */
   @Nullable List<String> agreed(List<String> nodes, long now) {
     List<String> all = nodes.stream().filter(agree::contains).toList();
     boolean enough = all.size() > nodes.size() / 2 && enough(all);
-    boolean waits = proposal == null && all.size() < nodes.size() && now - since < ALL_MILLIS;
+    // Every node must be heard first: any of them may hold the data, or run an older version.
+    boolean waits = proposal == null && all.size() < nodes.size();
     return enough && asks(now) && !waits ? all : null;
   }
 

@@ -10,17 +10,34 @@ import org.jspecify.annotations.Nullable;
  *
  * @param succession 1, and one more for each group whose majority was lost before it
  * @param nodes how many nodes agreed to its founding
- * @param founded epoch ms
+ * @param origin the {@link #fenceBase}; or the founding time in epoch milliseconds, if a node that
+ *     does not support fence bases took part in the founding
  * @param founder id of the node that proposed it
  * @param first nodes of the first voters
  */
-public record Group(long succession, int nodes, long founded, String founder, List<String> first)
+public record Group(long succession, int nodes, long origin, String founder, List<String> first)
     implements Comparable<Group> {
   private static final Comparator<Group> ORDER =
       Comparator.comparingLong(Group::succession)
           .thenComparingInt(Group::nodes)
-          .thenComparing(Comparator.comparingLong(Group::founded).reversed())
+          .thenComparing(Comparator.comparingLong(Group::origin).reversed())
           .thenComparing(Group::founder);
+
+  /** Above any time in milliseconds, and below the current time in microseconds. */
+  private static final long MIN_FENCE_BASE = 100_000_000_000_000L;
+
+  /** The origin of a new group: the time in microseconds, which grows faster than any log. */
+  static long originAt(long epochMillis, long atLeast) {
+    return Math.max(MIN_FENCE_BASE, Math.max(epochMillis * 1_000, atLeast));
+  }
+
+  /**
+   * Added to the log index of a grant to form its fencing token, which keeps tokens above those of
+   * all earlier groups.
+   */
+  long fenceBase() {
+    return origin >= MIN_FENCE_BASE ? origin : 0;
+  }
 
   @Override
   public int compareTo(Group other) {
@@ -38,7 +55,7 @@ public record Group(long succession, int nodes, long founded, String founder, Li
   }
 
   void write(ByteWriter out) {
-    out.number(succession).number(nodes).number(founded).text(founder);
+    out.number(succession).number(nodes).number(origin).text(founder);
     out.all(first, ByteWriter::text);
   }
 

@@ -1,6 +1,7 @@
 package io.gossip.integration.cluster.raft;
 
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * Who belongs to a group, as its leader told it.
@@ -21,7 +22,8 @@ public record GroupView(
 
   /** A group that has just been founded. */
   static GroupView of(Group group) {
-    return new GroupView(group, 0, 0, group.founder(), group.voters(), List.of());
+    return new GroupView(
+        group, 0, 0, group.first().stream().findFirst().orElse(""), group.voters(), List.of());
   }
 
   boolean newerThan(GroupView other) {
@@ -38,6 +40,11 @@ public record GroupView(
   /** Nodes of the voters. */
   public List<String> voterNodes() {
     return voters.stream().map(Endpoint::node).toList();
+  }
+
+  /** Nodes of the voters and the learners. */
+  List<String> memberNodes() {
+    return Stream.concat(voters.stream(), learners.stream()).map(Endpoint::node).toList();
   }
 
   void write(ByteWriter out) {

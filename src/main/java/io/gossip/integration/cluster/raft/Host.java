@@ -32,5 +32,8 @@ public interface Host {
   /** Tells all nodes, and those that come later, instead of what was told before. */
   void announce(Bytes told);
 
+  /** A successor has replaced a group that lost its quorum. The latest writes may be lost. */
+  default void recovered(Group next) {}
+
   Random random();
 }

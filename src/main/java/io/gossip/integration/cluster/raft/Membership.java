@@ -1,99 +1,165 @@
 package io.gossip.integration.cluster.raft;
 
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Predicate;
-import org.jspecify.annotations.Nullable;
+import java.util.stream.Stream;
 
 /**
- * Decides whom the leader takes in, promotes or removes next, one at a time. An odd number of
- * voters: with one more no further loss could be borne. Who is only away stays one of them until
- * another has taken its place: it may come back and be needed for a majority.
+ * Chooses the leader's next membership change. The goal is an odd number of live voters on nodes
+ * that stay; one more voter would not tolerate another failure.
  *
- * @param self node of the leader
- * @param nodes present and able to hold a replica, without those that are leaving
- * @param forgot whether a member is not known on its own node any more
- * @param ended whether a member can never come back
- * @param late whether a member has been away for too long
- * @param follows whether a member has caught up with the log
- * @param voters to have if there are enough nodes
+ * @param self the leader's node
+ * @param staying present nodes that can host a replica and are not leaving
+ * @param maxVoters voters to have if there are enough nodes
  */
 record Membership(
-    String self,
-    List<String> nodes,
-    Predicate<Endpoint> forgot,
-    Predicate<Endpoint> ended,
-    Predicate<Endpoint> late,
-    Predicate<Endpoint> follows,
-    int voters) {
+    String self, List<String> staying, List<Member> voters, List<Member> learners, int maxVoters) {
+  /** The smallest group that tolerates a failure. */
+  static final int REDUNDANT = 3;
 
-  /** What to do to a member; a node that is taken in has no number yet. */
-  record Step(Kind kind, Endpoint member) {}
+  enum Status {
+    STAYING,
+    /** Shutting down, with time to wait for a replacement. */
+    LEAVING,
+    /** Shutting down, and nearly out of time. */
+    LEAVING_NOW,
+    /** Declared failed, but it may return. */
+    ABSENT,
+    /** Absent for longer than {@code replaceMillis}. */
+    OVERDUE,
+    /** Can never return. */
+    ENDED
+  }
 
-  enum Kind {
+  /**
+   * A replica as the leader sees it.
+   *
+   * @param healthy it is up to date and has responded recently
+   * @param silent it has stopped responding, even if it has not been declared failed yet
+   */
+  record Member(Endpoint endpoint, Status status, boolean healthy, boolean silent) {
+    boolean stays() {
+      return status == Status.STAYING;
+    }
+
+    boolean leaves() {
+      return status == Status.LEAVING || status == Status.LEAVING_NOW;
+    }
+
+    boolean absent() {
+      return status == Status.ABSENT || status == Status.OVERDUE;
+    }
+  }
+
+  enum Action {
     ADD,
     PROMOTE,
-    REMOVE
+    REMOVE,
+    TRANSFER_LEADERSHIP
   }
 
-  /** The next step from there; {@code null} if all is well. */
-  @Nullable Step next(GroupView now) {
-    List<Endpoint> present = now.voters().stream().filter(this::present).toList();
-    long away = now.voters().stream().filter(each -> !present(each) && !over(each)).count();
-    int wanted = odd((int) Math.min(voters, nodes.size() + away));
-    for (Endpoint learner : now.learners()) {
-      if (!present(learner)) {
-        return new Step(Kind.REMOVE, learner);
-      }
+  /** A change. The endpoint of a node that is to be added has no number yet. */
+  record Step(Action action, Endpoint member) {}
+
+  Optional<Step> next() {
+    if (staying.isEmpty()) {
+      return Optional.empty();
     }
-    List<Endpoint> ready = now.learners().stream().filter(follows).toList();
-    boolean replaces = present.size() < now.voters().size();
-    boolean evenNow = now.voters().size() % 2 == 0;
-    if (present.size() < wanted && !ready.isEmpty() && (replaces || evenNow || ready.size() > 1)) {
-      return new Step(Kind.PROMOTE, ready.get(0));
-    }
-    if (present.size() >= wanted) {
-      for (Endpoint voter : now.voters()) {
-        if (!present(voter) && (over(voter) || late.test(voter))) {
-          return new Step(Kind.REMOVE, voter);
-        }
-      }
-    }
-    if (present.size() > wanted && !replaces) {
-      // The leader last: it would have to hand over.
-      return present.stream()
-          .filter(voter -> !voter.node().equals(self))
-          .reduce((first, second) -> second)
-          .map(last -> new Step(Kind.REMOVE, last))
-          .orElse(null);
-    }
-    // A node beside the only voter follows it, so that a voter that leaves can hand over.
-    int members = Math.max(wanted, Math.min(2, nodes.size()));
-    if (present.size() + now.learners().size() < members && now.learners().size() < 2) {
-      return nodes.stream()
-          .filter(node -> now.voters().stream().noneMatch(each -> each.node().equals(node)))
-          .filter(node -> now.learners().stream().noneMatch(each -> each.node().equals(node)))
-          .findFirst()
-          .map(node -> new Step(Kind.ADD, new Endpoint(node, 0)))
-          // Its node can be taken in again, but not beside itself.
-          .or(() -> now.voters().stream().filter(forgot).findFirst().map(Membership::removal))
-          .orElse(null);
-    }
-    return null;
+    return first(Action.REMOVE, learners, learner -> !learner.stays())
+        .or(() -> removeVoter(this::dead))
+        .or(this::promote)
+        .or(this::transferLeadership)
+        .or(() -> removeVoter(this::mayLeave))
+        .or(() -> removeVoter(voter -> surplus()))
+        .or(this::add);
   }
 
-  private static Step removal(Endpoint member) {
-    return new Step(Kind.REMOVE, member);
+  private int count(Predicate<Member> condition) {
+    return (int) voters.stream().filter(condition).count();
   }
 
-  private boolean over(Endpoint member) {
-    return forgot.test(member) || ended.test(member);
+  private int target() {
+    return odd(Math.min(maxVoters, staying.size() + count(Member::absent)));
   }
 
-  private boolean present(Endpoint member) {
-    return nodes.contains(member.node()) && !forgot.test(member);
+  private boolean complete() {
+    return count(Member::stays) >= target();
   }
 
-  /** How many voters to have of so many nodes. */
+  private boolean surplus() {
+    return count(Member::stays) == voters.size() && voters.size() > target();
+  }
+
+  /** An absent voter keeps its seat only while its return would help more than its removal. */
+  private boolean dead(Member voter) {
+    return voter.status == Status.ENDED
+        || (voter.absent() && (complete() || count(Member::leaves) > 0))
+        || (voter.status == Status.OVERDUE && count(Member::stays) >= REDUNDANT)
+        || (voter.silent && count(each -> each.status == Status.LEAVING_NOW) > 0);
+  }
+
+  private boolean mayLeave(Member voter) {
+    return voter.status == Status.LEAVING_NOW || (voter.leaves() && complete());
+  }
+
+  private boolean leads(Member member) {
+    return member.endpoint.node().equals(self);
+  }
+
+  /** Removes the newest such voter without which the healthy voters are still a majority. */
+  private Optional<Step> removeVoter(Predicate<Member> condition) {
+    return voters.stream()
+        .filter(voter -> !leads(voter) && condition.test(voter))
+        .filter(voter -> 2 * count(each -> each.healthy && !each.equals(voter)) >= voters.size())
+        .reduce((older, newer) -> newer)
+        .map(voter -> new Step(Action.REMOVE, voter.endpoint));
+  }
+
+  private Optional<Step> promote() {
+    boolean replaces = count(Member::stays) < voters.size();
+    boolean endsOdd =
+        voters.size() % 2 == 0 || learners.stream().filter(Member::healthy).count() > 1;
+    return !complete() && (replaces || endsOdd)
+        ? first(Action.PROMOTE, learners, Member::healthy)
+        : Optional.empty();
+  }
+
+  /** A change of leader restarts snapshot transfers, so it happens before or after them. */
+  private Optional<Step> transferLeadership() {
+    boolean due =
+        count(voter -> leads(voter) && voter.leaves() && (learners.isEmpty() || mayLeave(voter)))
+            > 0;
+    return due
+        ? first(Action.TRANSFER_LEADERSHIP, voters, voter -> voter.stays() && voter.healthy)
+        : Optional.empty();
+  }
+
+  private Optional<Step> add() {
+    // A sole voter gets a learner, so that a second copy exists. MicroRaft allows two learners.
+    int members = Math.max(target(), Math.min(2, staying.size()));
+    if (count(Member::stays) + learners.size() >= members || learners.size() >= 2) {
+      return Optional.empty();
+    }
+    List<String> used =
+        Stream.concat(voters.stream(), learners.stream())
+            .map(each -> each.endpoint.node())
+            .toList();
+    return staying.stream()
+        .filter(node -> !used.contains(node))
+        .findFirst()
+        .map(node -> new Step(Action.ADD, new Endpoint(node, 0)));
+  }
+
+  private static Optional<Step> first(
+      Action action, List<Member> members, Predicate<Member> condition) {
+    return members.stream()
+        .filter(condition)
+        .findFirst()
+        .map(each -> new Step(action, each.endpoint));
+  }
+
+  /** The number of voters for this many nodes. */
   static int odd(int number) {
     return number % 2 == 0 ? Math.max(1, number - 1) : number;
   }

@@ -59,6 +59,15 @@ public record Operation(
     IS_ANSWER,
     IS_GONE;
 
+    /** Whether it may store a value in a map. */
+    boolean stores() {
+      return this == PUT || this == PUT_IF_ABSENT || this == REPLACE || this == REPLACE_IF;
+    }
+
+    boolean concernsLock() {
+      return this == HOLDER || this == LOCK || this == GIVE_UP || this == UNLOCK;
+    }
+
     /** Whether it only looks, and needs no place in the log. */
     boolean reads() {
       return this == GET || this == SIZE || this == ENTRIES || this == COUNT || this == HOLDER;

@@ -34,6 +34,15 @@ public record Outcome(boolean done, long number, @Nullable Bytes value, List<Byt
     return new Outcome(value != null, 0, value, List.of());
   }
 
+  /** The size of its keys and values. */
+  long size() {
+    long bytes = value == null ? 0 : value.length();
+    for (Bytes each : all) {
+      bytes += each.length();
+    }
+    return bytes;
+  }
+
   void write(ByteWriter out) {
     out.flag(done).number(number).optional(value).all(all, ByteWriter::bytes);
   }

@@ -231,7 +231,7 @@ final class RaftCodec {
       out.text(change.getMode().name());
     } else {
       out.flag(false);
-      ((Operation) entry.getOperation()).write(out);
+      ((RetainedLog.Payload) entry.getOperation()).operation().write(out);
     }
   }
 
@@ -240,7 +240,7 @@ final class RaftCodec {
         .createLogEntryBuilder()
         .setIndex(in.number())
         .setTerm(in.small())
-        .setOperation(in.flag() ? change(in) : Operation.read(in))
+        .setOperation(in.flag() ? change(in) : new RetainedLog.Payload(Operation.read(in)))
         .build();
   }
 

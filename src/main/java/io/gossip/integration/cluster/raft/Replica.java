@@ -5,17 +5,25 @@ import static io.gossip.integration.cluster.raft.Later.then;
 
 import io.gossip.integration.cluster.raft.AgreedState.Waiting;
 import io.gossip.integration.cluster.raft.Operation.Caller;
+import io.gossip.integration.cluster.raft.Operation.Kind;
 import io.gossip.integration.cluster.raft.RaftCodec.Saved;
 import io.microraft.MembershipChangeMode;
+import io.microraft.Ordered;
 import io.microraft.QueryPolicy;
 import io.microraft.RaftConfig;
 import io.microraft.RaftEndpoint;
 import io.microraft.RaftNode;
 import io.microraft.RaftNodeStatus;
+import io.microraft.exception.CannotReplicateException;
 import io.microraft.executor.RaftNodeExecutor;
+import io.microraft.model.log.SnapshotChunk;
+import io.microraft.model.message.AppendEntriesRequest;
+import io.microraft.model.message.InstallSnapshotRequest;
 import io.microraft.model.message.PreVoteResponse;
 import io.microraft.model.message.RaftMessage;
+import io.microraft.persistence.NopRaftStore;
 import io.microraft.report.RaftGroupMembers;
+import io.microraft.report.RaftNodeReport;
 import io.microraft.report.RaftTerm;
 import io.microraft.statemachine.StateMachine;
 import io.microraft.transport.Transport;
@@ -33,7 +41,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
-import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -50,20 +57,17 @@ final class Replica {
           .setLeaderHeartbeatPeriodSecs(1)
           .setLeaderHeartbeatTimeoutSecs(5)
           .setLeaderElectionTimeoutMillis(1_000)
-          // The log is in memory, and values may be sessions of many kilobytes.
-          .setCommitCountToTakeSnapshot(1_000)
+          // A fallback: snapshots are triggered by bytes, at moments that disturb no transfer.
+          .setCommitCountToTakeSnapshot(200_000)
           .setMaxPendingLogEntryCount(1_000)
-          .setAppendEntriesRequestBatchSize(100)
+          .setAppendEntriesRequestBatchSize(500)
           .setTransferSnapshotsFromFollowersEnabled(false)
-          .setRaftNodeReportPublishPeriodSecs(3_600)
+          // Its timer keeps an ended replica and its data in memory for this long.
+          .setRaftNodeReportPublishPeriodSecs(25)
           .build();
 
   /** A second of MicroRaft's more than its heartbeats may be late. */
   private static final long TOO_LATE_MILLIS = 6_000;
-
-  private record Read(Operation operation, CompletableFuture<Outcome> outcome) {}
-
-  private record Reads(List<Read> all) {}
 
   private final Endpoint self;
   private final Host host;
@@ -75,18 +79,27 @@ final class Replica {
   private long skipped;
   private long snapshotAt;
 
-  /** How far the time of the entries is before {@link Host#now}, and in which term that was set. */
-  private long ahead;
+  private final Limits limits;
+  private final LogClock clock;
+  private final RetainedLog log;
+  private final Followers followers;
+  private int followersTerm;
+  private long appliedIndex;
 
-  private int aheadIn = -1;
+  // One chunk each, which describes its whole snapshot. The latest may be of an incomplete one.
+  private @Nullable SnapshotChunk latestChunk;
+  private @Nullable SnapshotChunk snapshot;
+
   private final Map<Object, CompletableFuture<Outcome>> writes = new HashMap<>();
-  private List<Read> reads = new ArrayList<>();
-  private boolean reading;
+  private long pendingBytes;
+
+  /** Writes that wait for room in the log. */
+  private final Deque<Runnable> delayed = new ArrayDeque<>();
 
   /**
    * Starts it. One of the first voters looks for a leader; any other waits to be taken in.
    *
-   * @param send gets each message and the replica that it is for
+   * @param inherited data to start from if this is the only first voter
    * @param changed told when leader or members may have changed
    * @param granted hears who gets a lock that it had to wait for
    */
@@ -94,17 +107,38 @@ final class Replica {
       Group group,
       Endpoint self,
       Host host,
-      BiConsumer<Endpoint, RaftMessage> send,
+      Limits limits,
+      @Nullable DataCopy inherited,
+      Outbox outbox,
       Runnable changed,
       Consumer<Waiting> granted) {
     this.self = self;
     this.host = host;
-    this.state = new AgreedState(granted);
+    this.state = new AgreedState(group.fenceBase(), granted);
+    this.limits = limits;
+    this.log = new RetainedLog(limits.logBytes());
+    this.followers = new Followers(host, outbox);
+    DataCopy seed = self.number() == 0 && group.first().size() == 1 ? inherited : null;
+    this.clock = seed == null ? new LogClock(host) : seed.clock();
+    RaftNode.RaftNodeBuilder builder = RaftNode.newBuilder().setGroupId(group);
+    if (seed != null) {
+      InitialSnapshot initial = InitialSnapshot.of(group, seed);
+      latestChunk = initial.chunks().get(0);
+      builder.setRestoredState(initial.restoredBy(self));
+    } else {
+      builder
+          .setLocalEndpoint(self)
+          .setInitialGroupMembers(List.<RaftEndpoint>copyOf(group.voters()));
+    }
     this.raft =
-        RaftNode.newBuilder()
-            .setGroupId(group)
-            .setLocalEndpoint(self)
-            .setInitialGroupMembers(List.<RaftEndpoint>copyOf(group.voters()))
+        builder
+            .setStore(
+                new NopRaftStore() {
+                  @Override
+                  public void persistSnapshotChunk(SnapshotChunk chunk) {
+                    latestChunk = chunk;
+                  }
+                })
             .setConfig(CONFIG)
             .setRandom(host.random())
             .setClock(new FastClock())
@@ -115,7 +149,13 @@ final class Replica {
                 new Transport() {
                   @Override
                   public void send(RaftEndpoint to, RaftMessage message) {
-                    send.accept((Endpoint) to, message);
+                    Endpoint target = (Endpoint) to;
+                    RaftMessage adapted =
+                        message instanceof AppendEntriesRequest append
+                            ? followers().adapt(target, append, snapshot)
+                            : message;
+                    outbox.send(
+                        target.node(), new ControlMessage.Raft(group, target.number(), adapted));
                   }
 
                   @Override
@@ -123,7 +163,11 @@ final class Replica {
                     return host.nodes().contains(((Endpoint) endpoint).node());
                   }
                 })
-            .setRaftNodeReportListener(report -> changed.run())
+            .setRaftNodeReportListener(
+                report -> {
+                  reported(report);
+                  changed.run();
+                })
             .build();
     ignore(raft.start());
   }
@@ -136,19 +180,51 @@ final class Replica {
     return state;
   }
 
-  /**
-   * What a leader stamps its entries with, epoch ms: its clock as it was when it began to lead, and
-   * what has passed since. So entries live as long as they shall although a clock is set, or was
-   * ahead at an earlier leader.
-   */
-  long time() {
-    int term = raft.getTerm().getTerm();
-    if (term != aheadIn) {
-      aheadIn = term;
-      ahead = host.time() - host.now();
+  private void reported(RaftNodeReport report) {
+    followers.retain(report.getEffectiveMembers().getMembers());
+    if (report.getReason() == RaftNodeReport.RaftNodeReportReason.TAKE_SNAPSHOT
+        || report.getReason() == RaftNodeReport.RaftNodeReportReason.INSTALL_SNAPSHOT) {
+      snapshot = latestChunk;
+      log.snapshotted(state.bytes());
     }
-    ahead = Math.max(ahead, state.time() - host.now());
-    return host.now() + ahead;
+  }
+
+  /** Its data, or {@code null} if it has not received any yet. */
+  @Nullable DataCopy copy() {
+    Group group = (Group) raft.getGroupId();
+    return appliedIndex == 0
+        ? null
+        : new DataCopy(
+            new DataCopy.Position(group.succession(), group.fenceBase() + appliedIndex),
+            state,
+            clock);
+  }
+
+  /** The other replicas as seen in the current term; meaningful on the leader. */
+  Followers followers() {
+    if (followersTerm != raft.getTerm().getTerm()) {
+      followersTerm = raft.getTerm().getTerm();
+      followers.retain(List.of());
+    }
+    return followers;
+  }
+
+  /** The time of the log; for the leader only. */
+  long time() {
+    return clock.time();
+  }
+
+  /**
+   * Whether it has caught up with the log and its time. An added replica finds out by requesting a
+   * {@code TIME} entry and waiting until it has applied it.
+   */
+  boolean caughtUp() {
+    return self.number() == 0 ? appliedIndex > 0 : clock.synced();
+  }
+
+  /** The size of the writes that are not committed yet. */
+  long pendingBytes() {
+    return pendingBytes;
   }
 
   /** When it last took a snapshot, epoch ms; 0 for never. */
@@ -156,7 +232,15 @@ final class Replica {
     return snapshotAt;
   }
 
-  void received(RaftMessage message) {
+  /** Handles a message. Snapshots share values with the existing data, to avoid holding both. */
+  void received(RaftMessage message, AgreedState existing) {
+    if (message instanceof InstallSnapshotRequest request && request.getSnapshotChunk() != null) {
+      ((Saved) request.getSnapshotChunk().getOperation()).part().replaceAll(existing::share);
+    }
+    if (leads() && message.getTerm() == raft.getTerm().getTerm()) {
+      followers().received(message);
+    }
+
     if (message instanceof PreVoteResponse refusal
         && !refusal.isGranted()
         && refusal.getTerm() > raft.getTerm().getTerm()) {
@@ -197,7 +281,15 @@ final class Replica {
 
   /** Who belongs to the group as far as this replica knows. */
   GroupView view() {
-    RaftGroupMembers members = raft.getCommittedMembers();
+    return view(raft.getCommittedMembers());
+  }
+
+  /** The members including a change that is not committed yet. */
+  GroupView effectiveView() {
+    return view(raft.getEffectiveMembers());
+  }
+
+  private GroupView view(RaftGroupMembers members) {
     List<Endpoint> voters = endpoints(members.getVotingMembers());
     List<Endpoint> learners = new ArrayList<>(endpoints(members.getMembers()));
     learners.removeAll(voters);
@@ -217,9 +309,8 @@ final class Replica {
   }
 
   /**
-   * Puts a change into the log; done when a majority has it. Fails if this is not the leader. What
-   * is asked for again meanwhile is not put there twice: a new leader goes back through a long log
-   * one entry after the other.
+   * Replicates a change; completes when a majority has it. Fails if this is not the leader or it is
+   * overloaded. A retry of a pending write is not appended again.
    */
   CompletableFuture<Outcome> write(Operation operation) {
     Caller caller = operation.caller();
@@ -231,49 +322,72 @@ final class Replica {
     if (open != null) {
       return open;
     }
+    boolean throttled = !caller.equals(Caller.NONE) && !operation.kind().concernsLock();
+    if (throttled && pendingBytes >= limits.logBytes()) {
+      return CompletableFuture.failedFuture(new CannotReplicateException(self));
+    }
     CompletableFuture<Outcome> written = new CompletableFuture<>();
     writes.put(what, written);
-    then(
-        raft.<Outcome>replicate(operation),
-        (done, problem) -> {
-          writes.remove(what);
-          if (problem == null) {
-            written.complete(done.getResult());
-          } else {
-            written.completeExceptionally(problem);
-          }
-        });
+    pendingBytes += operation.size();
+    Runnable append =
+        () ->
+            then(
+                raft.<Outcome>replicate(new RetainedLog.Payload(operation.at(time()))),
+                (done, problem) -> {
+                  writes.remove(what);
+                  pendingBytes -= operation.size();
+                  if (problem == null) {
+                    written.complete(done.getResult());
+                  } else {
+                    written.completeExceptionally(problem);
+                  }
+                });
+    if (throttled && (log.full() || !delayed.isEmpty())) {
+      delayed.add(append);
+    } else {
+      append.run();
+    }
     return written;
   }
 
-  /**
-   * Reads what is there at a moment between call and answer. MicroRaft asks a majority whether this
-   * is still the leader, and lets reads that come meanwhile profit from answers that may be older
-   * than they are: so it gets one bundle at a time.
-   */
+  /** A linearizable read. Expiry is committed first, so that no later leader can undo it. */
   CompletableFuture<Outcome> read(Operation operation) {
-    Read read = new Read(operation, new CompletableFuture<>());
-    reads.add(read);
-    readNext();
-    return read.outcome;
+    return read(operation, time());
   }
 
-  private void readNext() {
-    if (reading || reads.isEmpty()) {
-      return;
+  private CompletableFuture<Outcome> read(Operation operation, long time) {
+    if (state.seesExpired(operation, time)) {
+      return write(RaftCodec.newTerm()).thenCompose(done -> read(operation, time));
     }
-    reading = true;
-    Reads bundle = new Reads(reads);
-    reads = new ArrayList<>();
-    then(
-        raft.query(bundle, QueryPolicy.LINEARIZABLE, Optional.empty(), Optional.empty()),
-        (done, problem) -> {
-          reading = false;
-          if (problem != null) {
-            bundle.all.forEach(read -> read.outcome.completeExceptionally(problem));
-          }
-          readNext();
-        });
+    return raft.<Outcome>query(
+            operation, QueryPolicy.LINEARIZABLE, Optional.empty(), Optional.empty())
+        .thenApply(Ordered::getResult);
+  }
+
+  /** Whether to take a snapshot now. A replica that is catching up would have to start over. */
+  private boolean shouldSnapshot() {
+    if (over() || appliedIndex == 0 || (snapshot != null && !log.snapshotDue(state.bytes()))) {
+      return false;
+    }
+    if (!leads()) {
+      // MicroRaft does not support snapshots on candidates.
+      return leader() != null;
+    }
+    // MicroRaft keeps entries behind a snapshot for voters, but not for learners.
+    RaftGroupMembers members = raft.getEffectiveMembers();
+    return members.getMembers().stream()
+        .noneMatch(
+            each ->
+                followers()
+                    .approaching(
+                        each,
+                        members.getVotingMembers().contains(each)
+                            ? log.releasableIndex()
+                            : appliedIndex));
+  }
+
+  CompletableFuture<?> transferLeadership(Endpoint voter) {
+    return raft.transferLeadership(voter);
   }
 
   /** Takes a node in as one who follows. Its number is the place in the log that it comes after. */
@@ -293,28 +407,6 @@ final class Replica {
 
   private CompletableFuture<?> change(Endpoint member, MembershipChangeMode mode) {
     return raft.changeMembership(member, mode, raft.getCommittedMembers().getLogIndex());
-  }
-
-  /** How far each other member has the log; a leader knows it. */
-  CompletableFuture<Progress> progress() {
-    return raft.getReport()
-        .thenApply(
-            report -> {
-              var log = report.getResult().getLog();
-              return new Progress(log.getCommitIndex(), log.getFollowerMatchIndices());
-            });
-  }
-
-  /**
-   * How far the members of a group are.
-   *
-   * @param committed last place in the log that is decided
-   * @param others last place that each of them has
-   */
-  record Progress(long committed, Map<RaftEndpoint, Long> others) {
-    boolean follows(Endpoint member) {
-      return others.getOrDefault(member, 0L) >= Math.max(1, committed - 100);
-    }
   }
 
   /** The leader is known to be gone: to wait for its heartbeats would only cost time. */
@@ -337,12 +429,24 @@ final class Replica {
       if (!running) {
         running = true;
         try {
-          for (Runnable next = tasks.poll(); next != null; next = tasks.poll()) {
-            next.run();
+          drain();
+          if (shouldSnapshot()) {
+            ignore(raft.takeSnapshot());
+            drain();
+          }
+          while (!delayed.isEmpty() && !(log.full() && leads())) {
+            delayed.remove().run();
+            drain();
           }
         } finally {
           running = false;
         }
+      }
+    }
+
+    private void drain() {
+      for (Runnable next = tasks.poll(); next != null; next = tasks.poll()) {
+        next.run();
       }
     }
 
@@ -390,11 +494,16 @@ final class Replica {
   private final class Machine implements StateMachine {
     @Override
     public Object runOperation(long index, Object operation) {
-      if (operation instanceof Reads bundle) {
-        bundle.all.forEach(read -> read.outcome.complete(state.look(read.operation)));
-        return bundle;
+      if (!(operation instanceof RetainedLog.Payload payload)) {
+        return state.look((Operation) operation);
       }
-      return state.apply(index, (Operation) operation);
+      Operation change = payload.operation();
+      appliedIndex = index;
+      log.applied(index, payload);
+      boolean requestedHere =
+          change.kind() == Kind.TIME && change.caller().node().equals(self.node());
+      clock.observe(change.time(), self.number() == 0 || requestedHere);
+      return state.apply(index, change);
     }
 
     @Override
@@ -406,11 +515,13 @@ final class Replica {
     @Override
     public void installSnapshot(long index, List<Object> chunks) {
       state.load(chunks.stream().flatMap(chunk -> ((Saved) chunk).part().stream()).iterator());
+      appliedIndex = index;
+      clock.observe(state.time(), false);
     }
 
     @Override
     public Object getNewTermOperation() {
-      return RaftCodec.newTerm();
+      return new RetainedLog.Payload(RaftCodec.newTerm());
     }
   }
 }

@@ -1,116 +1,262 @@
 package io.gossip.integration.cluster.raft;
 
 import io.gossip.integration.cluster.raft.Operation.Caller;
+import io.gossip.integration.cluster.raft.Operation.Kind;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.Consumer;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.TimeoutException;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
- * What this node has asked for and not been answered yet. Each keeps its number however often it is
- * sent, so that it is never done twice.
+ * The unanswered calls of this node: a bounded queue in front of a send window. A call keeps its
+ * number across retries, so it is never applied twice.
  */
 final class Requests {
-  /** After this time without an answer it is sent again, perhaps to another voter. */
-  private static final long AGAIN_MILLIS = 200;
+  private static final int WINDOW_CALLS = 64;
+  private static final int WINDOW_BYTES = 256 * 1024;
+  private static final long FIRST_RETRY_MILLIS = 200;
+  private static final long MAX_RETRY_MILLIS = 800;
 
-  private static final class Open {
-    Operation operation;
+  /** Transmits requests. */
+  interface Sender {
+    /** Returns false if the request cannot be sent now. */
+    boolean send(Operation operation);
+  }
+
+  private static final class Call {
     final CompletableFuture<Outcome> outcome = new CompletableFuture<>();
-    final long deadline;
-    long sentAt = Long.MIN_VALUE / 2;
+    final Operation operation;
+    final long number;
+    final long timeout;
+    long life;
+    long since;
+    long retryAt = Long.MIN_VALUE;
+    long backoff = FIRST_RETRY_MILLIS;
+    boolean sent;
 
-    Open(Operation operation, long deadline) {
+    Call(Operation operation, long number, long life, long since, long timeout) {
       this.operation = operation;
-      this.deadline = deadline;
+      this.number = number;
+      this.life = life;
+      this.since = since;
+      this.timeout = timeout;
+    }
+  }
+
+  private static final class Lane {
+    final TreeMap<Long, Call> queue = new TreeMap<>();
+    final TreeMap<Long, Call> window = new TreeMap<>();
+    long bytes;
+    long windowBytes;
+    long answeredAt = Long.MIN_VALUE;
+
+    boolean canAdvance() {
+      return !queue.isEmpty() && window.size() < WINDOW_CALLS && windowBytes < WINDOW_BYTES;
     }
   }
 
   private final String self;
-  private final TreeMap<Long, Open> open = new TreeMap<>();
+  private final Limits limits;
+  private final TreeMap<Long, Call> open = new TreeMap<>();
+  private final Lane data = new Lane();
+
+  /** Separate, so that a burst of writes cannot make a lock holder miss its confirmation. */
+  private final Lane locks = new Lane();
+
   private long life = 1;
   private long last;
+  private boolean advancing;
 
-  Requests(String self) {
+  Requests(String self, Limits limits) {
     this.self = self;
+    this.limits = limits;
   }
 
-  boolean none() {
+  boolean isEmpty() {
     return open.isEmpty();
   }
 
-  /** Numbers the operation; its outcome fails at the deadline. */
-  CompletableFuture<Outcome> add(Operation operation, long deadline) {
-    long number = ++last;
-    Open added = new Open(operation.from(new Caller(self, life, number, number)), deadline);
-    open.put(number, added);
-    return added.outcome;
+  private Lane lane(Operation operation) {
+    return operation.kind().concernsLock() ? locks : data;
   }
 
-  /** Sends what is due, or everything if the leader is another one now. */
-  void send(long now, boolean all, Consumer<Operation> send) {
-    for (Open each : List.copyOf(open.values())) {
-      Caller caller = each.operation.caller();
-      boolean answered = !open.containsKey(caller.number()); // by ourselves, while we sent the rest
-      if (!answered && (all || now - each.sentAt >= AGAIN_MILLIS)) {
-        each.sentAt = now;
-        send.accept(
-            each.operation.from(
-                new Caller(caller.node(), caller.life(), caller.number(), open.firstKey())));
+  /** Queues a call. Time in the queue does not count towards the timeout while the queue moves. */
+  CompletableFuture<Outcome> add(Operation operation, long now, long timeoutMillis) {
+    Call call = new Call(operation, ++last, life, now, timeoutMillis);
+    RuntimeException refusal = refusal(operation);
+    if (refusal != null) {
+      return CompletableFuture.failedFuture(refusal);
+    }
+    Lane lane = lane(operation);
+    open.put(call.number, call);
+    lane.queue.put(call.number, call);
+    lane.bytes += operation.size();
+    return call.outcome;
+  }
+
+  private @Nullable RuntimeException refusal(Operation operation) {
+    int size = Math.max(operation.key().length(), operation.value().length());
+    if (operation.kind().stores() && size > limits.maxValueBytes()) {
+      return new IllegalArgumentException(
+          "Cannot write to map "
+              + operation.name()
+              + ": a key or value of "
+              + size
+              + " bytes exceeds maxValueBytes ("
+              + limits.maxValueBytes()
+              + ")");
+    }
+    if (operation.kind().concernsLock() && operation.kind() != Kind.LOCK) {
+      return null;
+    }
+    Lane lane = lane(operation);
+    if (lane.queue.size() + lane.window.size() >= limits.maxQueuedCalls()) {
+      return overloaded("maxQueuedCalls", limits.maxQueuedCalls());
+    }
+    return lane.bytes >= limits.maxQueuedBytes()
+        ? overloaded("maxQueuedBytes", limits.maxQueuedBytes())
+        : null;
+  }
+
+  private static RuntimeException overloaded(String option, long limit) {
+    return new RejectedExecutionException(
+        "Shared data call refused: the unanswered calls of this node have reached "
+            + option
+            + " ("
+            + limit
+            + ")");
+  }
+
+  /** Sends queued calls while the window has room. */
+  void advance(long now, Sender sender) {
+    // A sole voter answers itself synchronously, which would otherwise recurse once per call.
+    if (advancing) {
+      return;
+    }
+    advancing = true;
+    try {
+      while (locks.canAdvance() || data.canAdvance()) {
+        Lane lane = locks.canAdvance() ? locks : data;
+        Call call = lane.queue.pollFirstEntry().getValue();
+        call.since = Math.max(call.since, lane.answeredAt);
+        call.life = life;
+        lane.window.put(call.number, call);
+        lane.windowBytes += call.operation.size();
+        send(call, now, sender);
+      }
+    } finally {
+      advancing = false;
+    }
+  }
+
+  /** Resends the overdue calls, or the whole window after a change of leader. */
+  void retry(long now, boolean all, Sender sender) {
+    for (Lane lane : List.of(locks, data)) {
+      for (Call call : List.copyOf(lane.window.values())) {
+        if (open.containsKey(call.number) && (all || now >= call.retryAt)) {
+          call.backoff = all ? FIRST_RETRY_MILLIS : call.backoff;
+          send(call, now, sender);
+        }
       }
     }
+    advance(now, sender);
   }
 
-  /** An answer came, perhaps not the first, or to what was asked in an earlier life. */
-  void answered(long asked, long number, Outcome outcome) {
-    Open answered = open.get(number);
-    if (answered == null || answered.operation.caller().life() != asked) {
-      return;
-    }
-    boolean gone = outcome.equals(Outcome.GONE);
-    if (!gone && !outcome.equals(Outcome.NOT_DONE)) {
-      open.remove(number);
-      answered.outcome.complete(outcome);
-      return;
-    }
-    Caller caller = answered.operation.caller();
-    life = Math.max(life, caller.life() + 1);
-    if (!gone) {
-      answered.operation = answered.operation.from(new Caller(self, life, number, caller.oldest()));
-      answered.sentAt = Long.MIN_VALUE / 2;
-      return;
-    }
-    open.remove(number);
-    answered.outcome.completeExceptionally(
-        new IllegalStateException(
-            "the others took this node for dead meanwhile: what it asked for may have been done or"
-                + " not, and its locks are released"));
-  }
-
-  /** Ends what has waited too long. */
-  void expire(long now, Consumer<List<CompletableFuture<Outcome>>> late) {
-    List<CompletableFuture<Outcome>> over = new ArrayList<>();
-    open.values()
-        .removeIf(
-            each -> {
-              boolean ends = each.deadline <= now;
-              if (ends) {
-                over.add(each.outcome);
-              }
-              return ends;
-            });
-    if (!over.isEmpty()) {
-      late.accept(over);
+  private void send(Call call, long now, Sender sender) {
+    call.retryAt = now + call.backoff;
+    if (sender.send(
+        call.operation.from(new Caller(self, call.life, call.number, open.firstKey())))) {
+      call.sent = true;
+      call.backoff = Math.min(MAX_RETRY_MILLIS, 2 * call.backoff);
+    } else {
+      call.retryAt = now;
     }
   }
 
-  /** What a lock is known by: the life in which it was asked for counts. */
+  /** Handles a response, which may be a duplicate or belong to an earlier life. */
+  void answered(long now, long askedIn, long number, Outcome outcome) {
+    Call call = open.get(number);
+    if (call == null || call.life != askedIn) {
+      return;
+    }
+    lane(call.operation).answeredAt = now;
+    if (outcome.equals(Outcome.NOT_DONE)) {
+      life = Math.max(life, askedIn + 1);
+      call.life = life;
+      call.retryAt = now;
+      return;
+    }
+    remove(call);
+    if (outcome.equals(Outcome.GONE)) {
+      life = Math.max(life, askedIn + 1);
+      call.outcome.completeExceptionally(
+          new IllegalStateException(
+              "This node was declared failed: its locks were released, and the outcome of the call is unknown"));
+    } else if (Capacity.refused(call.operation, outcome)) {
+      call.outcome.completeExceptionally(
+          new RejectedExecutionException(
+              "Cannot write to map "
+                  + call.operation.name()
+                  + ": the maps have reached the leader's maxDataBytes. Remove entries or raise the limit"));
+    } else {
+      call.outcome.complete(outcome);
+    }
+  }
+
+  private void remove(Call call) {
+    Lane lane = lane(call.operation);
+    open.remove(call.number);
+    lane.queue.remove(call.number);
+    lane.bytes -= call.operation.size();
+    if (lane.window.remove(call.number) != null) {
+      lane.windowBytes -= call.operation.size();
+    }
+  }
+
+  /** Fails the calls that have timed out. */
+  void expire(long now, Supplier<String> cause) {
+    List<Call> late = new ArrayList<>();
+    for (Lane lane : List.of(locks, data)) {
+      lane.window.values().stream()
+          .filter(call -> now - call.since >= call.timeout)
+          .forEach(late::add);
+      lane.queue.values().stream()
+          .filter(call -> now - Math.max(call.since, lane.answeredAt) >= call.timeout)
+          .forEach(late::add);
+    }
+    if (!late.isEmpty()) {
+      fail(late, "Shared data call timed out: " + cause.get(), TimeoutException::new);
+    }
+  }
+
+  void failAll(String message) {
+    fail(List.copyOf(open.values()), message, IllegalStateException::new);
+  }
+
+  private void fail(List<Call> calls, String message, Function<String, Exception> type) {
+    // Shared, because a full queue would otherwise allocate tens of thousands of stack traces.
+    Exception noEffect = type.apply(message);
+    Exception unknown =
+        type.apply(message + ". The outcome is unknown: the write may still take effect");
+    calls.forEach(this::remove);
+    for (Call call : calls) {
+      Kind kind = call.operation.kind();
+      boolean written = call.sent && !kind.reads() && !kind.concernsLock();
+      call.outcome.completeExceptionally(written ? unknown : noEffect);
+    }
+  }
+
+  /** Starts at 1 and rises whenever this node learns that it was declared failed. */
   long life() {
     return life;
   }
 
-  /** The number that the next operation gets. */
+  /** The number that the next call gets. */
   long next() {
     return last + 1;
   }

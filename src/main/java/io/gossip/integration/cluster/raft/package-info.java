@@ -1,6 +1,6 @@
 /**
- * Maps, locks and counters that all nodes agree on, over Raft. The engine is MicroRaft, which only
- * {@code Replica} and {@code RaftCodec} know.
+ * Maps, locks and counters that all nodes agree on, over Raft. The engine is MicroRaft, which stays
+ * behind {@code Replica} and {@code RaftCodec}.
  *
  * <p>All of it runs on one thread and asks a {@code Host} for time, messages and chance, so that a
  * simulator can run it. May import {@code member}; never Vert.x or the package above.

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 /** Nodes that form a group of voters, lose some and go on. */
 class ConsensusTest {
   private final SimulatedNodes network =
-      new SimulatedNodes(7, new Settings(1, 3, 10_000, Long.MAX_VALUE));
+      new SimulatedNodes(7, SimulatedNodes.settings(1, 3, 10_000, Long.MAX_VALUE));
   private final List<SimulatedNodes.Node> nodes = new ArrayList<>();
 
   private void start(int size) {

@@ -49,7 +49,8 @@ final class FaultyRun {
     int size = 3 + (int) Math.floorMod(seed, 3L);
     this.voters = size == 5 && seed % 2 == 0 ? 5 : 3;
     this.network =
-        new SimulatedNodes(seed, new Settings(size / 2 + 1, voters, 2_000, Long.MAX_VALUE));
+        new SimulatedNodes(
+            seed, SimulatedNodes.settings(size / 2 + 1, voters, 2_000, Long.MAX_VALUE));
     this.random = network.random;
     this.readsAtLeader = readsAtLeader;
     for (int i = 0; i < size; i++) {
@@ -87,6 +88,10 @@ final class FaultyRun {
     if (byName.get("n0").consensus.group().group().succession() > 1) {
       return "the voters were given up";
     }
+    readBack(byName.get("n0"));
+    if (!network.runUntil(MENDED_MILLIS, () -> open == 0)) {
+      return "the final reads have not ended";
+    }
     for (Map.Entry<String, List<Step>> history : histories.entrySet()) {
       if (!Linearizability.explains("", history.getValue())) {
         return history.getKey()
@@ -95,6 +100,26 @@ final class FaultyRun {
       }
     }
     return "";
+  }
+
+  /** Ends each history with a read, so that a lost write cannot go unnoticed. */
+  private void readBack(Node node) {
+    for (String key : List.of("k0", "k1", "k2")) {
+      ask(
+          node,
+          Operation.of(Kind.GET, "m", Bytes.ofText(key)),
+          key,
+          before -> before,
+          outcome -> before -> before.equals(text(outcome)) ? before : null,
+          () -> {});
+    }
+    ask(
+        node,
+        of(Kind.COUNT, "c"),
+        "counter",
+        before -> before,
+        outcome -> before -> outcome.number() == number(before) ? before : null,
+        () -> {});
   }
 
   int operations() {

@@ -14,20 +14,22 @@ class RequestsTest {
   /** A leader that is alone answers itself before the next is sent. */
   @Test
   void whatIsAnsweredWhileTheRestIsSentAgainIsNotSent() {
-    Requests requests = new Requests("a");
+    Requests requests = new Requests("a", SimulatedNodes.LIMITS);
     List<CompletableFuture<Outcome>> outcomes = new ArrayList<>();
     for (int i = 0; i < 3; i++) {
-      outcomes.add(requests.add(Operation.of(Kind.COUNT, "counter", Bytes.EMPTY), 1_000));
+      outcomes.add(requests.add(Operation.of(Kind.COUNT, "counter", Bytes.EMPTY), 0, 1_000));
     }
     List<Long> sent = new ArrayList<>();
-    requests.send(
+    requests.advance(0, operation -> true);
+    requests.retry(
         0,
         true,
         operation -> {
           sent.add(operation.caller().number());
           for (long number = 1; number <= 3; number++) {
-            requests.answered(1, number, Outcome.of(true, number));
+            requests.answered(0, 1, number, Outcome.of(true, number));
           }
+          return true;
         });
     assertEquals(List.of(1L), sent);
     assertTrue(outcomes.stream().allMatch(CompletableFuture::isDone));

@@ -1,5 +1,7 @@
 package io.gossip.integration.cluster.raft;
 
+import static org.junit.jupiter.api.Assertions.assertFalse;
+
 import io.gossip.member.Bytes;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -10,6 +12,7 @@ import java.util.PriorityQueue;
 import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
 
 /**
@@ -20,6 +23,14 @@ final class SimulatedNodes {
   private static final long KILLED_MILLIS = 60;
   static final long SILENT_MILLIS = 4_000;
   private static final long SYNC_MILLIS = 500;
+
+  private static final long EPOCH_MILLIS = 1_800_000_000_000L;
+  private static final int DATAGRAM_BYTES = 1_400;
+
+  /** A node that has more than this in transit has run out of memory. */
+  private static final long MAX_IN_TRANSIT_BYTES = 24 << 20;
+
+  static final Limits LIMITS = new Limits(4 << 20, 128 << 20, 50_000, 64 << 20);
 
   private record Told(long version, Bytes value) {}
 
@@ -36,6 +47,13 @@ final class SimulatedNodes {
   private long order;
   double loss;
   long delay = 2;
+
+  /** The bandwidth from one node to another. Datagrams overtake larger messages. */
+  long bytesPerMilli = 20_000;
+
+  static Settings settings(int expectNodes, int voters, long replaceMillis, long restartMillis) {
+    return new Settings(expectNodes, voters, replaceMillis, restartMillis, LIMITS);
+  }
 
   SimulatedNodes(long seed, Settings settings) {
     this.random = new Random(seed);
@@ -75,6 +93,22 @@ final class SimulatedNodes {
     node.up = false;
     node.downAt = now;
     node.consensus.close();
+    after(KILLED_MILLIS + 1, this::changed);
+  }
+
+  /** An orderly shutdown. */
+  CompletableFuture<Void> leave(Node node, long limitMillis) {
+    return node.consensus
+        .leave(limitMillis)
+        .thenRun(
+            () -> {
+              kill(node);
+              forceLeave(node);
+            });
+  }
+
+  void forceLeave(Node node) {
+    node.left = true;
     after(KILLED_MILLIS + 1, this::changed);
   }
 
@@ -128,6 +162,10 @@ final class SimulatedNodes {
     final Consensus consensus;
     private final Map<String, Told> told = new HashMap<>();
     boolean up = true;
+    boolean left;
+    private final long startedAt = now;
+    private final Map<String, Long> busyUntil = new HashMap<>();
+    private long inTransit;
     long downAt;
     long cutAt;
     long pausedAt;
@@ -185,6 +223,12 @@ final class SimulatedNodes {
 
     @Override
     public boolean ended(String node) {
+      Node gone = nodes.get(node);
+      // Only nodes that knew a member learn that it has left.
+      if (gone.left && startedAt <= gone.downAt && !sees(gone)) {
+        return true;
+      }
+
       String name = node.substring(0, node.indexOf('@') + 1);
       return nodes().stream().anyMatch(other -> other.startsWith(name) && !other.equals(node));
     }
@@ -196,7 +240,7 @@ final class SimulatedNodes {
 
     @Override
     public long time() {
-      return now + clockAhead;
+      return EPOCH_MILLIS + now + clockAhead;
     }
 
     @Override
@@ -208,10 +252,21 @@ final class SimulatedNodes {
     public void send(String to, Bytes message) {
       Node other = nodes.get(to);
       if (other != null && random.nextDouble() >= loss) {
+        long transfer = 0;
+        if (message.length() > DATAGRAM_BYTES) {
+          transfer =
+              Math.max(0, busyUntil.getOrDefault(to, now) - now) + message.length() / bytesPerMilli;
+          busyUntil.put(to, now + transfer);
+        }
+        inTransit += message.length();
+        boolean outOfMemory = inTransit > MAX_IN_TRANSIT_BYTES;
+        long sentAt = now + transfer;
         SimulatedNodes.this.after(
-            1 + random.nextLong(delay),
+            outOfMemory ? 0 : transfer + 1 + random.nextLong(delay),
             () -> {
-              if (connected(this, other)) {
+              assertFalse(outOfMemory, "send buffers exhausted the heap");
+              inTransit -= message.length();
+              if (connected(this, other) && (up || downAt >= sentAt)) {
                 other.does(() -> other.consensus.received(message));
               }
             });

@@ -1,0 +1,254 @@
+package io.gossip.integration.cluster.raft;
+
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeoutException;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Creates the first Raft group, or the successor of one that has lost its quorum. A successor
+ * starts with a single voter: the node with the most advanced copy of the data.
+ */
+final class Bootstrap {
+  /** For this long only the node with the lowest id proposes; then any waiting node may. */
+  private static final long PATIENCE_MILLIS = 1_000;
+
+  /** Covers entries that no survivor has seen, should the clock be behind the fencing tokens. */
+  static final long FENCE_MARGIN = 1_000_000;
+
+  private record Recovery(Group lost, long deadline, CompletableFuture<Group> result) {}
+
+  private final Host host;
+  private final Settings settings;
+  private final Consensus consensus;
+  private final Outbox outbox;
+  private final Roster roster;
+  private final Quorum quorum;
+  private final Founding founding;
+  private final Map<String, DataCopy.Position> copies = new HashMap<>();
+  private @Nullable Recovery recovery;
+  private long waitingSince = Long.MAX_VALUE;
+  private long wantedUntil = Long.MIN_VALUE;
+
+  Bootstrap(
+      Host host,
+      Settings settings,
+      Consensus consensus,
+      Outbox outbox,
+      Roster roster,
+      Quorum quorum) {
+    this.host = host;
+    this.settings = settings;
+    this.consensus = consensus;
+    this.outbox = outbox;
+    this.roster = roster;
+    this.quorum = quorum;
+    this.founding = new Founding(host.self(), settings.expectNodes());
+  }
+
+  /** Whether another node or an operator has recently asked for a group. */
+  boolean wanted() {
+    return recovery != null || host.now() < wantedUntil;
+  }
+
+  /** See {@link Consensus#recover}. Concurrent requests share one attempt. */
+  CompletableFuture<Group> recover(long timeoutMillis) {
+    GroupView view = consensus.effectiveView();
+    if (view == null || quorum.present(view)) {
+      return CompletableFuture.failedFuture(
+          new IllegalStateException(
+              "Nothing to recover: "
+                  + (view == null
+                      ? "this node knows of no shared data"
+                      : "the voters have a quorum")));
+    }
+    if (recovery == null) {
+      recovery =
+          new Recovery(
+              view.group(),
+              host.now() + Math.min(timeoutMillis, Integer.MAX_VALUE),
+              new CompletableFuture<>());
+      quorum.assumeLostUntil(recovery.deadline);
+    }
+    return recovery.result;
+  }
+
+  /** Ends a requested recovery that has succeeded, become unnecessary or timed out. */
+  void checkRecovery(GroupView view) {
+    Recovery open = recovery;
+    if (open == null) {
+      return;
+    }
+    if (view.group().succession() > open.lost.succession()) {
+      withdraw();
+      open.result.complete(view.group());
+    } else if (quorum.present(view)) {
+      failRecovery(new IllegalStateException("Nothing to recover: the quorum has returned"));
+    } else if (host.now() >= open.deadline) {
+      List<String> silent =
+          roster.able().stream().filter(node -> !copies.containsKey(node)).toList();
+      boolean unheard = founding.enough(roster.able()) && !silent.isEmpty();
+      failRecovery(
+          new TimeoutException(
+              "Recovery timed out: "
+                  + (unheard
+                      ? silent + " did not respond, still see a quorum or run an older version"
+                      : describe())));
+    }
+  }
+
+  void failRecovery(Exception cause) {
+    Recovery open = recovery;
+    if (open != null) {
+      withdraw();
+      open.result.completeExceptionally(cause);
+    }
+  }
+
+  private void withdraw() {
+    recovery = null;
+    quorum.assumeLostUntil(Long.MIN_VALUE);
+    reset();
+  }
+
+  void onWanted(String from) {
+    GroupView view = consensus.effectiveView();
+    if (view != null && !quorum.lost(view)) {
+      consensus.sendView(from);
+    } else {
+      wantedUntil = host.now() + PATIENCE_MILLIS;
+      run();
+    }
+  }
+
+  void onPropose(String from, ControlMessage.Propose proposal) {
+    GroupView view = consensus.effectiveView();
+    if (view == null || mayReplace(view, proposal)) {
+      DataCopy copy = consensus.copy();
+      outbox.send(
+          from,
+          new ControlMessage.Promise(
+              founding.asked(proposal.ballot(), proposal.group()),
+              copy == null ? DataCopy.Position.NONE : copy.position()));
+    } else {
+      consensus.sendView(from);
+    }
+  }
+
+  /** A node that joined after the voters had failed relies on the proposer's knowledge of them. */
+  private boolean mayReplace(GroupView view, ControlMessage.Propose proposal) {
+    if (proposal.ballot().succession() <= view.group().succession() || quorum.present(view)) {
+      return false;
+    }
+    GroupView lost = proposal.lost();
+    if (lost == null) {
+      // An older proposer would start empty.
+      return quorum.lost(view) && consensus.copy() == null;
+    }
+    return quorum.lost(view) || (lost.group().equals(view.group()) && lost.index() >= view.index());
+  }
+
+  void onPromise(String from, ControlMessage.Promise promise) {
+    DataCopy.Position copy = promise.copy();
+    if (copy != null) {
+      copies.put(from, copy);
+    }
+    founding.answered(from, promise.vote());
+    proceed();
+  }
+
+  /** Starts or continues a round, or asks the node whose turn it is. */
+  void run() {
+    long now = host.now();
+    List<String> nodes = roster.able();
+    if (!founding.enough(nodes)) {
+      return;
+    }
+    waitingSince = Math.min(waitingSince, now);
+    if (founding.asks(now)) {
+      propose(nodes.stream().filter(node -> !founding.agrees(node)).toList());
+      proceed();
+    } else if (recovery != null
+        || nodes.get(0).equals(host.self())
+        || now - waitingSince > PATIENCE_MILLIS) {
+      GroupView view = consensus.group();
+      founding.begin(view == null ? 1 : view.group().succession() + 1, now);
+      propose(nodes);
+    } else {
+      outbox.send(nodes.get(0), new ControlMessage.GroupWanted());
+    }
+  }
+
+  private void propose(List<String> nodes) {
+    var message =
+        new ControlMessage.Propose(
+            founding.ballot(), founding.proposal(), consensus.effectiveView());
+    nodes.forEach(node -> outbox.send(node, message));
+  }
+
+  /** Moves to the next phase if enough nodes have responded. */
+  void proceed() {
+    List<String> nodes = roster.able();
+    List<String> agreed = founding.agreed(nodes, host.now());
+    GroupView view = consensus.effectiveView();
+    if (agreed == null || (view != null && quorum.present(view))) {
+      return;
+    }
+    Group group = founding.proposal();
+    if (group != null) {
+      consensus.learn(GroupView.of(group));
+      nodes.forEach(consensus::sendView);
+    } else {
+      founding.propose(newGroup(agreed));
+      propose(nodes);
+    }
+  }
+
+  private DataCopy.Position position(String node) {
+    return copies.getOrDefault(node, DataCopy.Position.NONE);
+  }
+
+  private Group newGroup(List<String> agreed) {
+    String best =
+        Collections.max(agreed, Comparator.comparing(this::position, DataCopy.Position.ORDER));
+    List<String> voters = List.of(best);
+    if (position(best).equals(DataCopy.Position.NONE)) {
+      voters =
+          Stream.concat(Stream.of(host.self()), agreed.stream())
+              .distinct()
+              .limit(Membership.odd(Math.min(settings.voters(), agreed.size())))
+              .toList();
+    }
+    GroupView view = consensus.group();
+    long base = view == null ? 0 : view.group().fenceBase();
+    long highest = Math.max(position(best).index(), view == null ? 0 : base + view.index());
+    // An older node would ignore the base when it leads.
+    boolean useBase = base > 0 || copies.keySet().containsAll(agreed);
+    long origin = useBase ? Group.originAt(host.time(), highest + FENCE_MARGIN) : host.time();
+    return new Group(founding.ballot().succession(), agreed.size(), origin, host.self(), voters);
+  }
+
+  /** Ends the current round, because a newer view has arrived. */
+  void reset() {
+    waitingSince = Long.MAX_VALUE;
+    founding.done();
+    copies.clear();
+  }
+
+  /** Explains why no group exists yet. */
+  String describe() {
+    List<String> nodes = host.nodes();
+    return founding.enough(nodes)
+        ? "the nodes have not agreed on the first voters yet: " + nodes
+        : "only "
+            + nodes.size()
+            + " of "
+            + settings.expectNodes()
+            + " nodes are present (expectNodes)";
+  }
+}

@@ -1,0 +1,77 @@
+package io.gossip.integration.cluster.raft;
+
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** An orderly leave: keeps this node's replica running until the group no longer needs it. */
+final class Handover {
+  private static final Logger LOG = LoggerFactory.getLogger(Consensus.class);
+  private static final long POLL_MILLIS = 20;
+  private static final long NOTIFY_MILLIS = 100;
+
+  /** Possible successors are notified too, so that those without MicroRaft can say so. */
+  private static final int CANDIDATES = 5;
+
+  private final Host host;
+  private final Settings settings;
+  private final Consensus consensus;
+  private final Outbox outbox;
+  private final Roster roster;
+  private final Quorum quorum;
+  private final CompletableFuture<Void> done = new CompletableFuture<>();
+  private long notifyAt = Long.MIN_VALUE;
+
+  Handover(
+      Host host,
+      Settings settings,
+      Consensus consensus,
+      Outbox outbox,
+      Roster roster,
+      Quorum quorum) {
+    this.host = host;
+    this.settings = settings;
+    this.consensus = consensus;
+    this.outbox = outbox;
+    this.roster = roster;
+    this.quorum = quorum;
+  }
+
+  CompletableFuture<Void> start(long limitMillis) {
+    roster.markLeaving(host.self(), true);
+    poll(host.now(), limitMillis);
+    return done;
+  }
+
+  private void poll(long startedAt, long limitMillis) {
+    long elapsed = host.now() - startedAt;
+    GroupView view = consensus.effectiveView();
+    if (view == null || !consensus.needed() || roster.staying().isEmpty()) {
+      done.complete(null);
+    } else if (quorum.missing()
+        && !(quorum.lost(view) && roster.able().size() >= settings.expectNodes())) {
+      giveUp("the group has no quorum");
+    } else if (elapsed >= limitMillis) {
+      giveUp("it did not finish within handoverMillis (" + limitMillis + ")");
+    } else {
+      if (host.now() >= notifyAt) {
+        notifyAt = host.now() + NOTIFY_MILLIS;
+        // The second half of the limit is reserved for shrinking the group instead.
+        var leaving = new ControlMessage.Leaving(elapsed < limitMillis / 2);
+        Stream.concat(view.memberNodes().stream(), roster.staying().stream().limit(CANDIDATES))
+            .distinct()
+            .filter(host.nodes()::contains)
+            .forEach(node -> outbox.send(node, leaving));
+      }
+      host.after(POLL_MILLIS, () -> poll(startedAt, limitMillis));
+    }
+  }
+
+  private void giveUp(String cause) {
+    LOG.error(
+        "Leaving without a handover of maps, locks and counters: {}. The remaining nodes may lose the quorum or the data",
+        cause);
+    done.complete(null);
+  }
+}

@@ -1,0 +1,163 @@
+package io.gossip.integration.cluster.raft;
+
+import static io.gossip.integration.cluster.raft.Later.ignore;
+import static io.gossip.integration.cluster.raft.Later.then;
+
+import io.gossip.integration.cluster.raft.Consensus.Held;
+import io.gossip.integration.cluster.raft.Membership.Status;
+import io.gossip.integration.cluster.raft.Operation.Caller;
+import io.gossip.integration.cluster.raft.Operation.Kind;
+import io.gossip.member.Bytes;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+
+/**
+ * The leader's duties: serving requests, expiry, cleanup after failed nodes, membership changes.
+ */
+final class LeaderTasks {
+  /** A caller that the leader has never seen may just have joined. */
+  private static final long UNSEEN_MILLIS = 5_000;
+
+  private static final long LOCK_CHECK_MILLIS = 2_000;
+
+  private final Host host;
+  private final Settings settings;
+  private final Outbox outbox;
+  private final Roster roster;
+  private final Runnable changed;
+  private final Set<Endpoint> goneReplicas = new HashSet<>();
+  private CompletableFuture<?> change = CompletableFuture.completedFuture(null);
+  private long lockCheckAt = Long.MIN_VALUE;
+  private long probedLeaveAt = Long.MIN_VALUE;
+
+  LeaderTasks(Host host, Settings settings, Outbox outbox, Roster roster, Runnable changed) {
+    this.host = host;
+    this.settings = settings;
+    this.outbox = outbox;
+    this.roster = roster;
+    this.changed = changed;
+  }
+
+  /** Forgets what belonged to this node's previous replica. */
+  void reset() {
+    goneReplicas.clear();
+    change = CompletableFuture.completedFuture(null);
+  }
+
+  void replicaGone(Endpoint replica) {
+    goneReplicas.add(replica);
+  }
+
+  void serve(Replica leader, String from, ControlMessage.Request request) {
+    Operation operation = request.operation();
+    Caller caller = operation.caller();
+    if (request.refusable()) {
+      long free = settings.limits().maxDataBytes() - leader.state().bytes() - leader.pendingBytes();
+      operation = Capacity.admit(operation, leader.state(), free);
+    }
+    then(
+        operation.kind().reads() ? leader.read(operation) : leader.write(operation),
+        (outcome, problem) -> {
+          // Without a response the caller backs off and retries under the same number.
+          if (problem == null) {
+            outbox.respond(from, caller, outcome);
+          }
+        });
+  }
+
+  void run(Replica leader) {
+    // After a leave is announced, an entry shows at once which replicas still respond.
+    if (leader.state().nextEnd() <= leader.time() || probedLeaveAt != roster.lastLeaveAt()) {
+      probedLeaveAt = roster.lastLeaveAt();
+      ignore(leader.write(RaftCodec.newTerm()));
+    }
+    Map<String, Long> lives = leader.state().callers();
+    lives.forEach(
+        (node, life) -> {
+          if (roster.vanished(node) || roster.absentFor(node, UNSEEN_MILLIS)) {
+            evict(leader, node, life);
+          }
+        });
+    GroupView view = leader.view();
+    if (view.group().succession() > 1 && host.now() >= lockCheckAt) {
+      lockCheckAt = host.now() + LOCK_CHECK_MILLIS;
+      checkLocks(leader, lives);
+    }
+    if (change.isDone()) {
+      new Membership(
+              host.self(),
+              roster.staying(),
+              members(leader, view.voters()),
+              members(leader, view.learners()),
+              settings.voters())
+          .next()
+          .ifPresent(step -> apply(leader, step));
+    }
+  }
+
+  private static void evict(Replica leader, String node, long life) {
+    ignore(leader.write(Operation.of(Kind.GONE, node, Bytes.EMPTY).with(life, 0)));
+  }
+
+  /** A recovered copy may contain locks whose release was among the lost writes. */
+  private void checkLocks(Replica leader, Map<String, Long> lives) {
+    for (AgreedState.Waiting lock : leader.state().held()) {
+      Caller owner = lock.owner();
+      long life = lives.getOrDefault(owner.node(), 0L);
+      if (owner.life() < life) {
+        evict(leader, owner.node(), life);
+      } else {
+        outbox.send(
+            owner.node(),
+            new ControlMessage.LockCheck(
+                new Held(lock.lock(), owner.life(), owner.number(), lock.fence())));
+      }
+    }
+  }
+
+  private List<Membership.Member> members(Replica leader, List<Endpoint> endpoints) {
+    List<Membership.Member> members = new ArrayList<>();
+    for (Endpoint each : endpoints) {
+      boolean self = each.equals(leader.self());
+      boolean healthy =
+          self || (present(each) && leader.followers().healthySince(each, roster.lastLeaveAt()));
+      members.add(
+          new Membership.Member(
+              each, status(each), healthy, !self && leader.followers().silent(each)));
+    }
+    return members;
+  }
+
+  private boolean present(Endpoint member) {
+    return roster.able().contains(member.node()) && !goneReplicas.contains(member);
+  }
+
+  private Status status(Endpoint member) {
+    String node = member.node();
+    if (present(member)) {
+      if (!roster.leaving(node)) {
+        return Status.STAYING;
+      }
+      return roster.canWait(node) ? Status.LEAVING : Status.LEAVING_NOW;
+    }
+    if (goneReplicas.contains(member) || roster.leaving(node) || host.ended(node)) {
+      return Status.ENDED;
+    }
+    return roster.absentFor(node, settings.replaceMillis()) ? Status.OVERDUE : Status.ABSENT;
+  }
+
+  private void apply(Replica leader, Membership.Step step) {
+    change =
+        switch (step.action()) {
+          case ADD -> leader.add(step.member().node());
+          case PROMOTE -> leader.promote(step.member());
+          case REMOVE -> leader.remove(step.member());
+          case TRANSFER_LEADERSHIP -> leader.transferLeadership(step.member());
+        };
+    ignore(change.thenRun(changed));
+  }
+}

@@ -1,0 +1,35 @@
+package io.gossip.integration.cluster.raft;
+
+/**
+ * The time that a leader stamps on entries, in epoch milliseconds. It starts from the first
+ * leader's wall clock and then advances with the monotonic clock, so that neither a clock
+ * adjustment nor a new leader with a wrong clock changes when entries expire.
+ */
+final class LogClock {
+  private final Host host;
+  private long offset = Long.MIN_VALUE;
+  private boolean synced;
+
+  LogClock(Host host) {
+    this.host = host;
+  }
+
+  /** Notes a timestamp of the log. Only a recent one tells the current time. */
+  void observe(long time, boolean recent) {
+    if (time > 0) {
+      offset = Math.max(offset, time - host.now());
+      synced |= recent;
+    }
+  }
+
+  boolean synced() {
+    return synced;
+  }
+
+  long time() {
+    if (!synced) {
+      observe(Math.max(1, host.time()), true);
+    }
+    return host.now() + offset;
+  }
+}

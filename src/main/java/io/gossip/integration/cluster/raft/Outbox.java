@@ -1,0 +1,101 @@
+package io.gossip.integration.cluster.raft;
+
+import io.gossip.integration.cluster.raft.Operation.Caller;
+import io.gossip.member.Bytes;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+
+/** Sends control messages, and paces large responses to the speed of the network. */
+final class Outbox {
+  /** Messages of this size or more are subject to flow control. */
+  static final int LARGE_BYTES = 32 * 1024;
+
+  static final int MAX_BACKLOG_BYTES = 1024 * 1024;
+  private static final long POLL_MILLIS = 5;
+
+  // Without a receipt in time a message counts as lost. Older nodes send no receipts.
+  private static final long RECEIPT_MILLIS = 200;
+  private static final long MAX_RECEIPT_MILLIS = 3_000;
+  private static final long MIN_BYTES_PER_MILLI = 2_000;
+
+  private record Transfer(String node, int length, long deadline) {}
+
+  private final List<Transfer> transfers = new ArrayList<>();
+  private final Host host;
+  private final Consumer<ControlMessage> local;
+
+  /** By node and request number. Until encoded, responses only refer to stored values. */
+  private final Map<String, TreeMap<Long, ControlMessage>> delayed = new HashMap<>();
+
+  Outbox(Host host, Consumer<ControlMessage> local) {
+    this.host = host;
+    this.local = local;
+  }
+
+  /** A message to this node itself is delivered before the method returns. */
+  void send(String node, ControlMessage message) {
+    if (node.equals(host.self())) {
+      local.accept(message);
+    } else {
+      Bytes bytes = message.encode(host.self());
+      if (bytes.length() >= LARGE_BYTES) {
+        long allowed = RECEIPT_MILLIS + (backlog(node) + bytes.length()) / MIN_BYTES_PER_MILLI;
+        transfers.add(
+            new Transfer(node, bytes.length(), host.now() + Math.min(MAX_RECEIPT_MILLIS, allowed)));
+      }
+      host.send(node, bytes);
+    }
+  }
+
+  /** The size of the large messages that are in transit to the node. */
+  long backlog(String node) {
+    long now = host.now();
+    transfers.removeIf(each -> each.deadline <= now);
+    return transfers.stream()
+        .filter(each -> each.node.equals(node))
+        .mapToLong(Transfer::length)
+        .sum();
+  }
+
+  void acknowledge(String sender, Bytes message) {
+    if (message.length() >= LARGE_BYTES) {
+      send(sender, new ControlMessage.Receipt(message.length()));
+    }
+  }
+
+  void acknowledged(String node, int length) {
+    transfers.stream()
+        .filter(each -> each.node.equals(node) && each.length == length)
+        .findFirst()
+        .ifPresent(transfers::remove);
+  }
+
+  void respond(String node, Caller caller, Outcome outcome) {
+    var response = new ControlMessage.Response(caller.life(), caller.number(), outcome);
+    TreeMap<Long, ControlMessage> queue = delayed.get(node);
+    if (node.equals(host.self()) || outcome.size() < LARGE_BYTES) {
+      send(node, response);
+    } else if (queue == null) {
+      drain(node, new TreeMap<>(Map.of(caller.number(), response)));
+    } else {
+      queue.headMap(caller.oldest()).clear();
+      queue.put(caller.number(), response);
+    }
+  }
+
+  private void drain(String node, TreeMap<Long, ControlMessage> queue) {
+    while (!queue.isEmpty() && backlog(node) < MAX_BACKLOG_BYTES) {
+      send(node, queue.pollFirstEntry().getValue());
+    }
+    if (queue.isEmpty() || !host.nodes().contains(node)) {
+      delayed.remove(node);
+    } else {
+      delayed.put(node, queue);
+      host.after(POLL_MILLIS, () -> drain(node, queue));
+    }
+  }
+}

@@ -1,0 +1,129 @@
+package io.gossip.integration.cluster;
+
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.gossip.client.GossipClient;
+import io.gossip.node.Waiting;
+import io.vertx.core.Future;
+import io.vertx.core.Vertx;
+import io.vertx.core.VertxOptions;
+import io.vertx.core.json.JsonObject;
+import io.vertx.core.shareddata.AsyncMap;
+import io.vertx.core.shareddata.Lock;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Recovery, limits and listings through the public API, on real nodes. */
+@Timeout(180)
+class SharedDataOperationsTest {
+  private final Managers managers = new Managers();
+  private final List<Vertx> started = new ArrayList<>();
+
+  @AfterEach
+  void close() throws Exception {
+    await(Future.join(started.stream().map(Vertx::close).toList()));
+  }
+
+  private static <T> T await(Future<T> future) throws Exception {
+    return future.await(60, TimeUnit.SECONDS);
+  }
+
+  private Vertx start(GossipClusterManager manager) throws Exception {
+    Vertx vertx = await(Managers.start(manager, new VertxOptions()));
+    started.add(vertx);
+    return vertx;
+  }
+
+  private static AsyncMap<String, String> map(Vertx vertx) throws Exception {
+    return await(vertx.sharedData().getAsyncMap("m"));
+  }
+
+  @Test
+  void lostQuorumIsReportedAndForceLeaveRecoversTheData() throws Exception {
+    GossipClusterManager voter = managers.next();
+    Vertx first = start(voter);
+    await(map(first).put("k", "v"));
+    long fence = ((FencedLock) await(first.sharedData().getLock("l"))).fence();
+    GossipClusterManager learner = managers.next();
+    assertFalse(await(learner.ready()));
+    Vertx second = start(learner);
+    GossipClient client = GossipClient.create(second);
+    Waiting.until(second, 30, client::stats, stats -> stats.containsKey("voting"));
+    Waiting.until(second, 30, learner::ready, ready -> ready);
+
+    await(voter.peer().close());
+    JsonObject down =
+        Waiting.until(
+            second,
+            60,
+            client::stats,
+            stats -> stats.getJsonObject("gauges").getInteger("voting.quorum") == 0);
+    assertTrue(down.getJsonArray("problems").encode().contains("gossip recover"), down::encode);
+    assertTrue(await(learner.ready()));
+
+    await(client.forceLeave("node-1", false));
+    assertEquals("v", await(map(second).get("k")));
+    assertTrue(((FencedLock) await(second.sharedData().getLock("l"))).fence() > fence);
+    JsonObject gauges = await(client.stats()).getJsonObject("gauges");
+    assertEquals(1, gauges.getInteger("voting.quorum"));
+    assertEquals(1, gauges.getInteger("voting.recoveries"));
+  }
+
+  @Test
+  void limitsApplyAndListingsSpanPages() throws Exception {
+    GossipClusterOptions options =
+        managers.options().setMaxValueBytes(110_000).setMaxDataBytes(1_100_000);
+    AsyncMap<String, String> map = map(start(new GossipClusterManager(options)));
+    String large = "x".repeat(100_000);
+    Map<String, String> expected = new HashMap<>();
+    for (int i = 0; i < 10; i++) {
+      expected.put(large + i, "v" + i);
+      await(map.put(large + i, "v" + i));
+    }
+    assertThrows(RejectedExecutionException.class, () -> await(map.put("k", large)));
+    assertThrows(IllegalArgumentException.class, () -> await(map.put("k", large + large)));
+    assertEquals(expected, await(map.entries()));
+    assertEquals(expected.keySet(), await(map.keys()));
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "handoverMillis",
+        "maxValueBytes",
+        "maxDataBytes",
+        "maxQueuedCalls",
+        "maxQueuedBytes"
+      })
+  void optionsAreCopiedAndChecked(String name) {
+    GossipClusterOptions copy =
+        new GossipClusterOptions(new GossipClusterOptions(JsonObject.of(name, 2_000)));
+    assertEquals(2_000, copy.toJson().getInteger(name));
+    Exception refused =
+        assertThrows(
+            IllegalArgumentException.class,
+            () -> new GossipClusterOptions(JsonObject.of(name, -1)));
+    assertTrue(refused.getMessage().contains(name), refused::getMessage);
+  }
+
+  @Test
+  void releaseAfterCloseDoesNothing() throws Exception {
+    Vertx vertx = start(managers.next());
+    Lock lock = await(vertx.sharedData().getLock("l"));
+    await(started.remove(0).close());
+    assertDoesNotThrow(lock::release);
+  }
+}

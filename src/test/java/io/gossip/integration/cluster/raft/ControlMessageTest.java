@@ -1,0 +1,50 @@
+package io.gossip.integration.cluster.raft;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.gossip.integration.cluster.raft.Founding.Ballot;
+import io.gossip.member.Bytes;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvFileSource;
+
+/** The wire format stays compatible with released nodes. */
+class ControlMessageTest {
+  @ParameterizedTest
+  @CsvFileSource(resources = "released-messages.csv")
+  void releasedMessagesKeepTheirBytes(String type, String hex) {
+    ControlMessage.Envelope read = ControlMessage.decode(Bytes.ofHex(hex));
+    assertEquals(type.replaceFirst("/.*", ""), read.message().getClass().getSimpleName());
+    assertEquals(hex, read.message().encode(read.from()).hex());
+  }
+
+  @Test
+  void newFieldsAreAppended() {
+    Ballot ballot = new Ballot(2, 1, "a");
+    Founding.Vote vote = new Founding.Vote(ballot, Ballot.NONE, null);
+    GroupView view = GroupView.of(new Group(1, 1, 5, "a", List.of("a")));
+    Operation put = SimulatedCluster.put("k", 1);
+    assertExtends(new ControlMessage.Leaving(false), new ControlMessage.Leaving(true));
+    assertExtends(new ControlMessage.Request(put, false), new ControlMessage.Request(put, true));
+    assertExtends(
+        new ControlMessage.Propose(ballot, null, null),
+        new ControlMessage.Propose(ballot, null, view));
+    assertExtends(
+        new ControlMessage.Promise(vote, null),
+        new ControlMessage.Promise(vote, new DataCopy.Position(1, 7)));
+  }
+
+  private static void assertExtends(ControlMessage released, ControlMessage current) {
+    assertTrue(current.encode("a").hex().startsWith(released.encode("a").hex()));
+    assertEquals(released, ControlMessage.decode(released.encode("a")).message());
+    assertEquals(current, ControlMessage.decode(current.encode("a")).message());
+  }
+
+  @Test
+  void unknownTypesAreIgnored() {
+    assertNull(ControlMessage.decode(new ByteWriter().number(99).text("a").done()));
+  }
+}

@@ -1,0 +1,92 @@
+package io.gossip.integration.cluster.raft;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.gossip.integration.cluster.raft.Operation.Kind;
+import io.gossip.integration.cluster.raft.SimulatedNodes.Node;
+import io.gossip.member.Bytes;
+import java.util.Comparator;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.stream.IntStream;
+
+/** Blocking calls and deployment steps on {@link SimulatedNodes}. Node names are never reused. */
+final class SimulatedCluster {
+  static final long HANDOVER_MILLIS = 20_000;
+  static final Operation INCREMENT = Operation.of(Kind.ADD, "c", Bytes.EMPTY).with(1, 0);
+
+  final SimulatedNodes network;
+  private int names;
+
+  SimulatedCluster(long seed, Settings settings) {
+    network = new SimulatedNodes(seed, settings);
+  }
+
+  SimulatedCluster(long seed) {
+    this(seed, SimulatedNodes.settings(1, 3, 10_000, Long.MAX_VALUE));
+  }
+
+  List<Node> start(int count) {
+    return IntStream.range(0, count)
+        .mapToObj(i -> network.start("n" + network.random.nextInt(10) + "-" + names++))
+        .toList();
+  }
+
+  /** Starts a cluster with entries of 1 kB and returns its nodes, the leader first. */
+  List<Node> settled(int count, int entries) {
+    List<Node> nodes = start(count);
+    ask(nodes.get(0), INCREMENT);
+    for (int i = 0; i < entries; i++) {
+      ask(nodes.get(0), put("k" + i, 1_000));
+    }
+    network.run(2_000);
+    return nodes.stream()
+        .sorted(
+            Comparator.comparing((Node node) -> !node.consensus.leads())
+                .thenComparing(node -> node.consensus.state() == null))
+        .toList();
+  }
+
+  static Operation of(Kind kind, String key) {
+    return Operation.of(kind, "m", Bytes.ofText(key));
+  }
+
+  static Operation put(String key, int bytes) {
+    return of(Kind.PUT, key).with(Bytes.wrap(new byte[bytes]));
+  }
+
+  <T> T await(CompletableFuture<T> future) {
+    assertTrue(network.runUntil(120_000, future::isDone), "the call never completed");
+    return future.join();
+  }
+
+  String failure(CompletableFuture<?> future) {
+    return assertThrows(CompletionException.class, () -> await(future)).getCause().getMessage();
+  }
+
+  Outcome ask(Node node, Operation operation) {
+    return await(node.consensus.ask(operation, 10_000));
+  }
+
+  long size(Node node) {
+    return ask(node, of(Kind.SIZE, "")).number();
+  }
+
+  /** Closes the nodes together and returns how long that took. */
+  long leave(List<Node> nodes) {
+    long start = network.now();
+    nodes.stream().map(node -> network.leave(node, HANDOVER_MILLIS)).toList().forEach(this::await);
+    return network.now() - start;
+  }
+
+  /** Checks that every node sees all entries, and that this took no recovery. */
+  void assertIntact(long entries) {
+    for (Node node : network.up()) {
+      assertEquals(entries, size(node));
+      assertEquals(1, node.consensus.group().group().succession(), "the quorum was lost");
+    }
+  }
+}
