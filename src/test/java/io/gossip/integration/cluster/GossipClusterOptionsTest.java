@@ -23,6 +23,11 @@ class GossipClusterOptionsTest {
             .setStartAlone(false)
             .setConfirmMillis(2)
             .setExpectNodes(2)
+            .setHandoverMillis(9_000)
+            .setMaxValueBytes(2_048)
+            .setMaxDataBytes(1_000_000)
+            .setMaxQueuedCalls(7)
+            .setMaxQueuedBytes(4_096)
             .setVoters(5)
             .setReplaceMillis(100)
             .setRestartMillis(1_000);

@@ -27,10 +27,6 @@ import io.microraft.report.RaftNodeReport;
 import io.microraft.report.RaftTerm;
 import io.microraft.statemachine.StateMachine;
 import io.microraft.transport.Transport;
-import java.time.Clock;
-import java.time.Instant;
-import java.time.ZoneId;
-import java.time.ZoneOffset;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -46,17 +42,11 @@ import org.jspecify.annotations.Nullable;
 
 /** One replica of the state in MicroRaft's hands. Ends with its node, or when it is replaced. */
 final class Replica {
-  /**
-   * MicroRaft counts heartbeats in whole seconds. Its time runs so much faster than ours, which
-   * makes 200 ms of them, and 1 s without any until a new leader is elected.
-   */
-  private static final int SPEED = 5;
-
   private static final RaftConfig CONFIG =
       RaftConfig.newBuilder()
           .setLeaderHeartbeatPeriodSecs(1)
-          .setLeaderHeartbeatTimeoutSecs(5)
-          .setLeaderElectionTimeoutMillis(1_000)
+          .setLeaderHeartbeatTimeoutSecs(RaftClock.LEADER_TIMEOUT_SECONDS)
+          .setLeaderElectionTimeoutMillis(RaftClock.ELECTION_MILLIS)
           // A fallback: snapshots are triggered by bytes, at moments that disturb no transfer.
           .setCommitCountToTakeSnapshot(200_000)
           .setMaxPendingLogEntryCount(1_000)
@@ -66,9 +56,6 @@ final class Replica {
           .setRaftNodeReportPublishPeriodSecs(25)
           .build();
 
-  /** A second of MicroRaft's more than its heartbeats may be late. */
-  private static final long TOO_LATE_MILLIS = 6_000;
-
   private final Endpoint self;
   private final Host host;
   private final AgreedState state;
@@ -76,13 +63,15 @@ final class Replica {
   private final Deque<Runnable> tasks = new ArrayDeque<>();
   private boolean running;
   private boolean ended;
-  private long skipped;
+
   private long snapshotAt;
 
+  private final RaftClock raftClock;
   private final Limits limits;
   private final LogClock clock;
   private final RetainedLog log;
   private final Followers followers;
+  private int lastLedTerm;
   private int followersTerm;
   private long appliedIndex;
 
@@ -115,6 +104,7 @@ final class Replica {
     this.self = self;
     this.host = host;
     this.state = new AgreedState(group.fenceBase(), granted);
+    this.raftClock = new RaftClock(host);
     this.limits = limits;
     this.log = new RetainedLog(limits.logBytes());
     this.followers = new Followers(host, outbox);
@@ -141,7 +131,7 @@ final class Replica {
                 })
             .setConfig(CONFIG)
             .setRandom(host.random())
-            .setClock(new FastClock())
+            .setClock(raftClock)
             .setModelFactory(RaftCodec.MODEL)
             .setStateMachine(new Machine())
             .setExecutor(new Turns())
@@ -181,6 +171,9 @@ final class Replica {
   }
 
   private void reported(RaftNodeReport report) {
+    if (report.getTerm().getLeaderEndpoint() != null) {
+      lastLedTerm = report.getTerm().getTerm();
+    }
     followers.retain(report.getEffectiveMembers().getMembers());
     if (report.getReason() == RaftNodeReport.RaftNodeReportReason.TAKE_SNAPSHOT
         || report.getReason() == RaftNodeReport.RaftNodeReportReason.INSTALL_SNAPSHOT) {
@@ -411,7 +404,7 @@ final class Replica {
 
   /** The leader is known to be gone: to wait for its heartbeats would only cost time. */
   void leaderGone() {
-    skipped += TOO_LATE_MILLIS;
+    raftClock.skipLeaderTimeout();
   }
 
   void end() {
@@ -458,36 +451,12 @@ final class Replica {
     @Override
     public void schedule(Runnable task, long delay, TimeUnit unit) {
       host.after(
-          Math.max(1, unit.toMillis(delay) / SPEED),
+          raftClock.hostDelay(delay, unit, raft.getTerm().getTerm() - lastLedTerm),
           () -> {
             if (!ended) {
               execute(task);
             }
           });
-    }
-  }
-
-  private final class FastClock extends Clock {
-    private final long start = host.now();
-
-    @Override
-    public long millis() {
-      return TOO_LATE_MILLIS + (host.now() - start) * SPEED + skipped;
-    }
-
-    @Override
-    public Instant instant() {
-      return Instant.ofEpochMilli(millis());
-    }
-
-    @Override
-    public ZoneId getZone() {
-      return ZoneOffset.UTC;
-    }
-
-    @Override
-    public Clock withZone(ZoneId zone) {
-      return this;
     }
   }
 

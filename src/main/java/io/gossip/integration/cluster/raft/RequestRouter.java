@@ -5,11 +5,17 @@ import java.util.concurrent.CompletableFuture;
 
 /** Sends this node's calls to the leader, and follows redirects. */
 final class RequestRouter {
+  /** Conflicting redirects during an election must not multiply the traffic. */
+  private static final long RESEND_MILLIS = 200;
+
   private final Host host;
   private final Consensus consensus;
   private final Outbox outbox;
   private final Requests requests;
   private String leader = "";
+
+  private boolean resendDue;
+  private long resendAt = Long.MIN_VALUE;
 
   RequestRouter(Host host, Consensus consensus, Outbox outbox, Requests requests) {
     this.host = host;
@@ -46,7 +52,15 @@ final class RequestRouter {
     }
   }
 
-  void retry(boolean all) {
+  /** Resends overdue calls, and soon all unanswered ones if the leader has changed. */
+  void retry(boolean leaderChanged) {
+    resendDue = (resendDue || leaderChanged) && !requests.isEmpty();
+    boolean all = resendDue && host.now() >= resendAt;
+    if (all) {
+      resendDue = false;
+      resendAt = host.now() + RESEND_MILLIS;
+    }
+
     // Repeating large requests would only slow down those that are still in transit.
     requests.retry(
         host.now(),

@@ -120,6 +120,23 @@ class OverloadTest {
   }
 
   @Test
+  void slowNodesStillElectALeader() {
+    List<Node> nodes = cluster.settled(3, 10);
+    cluster.network.minDelay = 200;
+    cluster.network.kill(nodes.get(0));
+    cluster.assertIntact(10);
+  }
+
+  @Test
+  void stallOfAllNodesCausesNoElection() {
+    List<Node> nodes = cluster.settled(3, 0);
+    long term = nodes.get(0).consensus.group().term();
+    nodes.forEach(node -> node.pause(2_000));
+    cluster.network.run(4_000);
+    assertEquals(term, nodes.get(0).consensus.group().term());
+  }
+
+  @Test
   void olderCallersGetTheWholeListing() {
     Node node = cluster.settled(1, 1_000).get(0);
     assertEquals(2_000, cluster.ask(node, of(Kind.ENTRIES, "")).all().size());

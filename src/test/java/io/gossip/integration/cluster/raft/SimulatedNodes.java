@@ -46,6 +46,7 @@ final class SimulatedNodes {
   private long now = 1_000_000;
   private long order;
   double loss;
+  long minDelay = 1;
   long delay = 2;
 
   /** The bandwidth from one node to another. Datagrams overtake larger messages. */
@@ -262,7 +263,7 @@ final class SimulatedNodes {
         boolean outOfMemory = inTransit > MAX_IN_TRANSIT_BYTES;
         long sentAt = now + transfer;
         SimulatedNodes.this.after(
-            outOfMemory ? 0 : transfer + 1 + random.nextLong(delay),
+            outOfMemory ? 0 : transfer + minDelay + random.nextLong(delay),
             () -> {
               assertFalse(outOfMemory, "send buffers exhausted the heap");
               inTransit -= message.length();
