@@ -661,7 +661,7 @@
               <relocations>
                 <relocation>
                   <pattern>org.flywaydb</pattern>
-                  <shadedPattern>io.gossip.storage.shaded.flyway</shadedPattern>
+                  <shadedPattern>vertxgossip.shaded.flyway</shadedPattern>
                 </relocation>
               </relocations>
               <transformers>

@@ -69,7 +69,9 @@ class JarContentsIT {
       assertEquals(
           List.of("module-info.class"),
           names(jar).stream()
-              .filter(name -> name.endsWith(".class") && !name.startsWith("io/gossip/"))
+              .filter(
+                  name ->
+                      name.endsWith(".class") && !name.matches("(io/gossip|vertxgossip/shaded)/.*"))
               .toList());
     }
   }

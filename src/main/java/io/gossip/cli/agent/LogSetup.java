@@ -20,7 +20,7 @@ public final class LogSetup {
           "showShortLogName", "true",
           "log.org.flywaydb", "warn",
           // Flyway's package in the packaged jars.
-          "log.io.gossip.storage.shaded.flyway", "warn");
+          "log.vertxgossip.shaded.flyway", "warn");
 
   private LogSetup() {}
 
