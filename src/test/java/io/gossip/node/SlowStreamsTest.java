@@ -37,6 +37,9 @@ class SlowStreamsTest {
   /** More than the buffers of both sockets hold. */
   private static final int LARGE = 16 * 1024 * 1024;
 
+  /** Longer than a test may take: a stream that expired would free its place and its bytes. */
+  private static final long NO_DEADLINE = 60_000;
+
   private final Vertx vertx = Vertx.vertx();
   private final Context loop = vertx.getOrCreateContext();
   private final Counters counters = new Counters();
@@ -91,6 +94,10 @@ class SlowStreamsTest {
     Waiting.until(vertx, 10, () -> seen(streams::open), n -> n == expected);
   }
 
+  private void awaitCounted(String name) throws Exception {
+    Waiting.until(vertx, 10, () -> seen(() -> counters.get(name)), n -> n > 0);
+  }
+
   private long counted(String name) throws Exception {
     return seen(() -> counters.get(name)).await(5, TimeUnit.SECONDS);
   }
@@ -112,7 +119,7 @@ class SlowStreamsTest {
         tick -> {
           socket.write(Buffer.buffer(new byte[] {QUESTION[(int) Math.min(dripped[0]++, 20)]}));
         });
-    awaitOpen(1);
+    awaitCounted("streams.timeout");
     awaitOpen(0);
     long millis = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - from);
 
@@ -127,7 +134,7 @@ class SlowStreamsTest {
     NetSocket socket = connect();
     socket.pause();
     socket.write(Buffer.buffer(QUESTION));
-    awaitOpen(1);
+    awaitCounted("streams.unread");
     awaitOpen(0);
 
     assertEquals(List.of(1L), asked);
@@ -149,7 +156,7 @@ class SlowStreamsTest {
 
   @Test
   void aReplyThatIsNotReadKeepsItsPlaceUntilThen() throws Exception {
-    start(5_000);
+    start(NO_DEADLINE);
     for (int i = 0; i < InboundStreams.MOST_OF_ONE_HOST; i++) {
       NetSocket socket = connect();
       socket.pause();
@@ -165,7 +172,7 @@ class SlowStreamsTest {
 
   @Test
   void repliesThatAreNotReadHoldNoMoreThanTheirBudget() throws Exception {
-    start(3_000);
+    start(NO_DEADLINE);
     int fit = (int) (InboundStreams.MOST_BYTES / LARGE);
     for (int i = 0; i < fit + 2; i++) {
       NetSocket socket = connect();
@@ -177,6 +184,8 @@ class SlowStreamsTest {
         10,
         () -> seen(() -> counters.get("streams.over-budget")),
         n -> n == 3); // each reply is a little larger than LARGE
+    awaitOpen(fit - 1);
+    client.close().await(10, TimeUnit.SECONDS);
     awaitOpen(0);
   }
 
@@ -199,7 +208,7 @@ class SlowStreamsTest {
     MemberAddress to = MemberAddress.parse("127.0.0.1:" + sinkPort);
     loop.runOnContext(on -> outbound.open(1, to, message));
 
-    Waiting.until(vertx, 10, () -> seen(outbound::open), n -> n == 1);
+    awaitCounted("streams.failed.timed-out");
     Waiting.until(vertx, 10, () -> seen(outbound::open), n -> n == 0);
 
     assertEquals(1, counted("streams.failed.timed-out"));
