@@ -1216,6 +1216,8 @@
             <artifactId>maven-surefire-plugin</artifactId>
             <configuration>
               <forkCount>2</forkCount>
+              <!-- Starts the long cluster suites early enough for other tests to overlap them. -->
+              <runOrder>alphabetical</runOrder>
               <jvm>${project.basedir}/src/build/namespace/bin/java</jvm>
               <environmentVariables>
                 <JAVA_HOME>${java.home}</JAVA_HOME>

@@ -5,7 +5,7 @@ cd "$(dirname "$0")/.."
 
 usage='Usage: deploy/test.sh [--full] [--install] [--no-retry]
   --full      Also run the linter, the complete Vert.x suites, the README walkthrough, the Spring Boot
-              and Quarkus applications, and selected tests on the newest Vert.x and on newer JDKs.
+              application, and selected tests on the newest Vert.x and on newer JDKs.
   --install   Install missing programs (Debian, as root), and fail if a test lacks one.
   --no-retry  Do not give a failed test a second attempt.'
 full=false install=false retries=1
@@ -66,9 +66,9 @@ namespaces='-P!namespaces'
 if src/build/namespace/bin/java -version >/dev/null 2>&1; then namespaces=-Pnamespaces; fi
 
 applications='*/pom.xml' # in src/it
-if ! $full; then # These two download entire frameworks.
-  applications+=',!spring/pom.xml,!quarkus/pom.xml'
-  record skipped 'Spring Boot and Quarkus applications' 'needs deploy/test.sh --full'
+if ! $full; then # It downloads the entire framework.
+  applications+=',!spring/pom.xml'
+  record skipped 'Spring Boot application' 'needs deploy/test.sh --full'
 fi
 
 full_stage Lint lint
@@ -77,7 +77,7 @@ full_stage 'Vert.x session and discovery suites' maven test -Pvertx-suites "$nam
 full_stage 'README walkthrough' deploy/newcomer.sh
 full_stage 'Newest Vert.x' maven surefire:test -Pnewest-vertx "$namespaces" -Dtest="$(printf %s, \
   'io.gossip.bus.*Test' GossipVerticleTest NativeTransportTest DnsSeedsTest StorageLifeTest WebVerticleTest \
-  ManagedRelayTest PacketSocketTest \
+  ManagedRelayTest PacketSocketTest PortClaimTest GossipDashboardTest \
   MethodsTest PiecesTest GossipResolverTest GossipConfigTest NeedsTest ClusteringTest)GossipClusterManagerTest"
 
 jdks=$(newer_jdks)
