@@ -87,7 +87,7 @@ final class ClusterNode {
     peer.<Void>call(
             () -> {
               nodes.own(id, told);
-              return peer.write(Map.of(VertxNode.KEY, value));
+              return peer.write(Map.of(VertxNode.KEY, FeatureLevel.addTo(value)));
             })
         .onComplete(done);
   }

@@ -40,6 +40,7 @@ final class ClusterNodes implements io.gossip.node.NodeListener {
   /** What a member has told, whether or not it is shown. */
   private static final class Told {
     final Map<String, Registrations> registrations = new HashMap<>();
+    int featureLevel;
     boolean present;
     @Nullable VertxNode node;
 
@@ -89,6 +90,12 @@ final class ClusterNodes implements io.gossip.node.NodeListener {
     return left.contains(id)
         || ids.stream()
             .anyMatch(other -> VertxNode.member(other).equals(member) && !other.equals(id));
+  }
+
+  /** The feature level of another node; on the peer's context only. */
+  int featureLevel(String id) {
+    Told told = members.get(VertxNode.member(id));
+    return told == null ? 0 : told.featureLevel;
   }
 
   /** Where the event bus of a node listens; {@code null} if the node is not shown. */
@@ -155,7 +162,13 @@ final class ClusterNodes implements io.gossip.node.NodeListener {
     try {
       if (entry.key().equals(VertxNode.KEY)) {
         VertxNode node = entry.gone() ? null : VertxNode.of(entry.value());
-        change(entry.peer(), told -> told.node = node);
+        int level = entry.gone() ? 0 : FeatureLevel.of(entry.value());
+        change(
+            entry.peer(),
+            told -> {
+              told.node = node;
+              told.featureLevel = level;
+            });
       } else if (Registrations.isKey(entry.key())) {
         registered(
             entry.peer(),

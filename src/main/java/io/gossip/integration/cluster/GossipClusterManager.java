@@ -10,6 +10,7 @@ import io.vertx.core.Future;
 import io.vertx.core.VerticleBase;
 import io.vertx.core.Vertx;
 import io.vertx.core.internal.VertxBootstrap;
+import io.vertx.core.internal.VertxInternal;
 import io.vertx.core.shareddata.AsyncMap;
 import io.vertx.core.shareddata.Counter;
 import io.vertx.core.shareddata.Lock;
@@ -126,10 +127,11 @@ public final class GossipClusterManager implements ClusterManager {
   }
 
   /**
-   * A readiness check for deployments: whether an old node may now be stopped. It becomes true once
-   * this node has joined, the Raft group (if there is one) has all its voters, and this node has
-   * received the data if it is to hold a copy. It then stays true while the node is a member, so
-   * that a later loss of the quorum does not take every node out of service.
+   * A readiness check for deployments: whether older nodes may now be stopped. Call it repeatedly.
+   * It becomes true once this node has joined and, if shared data is in use, the Raft group has all
+   * its voters and this node or a newer one holds a copy, which the first call requests. It then
+   * stays true while the node is a member, so that a later loss of the quorum does not take every
+   * node out of service.
    */
   public Future<Boolean> ready() {
     if (!isActive() || relay == null) {
@@ -263,9 +265,17 @@ public final class GossipClusterManager implements ClusterManager {
               relay = starting;
               starting
                   .startAfter(done::succeed)
-                  .onFailure(cause -> LOG.error("Cannot relay the peer to the event bus", cause))
+                  .onFailure(
+                      cause -> startFailed(vertx, "Cannot relay the peer to the event bus", cause))
                   .onSuccess(ready -> deployDashboard(vertx, node().peer()));
             });
+  }
+
+  /** An application that closes right after its start interrupts these steps harmlessly. */
+  private static void startFailed(Vertx vertx, String message, Throwable cause) {
+    if (!((VertxInternal) vertx).closeFuture().isClosed()) {
+      LOG.error(message, cause);
+    }
   }
 
   private static void deployDashboard(Vertx vertx, InnerPeer peer) {
@@ -275,7 +285,7 @@ public final class GossipClusterManager implements ClusterManager {
           .deployVerticle(
               () -> new WebVerticle(new WebOptions(web).setAddress(peer.addresses().prefix())),
               new DeploymentOptions())
-          .onFailure(cause -> LOG.error("Cannot start the dashboard (option web)", cause));
+          .onFailure(cause -> startFailed(vertx, "Cannot start the dashboard (option web)", cause));
     }
   }
 

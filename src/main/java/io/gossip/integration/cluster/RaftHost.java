@@ -154,6 +154,11 @@ final class RaftHost implements Host, NodeListener {
   }
 
   @Override
+  public int featureLevel(String node) {
+    return node.equals(self) ? Consensus.FEATURE_LEVEL : nodes.featureLevel(node);
+  }
+
+  @Override
   public boolean ended(String node) {
     return nodes.ended(node);
   }

@@ -216,19 +216,21 @@ final class Bootstrap {
   private Group newGroup(List<String> agreed) {
     String best =
         Collections.max(agreed, Comparator.comparing(this::position, DataCopy.Position.ORDER));
+    GroupView view = consensus.group();
+    long base = view == null ? 0 : view.group().fenceBase();
+    List<String> current = agreed.stream().filter(node -> host.featureLevel(node) > 0).toList();
+    // A base would bar older nodes from voting, so it is introduced only in their absence.
+    boolean useBase = base > 0 || current.size() == agreed.size();
+    List<String> eligible = useBase ? current : agreed;
     List<String> voters = List.of(best);
     if (position(best).equals(DataCopy.Position.NONE)) {
       voters =
-          Stream.concat(Stream.of(host.self()), agreed.stream())
+          Stream.concat(Stream.of(host.self()), eligible.stream())
               .distinct()
-              .limit(Membership.odd(Math.min(settings.voters(), agreed.size())))
+              .limit(Membership.odd(Math.min(settings.voters(), eligible.size())))
               .toList();
     }
-    GroupView view = consensus.group();
-    long base = view == null ? 0 : view.group().fenceBase();
     long highest = Math.max(position(best).index(), view == null ? 0 : base + view.index());
-    // An older node would ignore the base when it leads.
-    boolean useBase = base > 0 || copies.keySet().containsAll(agreed);
     long origin = useBase ? Group.originAt(host.time(), highest + FENCE_MARGIN) : host.time();
     return new Group(founding.ballot().succession(), agreed.size(), origin, host.self(), voters);
   }

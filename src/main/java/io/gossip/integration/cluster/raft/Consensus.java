@@ -17,6 +17,9 @@ import org.slf4j.LoggerFactory;
  * data is first used somewhere in the cluster.
  */
 public final class Consensus {
+  /** The feature level of this version. Level 1 adds fence bases, recovery and standbys. */
+  public static final int FEATURE_LEVEL = 1;
+
   private static final Logger LOG = LoggerFactory.getLogger(Consensus.class);
   private static final String CLOSED = "This node has left its cluster";
   private static final long TICK_MILLIS = 100;
@@ -50,6 +53,8 @@ public final class Consensus {
 
   private long knownSince;
   private long clockSyncAt = Long.MIN_VALUE;
+
+  private boolean standbyReady;
   private boolean ticking;
   private boolean closed;
 
@@ -188,6 +193,7 @@ public final class Consensus {
       if (previous != null) {
         superseded(previous.group(), view.group());
       }
+      roster.requireLevel(view.group().featureLevel());
       latestReplica = -1;
       tenure = Tenure.NONE;
       knownSince = host.now();
@@ -394,18 +400,26 @@ public final class Consensus {
     return view == null || quorum.present(view) ? null : quorum.describe(view);
   }
 
-  /** Whether the group is at full strength, and this node has the data if it is to hold a copy. */
+  /**
+   * Whether the group has all its voters, and this node or a newer one holds a copy. Asks the
+   * leader for such a copy, so that a later handover does not depend on the size of the data.
+   */
   public boolean ready() {
     GroupView view = known;
     if (view == null) {
       return true;
     }
+    if (!host.nodes().contains(view.leader())) {
+      return false;
+    }
+    outbox.send(view.leader(), new ControlMessage.StandbyWanted());
+    boolean olderLeader = host.featureLevel(view.leader()) == 0;
     List<String> staying = roster.staying();
     long voters = view.voterNodes().stream().filter(staying::contains).count();
     boolean holdsCopy = view.memberNodes().size() == 1 || view.memberNodes().contains(host.self());
     return quorum.present(view)
         && voters >= Membership.odd(Math.min(settings.voters(), staying.size()))
-        && (!holdsCopy || (replica != null && replica.caughtUp()));
+        && (holdsCopy ? replica != null && replica.caughtUp() : standbyReady || olderLeader);
   }
 
   /** Since when the leader and the voters have had their roles. */
@@ -550,7 +564,19 @@ public final class Consensus {
 
     @Override
     public void onReceipt(String from, ControlMessage.Receipt message) {
-      outbox.acknowledged(from, message.length());
+      outbox.acknowledged(from, message.hash());
+    }
+
+    @Override
+    public void onStandbyWanted(String from) {
+      if (replica != null && replica.leads()) {
+        leaderTasks.standbyWanted(replica, from);
+      }
+    }
+
+    @Override
+    public void onStandbyReady(String from) {
+      standbyReady = true;
     }
 
     @Override

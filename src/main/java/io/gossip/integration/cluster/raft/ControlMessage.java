@@ -48,6 +48,10 @@ sealed interface ControlMessage {
 
     void onReceipt(String from, Receipt message);
 
+    void onStandbyWanted(String from);
+
+    void onStandbyReady(String from);
+
     void onLockCheck(String from, LockCheck message);
   }
 
@@ -93,7 +97,9 @@ sealed interface ControlMessage {
           case Unable.TYPE -> new Unable();
           case LockCheck.TYPE ->
               new LockCheck(new Held(in.text(), in.number(), in.number(), in.number()));
-          case Receipt.TYPE -> new Receipt(in.small());
+          case Receipt.TYPE -> new Receipt((int) in.number());
+          case StandbyWanted.TYPE -> new StandbyWanted();
+          case StandbyReady.TYPE -> new StandbyReady();
           default -> null;
         };
     return message == null ? null : new Envelope(from, message);
@@ -366,8 +372,8 @@ sealed interface ControlMessage {
     }
   }
 
-  /** A large message of this length has arrived. */
-  record Receipt(int length) implements ControlMessage {
+  /** A large message with this hash code has arrived. */
+  record Receipt(int hash) implements ControlMessage {
     static final int TYPE = 14;
 
     @Override
@@ -377,12 +383,42 @@ sealed interface ControlMessage {
 
     @Override
     public void write(ByteWriter out) {
-      out.number(length);
+      out.number(Integer.toUnsignedLong(hash));
     }
 
     @Override
     public void deliver(String from, Receiver to) {
       to.onReceipt(from, this);
+    }
+  }
+
+  /** Asks the leader for a copy of the data on the sender or on a newer node. */
+  record StandbyWanted() implements ControlMessage {
+    static final int TYPE = 15;
+
+    @Override
+    public int type() {
+      return TYPE;
+    }
+
+    @Override
+    public void deliver(String from, Receiver to) {
+      to.onStandbyWanted(from);
+    }
+  }
+
+  /** The receiver or a newer node holds a copy. */
+  record StandbyReady() implements ControlMessage {
+    static final int TYPE = 16;
+
+    @Override
+    public int type() {
+      return TYPE;
+    }
+
+    @Override
+    public void deliver(String from, Receiver to) {
+      to.onStandbyReady(from);
     }
   }
 }

@@ -6,6 +6,7 @@ import io.microraft.model.log.SnapshotChunk;
 import io.microraft.model.message.AppendEntriesFailureResponse;
 import io.microraft.model.message.AppendEntriesRequest;
 import io.microraft.model.message.AppendEntriesSuccessResponse;
+import io.microraft.model.message.InstallSnapshotRequest;
 import io.microraft.model.message.InstallSnapshotResponse;
 import io.microraft.model.message.RaftMessage;
 import java.util.Collection;
@@ -25,6 +26,7 @@ import org.jspecify.annotations.Nullable;
 final class Followers {
   private static final int BATCH_BYTES = 384 * 1024;
   private static final int MAX_LAG_ENTRIES = 100;
+  private static final long IGNORED_FLOW_NUMBER = Long.MAX_VALUE;
   private static final long SILENT_MILLIS = 1_000;
 
   /** A replica that makes no progress for this long no longer delays snapshots. */
@@ -32,6 +34,7 @@ final class Followers {
 
   private static final class Follower {
     long matchIndex;
+    long flowNumber;
     long sentCommitIndex;
     long sentAfterIndex = -1;
     long respondedAt;
@@ -49,6 +52,8 @@ final class Followers {
   private final Outbox outbox;
   private final Map<RaftEndpoint, Follower> followers = new HashMap<>();
 
+  private @Nullable Endpoint added;
+
   Followers(Host host, Outbox outbox) {
     this.outbox = outbox;
     this.host = host;
@@ -56,6 +61,11 @@ final class Followers {
 
   private Follower of(RaftEndpoint endpoint) {
     return followers.computeIfAbsent(endpoint, first -> new Follower(host.now()));
+  }
+
+  /** A new learner is offered the snapshot without a search for its position. */
+  void adding(Endpoint learner) {
+    added = learner;
   }
 
   void retain(Collection<RaftEndpoint> members) {
@@ -76,7 +86,44 @@ final class Followers {
     return of(member).matchIndex < index && of(member).progressedAt > host.now() - STALLED_MILLIS;
   }
 
-  void received(RaftMessage message) {
+  /**
+   * Returns the response to pass on. MicroRaft continues a transfer only on a response to its
+   * latest message, which a slow replica never manages. Responses that show progress are therefore
+   * given the latest flow control number.
+   */
+  RaftMessage received(RaftMessage message) {
+    Follower follower = of(message.getSender());
+    long matched = follower.matchIndex;
+    track(message);
+    if (message instanceof AppendEntriesSuccessResponse success && follower.matchIndex > matched) {
+      return RaftCodec.MODEL
+          .createAppendEntriesSuccessResponseBuilder()
+          .setGroupId(success.getGroupId())
+          .setSender(success.getSender())
+          .setTerm(success.getTerm())
+          .setLastLogIndex(success.getLastLogIndex())
+          .setQuerySequenceNumber(success.getQuerySequenceNumber())
+          .setFlowControlSequenceNumber(follower.flowNumber)
+          .build();
+    }
+    if (message instanceof InstallSnapshotResponse wanted) {
+      boolean room =
+          outbox.backlog(((Endpoint) wanted.getSender()).node()) < Outbox.MAX_BACKLOG_BYTES;
+      return RaftCodec.MODEL
+          .createInstallSnapshotResponseBuilder()
+          .setGroupId(wanted.getGroupId())
+          .setSender(wanted.getSender())
+          .setTerm(wanted.getTerm())
+          .setSnapshotIndex(wanted.getSnapshotIndex())
+          .setRequestedSnapshotChunkIndex(wanted.getRequestedSnapshotChunkIndex())
+          .setQuerySequenceNumber(wanted.getQuerySequenceNumber())
+          .setFlowControlSequenceNumber(room ? follower.flowNumber : IGNORED_FLOW_NUMBER)
+          .build();
+    }
+    return message;
+  }
+
+  private void track(RaftMessage message) {
     Follower follower = of(message.getSender());
     if (message instanceof AppendEntriesSuccessResponse success) {
       long index = success.getLastLogIndex();
@@ -99,16 +146,30 @@ final class Followers {
   }
 
   /**
-   * Returns the message to send in place of an append.
+   * Returns the message to send in place of MicroRaft's.
    *
    * @param snapshot any chunk of the leader's latest snapshot
    */
-  RaftMessage adapt(Endpoint to, AppendEntriesRequest append, @Nullable SnapshotChunk snapshot) {
+  RaftMessage sending(Endpoint to, RaftMessage message, @Nullable SnapshotChunk snapshot) {
+    if (message instanceof InstallSnapshotRequest request) {
+      of(to).flowNumber = request.getFlowControlSequenceNumber();
+    }
+    return message instanceof AppendEntriesRequest append ? adapt(to, append, snapshot) : message;
+  }
+
+  private RaftMessage adapt(
+      Endpoint to, AppendEntriesRequest append, @Nullable SnapshotChunk snapshot) {
     Follower follower = of(to);
+    follower.flowNumber = Math.max(follower.flowNumber, append.getFlowControlSequenceNumber());
+    if (to.equals(added)) {
+      added = null;
+      follower.rejected = true;
+      follower.empty = true;
+    }
     follower.sentCommitIndex = append.getCommitIndex();
     if (snapshot != null && follower.rejected && follower.matchIndex == 0) {
       // A follower answers a heartbeat for index 0 with its commit index.
-      return follower.empty ? offer(append, snapshot) : heartbeat(append).build();
+      return follower.empty && !silent(to) ? offer(append, snapshot) : heartbeat(append).build();
     }
     List<LogEntry> entries = append.getLogEntries();
     int count = 0;

@@ -39,6 +39,11 @@ public record Group(long succession, int nodes, long origin, String founder, Lis
     return origin >= MIN_FENCE_BASE ? origin : 0;
   }
 
+  /** The level that its replicas need. Older ones would ignore the fence base. */
+  int featureLevel() {
+    return fenceBase() > 0 ? 1 : 0;
+  }
+
   @Override
   public int compareTo(Group other) {
     return ORDER.compare(this, other);

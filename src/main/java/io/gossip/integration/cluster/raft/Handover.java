@@ -47,11 +47,13 @@ final class Handover {
   private void poll(long startedAt, long limitMillis) {
     long elapsed = host.now() - startedAt;
     GroupView view = consensus.effectiveView();
-    if (view == null || !consensus.needed() || roster.staying().isEmpty()) {
+    if (view == null || !consensus.needed() || roster.able().stream().allMatch(roster::leaving)) {
       done.complete(null);
+    } else if (roster.staying().isEmpty()) {
+      giveUp("the remaining nodes run an older version");
     } else if (quorum.missing()
         && !(quorum.lost(view) && roster.able().size() >= settings.expectNodes())) {
-      giveUp("the group has no quorum");
+      giveUp("the group has no quorum; run 'gossip recover' before stopping further nodes");
     } else if (elapsed >= limitMillis) {
       giveUp("it did not finish within handoverMillis (" + limitMillis + ")");
     } else {

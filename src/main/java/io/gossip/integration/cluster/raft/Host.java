@@ -15,6 +15,9 @@ public interface Host {
   /** Ids of all nodes that are present, this one included, sorted. */
   List<String> nodes();
 
+  /** The {@link Consensus#FEATURE_LEVEL} that a present node advertises; 0 if none. */
+  int featureLevel(String node);
+
   /** Whether a node that is not present can never come back: it has left, or started anew. */
   boolean ended(String node);
 

@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
 
 /**
  * The leader's duties: serving requests, expiry, cleanup after failed nodes, membership changes.
@@ -30,6 +31,10 @@ final class LeaderTasks {
   private final Roster roster;
   private final Runnable changed;
   private final Set<Endpoint> goneReplicas = new HashSet<>();
+
+  /** The nodes that have asked for a standby, oldest first. */
+  private final List<String> newcomers = new ArrayList<>();
+
   private CompletableFuture<?> change = CompletableFuture.completedFuture(null);
   private long lockCheckAt = Long.MIN_VALUE;
   private long probedLeaveAt = Long.MIN_VALUE;
@@ -50,6 +55,21 @@ final class LeaderTasks {
 
   void replicaGone(Endpoint replica) {
     goneReplicas.add(replica);
+  }
+
+  /** Confirms once the node or a newer one holds a copy, so that all older nodes may stop. */
+  void standbyWanted(Replica leader, String node) {
+    if (!newcomers.contains(node)) {
+      newcomers.add(node);
+    }
+    List<String> newer = newcomers.subList(newcomers.indexOf(node), newcomers.size());
+    GroupView view = leader.view();
+    if (Stream.of(view.voters(), view.learners())
+        .flatMap(each -> members(leader, each).stream())
+        .anyMatch(
+            each -> each.stays() && each.healthy() && newer.contains(each.endpoint().node()))) {
+      outbox.send(node, new ControlMessage.StandbyReady());
+    }
   }
 
   void serve(Replica leader, String from, ControlMessage.Request request) {
@@ -88,12 +108,14 @@ final class LeaderTasks {
       checkLocks(leader, lives);
     }
     if (change.isDone()) {
+      newcomers.retainAll(Set.copyOf(roster.staying()));
       new Membership(
               host.self(),
               roster.staying(),
               members(leader, view.voters()),
               members(leader, view.learners()),
-              settings.voters())
+              settings.voters(),
+              newcomers.isEmpty() ? null : newcomers.get(newcomers.size() - 1))
           .next()
           .ifPresent(step -> apply(leader, step));
     }

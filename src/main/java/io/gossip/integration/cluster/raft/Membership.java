@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Chooses the leader's next membership change. The goal is an odd number of live voters on nodes
@@ -12,9 +13,15 @@ import java.util.stream.Stream;
  * @param self the leader's node
  * @param staying present nodes that can host a replica and are not leaving
  * @param maxVoters voters to have if there are enough nodes
+ * @param standby a node that should hold a copy even if no voter is needed
  */
 record Membership(
-    String self, List<String> staying, List<Member> voters, List<Member> learners, int maxVoters) {
+    String self,
+    List<String> staying,
+    List<Member> voters,
+    List<Member> learners,
+    int maxVoters,
+    @Nullable String standby) {
   /** The smallest group that tolerates a failure. */
   static final int REDUNDANT = 3;
 
@@ -72,7 +79,8 @@ record Membership(
         .or(this::transferLeadership)
         .or(() -> removeVoter(this::mayLeave))
         .or(() -> removeVoter(voter -> surplus()))
-        .or(this::add);
+        .or(this::add)
+        .or(this::moveStandby);
   }
 
   private int count(Predicate<Member> condition) {
@@ -141,13 +149,27 @@ record Membership(
     if (count(Member::stays) + learners.size() >= members || learners.size() >= 2) {
       return Optional.empty();
     }
-    List<String> used =
-        Stream.concat(voters.stream(), learners.stream())
-            .map(each -> each.endpoint.node())
-            .toList();
     return staying.stream()
-        .filter(node -> !used.contains(node))
+        .filter(node -> !member(node))
         .findFirst()
+        .map(node -> new Step(Action.ADD, new Endpoint(node, 0)));
+  }
+
+  private boolean member(String node) {
+    return Stream.concat(voters.stream(), learners.stream())
+        .anyMatch(each -> each.endpoint.node().equals(node));
+  }
+
+  /** The previous standby is removed only when the next one has caught up. */
+  private Optional<Step> moveStandby() {
+    if (!complete() || !learners.stream().allMatch(Member::healthy)) {
+      return Optional.empty();
+    }
+    if (learners.size() > 1) {
+      return first(Action.REMOVE, learners, each -> !each.endpoint.node().equals(standby));
+    }
+    return Optional.ofNullable(standby)
+        .filter(node -> !member(node))
         .map(node -> new Step(Action.ADD, new Endpoint(node, 0)));
   }
 

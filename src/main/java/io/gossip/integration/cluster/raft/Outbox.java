@@ -2,6 +2,7 @@ package io.gossip.integration.cluster.raft;
 
 import io.gossip.integration.cluster.raft.Operation.Caller;
 import io.gossip.member.Bytes;
+import io.gossip.member.Newest;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -19,12 +20,18 @@ final class Outbox {
 
   // Without a receipt in time a message counts as lost. Older nodes send no receipts.
   private static final long RECEIPT_MILLIS = 200;
-  private static final long MAX_RECEIPT_MILLIS = 3_000;
+  private static final long MAX_RECEIPT_MILLIS = 10_000;
   private static final long MIN_BYTES_PER_MILLI = 2_000;
 
-  private record Transfer(String node, int length, long deadline) {}
+  private static final int MAX_NODES = 1_000;
+
+  private record Transfer(String node, int hash, int length, long sentAt, long deadline) {}
 
   private final List<Transfer> transfers = new ArrayList<>();
+
+  /** How long the latest receipt from each node took. */
+  private final Map<String, Long> transitMillis = Newest.added(MAX_NODES);
+
   private final Host host;
   private final Consumer<ControlMessage> local;
 
@@ -44,8 +51,14 @@ final class Outbox {
       Bytes bytes = message.encode(host.self());
       if (bytes.length() >= LARGE_BYTES) {
         long allowed = RECEIPT_MILLIS + (backlog(node) + bytes.length()) / MIN_BYTES_PER_MILLI;
+        allowed += 3 * transitMillis.getOrDefault(node, 0L);
         transfers.add(
-            new Transfer(node, bytes.length(), host.now() + Math.min(MAX_RECEIPT_MILLIS, allowed)));
+            new Transfer(
+                node,
+                bytes.hashCode(),
+                bytes.length(),
+                host.now(),
+                host.now() + Math.min(MAX_RECEIPT_MILLIS, allowed)));
       }
       host.send(node, bytes);
     }
@@ -54,24 +67,28 @@ final class Outbox {
   /** The size of the large messages that are in transit to the node. */
   long backlog(String node) {
     long now = host.now();
-    transfers.removeIf(each -> each.deadline <= now);
+    transfers.removeIf(each -> now - each.sentAt > 3 * MAX_RECEIPT_MILLIS);
     return transfers.stream()
-        .filter(each -> each.node.equals(node))
+        .filter(each -> each.node.equals(node) && each.deadline > now)
         .mapToLong(Transfer::length)
         .sum();
   }
 
   void acknowledge(String sender, Bytes message) {
     if (message.length() >= LARGE_BYTES) {
-      send(sender, new ControlMessage.Receipt(message.length()));
+      send(sender, new ControlMessage.Receipt(message.hashCode()));
     }
   }
 
-  void acknowledged(String node, int length) {
+  void acknowledged(String node, int hash) {
     transfers.stream()
-        .filter(each -> each.node.equals(node) && each.length == length)
+        .filter(each -> each.node.equals(node) && each.hash == hash)
         .findFirst()
-        .ifPresent(transfers::remove);
+        .ifPresent(
+            each -> {
+              transfers.remove(each);
+              transitMillis.put(node, host.now() - each.sentAt);
+            });
   }
 
   void respond(String node, Caller caller, Outcome outcome) {

@@ -17,7 +17,6 @@ import io.microraft.RaftNodeStatus;
 import io.microraft.exception.CannotReplicateException;
 import io.microraft.executor.RaftNodeExecutor;
 import io.microraft.model.log.SnapshotChunk;
-import io.microraft.model.message.AppendEntriesRequest;
 import io.microraft.model.message.InstallSnapshotRequest;
 import io.microraft.model.message.PreVoteResponse;
 import io.microraft.model.message.RaftMessage;
@@ -140,10 +139,7 @@ final class Replica {
                   @Override
                   public void send(RaftEndpoint to, RaftMessage message) {
                     Endpoint target = (Endpoint) to;
-                    RaftMessage adapted =
-                        message instanceof AppendEntriesRequest append
-                            ? followers().adapt(target, append, snapshot)
-                            : message;
+                    RaftMessage adapted = followers().sending(target, message, snapshot);
                     outbox.send(
                         target.node(), new ControlMessage.Raft(group, target.number(), adapted));
                   }
@@ -230,16 +226,13 @@ final class Replica {
     if (message instanceof InstallSnapshotRequest request && request.getSnapshotChunk() != null) {
       ((Saved) request.getSnapshotChunk().getOperation()).part().replaceAll(existing::share);
     }
-    if (leads() && message.getTerm() == raft.getTerm().getTerm()) {
-      followers().received(message);
-    }
-
     if (message instanceof PreVoteResponse refusal
         && !refusal.isGranted()
         && refusal.getTerm() > raft.getTerm().getTerm()) {
       raft.handle(newer(refusal));
     }
-    raft.handle(message);
+    boolean ownTerm = leads() && message.getTerm() == raft.getTerm().getTerm();
+    raft.handle(ownTerm ? followers().received(message) : message);
   }
 
   /**
@@ -387,7 +380,9 @@ final class Replica {
   CompletableFuture<?> add(String node) {
     long index = raft.getCommittedMembers().getLogIndex();
     // The first voters have number 0, and nobody may be taken for one of them.
-    return change(new Endpoint(node, index + 1), MembershipChangeMode.ADD_LEARNER);
+    Endpoint learner = new Endpoint(node, index + 1);
+    followers().adding(learner);
+    return change(learner, MembershipChangeMode.ADD_LEARNER);
   }
 
   CompletableFuture<?> promote(Endpoint learner) {

@@ -22,6 +22,12 @@ final class Requests {
   private static final long FIRST_RETRY_MILLIS = 200;
   private static final long MAX_RETRY_MILLIS = 800;
 
+  /** Large calls get extra time before a retry. */
+  private static final long BYTES_PER_MILLI = 1_500;
+
+  /** How many of the oldest calls are retried without evidence of a loss. */
+  private static final int PROBES = 4;
+
   /** Transmits requests. */
   interface Sender {
     /** Returns false if the request cannot be sent now. */
@@ -37,7 +43,13 @@ final class Requests {
     long since;
     long retryAt = Long.MIN_VALUE;
     long backoff = FIRST_RETRY_MILLIS;
-    boolean sent;
+
+    // Sequence numbers of its transmissions; 0 if there was none.
+    long firstSend;
+    long lastSend;
+
+    /** Whether it must be sent as soon as possible. */
+    boolean pending;
 
     Call(Operation operation, long number, long life, long since, long timeout) {
       this.operation = operation;
@@ -55,6 +67,16 @@ final class Requests {
     long windowBytes;
     long answeredAt = Long.MIN_VALUE;
 
+    // The latest transmission that has certainly, or possibly, been answered.
+    long answeredSend;
+    long possiblyAnsweredSend;
+
+    /** Whether a later call has overtaken it. Otherwise the leader may just be slow. */
+    boolean seemsLost(Call call, long now) {
+      return call.lastSend
+          < (answeredAt <= now - FIRST_RETRY_MILLIS ? possiblyAnsweredSend : answeredSend);
+    }
+
     boolean canAdvance() {
       return !queue.isEmpty() && window.size() < WINDOW_CALLS && windowBytes < WINDOW_BYTES;
     }
@@ -70,6 +92,7 @@ final class Requests {
 
   private long life = 1;
   private long last;
+  private long sends;
   private boolean advancing;
 
   Requests(String self, Limits limits) {
@@ -157,8 +180,10 @@ final class Requests {
   /** Resends the overdue calls, or the whole window after a change of leader. */
   void retry(long now, boolean all, Sender sender) {
     for (Lane lane : List.of(locks, data)) {
+      int position = 0;
       for (Call call : List.copyOf(lane.window.values())) {
-        if (open.containsKey(call.number) && (all || now >= call.retryAt)) {
+        boolean overdue = (position++ < PROBES || lane.seemsLost(call, now)) && now >= call.retryAt;
+        if (open.containsKey(call.number) && (all || overdue || call.pending)) {
           call.backoff = all ? FIRST_RETRY_MILLIS : call.backoff;
           send(call, now, sender);
         }
@@ -168,13 +193,15 @@ final class Requests {
   }
 
   private void send(Call call, long now, Sender sender) {
-    call.retryAt = now + call.backoff;
+    call.retryAt = now + call.backoff + call.operation.size() / BYTES_PER_MILLI;
+    call.lastSend = ++sends;
+    call.pending = false;
     if (sender.send(
         call.operation.from(new Caller(self, call.life, call.number, open.firstKey())))) {
-      call.sent = true;
+      call.firstSend = call.firstSend == 0 ? call.lastSend : call.firstSend;
       call.backoff = Math.min(MAX_RETRY_MILLIS, 2 * call.backoff);
     } else {
-      call.retryAt = now;
+      call.pending = true;
     }
   }
 
@@ -184,11 +211,14 @@ final class Requests {
     if (call == null || call.life != askedIn) {
       return;
     }
-    lane(call.operation).answeredAt = now;
+    Lane lane = lane(call.operation);
+    lane.answeredAt = now;
+    lane.answeredSend = Math.max(lane.answeredSend, call.firstSend);
+    lane.possiblyAnsweredSend = Math.max(lane.possiblyAnsweredSend, call.lastSend);
     if (outcome.equals(Outcome.NOT_DONE)) {
       life = Math.max(life, askedIn + 1);
       call.life = life;
-      call.retryAt = now;
+      call.pending = true;
       return;
     }
     remove(call);
@@ -246,7 +276,7 @@ final class Requests {
     calls.forEach(this::remove);
     for (Call call : calls) {
       Kind kind = call.operation.kind();
-      boolean written = call.sent && !kind.reads() && !kind.concernsLock();
+      boolean written = call.firstSend > 0 && !kind.reads() && !kind.concernsLock();
       call.outcome.completeExceptionally(written ? unknown : noEffect);
     }
   }

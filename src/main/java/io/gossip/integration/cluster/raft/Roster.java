@@ -20,6 +20,7 @@ final class Roster {
   private final Map<String, Boolean> leaving = Newest.added(MAX_ABSENT);
 
   private List<String> present = List.of();
+  private int requiredLevel;
   private long lastLeaveAt = Long.MIN_VALUE;
 
   Roster(Host host) {
@@ -57,6 +58,10 @@ final class Roster {
         && host.now() - missedAt.computeIfAbsent(node, first -> host.now()) >= millis;
   }
 
+  void requireLevel(int level) {
+    requiredLevel = level;
+  }
+
   void markUnable(String node) {
     unable.add(node);
   }
@@ -86,8 +91,10 @@ final class Roster {
     return host.nodes().stream().filter(node -> !unable.contains(node)).toList();
   }
 
-  /** The present nodes that can host a replica and are not leaving. */
+  /** The present nodes that can host a replica of the current group and are not leaving. */
   List<String> staying() {
-    return able().stream().filter(node -> !leaving(node)).toList();
+    return able().stream()
+        .filter(node -> !leaving(node) && host.featureLevel(node) >= requiredLevel)
+        .toList();
   }
 }

@@ -70,10 +70,13 @@ final class DeploymentRun {
       assertTrue(network.runUntil(30_000, this::redundant), "redundancy was not restored");
       network.kill(old.remove(0));
     }
-    int added = cluster.start(random.nextInt(4)).size();
+    List<Node> added = cluster.start(random.nextInt(4));
+    if (random.nextBoolean()) {
+      cluster.awaitReady(added);
+    }
     List<CompletableFuture<Void>> leaves = new ArrayList<>();
     long start = network.now();
-    for (Node node : old.subList(0, random.nextInt(old.size() + Math.min(1, added)))) {
+    for (Node node : old.subList(0, random.nextInt(old.size() + Math.min(1, added.size())))) {
       network.run(random.nextBoolean() ? 0 : random.nextInt(500));
       leaves.add(network.leave(node, SimulatedCluster.HANDOVER_MILLIS));
     }

@@ -88,8 +88,29 @@ class HandoverTest {
     network.run(500);
     network.bytesPerMilli = 1_000;
     Node added = cluster.start(1).get(0);
-    assertTrue(network.runUntil(10_000, added.consensus::ready));
+    cluster.awaitReady(List.of(added));
     assertEquals(3_000, added.consensus.state().look(of(Kind.SIZE, "")).number());
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {1, 2, 3, 6})
+  void readinessMakesTheHandoverIndependentOfTheDataSize(int size) {
+    List<Node> old = cluster.settled(size, 3_000);
+    cluster.awaitReady(old);
+    network.bytesPerMilli = 100;
+    List<Node> added = cluster.start(size);
+    cluster.awaitReady(added);
+    assertTrue(cluster.leave(old) < SimulatedCluster.HANDOVER_MILLIS);
+    cluster.assertIntact(3_000);
+  }
+
+  @Test
+  void snapshotReachesANodeThatRespondsSlowly() {
+    List<Node> old = cluster.settled(1, 7_000);
+    network.minDelay = 250;
+    cluster.start(1);
+    cluster.leave(old);
+    cluster.assertIntact(7_000);
   }
 
   /** {@code -Dseeds=2000} runs more, {@code -Dseed=N} one. */

@@ -1,5 +1,6 @@
 package io.gossip.integration.cluster.raft;
 
+import static io.gossip.integration.cluster.raft.Later.ignore;
 import static io.gossip.integration.cluster.raft.SimulatedCluster.INCREMENT;
 import static io.gossip.integration.cluster.raft.SimulatedCluster.of;
 import static io.gossip.integration.cluster.raft.SimulatedCluster.put;
@@ -145,6 +146,53 @@ class RecoveryTest {
     cluster.network.run(50);
     cluster.network.heal();
     assertTrue(lock(nodes.get(2), "l").fence() > held.fence());
+  }
+
+  @Test
+  void olderNodesAreOnlyClientsOfAGroupWithAFenceBase() {
+    Node current = cluster.settled(1, 0).get(0);
+    long fence = lock(current, "a").fence();
+    cluster.network.newNodeLevel = 0;
+    Node older = cluster.start(2).get(0);
+    cluster.network.run(5_000);
+    assertTrue(lock(older, "b").fence() > fence);
+    assertEquals(List.of(current.id), current.consensus.group().memberNodes());
+  }
+
+  @Test
+  void mixedGroupHasNoFenceBaseButItsTokensSurviveARecovery() {
+    Node current = cluster.start(1).get(0);
+    cluster.network.newNodeLevel = 0;
+    List<Node> older = cluster.settled(2, 50);
+    assertEquals(3, current.consensus.group().voters().size());
+    long fence = lock(current, "a").fence();
+    killForGood(older);
+    cluster.start(1);
+    assertTrue(lock(current, "b").fence() > fence);
+    assertEquals(0, current.consensus.group().group().fenceBase());
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {0, 20})
+  void deposedLeaderDropsItsConflictingSuffix(int megabytes) {
+    List<Node> nodes = cluster.settled(3, 10);
+    Node deposed = nodes.get(0);
+    cluster.network.cut(List.of(deposed));
+    for (int i = 0; i < 50; i++) {
+      ignore(deposed.consensus.ask(put("uncommitted" + i, 1), 500));
+    }
+    for (int i = 0; i < 20; i++) {
+      cluster.ask(nodes.get(1), put("committed", megabytes * 50_000));
+    }
+    // The next leader has to search for the position of the deposed one.
+    nodes.subList(1, 3).stream()
+        .filter(node -> node.consensus.leads())
+        .forEach(cluster.network::kill);
+    cluster.network.heal();
+    cluster.assertIntact(11);
+    cluster.network.run(1_000);
+    assertEquals(11, deposed.consensus.state().look(of(Kind.SIZE, "")).number());
+    assertTrue(deposed.consensus.state().look(of(Kind.GET, "committed")).done());
   }
 
   @Test

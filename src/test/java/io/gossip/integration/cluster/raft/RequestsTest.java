@@ -1,5 +1,6 @@
 package io.gossip.integration.cluster.raft;
 
+import static io.gossip.integration.cluster.raft.Later.ignore;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -33,5 +34,22 @@ class RequestsTest {
         });
     assertEquals(List.of(1L), sent);
     assertTrue(outcomes.stream().allMatch(CompletableFuture::isDone));
+  }
+
+  @Test
+  void onlyOvertakenCallsAndAFewProbesAreRetried() {
+    Requests requests = new Requests("a", SimulatedNodes.LIMITS);
+    for (int i = 0; i < 20; i++) {
+      ignore(requests.add(SimulatedCluster.INCREMENT, 0, 10_000));
+    }
+    requests.advance(0, operation -> true);
+    List<Long> sent = new ArrayList<>();
+    Requests.Sender sender = operation -> sent.add(operation.caller().number());
+    requests.retry(500, false, sender);
+    assertEquals(List.of(1L, 2L, 3L, 4L), sent);
+    sent.clear();
+    requests.answered(550, 1, 7, Outcome.of(true));
+    requests.retry(600, false, sender);
+    assertEquals(List.of(5L, 6L), sent);
   }
 }

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.gossip.integration.cluster.raft.Operation.Kind;
 import io.gossip.integration.cluster.raft.SimulatedNodes.Node;
 import io.gossip.member.Bytes;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -73,6 +74,16 @@ final class SimulatedCluster {
 
   long size(Node node) {
     return ask(node, of(Kind.SIZE, "")).number();
+  }
+
+  /** Probes the nodes until each has been ready once. */
+  void awaitReady(List<Node> nodes) {
+    List<Node> waiting = new ArrayList<>(nodes);
+    for (int probes = 0; !waiting.isEmpty(); probes++) {
+      assertTrue(probes < 1_000, "a node never became ready");
+      network.run(200);
+      waiting.removeIf(node -> node.consensus.ready());
+    }
   }
 
   /** Closes the nodes together and returns how long that took. */

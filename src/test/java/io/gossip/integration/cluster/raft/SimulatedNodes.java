@@ -46,6 +46,7 @@ final class SimulatedNodes {
   private long now = 1_000_000;
   private long order;
   double loss;
+  int newNodeLevel = Consensus.FEATURE_LEVEL;
   long minDelay = 1;
   long delay = 2;
 
@@ -163,6 +164,7 @@ final class SimulatedNodes {
     final Consensus consensus;
     private final Map<String, Told> told = new HashMap<>();
     boolean up = true;
+    private final int level = newNodeLevel;
     boolean left;
     private final long startedAt = now;
     private final Map<String, Long> busyUntil = new HashMap<>();
@@ -220,6 +222,11 @@ final class SimulatedNodes {
         return false;
       }
       return connected(this, other) || now - Math.max(cutAt, other.cutAt) < SILENT_MILLIS;
+    }
+
+    @Override
+    public int featureLevel(String node) {
+      return nodes.get(node).level;
     }
 
     @Override

@@ -1,0 +1,21 @@
+package io.gossip.integration.cluster;
+
+import io.gossip.integration.cluster.raft.Consensus;
+import io.gossip.member.Bytes;
+import io.vertx.core.json.JsonObject;
+
+/** Advertises the feature level inside a node's description, so that both arrive together. */
+final class FeatureLevel {
+  private static final String FIELD = "featureLevel";
+
+  private FeatureLevel() {}
+
+  static Bytes addTo(Bytes description) {
+    return Bytes.ofText(
+        new JsonObject(description.text()).put(FIELD, Consensus.FEATURE_LEVEL).encode());
+  }
+
+  static int of(Bytes description) {
+    return new JsonObject(description.text()).getInteger(FIELD, 0);
+  }
+}
