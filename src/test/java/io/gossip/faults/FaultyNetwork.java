@@ -16,7 +16,7 @@ import java.util.stream.Collectors;
  * Hosts whose packets can be dropped, each a network namespace. Whoever asks from the test's own
  * leg of the switch always gets through. Needs root, iproute2 and nftables.
  */
-final class FaultyNetwork implements AutoCloseable {
+public final class FaultyNetwork implements AutoCloseable {
   private static final int PREFIX = 22;
 
   /** One of 64 networks for tests alone (RFC 2544), so that two laboratories can run at once. */
@@ -28,7 +28,7 @@ final class FaultyNetwork implements AutoCloseable {
   private final NetworkNamespaces hosts = new NetworkNamespaces(LEG + "/" + PREFIX);
   private final Map<String, String> addresses = new TreeMap<>();
 
-  FaultyNetwork(Collection<String> names) throws IOException, InterruptedException {
+  public FaultyNetwork(Collection<String> names) throws IOException, InterruptedException {
     int next = 1;
     try {
       for (String name : names) {
@@ -47,16 +47,16 @@ final class FaultyNetwork implements AutoCloseable {
     addresses.put(host, address);
   }
 
-  String address(String host) {
+  public String address(String host) {
     return addresses.get(host);
   }
 
-  ProcessBuilder on(String host, ProcessBuilder process) {
+  public ProcessBuilder on(String host, ProcessBuilder process) {
     return hosts.on(host, process);
   }
 
   /** These hosts hear nothing of those any more. */
-  void deafen(Collection<String> listeners, Collection<String> speakers)
+  public void deafen(Collection<String> listeners, Collection<String> speakers)
       throws IOException, InterruptedException {
     deafen(listeners, speakers, "");
   }
@@ -85,7 +85,7 @@ final class FaultyNetwork implements AutoCloseable {
   }
 
   /** Everything gets through again. */
-  void heal() throws IOException, InterruptedException {
+  public void heal() throws IOException, InterruptedException {
     for (String host : addresses.keySet()) {
       rules(host, List.of());
     }

@@ -7,7 +7,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 
 /** A process that can be paused, and that does not outlive the tests. */
-final class OnHost {
+public final class OnHost {
   private static final Set<Process> RUNNING = ConcurrentHashMap.newKeySet();
 
   static {
@@ -18,7 +18,7 @@ final class OnHost {
 
   private Optional<Process> process = Optional.empty();
 
-  synchronized Process start(ProcessBuilder builder) throws IOException {
+  public synchronized Process start(ProcessBuilder builder) throws IOException {
     Process started = builder.start();
     RUNNING.add(started);
     process = Optional.of(started);
@@ -29,7 +29,7 @@ final class OnHost {
     return process;
   }
 
-  void kill() throws InterruptedException {
+  public void kill() throws InterruptedException {
     Optional<Process> running = process();
     if (running.isPresent()) {
       running.get().destroyForcibly();
@@ -45,7 +45,7 @@ final class OnHost {
     process().ifPresent(Process::destroyForcibly);
   }
 
-  void signal(String name) throws IOException, InterruptedException {
+  public void signal(String name) throws IOException, InterruptedException {
     Optional<Process> running = process().filter(Process::isAlive);
     if (running.isPresent()) {
       Process kill =

@@ -1,0 +1,65 @@
+package io.gossip.soak;
+
+import io.gossip.cli.NetworkNamespaces;
+import io.gossip.faults.FaultyNetwork;
+import io.gossip.interop.InstalledProgram;
+import io.gossip.interop.LoopbackPorts;
+import java.io.IOException;
+import java.util.List;
+import java.util.Optional;
+
+/** Places nodes on loopback, or each in its own network namespace so that it can be isolated. */
+final class Network implements AutoCloseable {
+  /** Enough for a blue-green update of three nodes. */
+  private static final List<String> HOSTS = List.of("h1", "h2", "h3", "h4", "h5", "h6");
+
+  private final Optional<FaultyNetwork> namespaces;
+
+  record Address(String host, String ip, int port) {}
+
+  Network(boolean partitions) throws IOException, InterruptedException {
+    namespaces = partitions ? Optional.of(new FaultyNetwork(HOSTS)) : Optional.empty();
+  }
+
+  /** Why this machine cannot create partitions; empty if it can. */
+  static String problem() throws InterruptedException {
+    String problem = NetworkNamespaces.problem();
+    if (!problem.isEmpty()) {
+      return "needs root and iproute2 for network namespaces: " + problem;
+    }
+    return InstalledProgram.find("nft").isPresent() ? "" : "nft is not installed";
+  }
+
+  /** A free host, with a port that no earlier node has used. */
+  Address allocate(List<Address> used) {
+    String host =
+        HOSTS.stream()
+            .filter(each -> used.stream().map(Address::host).noneMatch(each::equals))
+            .findFirst()
+            .orElseThrow();
+    return new Address(
+        host, namespaces.map(all -> all.address(host)).orElse("127.0.0.1"), LoopbackPorts.next());
+  }
+
+  ProcessBuilder on(Address address, ProcessBuilder command) {
+    return namespaces.map(all -> all.on(address.host(), command)).orElse(command);
+  }
+
+  void isolate(Address address) throws IOException, InterruptedException {
+    List<String> isolated = List.of(address.host());
+    List<String> others = HOSTS.stream().filter(host -> !isolated.contains(host)).toList();
+    namespaces.orElseThrow().deafen(isolated, others);
+    namespaces.orElseThrow().deafen(others, isolated);
+  }
+
+  void heal() throws IOException, InterruptedException {
+    namespaces.orElseThrow().heal();
+  }
+
+  @Override
+  public void close() throws IOException {
+    if (namespaces.isPresent()) {
+      namespaces.get().close();
+    }
+  }
+}

@@ -1,0 +1,192 @@
+package io.gossip.soak;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.SplittableRandom;
+
+/**
+ * Applies steps to a cluster under load. The seed determines the order of the steps and their
+ * random choices, but not the timing of the processes.
+ */
+final class Soak {
+  /**
+   * What to run.
+   *
+   * @param duration steps repeat until this has elapsed; each runs at least once
+   * @param initial the first nodes; if it differs from {@code template}, the run begins with a
+   *     rolling upgrade
+   */
+  record Plan(
+      long seed,
+      Duration duration,
+      int entries,
+      List<Step> steps,
+      Cluster.Template initial,
+      Cluster.Template template) {}
+
+  private final Plan plan;
+  private final Cluster cluster;
+  private final Workload workload;
+  private final Random random;
+  private final Map<Step, Integer> completed = new EnumMap<>(Step.class);
+
+  private Soak(Plan plan, Cluster cluster, Workload workload) {
+    this.plan = plan;
+    this.cluster = cluster;
+    this.workload = workload;
+    // The first outputs of Random are similar for adjacent seeds.
+    random = new Random(new SplittableRandom(plan.seed()).nextLong());
+  }
+
+  /** Throws an {@link AssertionError} if a check fails. */
+  static void run(Plan plan, Path logs) throws IOException, InterruptedException {
+    Cluster.log("Soak test with seed %d", plan.seed());
+    try (Cluster cluster =
+            new Cluster(logs, plan.steps().stream().anyMatch(Step::needsNamespaces));
+        Workload workload =
+            new Workload(cluster, plan.entries(), new SplittableRandom(plan.seed()))) {
+      Soak soak = new Soak(plan, cluster, workload);
+      long start = System.nanoTime();
+      try {
+        soak.runSteps();
+        workload.verify();
+      } finally {
+        Cluster.log(
+            "Summary: seed %d, %.0f s, %d processes, steps %s",
+            plan.seed(), Cluster.secondsSince(start), cluster.started(), soak.completed);
+        Cluster.log("  %s", workload.counts());
+        workload.errors().forEach((error, count) -> Cluster.log("  %,7d %s", count, error));
+      }
+    }
+    Cluster.log(
+        "PASSED: %,d entries verified; no write lost, no counter value repeated, no token decreased",
+        plan.entries());
+  }
+
+  private void runSteps() throws IOException, InterruptedException {
+    cluster.start(plan.initial(), Cluster.SIZE);
+    cluster.awaitFaultTolerance();
+    cluster.fill(plan.entries(), Workload.VALUE_BYTES);
+    cluster.nodes().forEach(workload::attach);
+    workload.awaitProgress(cluster.nodes());
+    long start = System.nanoTime();
+    if (!plan.initial().equals(plan.template())) {
+      upgrade();
+    }
+    List<Step> round = new ArrayList<>(plan.steps());
+    for (int i = 0;
+        i < round.size() || Cluster.secondsSince(start) < plan.duration().toSeconds();
+        i++) {
+      if (i % round.size() == 0) {
+        Collections.shuffle(round, random);
+      }
+      Step step = round.get(i % round.size());
+      NodeProcess leader = cluster.awaitFaultTolerance();
+      Cluster.log("Step %d: %s, leader %s", i + 1, step, leader);
+      apply(step, targets(leader));
+      workload.awaitProgress(cluster.nodes());
+      completed.merge(step, 1, Integer::sum);
+      Cluster.log("  %s", workload.counts());
+    }
+    cluster.awaitFaultTolerance();
+  }
+
+  /** A rolling update in which every mix of versions has to serve calls. */
+  private void upgrade() throws IOException, InterruptedException {
+    NodeProcess leader = cluster.awaitFaultTolerance();
+    Cluster.log("Rolling upgrade, leader %s", leader);
+    for (NodeProcess old : targets(leader)) {
+      scaleTo(Cluster.SIZE + 1);
+      stop(List.of(old));
+      workload.awaitProgress(cluster.nodes());
+    }
+    Cluster.log("  upgraded: %s", workload.counts());
+  }
+
+  /** The nodes in the order in which a step affects them. The leader is first half of the time. */
+  private List<NodeProcess> targets(NodeProcess leader) {
+    List<NodeProcess> nodes = new ArrayList<>(cluster.nodes());
+    nodes.remove(leader);
+    Collections.shuffle(nodes, random);
+    nodes.add(random.nextBoolean() ? 0 : 1 + random.nextInt(nodes.size()), leader);
+    return nodes;
+  }
+
+  private void apply(Step step, List<NodeProcess> nodes) throws IOException, InterruptedException {
+    NodeProcess target = nodes.get(0);
+    List<NodeProcess> others = nodes.subList(1, nodes.size());
+    switch (step) {
+      case ROLLING -> {
+        for (NodeProcess old : nodes) {
+          scaleTo(Cluster.SIZE + 1);
+          stop(List.of(old));
+        }
+      }
+      case BLUE_GREEN -> {
+        scaleTo(2 * Cluster.SIZE);
+        stop(nodes);
+      }
+      case SCALE_OUT -> {
+        scaleTo(Cluster.SIZE + 2);
+        workload.awaitProgress(cluster.nodes());
+        stop(targets(cluster.awaitFaultTolerance()).subList(0, 2));
+      }
+      case SCALE_IN -> stop(nodes.subList(0, 1 + random.nextInt(2)));
+      case KILL -> cluster.kill(target);
+      case KILL_AND_STOP -> {
+        cluster.kill(target);
+        stop(others.subList(0, 1));
+      }
+      case PAUSE -> {
+        target.signal("STOP");
+        outage(step, target, others);
+        target.signal("CONT");
+      }
+      case PARTITION -> {
+        cluster.network().isolate(target.address());
+        outage(step, target, others);
+        cluster.network().heal();
+      }
+      case HOST_LOSS -> {
+        cluster.network().isolate(target.address());
+        cluster.kill(target);
+        outage(step, target, others);
+        cluster.network().heal();
+      }
+    }
+    if (cluster.nodes().size() < Cluster.SIZE) {
+      workload.awaitProgress(cluster.nodes());
+      scaleTo(Cluster.SIZE);
+    }
+  }
+
+  /** Lasts until the majority makes progress and, every other time, has detected the failure. */
+  private void outage(Step step, NodeProcess target, List<NodeProcess> majority)
+      throws InterruptedException {
+    long start = System.nanoTime();
+    if (completed.getOrDefault(step, 0) % 2 == 0) {
+      for (NodeProcess node : majority) {
+        cluster.await(
+            node + " to detect the failure of " + target,
+            () -> node.number("nodes") == majority.size());
+      }
+    }
+    workload.awaitProgress(majority);
+    Cluster.log("  unreachable for %.1f s: %s", Cluster.secondsSince(start), target);
+  }
+
+  private void scaleTo(int size) throws IOException, InterruptedException {
+    cluster.start(plan.template(), size - cluster.nodes().size()).forEach(workload::attach);
+  }
+
+  private void stop(List<NodeProcess> nodes) throws IOException, InterruptedException {
+    cluster.stop(nodes, plan.template().graceSeconds());
+  }
+}

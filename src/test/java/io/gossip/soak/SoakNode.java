@@ -1,0 +1,161 @@
+package io.gossip.soak;
+
+import io.gossip.client.GossipClient;
+import io.gossip.integration.cluster.FencedLock;
+import io.gossip.integration.cluster.GossipClusterManager;
+import io.gossip.integration.cluster.GossipClusterOptions;
+import io.vertx.core.CompositeFuture;
+import io.vertx.core.Context;
+import io.vertx.core.Future;
+import io.vertx.core.Vertx;
+import io.vertx.core.buffer.Buffer;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
+import io.vertx.core.shareddata.AsyncMap;
+import io.vertx.core.shareddata.Counter;
+import io.vertx.core.shareddata.Lock;
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.io.InputStreamReader;
+import java.nio.charset.StandardCharsets;
+import java.util.Set;
+import java.util.SplittableRandom;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.function.IntFunction;
+import java.util.stream.IntStream;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The application under test: a clustered Vert.x that runs one command for each JSON array on its
+ * standard input. It also runs on released jars, so it must not link against newer API.
+ */
+public final class SoakNode {
+  /** Reported instead of a version if the key has no value. */
+  static final long MISSING = -1;
+
+  /** Reported instead of a version if the value is not one that was written to the key. */
+  static final long CORRUPT = -2;
+
+  private final Vertx vertx;
+  private final GossipClusterManager manager;
+
+  private SoakNode(Vertx vertx, GossipClusterManager manager) {
+    this.vertx = vertx;
+    this.manager = manager;
+  }
+
+  public static void main(String[] args) {
+    try {
+      GossipClusterOptions options = new GossipClusterOptions(new JsonObject(args[0]));
+      GossipClusterManager manager = new GossipClusterManager(options);
+      Vertx vertx = Vertx.builder().withClusterManager(manager).buildClustered().await();
+      Runtime.getRuntime().addShutdownHook(new Thread(() -> vertx.close().await()));
+      vertx.deployVerticle(manager.relay()).await();
+      new SoakNode(vertx, manager).serve();
+    } catch (Exception e) {
+      LoggerFactory.getLogger(SoakNode.class).error("The node failed", e);
+    }
+    // The input ends only if the test has died.
+    Runtime.getRuntime().halt(1);
+  }
+
+  private void serve() throws IOException {
+    Context context = vertx.getOrCreateContext();
+    BufferedReader in =
+        new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));
+    for (String line = in.readLine(); line != null; line = in.readLine()) {
+      JsonArray request = new JsonArray(line);
+      try {
+        context.runOnContext(ignored -> respond(request));
+      } catch (RejectedExecutionException closed) {
+        System.out.println(JsonObject.of("id", request.getLong(0), "error", "Vert.x is closed"));
+      }
+    }
+  }
+
+  private void respond(JsonArray request) {
+    JsonObject response = JsonObject.of("id", request.getLong(0));
+    Future.succeededFuture()
+        .compose(ignored -> run(request.getString(1), request.getJsonArray(2)))
+        .onSuccess(result -> System.out.println(response.put("result", result)))
+        .onFailure(error -> System.out.println(response.put("error", error.toString())));
+  }
+
+  private Future<?> run(String command, JsonArray args) {
+    return switch (command) {
+      case "put" -> forKeys(args, key -> put(key, args.getLong(2), args.getInteger(3))).mapEmpty();
+      case "get" ->
+          forKeys(args, key -> version(key, args.getInteger(2)))
+              .map(all -> new JsonArray(all.list()));
+      case "size" -> map().compose(AsyncMap::size);
+      case "keys" -> map().compose(AsyncMap::keys).map(Set::size);
+      case "increment" -> vertx.sharedData().getCounter("soak").compose(Counter::incrementAndGet);
+      case "lock" -> vertx.sharedData().getLock("soak").map(SoakNode::release);
+      case "ready" -> ready();
+      case "nodes" -> Future.succeededFuture(manager.getNodes().size());
+      case "voting" ->
+          GossipClient.create(vertx)
+              .stats()
+              .map(stats -> stats.getJsonObject("voting", new JsonObject()));
+      case "heap" -> Future.succeededFuture(liveHeap());
+      default -> Future.failedFuture("Unknown command: " + command);
+    };
+  }
+
+  /** Calls concurrently for a range of keys, given as the first key and a count. */
+  private static CompositeFuture forKeys(JsonArray args, IntFunction<Future<?>> call) {
+    int first = args.getInteger(0);
+    return Future.join(IntStream.range(first, first + args.getInteger(1)).mapToObj(call).toList());
+  }
+
+  private Future<AsyncMap<String, Buffer>> map() {
+    return vertx.sharedData().getAsyncMap("soak");
+  }
+
+  private Future<Void> put(int key, long version, int bytes) {
+    return map().compose(map -> map.put("k" + key, value(key, version, bytes)));
+  }
+
+  private Future<Long> version(int key, int bytes) {
+    return map()
+        .compose(map -> map.get("k" + key))
+        .map(
+            value -> {
+              if (value == null) {
+                return MISSING;
+              }
+              boolean intact =
+                  value.length() == bytes && value.equals(value(key, value.getLong(0), bytes));
+              return intact ? value.getLong(0) : CORRUPT;
+            });
+  }
+
+  /** The version, followed by incompressible bytes that depend on the key and the version. */
+  private static Buffer value(int key, long version, int bytes) {
+    byte[] value = new byte[bytes];
+    new SplittableRandom((version << 32) + key).nextBytes(value);
+    return Buffer.buffer(value).setLong(0, version);
+  }
+
+  private static long release(Lock lock) {
+    long token = ((FencedLock) lock).fence();
+    lock.release();
+    return token;
+  }
+
+  /** A release without a readiness check counts as ready once it can read the map. */
+  private Future<?> ready() {
+    try {
+      return (Future<?>) GossipClusterManager.class.getMethod("ready").invoke(manager);
+    } catch (NoSuchMethodException olderRelease) {
+      return map().compose(AsyncMap::size).map(true);
+    } catch (ReflectiveOperationException e) {
+      return Future.failedFuture(e);
+    }
+  }
+
+  private static long liveHeap() {
+    System.gc();
+    return Runtime.getRuntime().totalMemory() - Runtime.getRuntime().freeMemory();
+  }
+}
