@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 
@@ -36,7 +37,7 @@ final class Outbox {
   private final Consumer<ControlMessage> local;
 
   /** By node and request number. Until encoded, responses only refer to stored values. */
-  private final Map<String, TreeMap<Long, ControlMessage>> delayed = new HashMap<>();
+  private final Map<String, NavigableMap<Long, ControlMessage>> delayed = new HashMap<>();
 
   Outbox(Host host, Consumer<ControlMessage> local) {
     this.host = host;
@@ -93,7 +94,7 @@ final class Outbox {
 
   void respond(String node, Caller caller, Outcome outcome) {
     var response = new ControlMessage.Response(caller.life(), caller.number(), outcome);
-    TreeMap<Long, ControlMessage> queue = delayed.get(node);
+    NavigableMap<Long, ControlMessage> queue = delayed.get(node);
     if (node.equals(host.self()) || outcome.size() < LARGE_BYTES) {
       send(node, response);
     } else if (queue == null) {
@@ -104,7 +105,7 @@ final class Outbox {
     }
   }
 
-  private void drain(String node, TreeMap<Long, ControlMessage> queue) {
+  private void drain(String node, NavigableMap<Long, ControlMessage> queue) {
     while (!queue.isEmpty() && backlog(node) < MAX_BACKLOG_BYTES) {
       send(node, queue.pollFirstEntry().getValue());
     }

@@ -2,7 +2,7 @@ package io.gossip.integration.cluster.raft;
 
 import static io.gossip.integration.cluster.raft.Later.ignore;
 import static io.gossip.integration.cluster.raft.SimulatedCluster.INCREMENT;
-import static io.gossip.integration.cluster.raft.SimulatedCluster.of;
+import static io.gossip.integration.cluster.raft.SimulatedCluster.onKey;
 import static io.gossip.integration.cluster.raft.SimulatedCluster.put;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -37,9 +37,9 @@ final class DeploymentRun {
 
   void run() {
     cluster.settled(1 + random.nextInt(5), 200);
-    network.bytesPerMilli = 500 + random.nextInt(2_000);
+    network.bytesPerMilli = 500L + random.nextInt(2_000);
     network.loss = random.nextDouble() * 0.05;
-    network.delay = 1 + random.nextInt(10);
+    network.delay = 1L + random.nextInt(10);
     write();
     long fence = 0;
     for (int step = 0; step < 6; step++) {
@@ -56,7 +56,7 @@ final class DeploymentRun {
     network.run(11_000);
     Node reader = network.up().get(0);
     for (String key : acknowledged) {
-      assertTrue(cluster.ask(reader, of(Kind.GET, key)).done(), key + " was lost");
+      assertTrue(cluster.ask(reader, onKey(Kind.GET, key)).done(), key + " was lost");
     }
     assertFalse(acknowledged.isEmpty());
     assertEquals(counts.size(), Set.copyOf(counts).size(), "a counter value repeated");

@@ -1,6 +1,6 @@
 package io.gossip.integration.cluster.raft;
 
-import static io.gossip.integration.cluster.raft.SimulatedCluster.of;
+import static io.gossip.integration.cluster.raft.SimulatedCluster.onKey;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -89,7 +89,7 @@ class HandoverTest {
     network.bytesPerMilli = 1_000;
     Node added = cluster.start(1).get(0);
     cluster.awaitReady(List.of(added));
-    assertEquals(3_000, added.consensus.state().look(of(Kind.SIZE, "")).number());
+    assertEquals(3_000, added.consensus.state().look(onKey(Kind.SIZE, "")).number());
   }
 
   @ParameterizedTest

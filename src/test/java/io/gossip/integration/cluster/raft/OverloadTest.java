@@ -2,7 +2,7 @@ package io.gossip.integration.cluster.raft;
 
 import static io.gossip.integration.cluster.raft.Later.ignore;
 import static io.gossip.integration.cluster.raft.SimulatedCluster.INCREMENT;
-import static io.gossip.integration.cluster.raft.SimulatedCluster.of;
+import static io.gossip.integration.cluster.raft.SimulatedCluster.onKey;
 import static io.gossip.integration.cluster.raft.SimulatedCluster.put;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -46,7 +46,7 @@ class OverloadTest {
     Node follower = cluster.settled(3, 0).get(1);
     cluster.network.delay = 20;
     burst(follower, IntStream.range(0, count).mapToObj(i -> put("k" + i % 4, bytes)));
-    burst(follower, IntStream.range(0, count).mapToObj(i -> of(Kind.GET, "k0")));
+    burst(follower, IntStream.range(0, count).mapToObj(i -> onKey(Kind.GET, "k0")));
   }
 
   @ParameterizedTest
@@ -139,7 +139,7 @@ class OverloadTest {
   @Test
   void olderCallersGetTheWholeListing() {
     Node node = cluster.settled(1, 1_000).get(0);
-    assertEquals(2_000, cluster.ask(node, of(Kind.ENTRIES, "")).all().size());
+    assertEquals(2_000, cluster.ask(node, onKey(Kind.ENTRIES, "")).all().size());
   }
 
   @ParameterizedTest
@@ -164,11 +164,11 @@ class OverloadTest {
     Node node = cluster.settled(3, 10).get(1);
     assertTrue(
         cluster.failure(node.consensus.ask(put("new", 1_000), 10_000)).contains("maxDataBytes"));
-    assertFalse(cluster.ask(node, of(Kind.GET, "new")).done());
+    assertFalse(cluster.ask(node, onKey(Kind.GET, "new")).done());
     cluster.ask(node, put("k0", 1_000));
     cluster.ask(node, INCREMENT);
     cluster.await(node.consensus.lock("l", 1_000));
-    cluster.ask(node, of(Kind.REMOVE, "k1"));
+    cluster.ask(node, onKey(Kind.REMOVE, "k1"));
     assertTrue(cluster.ask(node, put("new", 1_000)).done());
   }
 
@@ -189,7 +189,7 @@ class OverloadTest {
     cluster.network.loss = 0;
     assertEquals(Set.of(true, false), Set.copyOf(stored));
     for (int i = 0; i < stored.size(); i++) {
-      assertEquals(stored.get(i), cluster.ask(node, of(Kind.GET, "k" + i)).done());
+      assertEquals(stored.get(i), cluster.ask(node, onKey(Kind.GET, "k" + i)).done());
     }
   }
 
@@ -197,7 +197,7 @@ class OverloadTest {
   void onlyWritesThatWereSentHaveAnUnknownOutcome() {
     Node node = cluster.settled(3, 0).get(1);
     cluster.network.cut(List.of(node));
-    var read = node.consensus.ask(of(Kind.GET, "k"), 10_000);
+    var read = node.consensus.ask(onKey(Kind.GET, "k"), 10_000);
     var writes = Stream.generate(() -> node.consensus.ask(INCREMENT, 10_000)).limit(500).toList();
     cluster.network.run(10_200);
     assertTrue(writes.stream().allMatch(CompletableFuture::isDone));

@@ -2,7 +2,7 @@ package io.gossip.integration.cluster.raft;
 
 import static io.gossip.integration.cluster.raft.Later.ignore;
 import static io.gossip.integration.cluster.raft.SimulatedCluster.INCREMENT;
-import static io.gossip.integration.cluster.raft.SimulatedCluster.of;
+import static io.gossip.integration.cluster.raft.SimulatedCluster.onKey;
 import static io.gossip.integration.cluster.raft.SimulatedCluster.put;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -191,8 +191,8 @@ class RecoveryTest {
     cluster.network.heal();
     cluster.assertIntact(11);
     cluster.network.run(1_000);
-    assertEquals(11, deposed.consensus.state().look(of(Kind.SIZE, "")).number());
-    assertTrue(deposed.consensus.state().look(of(Kind.GET, "committed")).done());
+    assertEquals(11, deposed.consensus.state().look(onKey(Kind.SIZE, "")).number());
+    assertTrue(deposed.consensus.state().look(onKey(Kind.GET, "committed")).done());
   }
 
   @Test
@@ -244,7 +244,7 @@ class RecoveryTest {
     for (Kind kind : List.of(Kind.GET, Kind.SIZE, Kind.ENTRIES)) {
       cluster.ask(node, put("k", 1).with(10, 0));
       cluster.network.run(10);
-      Outcome read = cluster.ask(node, of(kind, "k"));
+      Outcome read = cluster.ask(node, onKey(kind, "k"));
       assertNull(read.value());
       assertEquals(0, read.number());
     }

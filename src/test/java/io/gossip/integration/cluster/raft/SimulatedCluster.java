@@ -51,12 +51,12 @@ final class SimulatedCluster {
         .toList();
   }
 
-  static Operation of(Kind kind, String key) {
+  static Operation onKey(Kind kind, String key) {
     return Operation.of(kind, "m", Bytes.ofText(key));
   }
 
   static Operation put(String key, int bytes) {
-    return of(Kind.PUT, key).with(Bytes.wrap(new byte[bytes]));
+    return onKey(Kind.PUT, key).with(Bytes.wrap(new byte[bytes]));
   }
 
   <T> T await(CompletableFuture<T> future) {
@@ -73,7 +73,7 @@ final class SimulatedCluster {
   }
 
   long size(Node node) {
-    return ask(node, of(Kind.SIZE, "")).number();
+    return ask(node, onKey(Kind.SIZE, "")).number();
   }
 
   /** Probes the nodes until each has been ready once. */
