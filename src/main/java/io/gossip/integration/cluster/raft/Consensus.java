@@ -307,7 +307,7 @@ public final class Consensus {
               || spare != null
               || !requests.isEmpty()
               || bootstrap.wanted()
-              || quorum.missing()
+              || quorum.missingFor(0)
               || problem() != null) {
             wake();
           }

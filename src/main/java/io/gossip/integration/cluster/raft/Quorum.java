@@ -54,7 +54,8 @@ final class Quorum {
     return reported;
   }
 
-  private boolean missingFor(long millis) {
+  /** Whether the latest update found the quorum missing, and for at least this long. */
+  boolean missingFor(long millis) {
     return missingSince != Long.MAX_VALUE && host.now() - missingSince >= millis;
   }
 

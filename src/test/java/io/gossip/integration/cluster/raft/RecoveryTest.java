@@ -127,6 +127,19 @@ class RecoveryTest {
   }
 
   @Test
+  void briefEarlierOutageDoesNotCountTowardsRestartMillis() {
+    cluster = new SimulatedCluster(1, SimulatedNodes.settings(1, 3, 10_000, 30_000));
+    Node client = cluster.settled(4, 10).get(3);
+    cluster.network.cut(List.of(client));
+    cluster.network.run(SimulatedNodes.SILENT_MILLIS + 250);
+    cluster.network.heal(0);
+    cluster.network.run(60_000);
+    cluster.network.cut(List.of(client));
+    cluster.network.run(SimulatedNodes.SILENT_MILLIS + 250);
+    assertTrue(cluster.failure(client.consensus.ask(INCREMENT, 5_000)).contains("no majority"));
+  }
+
+  @Test
   void nonVoterThatFailedEarlierDoesNotBlockRecovery() {
     List<Node> nodes = cluster.settled(4, 10);
     cluster.network.kill(nodes.get(3));

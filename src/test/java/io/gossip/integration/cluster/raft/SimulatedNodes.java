@@ -123,8 +123,12 @@ final class SimulatedNodes {
   }
 
   void heal() {
+    heal(500);
+  }
+
+  void heal(long noticedAfterMillis) {
     cutOff.clear();
-    after(500, this::changed);
+    after(noticedAfterMillis, this::changed);
   }
 
   private void changed() {
