@@ -11,6 +11,16 @@ groups:
         for: 5m
         annotations:
           summary: "{{ $value }} members are dead and did not leave"
+      - alert: GossipQuorumLost
+        expr: min by (job) (gossip_voting_quorum) == 0
+        for: 30s
+        annotations:
+          summary: "Raft quorum lost: maps, locks and counters are unavailable. Reconnect the voters, or see gossip recover --help"
+      - alert: GossipQuorumRecovered
+        # A new node's counter may already be 1 at its first scrape.
+        expr: count by (job) (increase(gossip_recoveries_total[1h]) > 0 or (gossip_recoveries_total unless gossip_recoveries_total offset 1h) > 0)
+        annotations:
+          summary: "Maps, locks and counters were recovered after a quorum loss. The latest writes may be lost"
       - alert: GossipViewsDiffer
         expr: gossip_agreement_differing > 0
         for: 5m

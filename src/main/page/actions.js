@@ -9,6 +9,7 @@ import { Name as Shown } from "./names.js";
 import { KeyRotation } from "./rotation.js";
 import { base64, post } from "./session.js";
 import { Ago, exact, peerNow, span, timeOfDay } from "./time.js";
+import { quorumLoss } from "./voting.js";
 
 const MINUTE = 60_000;
 const AWAY = [[5 * MINUTE, "5 minutes"], [15 * MINUTE, "15 minutes"], [60 * MINUTE, "1 hour"], [240 * MINUTE, "4 hours"], [1440 * MINUTE, "1 day"], [10_080 * MINUTE, "7 days"]];
@@ -158,6 +159,10 @@ function StateOf(name) {
 const Objection = (name) => ["alive", "suspect", "leaving"].includes(members.value.get(name)?.state)
   ? P("It is ", h("strong", "not failed"), ": if it lives it will object, and stay.") : null;
 
+const VoterWarning = (name) => quorumLoss()?.missing.includes(name)
+  ? P("It is a Raft voter and the quorum is lost, so this can start a recovery. ", h("strong", "The latest writes may be lost"),
+    ". If it is still running behind a network partition, recovery causes a split brain.") : null;
+
 export const ForceLeave = {
   id: "force-leave",
   forOwner: true,
@@ -167,7 +172,7 @@ export const ForceLeave = {
   start: target(false),
   fields: (values) => Who(values, false),
   check: ({ name }) => name ? "" : "Name a member.",
-  effect: ({ name }) => [P("Everybody marks ", Name(name), StateOf(name), " as left for good."), Objection(name)],
+  effect: ({ name }) => [P("Everybody marks ", Name(name), StateOf(name), " as left for good."), Objection(name), VoterWarning(name)],
   verb: ({ name }) => `Mark ${name} as left`,
   run: ({ name }) => post("force-leave", { name }),
   result: ({ name }) => P("Everybody is told that ", Name(name), " has left."),
@@ -185,10 +190,29 @@ export const Prune = {
   effect: ({ name }) => [
     P("Everybody marks ", Name(name), StateOf(name), " as left and removes it from every list, with its tags."),
     Objection(name),
+    VoterWarning(name),
   ],
   verb: ({ name }) => `Remove ${name}`,
   run: ({ name }) => post("force-leave", { name, prune: true }),
   result: ({ name }) => P("Everybody is told to remove ", Name(name), "."),
+};
+
+export const Recover = {
+  id: "recover",
+  forOwner: true,
+  label: "Recover from quorum loss",
+  about: "Continue maps, locks and counters from the most advanced reachable copy.",
+  danger: true,
+  start: () => ({ missing: quorumLoss()?.missing ?? [] }),
+  effect: ({ missing }) => [
+    P("Maps, locks and counters continue from the most advanced reachable copy, or start empty if there is none."),
+    P(h("strong", "The latest writes may be lost"), ", even if they were acknowledged. This cannot be undone."),
+    P("Make sure that these voters are stopped: ", ...missing.flatMap((name, i) => [i ? ", " : "", Name(name)]),
+      ". If they are running behind a network partition, recovery causes a ", h("strong", "split brain"), ": both sides accept writes and grant the same locks."),
+  ],
+  verb: "Recover",
+  run: () => post("recover", {}),
+  result: (values, { message }) => P(`${message}.`),
 };
 
 export const UserEvent = {

@@ -13,6 +13,8 @@ const WORDS = {
   event: ["sent the event ", "send the event "],
   query: ["asked the group ", "ask the group "],
   "force-leave": ["said that this member has left for good: ", "say that this member has left for good: "],
+  recover: ["requested a recovery from quorum loss", "recover from quorum loss"],
+  "raft.recover": ["started a recovery", "start a recovery"],
   "state/set": ["wrote the key ", "write the key "],
   "state/delete": ["deleted the key ", "delete the key "],
   keys: ["read the keys of the group", "read the keys of the group"],
@@ -26,7 +28,7 @@ const WORDS = {
 const ENDS = { refused: "and was refused", failed: "but it failed", unknown: "and did not wait for the outcome" };
 const ONLY_SEEN = ["login", "logout", "keys", "keys/list", "query", "everywhere"];
 
-const whoOf = ({ user, from }) => user === "local" ? ["Somebody on this machine"] : user === "owner" ? ["The user who runs this peer"]
+const whoOf = ({ user, from, action }) => action === "raft.recover" ? ["Member ", [from]] : user === "local" ? ["Somebody on this machine"] : user === "owner" ? ["The user who runs this peer"]
   : [...user ? [[user]] : ["Somebody"], ` from ${from}`];
 
 /** Names stand in lists, as in all sentences of the story. */
@@ -50,5 +52,11 @@ export async function actionsOf(from, until) {
     return [];
   }
   const { entries } = await get(`audit?from=${Math.floor(from)}&until=${Math.ceil(until)}`).catch(() => ({ entries: [] }));
-  return entries.map(noticeOf);
+  return entries.filter(({ action }) => action !== "raft.recovered").map(noticeOf);
+}
+
+/** The stored recoveries from quorum loss, which every reader may see. */
+export async function recoveriesOf(from, until) {
+  const { entries } = await get(`recoveries?from=${Math.floor(from)}&until=${Math.ceil(until)}`).catch(() => ({ entries: [] }));
+  return entries.map((entry) => ({ at: entry.at, type: "recovery", member: { name: entry.from }, message: entry.about }));
 }

@@ -96,10 +96,13 @@ export function caughtUp(notices) {
 
 function noticeOf(type, at, body) {
   saidSoFar += 1;
-  return { run: SAID, seq: saidSoFar, at, type, member: { name: body.name }, reason: textOf(type, body), whole: JSON.stringify(body) };
+  return { run: SAID, seq: saidSoFar, at, type, member: { name: body.name ?? body.member }, message: body.message, reason: textOf(type, body), whole: JSON.stringify(body) };
 }
 
 function textOf(type, body) {
+  if (type === "recovery") {
+    return "the latest writes may be lost";
+  }
   if (type === "conflict") {
     return body.lost ? `this peer gives way to ${body.rival}` : `${body.rival} claims it, ${body.address} has it`;
   }

@@ -138,7 +138,7 @@ function open() {
   stream.addEventListener("now", (message) => told(JSON.parse(message.data)));
   stream.addEventListener("partition", (message) => { heard(); stopHealing(); parted(JSON.parse(message.data)); });
   stream.addEventListener("foreign", () => { heard(); measure(); });
-  for (const type of ["user-event", "conflict"]) {
+  for (const type of ["user-event", "conflict", "recovery"]) {
     stream.addEventListener(type, (message) => { heard(); said(type, JSON.parse(message.data)); });
   }
   stream.onerror = () => {

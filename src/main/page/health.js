@@ -1,6 +1,6 @@
 // What is wrong, why, and what to do next; or in one line that nothing is.
 import { computed, h, onMounted } from "./lib/vue.js";
-import { ForceLeave, Join } from "./actions.js";
+import { ForceLeave, Join, Recover } from "./actions.js";
 import { causeOf } from "./causes.js";
 import { cluster, events, members, outside, self, total } from "./cluster.js";
 import { act } from "./dialog.js";
@@ -15,10 +15,11 @@ import { outage } from "./outage.js";
 import { differing, doubt, sentence, signals } from "./signals.js";
 import { askSession, refusalOf } from "./session.js";
 import { Ago, clock, exact, peerNow, shortTime } from "./time.js";
-import { undecided } from "./voting.js";
+import { quorumLoss } from "./voting.js";
 
 const LISTED = 3; // members of a kind
 const CONFLICT_MILLIS = 600_000; // for how long a name that was used twice is told
+const RECOVERY_MILLIS = 600_000; // how long a recovery stays on the overview
 const SPREADING_MILLIS = 10_000; // after a change views differ until all have heard of it
 const SOURCES = 4;
 
@@ -126,7 +127,8 @@ function suspected() {
 
 /** The peer says what is wrong with it and what it does about it; a partition has told of itself already. */
 function ofThePeer() {
-  return [signals.notReady, ...signals.problems].filter(Boolean).filter((text) => !(signals.partition && text.startsWith("a partition"))).map((text, i) => ({
+  const hasOwnFinding = (text) => (signals.partition && text.startsWith("a partition")) || (signals.quorumLoss && text.endsWith(signals.quorumLoss.reason));
+  return [signals.notReady, ...signals.problems].filter((text) => text && !hasOwnFinding(text)).map((text, i) => ({
     id: `problem-${i}`,
     tone: text === doubt.value ? "failed" : "suspect",
     title: text === doubt.value ? "This peer may not know the truth" : "This peer has a problem",
@@ -144,17 +146,27 @@ function conflict() {
   } : null;
 }
 
-/** Applications notice it by their maps and locks, which fail. */
-function majority() {
-  const { voting } = signals;
-  return voting && undecided(voting) ? {
-    id: "majority",
+function quorum() {
+  const loss = quorumLoss();
+  return loss && {
+    id: "quorum",
     tone: "failed",
-    title: "Maps, locks and counters wait for a majority",
+    title: "Quorum lost: maps, locks and counters are unavailable",
     body: () => [
-      h("p", { class: "say" }, [`${voting.missing.length} of ${voting.voters.length} voters are away:`, h(Names, { names: voting.missing })]),
-      Next("Start them again. Until a majority is there, whoever uses a map, lock or counter of the cluster gets an error."),
+      h("p", { class: "say" }, [`${loss.missing.length} of ${loss.voters.length} Raft voters ${loss.missing.length === 1 ? "is" : "are"} unreachable: `, h(Names, { names: loss.missing })]),
+      Next("If they are still running, restore the network: no data is lost. Keep the remaining nodes running, because they may hold the last copy."),
+      Next(["If they are permanently down, run ", h("code", "gossip recover"), ". Restarting them under the same names or marking them as left also starts a recovery. The latest writes may be lost."], Act("Recover…", Recover)),
     ],
+  };
+}
+
+function recovered() {
+  const last = events.value.find((event) => event.type === "recovery");
+  return last && peerNow() - last.at < RECOVERY_MILLIS ? {
+    id: "recovery",
+    tone: "suspect",
+    title: "Recovered from quorum loss",
+    body: () => [h("p", { class: "say" }, [sentence(last.message), " ", Since(last.at)]), Next("Check the data that your application wrote shortly before the outage.")],
   } : null;
 }
 
@@ -216,7 +228,7 @@ function alone() {
 
 /** The worst first. */
 export const findings = computed(() => !cluster.listed ? []
-  : [partition(), silentZones(), ...ofThePeer(), ...manySuspected() ? [suspected(), failed()] : [failed(), suspected()], majority(), conflict(), disagreement(), settings(), foreign(), alone()].flat().filter(Boolean)
+  : [quorum(), partition(), silentZones(), ...ofThePeer(), ...manySuspected() ? [suspected(), failed()] : [failed(), suspected()], recovered(), conflict(), disagreement(), settings(), foreign(), alone()].flat().filter(Boolean)
     .sort((a, b) => RANK[a.tone] - RANK[b.tone]));
 
 const RANK = { failed: 0, suspect: 1, leaving: 2 };

@@ -1,6 +1,6 @@
 // One span of time told in sentences, with a link and a file to hand on.
 import { computed, h, onUnmounted, ref, shallowRef, watch } from "./lib/vue.js";
-import { actionsOf } from "./audit.js";
+import { actionsOf, recoveriesOf } from "./audit.js";
 import { copied } from "./clipboard.js";
 import { cluster, events, self } from "./cluster.js";
 import { save } from "./exports.js";
@@ -20,7 +20,7 @@ const FRESH_MILLIS = 5000;
 const TOLD = 500; // sentences
 const LOOKS = {
   silent: ["suspect", "suspect"], failed: ["failed", "failed"], answered: ["alive", "alive"], back: ["alive", "alive"], joined: ["join", "alive"], leaving: ["leaving", "leaving"],
-  left: ["left", "left"], removed: ["reap", "left"], changed: ["update", "leaving"], differed: ["suspect", "suspect"], "user-event": ["said", "said"], action: ["said", "said"], "no-action": ["said", "suspect"], conflict: ["failed", "failed"],
+  left: ["left", "left"], removed: ["reap", "left"], changed: ["update", "leaving"], differed: ["suspect", "suspect"], "user-event": ["said", "said"], action: ["said", "said"], "no-action": ["said", "suspect"], conflict: ["failed", "failed"], recovery: ["restart", "suspect"],
 };
 
 const AND = new Intl.ListFormat("en-GB");
@@ -97,10 +97,10 @@ export const History = {
       asked += 1;
       const mine = asked; // a longer span may be answered after a shorter one that was chosen later
       try {
-        const [found, done] = elsewhere() ? [recording(), []]
-          : await Promise.all([get(`film?from=${Math.floor(from)}&until=${Math.ceil(until)}`), actionsOf(from, until)]);
+        const [found, ...done] = elsewhere() ? [recording(), []]
+          : await Promise.all([get(`film?from=${Math.floor(from)}&until=${Math.ceil(until)}`), actionsOf(from, until), recoveriesOf(from, until)]);
         if (!closed && mine === asked) {
-          actions.value = done;
+          actions.value = done.flat();
           film.value = found;
           problem.value = "";
         }
@@ -116,8 +116,9 @@ export const History = {
     whileLookedAt(() => filter.until || ask(), FRESH_MILLIS, () => link.paused && clock.past == null);
     onUnmounted(() => { closed = true; });
     const story = computed(() => {
-      const told = film.value && storyOf(film.value, [...events.value.filter(({ run }) => run === "said"), ...actions.value]);
-      return told && { ...told, summary: [...told.summary, ...common(told)] };
+      const stored = (live) => actions.value.some(({ type, at }) => type === live.type && at === live.at);
+      const told = film.value && storyOf(film.value, [...events.value.filter((event) => event.run === "said" && !stored(event)), ...actions.value]);
+      return told && { ...told, summary: [...told.summary, ...common(told), ...told.steps.filter(({ kind }) => kind === "recovery").slice(-1).map(({ sentence }) => sentence)] };
     });
     return () => {
       const chosen = span();

@@ -26,7 +26,7 @@ export const Login = {
 export const Unlock = {
   id: "unlock",
   label: "Are you the one who runs this peer?",
-  about: "Keys and the removal of members are for that user alone. The link that the peer printed at its start proves it, and so does what this command prints on its machine:",
+  about: "Keys, recovery and the removal of members are for that user alone. The link that the peer printed at its start proves it, and so does what this command prints on its machine:",
   start: () => ({ token: "", next: null }),
   fields: (values) => [
     h("pre", { class: "command", key: "command" }, h("code", `cat ${session.tokenFile}`)),

@@ -26,6 +26,7 @@ export const EVENTS = {
   restart: { shape: "restart", tone: "left", verb: "started anew" },
   "user-event": { shape: "said", tone: "said", verb: "event sent" },
   conflict: { shape: "failed", tone: "failed", verb: "is used twice" },
+  recovery: { shape: "restart", tone: "suspect", verb: "recovered maps, locks and counters" },
 };
 
 const LEAVING = { shape: "leaving", tone: "leaving", verb: "is leaving" };

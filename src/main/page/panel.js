@@ -1,6 +1,6 @@
 // The actions as a menu, and those of one member on its page. Nothing is offered that would be refused.
 import { h } from "./lib/vue.js";
-import { Away, ForceLeave, Join, Keys, Leave, Prune, Rejoin, Tags, UserEvent } from "./actions.js";
+import { Away, ForceLeave, Join, Keys, Leave, Prune, Recover, Rejoin, Tags, UserEvent } from "./actions.js";
 import { self } from "./cluster.js";
 import { act } from "./dialog.js";
 import { Login, logout } from "./login.js";
@@ -9,6 +9,7 @@ import { lostTogether } from "./outage.js";
 import { Query } from "./query.js";
 import { SetKey } from "./shared.js";
 import { askSession, refusalOf, session } from "./session.js";
+import { quorumLoss } from "./voting.js";
 
 function Do(action, close) {
   // That nobody may do anything is said once, above.
@@ -48,7 +49,7 @@ export const Actions = () => h(Menu, { kind: "actions", opens: askSession }, {
     Permit(close),
     h("div", { class: "groups" }, [
       Group(self.value ? `This peer, ${self.value.name}` : "This peer", [Join, Leave, Rejoin, Away, Tags, SetKey], close),
-      Group("The whole group", [UserEvent, Query, Keys], close),
+      Group("The whole group", [UserEvent, Query, Keys, ...quorumLoss() ? [Recover] : []], close),
       Group("A member that is gone", [ForceLeave, Prune], close),
     ]),
   ]),

@@ -5,7 +5,7 @@ import { computed, reactive } from "./lib/vue.js";
 export const signals = reactive(nothing());
 
 function nothing() {
-  return { known: false, agreement: null, problems: [], notReady: "", foreign: [], partition: null, voting: null };
+  return { known: false, agreement: null, problems: [], notReady: "", foreign: [], partition: null, voting: null, quorumLoss: null };
 }
 
 /** The same set as long as it holds the same names. */
@@ -25,6 +25,7 @@ export function measured(stats) {
   signals.notReady = stats.notReady ?? "";
   signals.foreign = stats.foreign ?? [];
   signals.voting = stats.voting ?? null;
+  signals.quorumLoss = stats.quorumLoss ?? null;
 }
 
 /** What is known of the present, which the past knows nothing of; to be put back. */

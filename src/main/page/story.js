@@ -61,11 +61,12 @@ const SENTENCES = {
   changed: (step) => [step.names, " changed ", one(step.names.length, "its tags", "their tags"), alike(step)],
   "user-event": (step) => ["Somebody sent the event ", step.names, alike(step)],
   conflict: (step) => ["The name ", step.names, " was used twice", alike(step)],
+  recovery: (step) => [...step.details],
   action: (step) => [...step.told, again(step)],
   "no-action": (step) => [...step.told, again(step)],
 };
 
-const detailOf = (kind, event, before) => kind === "changed" ? changesOf(before, event.member)
+const detailOf = (kind, event, before) => kind === "changed" ? changesOf(before, event.member) : kind === "recovery" ? event.message
   : kind === "failed" || kind === "user-event" || kind === "conflict" ? event.reason ?? "" : "";
 
 /** Each as an event of its beginning. */
@@ -90,7 +91,7 @@ export function storyOf(film, notices = []) {
     const kind = kindOf(event, before);
     const series = event.sentence ? plain(event.sentence) : kind;
     const last = open.get(series);
-    const people = kind === "user-event" || kind === "conflict";
+    const people = kind === "user-event" || kind === "conflict" || kind === "recovery";
     const step = last && !people && event.at - last.until <= TOGETHER_MILLIS ? last : { kind, at: event.at, names: [], waits: [], spans: [], details: new Set(), times: 0, told: event.sentence, changed: event.changed };
     if (step !== last) {
       open.set(series, step);

@@ -8,6 +8,9 @@ import { Ago, exact, shortTime } from "./time.js";
 /** Whether too few voters are there, so that nothing can be decided. */
 export const undecided = ({ voters, missing }) => voters.length > 0 && 2 * missing.length >= voters.length;
 
+/** `{ voters, missing }` while this node or another one has no quorum; otherwise null. */
+export const quorumLoss = () => signals.quorumLoss ?? (signals.voting && undecided(signals.voting) ? signals.voting : null);
+
 const Lock = ({ name, member, fence, since }) => h("tr", { key: name }, [
   h("th", { scope: "row" }, h("bdi", name)),
   h("td", h(MemberLink, { name: member })),
@@ -30,10 +33,10 @@ function Deciders(voting) {
   const { leader, leaderSince, term, voters, missing, snapshotAt } = voting;
   const others = voters.filter((name) => name !== leader);
   return h("p", { class: "deciders" }, [
-    undecided(voting) ? "Nobody can decide about maps, locks and counters now." : [
+    undecided(voting) ? "Quorum lost: maps, locks and counters are unavailable." : !leader ? "The voters are electing a Raft leader." : [
       h(MemberLink, { name: leader }), " decides about maps, locks and counters", Since(leaderSince), ` (term ${term.toLocaleString(LANGUAGE)})`,
       others.length ? ", with " : "", others.map((name, i) => [between(i, others.length), h(MemberLink, { name, key: name }), Since(partOf(name, voting).votes)]), "."],
-    missing.length ? [" Away: ", h(Names, { names: missing }), "."] : "",
+    missing.length ? [" Unreachable: ", h(Names, { names: missing }), "."] : "",
     snapshotAt ? [" Last snapshot ", h(Ago, { at: snapshotAt }), " ago."] : "",
   ]);
 }

@@ -56,3 +56,28 @@ tests:
             exp_annotations: {summary: "a answers no statistics: its peer has stopped or left"}
           - exp_labels: {instance: b, job: gossip}
             exp_annotations: {summary: "b answers no statistics: its peer has stopped or left"}
+
+  # One alert per job, and none for a brief loss.
+  - interval: 1m
+    input_series:
+      - {series: 'gossip_voting_quorum{instance="a",job="shop"}', values: "1 1 0 1x86 0x9 1x100"}
+      - {series: 'gossip_voting_quorum{instance="b",job="shop"}', values: "1x89 0x9 1x100"}
+      - {series: 'gossip_recoveries_total{instance="a",job="shop"}', values: "0x99 1x100"}
+      - {series: 'gossip_recoveries_total{instance="c",job="new"}', values: "_x100 1x100"}
+    alert_rule_test:
+      - {alertname: GossipQuorumLost, eval_time: 2m}
+      - alertname: GossipQuorumLost
+        eval_time: 92m
+        exp_alerts:
+          - exp_labels: {job: shop}
+            exp_annotations: {summary: "Raft quorum lost: maps, locks and counters are unavailable. Reconnect the voters, or see gossip recover --help"}
+      - {alertname: GossipQuorumLost, eval_time: 102m}
+      - {alertname: GossipQuorumRecovered, eval_time: 92m}
+      - alertname: GossipQuorumRecovered
+        eval_time: 102m
+        exp_alerts:
+          - exp_labels: {job: shop}
+            exp_annotations: {summary: "Maps, locks and counters were recovered after a quorum loss. The latest writes may be lost"}
+          - exp_labels: {job: new}
+            exp_annotations: {summary: "Maps, locks and counters were recovered after a quorum loss. The latest writes may be lost"}
+      - {alertname: GossipQuorumRecovered, eval_time: 3h}

@@ -212,6 +212,16 @@ public record Addresses(String prefix) {
     return prefix + ".force-leave";
   }
 
+  /** Request: recover maps, locks and counters after the Raft quorum was lost. */
+  public String recover() {
+    return prefix + ".recover";
+  }
+
+  /** Published: a manual or automatic recovery from a lost Raft quorum. */
+  public String recovery() {
+    return prefix + ".recovery";
+  }
+
   /** Request: the round trip to be expected between two members. */
   public String rtt() {
     return prefix + ".rtt";

@@ -68,6 +68,11 @@ final class MetricHelp {
     say("state.keys", "Keys of the shared state");
     say("state.bytes", "Bytes of the shared state");
     say("table.size", "Entries of the tables that a peer keeps");
+    // Raft
+    say("voting.quorum", "Whether maps, locks and counters have a Raft quorum: 1 or 0");
+    say("voting.voters", "Raft voters");
+    say("voting.missing", "Raft voters that are unreachable");
+    say("recoveries", "Recoveries from a lost Raft quorum; each may have lost the latest writes");
     // The store
     say("storage.queued", "Changes that wait to be stored");
     say("storage.received", "Changes that the store was given");

@@ -17,6 +17,12 @@ import org.jspecify.annotations.Nullable;
 public record VertxNode(String run, String host, int port, @Nullable JsonObject metadata) {
   public static final String KEY = "vertx.node";
 
+  /** The state key in which the Raft leader announces the voters. */
+  public static final String VOTERS_KEY = "vertx.voters";
+
+  /** The default of {@code rejoinMinMillis} on clustered nodes, which often start together. */
+  public static final long REJOIN_MIN_MILLIS = 100;
+
   public VertxNode {
     if (port < 1 || port > 65_535) {
       throw new IllegalArgumentException("port must lie between 1 and 65535, was " + port);

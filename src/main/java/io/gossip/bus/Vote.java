@@ -10,7 +10,7 @@ import java.util.Optional;
  * schema/why.json} describes it.
  *
  * @param since epoch milliseconds from which on it is a voter
- * @param leader member that leads the voters
+ * @param leader member that leads the voters; empty if there is no leader
  * @param leaderSince epoch milliseconds from which on that one leads
  * @param term rises with each new leader
  * @param voters all of them, this one too
@@ -77,13 +77,20 @@ public record Vote(
         + " UTC"
         + (others.isEmpty() ? "" : ", with " + AttemptWords.names(others))
         + "; "
-        + (leader.equals(member) ? "it" : leader)
+        + leadership(member)
+        + "."
+        + absence(member);
+  }
+
+  private String leadership(String member) {
+    if (leader.isEmpty()) {
+      return "there is no leader";
+    }
+    return (leader.equals(member) ? "it" : leader)
         + " has led since "
         + Story.moment(leaderSince)
         + " UTC, term "
-        + term
-        + "."
-        + absence(member);
+        + term;
   }
 
   private String absence(String member) {

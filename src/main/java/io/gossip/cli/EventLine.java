@@ -27,6 +27,9 @@ final class EventLine {
       String name = event.getString("name") + " (" + event.getLong("lamport") + ")";
       return payload.isEmpty() ? name : name + ": " + payload;
     }
+    if (type.equals("recovery")) {
+      return event.getString("message");
+    }
     return event.encode();
   }
 

@@ -48,6 +48,7 @@ import picocli.CommandLine.UnmatchedArgumentException;
       LeaveCommand.class,
       RejoinCommand.class,
       ForceLeaveCommand.class,
+      RecoverCommand.class,
       AwayCommand.class,
       TagsCommand.class,
       EventCommand.class,

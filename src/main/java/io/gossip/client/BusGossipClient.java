@@ -17,6 +17,7 @@ import io.gossip.bus.PartitionJson;
 import io.gossip.bus.QueryAnswers;
 import io.gossip.bus.QueryHeard;
 import io.gossip.bus.QueryRequest;
+import io.gossip.bus.Recovery;
 import io.gossip.bus.Requests;
 import io.gossip.bus.WatchesAnswer;
 import io.gossip.bus.Why;
@@ -179,6 +180,17 @@ final class BusGossipClient implements GossipClient {
   public Future<Void> forceLeave(String name, boolean prune) {
     JsonObject body = new JsonObject().put("name", given("name", name)).put("prune", prune);
     return bus.request(addresses.forceLeave(), body).mapEmpty();
+  }
+
+  @Override
+  public Future<Recovery> recover() {
+    return bus.request(addresses.recover(), new JsonObject()).map(Recovery::ofJson);
+  }
+
+  @Override
+  public Registration onRecovery(Handler<Recovery> handler) {
+    given("handler", handler);
+    return listen(addresses.recovery(), json -> handler.handle(Recovery.ofJson(json)));
   }
 
   @Override

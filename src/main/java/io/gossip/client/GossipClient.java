@@ -14,6 +14,7 @@ import io.gossip.bus.OthersAnswer;
 import io.gossip.bus.QueryAnswers;
 import io.gossip.bus.QueryHeard;
 import io.gossip.bus.QueryRequest;
+import io.gossip.bus.Recovery;
 import io.gossip.bus.WatchesAnswer;
 import io.gossip.bus.Why;
 import io.gossip.member.Bytes;
@@ -212,6 +213,26 @@ public interface GossipClient {
    * @param prune whether it shall be forgotten as well
    */
   Future<Void> forceLeave(String name, boolean prune);
+
+  /**
+   * Recovers the cluster's maps, locks and counters after their Raft quorum was lost, from the most
+   * advanced reachable copy. Works on any member. The latest writes may be lost.
+   *
+   * <p>Call this only if the unreachable voters are permanently down. If they are running behind a
+   * network partition, both sides accept writes and grant the same locks.
+   *
+   * @return fails with CONFLICT while a quorum exists or Raft is not in use, and with NO_ANSWER if
+   *     the recovery does not complete in time
+   */
+  default Future<Recovery> recover() {
+    return Future.failedFuture(
+        new UnsupportedOperationException("This client does not support recovery"));
+  }
+
+  /** Registers a handler for every manual or automatic recovery from a lost Raft quorum. */
+  default Registration onRecovery(Handler<Recovery> handler) {
+    throw new UnsupportedOperationException("This client does not support recovery");
+  }
 
   /**
    * The round trip to be expected between two members, in milliseconds. NOT_FOUND if one has not

@@ -76,6 +76,7 @@ public record Announcement(int version, long capabilities, List<Field> fields) {
           SeenAt,
           CallAsked,
           Called,
+          Quorum,
           Signature,
           SignatureAsked,
           UnknownField {}
@@ -185,6 +186,9 @@ public record Announcement(int version, long capabilities, List<Field> fields) {
    * @param reached whether it could connect
    */
   public record Called(long clock, boolean reached) implements Field {}
+
+  /** Accompanies {@link Called} if the cluster uses Raft: whether its quorum is available. */
+  public record Quorum(boolean available) implements Field {}
 
   /** With a ping: say who you are, signed; it is not known here by which key. */
   public record SignatureAsked() implements Field {}

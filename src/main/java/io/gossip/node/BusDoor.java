@@ -34,13 +34,16 @@ final class BusDoor {
   private final Addresses addresses;
   private final GossipNode node;
   private final StoreStats store;
+  private final RecoveryRequests recovery;
   private final List<MessageConsumer<?>> served = new ArrayList<>();
 
-  BusDoor(Vertx vertx, LocalBus bus, Addresses addresses, GossipNode node) {
+  BusDoor(
+      Vertx vertx, LocalBus bus, Addresses addresses, GossipNode node, RecoveryRequests recovery) {
     this.vertx = vertx;
     this.bus = bus;
     this.addresses = addresses;
     this.node = node;
+    this.recovery = recovery;
     this.store = new StoreStats(bus, addresses);
   }
 
@@ -81,6 +84,7 @@ final class BusDoor {
         addresses.whyOthers(),
         body -> node.whyOthers(Requests.member(body)).map(OthersAnswer::toJson));
     serve(addresses.consumers(), this::consumers);
+    serve(addresses.recover(), recovery::serve);
     new TalkDoor(bus, node.commands()).open(addresses, this::serve);
     new StateDoor(bus, addresses, node.state()).open(this::serve);
     return Future.all(served.stream().map(MessageConsumer::completion).toList()).mapEmpty();

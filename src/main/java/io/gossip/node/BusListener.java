@@ -11,6 +11,7 @@ import io.gossip.bus.MessageHeard;
 import io.gossip.bus.NameConflict;
 import io.gossip.bus.PartitionJson;
 import io.gossip.bus.QueryHeard;
+import io.gossip.bus.Recovery;
 import io.gossip.bus.StateJson;
 import io.gossip.member.MemberAddress;
 import io.gossip.member.MemberEvent;
@@ -139,6 +140,12 @@ final class BusListener implements NodeListener {
   @Override
   public void foreign(ForeignTraffic traffic) {
     bus.publish(addresses.foreign(), traffic.toJson());
+  }
+
+  @Override
+  public void recovered(Recovery recovery) {
+    bus.send(addresses.audit(), recovery.toAuditEntry().toJson());
+    bus.publish(addresses.recovery(), recovery.toJson());
   }
 
   private void publish(String name, MemberAddress held, MemberAddress rival, boolean lost) {

@@ -1,6 +1,7 @@
 package io.gossip.node;
 
 import io.gossip.member.Bytes;
+import io.gossip.member.QuorumStatus;
 import io.gossip.message.Ack;
 import io.gossip.message.Announcement;
 import io.gossip.message.Announcement.CallAsked;
@@ -11,6 +12,7 @@ import io.vertx.core.Vertx;
 import io.vertx.core.net.NetClient;
 import io.vertx.core.net.NetClientOptions;
 import java.util.function.BiConsumer;
+import java.util.function.Supplier;
 
 /**
  * Answers whoever asks over TCP whether this peer can connect to it. Only the host that the stream
@@ -25,15 +27,17 @@ final class CallBack {
 
   private final Vertx vertx;
   private final BiConsumer<Long, GossipMessage> reply;
+  private final Supplier<QuorumStatus> quorum;
   private final MonotonicClock clock = new MonotonicClock();
   private int calling;
 
   /**
    * @param reply answers the stream of a token
    */
-  CallBack(Vertx vertx, BiConsumer<Long, GossipMessage> reply) {
+  CallBack(Vertx vertx, BiConsumer<Long, GossipMessage> reply, Supplier<QuorumStatus> quorum) {
     this.vertx = vertx;
     this.reply = reply;
+    this.quorum = quorum;
   }
 
   /** True if the request is such a question: then it will be answered here. */
@@ -55,8 +59,15 @@ final class CallBack {
               calling--;
               client.close();
               Called answer = new Called(clock.now(), called.succeeded());
-              reply.accept(token, new Ack(ping.seqNo(), Bytes.NIL, Announcement.of(answer)));
+              reply.accept(token, new Ack(ping.seqNo(), Bytes.NIL, withQuorum(answer)));
             });
     return true;
+  }
+
+  private Announcement withQuorum(Called answer) {
+    QuorumStatus status = quorum.get();
+    return status == QuorumStatus.UNKNOWN
+        ? Announcement.of(answer)
+        : Announcement.of(answer, new Announcement.Quorum(status == QuorumStatus.AVAILABLE));
   }
 }

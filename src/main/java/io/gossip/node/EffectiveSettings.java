@@ -1,5 +1,6 @@
 package io.gossip.node;
 
+import io.gossip.bus.VertxNode;
 import io.gossip.member.Bytes;
 import io.gossip.protocol.Hash64;
 import io.vertx.core.json.JsonObject;
@@ -47,7 +48,8 @@ final class EffectiveSettings {
    * {@code {"version":TEXT,"hash":HEX,"set":{OPTION:VALUE,…},"more":true?}}; {@code more} says that
    * there was no room for all.
    */
-  static Bytes value(GossipOptions options) {
+  static Bytes value(GossipOptions configured) {
+    GossipOptions options = withoutClusterDefault(configured);
     String all = all(options);
     JsonObject set = new JsonObject();
     JsonObject value =
@@ -66,6 +68,20 @@ final class EffectiveSettings {
       }
     }
     return bytes(value);
+  }
+
+  /** Agents and clustered nodes have different defaults for one option, which is not drift. */
+  private static GossipOptions withoutClusterDefault(GossipOptions options) {
+    if (!Objects.equals(options.getRejoinMinMillis(), VertxNode.REJOIN_MIN_MILLIS)) {
+      return options;
+    }
+    GossipOptions unset = new GossipOptions(options).setRejoinMinMillis(null);
+    try {
+      unset.toProtocolConfig();
+      return unset;
+    } catch (IllegalArgumentException e) {
+      return options; // rejoinMaxMillis is below an agent's default minimum
+    }
   }
 
   /** Whether the option says anything that would not be so without it. */

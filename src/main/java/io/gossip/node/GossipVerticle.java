@@ -2,6 +2,7 @@ package io.gossip.node;
 
 import io.gossip.bus.Addresses;
 import io.gossip.bus.LocalBus;
+import io.gossip.bus.Recovery;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.VerticleBase;
@@ -10,6 +11,7 @@ import io.vertx.core.datagram.DatagramSocket;
 import io.vertx.core.datagram.DatagramSocketOptions;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -26,6 +28,7 @@ public final class GossipVerticle extends VerticleBase {
   private GossipOptions options;
   private GossipNode node;
   private BusDoor door;
+  private RecoveryRequests recovery;
 
   /** Takes its options from the deployment's configuration. */
   public GossipVerticle() {
@@ -72,7 +75,9 @@ public final class GossipVerticle extends VerticleBase {
             vertx, options, listener, userState, new MonotonicClock(), new SocketAndTimer(vertx));
     listeners.forEach(node::listen);
     listener.answerThrough(node);
-    door = new BusDoor(vertx, bus, addresses, node);
+    recovery = new RecoveryRequests(context, addresses, node);
+    node.listen(recovery);
+    door = new BusDoor(vertx, bus, addresses, node, recovery);
     return AtEnd.unlessReached(context, open(bus, addresses));
   }
 
@@ -93,6 +98,14 @@ public final class GossipVerticle extends VerticleBase {
   @Override
   public Future<?> stop() {
     return node.leave().eventually(door::close);
+  }
+
+  /**
+   * Sets the code that executes {@code gossip.recover} on this member. The cluster manager calls
+   * this after deployment; applications use {@code GossipClient.recover()}.
+   */
+  public void recoveryHandler(Supplier<Future<Recovery>> handler) {
+    recovery.handler(handler);
   }
 
   /** The port listened on, UDP and TCP alike; 0 before the start. */

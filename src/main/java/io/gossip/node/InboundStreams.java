@@ -1,6 +1,7 @@
 package io.gossip.node;
 
 import io.gossip.member.MemberAddress;
+import io.gossip.member.QuorumStatus;
 import io.gossip.message.ErrorReply;
 import io.gossip.message.GossipMessage;
 import io.gossip.wire.DecodeException;
@@ -13,6 +14,7 @@ import io.vertx.core.internal.net.NetSocketInternal;
 import io.vertx.core.net.NetSocket;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.function.Supplier;
 
 /**
  * Streams that others open: one request each, answered and closed by us, all within one deadline,
@@ -66,14 +68,15 @@ final class InboundStreams {
       Answerer answerer,
       StreamCodec codec,
       Counters counters,
-      ForeignSources foreign) {
+      ForeignSources foreign,
+      Supplier<QuorumStatus> quorum) {
     this.vertx = vertx;
     this.timeoutMillis = timeoutMillis;
     this.answerer = answerer;
     this.codec = codec;
     this.counters = counters;
     this.foreign = foreign;
-    calls = new CallBack(vertx, this::reply);
+    calls = new CallBack(vertx, this::reply, quorum);
     messagesIn = new Kinds(counters, "streams.in.");
     messagesOut = new Kinds(counters, "streams.replied.");
   }

@@ -3,6 +3,7 @@ package io.gossip.node;
 import io.gossip.bus.EventHeard;
 import io.gossip.bus.ForeignTraffic;
 import io.gossip.bus.MessageHeard;
+import io.gossip.bus.Recovery;
 import io.gossip.member.MemberAddress;
 import io.gossip.member.MemberEvent;
 import io.gossip.member.PartitionNews;
@@ -71,5 +72,10 @@ final class Listeners implements NodeListener {
   @Override
   public void delivered(MessageHeard message) {
     each(listener -> listener.delivered(message));
+  }
+
+  @Override
+  public void recovered(Recovery recovery) {
+    each(listener -> listener.recovered(recovery));
   }
 }

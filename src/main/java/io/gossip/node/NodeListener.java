@@ -3,6 +3,7 @@ package io.gossip.node;
 import io.gossip.bus.EventHeard;
 import io.gossip.bus.ForeignTraffic;
 import io.gossip.bus.MessageHeard;
+import io.gossip.bus.Recovery;
 import io.gossip.member.MemberAddress;
 import io.gossip.member.MemberEvent;
 import io.gossip.member.PartitionNews;
@@ -42,4 +43,7 @@ public interface NodeListener {
 
   /** A user message came in. */
   default void delivered(MessageHeard message) {}
+
+  /** Maps, locks and counters were recovered from a lost Raft quorum. */
+  default void recovered(Recovery recovery) {}
 }

@@ -33,7 +33,8 @@ record NodeParts(
     Timings timings,
     AddressMirror mirror,
     GroupLog log,
-    Testimonies testimonies) {
+    Testimonies testimonies,
+    QuorumReports quorum) {
 
   private static final Logger LOG = LoggerFactory.getLogger(GossipNode.class);
 
@@ -49,7 +50,9 @@ record NodeParts(
       UserState userState) {
     Counters counters = new Counters();
     Faults faults = new Faults(counters);
-    NodeListener listener = new Listeners(listeners, faults);
+    NodeListener application = new Listeners(listeners, faults);
+    QuorumReports quorum = new QuorumReports(clock.now(), application);
+    NodeListener listener = new Listeners(List.of(quorum, application), faults);
     PeerInputs inputs = new PeerInputs(clock, faults, counters);
     WireOptions wire = keys.wire(options);
     ForeignSources foreign =
@@ -64,7 +67,7 @@ record NodeParts(
         faults,
         inputs,
         new PacketDoor(inputs, new PacketCodec(wire), counters, foreign),
-        new InboundStreams(vertx, timeout, inputs, streams, counters, foreign),
+        new InboundStreams(vertx, timeout, inputs, streams, counters, foreign, quorum::status),
         new OutboundStreams(vertx, timeout, inputs, streams, counters, foreign),
         new WatchStreams(vertx, timeout, inputs, streams, counters),
         new WakeupQueue(
@@ -86,7 +89,8 @@ record NodeParts(
         timings,
         new AddressMirror(),
         new GroupLog(vertx, LOG::info),
-        new Testimonies());
+        new Testimonies(),
+        quorum);
   }
 
   /** Nothing comes in and nothing goes out any more; the ports stay to be closed. */

@@ -1,6 +1,7 @@
 package io.gossip.node;
 
 import io.gossip.bus.OthersAnswer;
+import io.gossip.bus.QuorumLoss;
 import io.gossip.bus.WatchesAnswer;
 import io.gossip.member.Bytes;
 import io.gossip.member.HostAndPort;
@@ -26,6 +27,7 @@ import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -258,13 +260,18 @@ final class RunningPeer {
     if (!problems.isEmpty()) {
       stats.put("problems", problems);
     }
-    return stats
+    stats
         .put("mirror", parts.mirror().toJson(advertised))
         .put("counters", parts.counters().toJson().put("user-events.missed", peer.missedEvents()))
         .put("gauges", gauges)
         .put("histograms", parts.timings().toJson())
         .put("agreement", agreement())
         .put("foreign", parts.foreign().toJson());
+    return parts.quorum().addTo(stats);
+  }
+
+  Optional<QuorumLoss> quorumLoss() {
+    return parts.quorum().loss();
   }
 
   /** As {@code schema/agreement.json} describes it. */

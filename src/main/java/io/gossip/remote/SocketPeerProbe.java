@@ -2,6 +2,7 @@ package io.gossip.remote;
 
 import io.gossip.member.HostAndPort;
 import io.gossip.member.MemberAddress;
+import io.gossip.member.QuorumStatus;
 import io.gossip.message.Ack;
 import io.gossip.message.Announcement;
 import io.gossip.message.Announcement.CallAsked;
@@ -126,7 +127,17 @@ final class SocketPeerProbe implements PeerProbe {
     Called called = answer instanceof Ack ack ? ack.announcement().field(Called.class) : null;
     return called == null
         ? new CalledBack(false, false, 0)
-        : new CalledBack(true, called.reached(), called.clock() - System.currentTimeMillis());
+        : new CalledBack(
+            true, called.reached(), called.clock() - System.currentTimeMillis(), quorum(answer));
+  }
+
+  private static QuorumStatus quorum(GossipMessage answer) {
+    Announcement.Quorum quorum =
+        answer instanceof Ack ack ? ack.announcement().field(Announcement.Quorum.class) : null;
+    if (quorum == null) {
+      return QuorumStatus.UNKNOWN;
+    }
+    return quorum.available() ? QuorumStatus.AVAILABLE : QuorumStatus.LOST;
   }
 
   @Override

@@ -4,6 +4,8 @@ import io.gossip.bus.Addresses;
 import io.gossip.bus.EventHeard;
 import io.gossip.bus.MessageHeard;
 import io.gossip.bus.QueryHeard;
+import io.gossip.bus.QuorumLoss;
+import io.gossip.bus.Recovery;
 import io.gossip.bus.StateJson;
 import io.gossip.member.Bytes;
 import io.gossip.member.Member;
@@ -135,6 +137,21 @@ public final class FakeGossip {
           peer.state().restart(SELF);
           return SELF;
         });
+  }
+
+  /**
+   * Reports a lost Raft quorum in the statistics until the application or the test recovers. Vert.x
+   * shared data is not affected.
+   *
+   * @param missing the unreachable voters, at least one
+   */
+  public QuorumLoss loseQuorum(String... missing) {
+    return peer.locked(() -> peer.loseQuorum(List.of(missing)));
+  }
+
+  /** Simulates an automatic recovery from a lost Raft quorum. */
+  public Recovery recover() {
+    return peer.locked(peer::recover);
   }
 
   /** A member sends a user event. */

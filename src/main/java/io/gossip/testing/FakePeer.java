@@ -16,6 +16,8 @@ import io.gossip.bus.OthersAnswer;
 import io.gossip.bus.QueryAnswers;
 import io.gossip.bus.QueryHeard;
 import io.gossip.bus.QueryRequest;
+import io.gossip.bus.QuorumLoss;
+import io.gossip.bus.Recovery;
 import io.gossip.bus.Requests;
 import io.gossip.bus.RttRequest;
 import io.gossip.bus.StateGetRequest;
@@ -44,6 +46,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.UUID;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
@@ -88,6 +91,7 @@ final class FakePeer {
       new LinkedHashMap<>();
 
   private long lamport;
+  private Optional<QuorumLoss> quorumLoss = Optional.empty();
 
   FakePeer(Vertx vertx, Addresses addresses, String self) {
     this.vertx = vertx;
@@ -118,6 +122,7 @@ final class FakePeer {
         addresses.consumers(),
         body -> ConsumersAnswer.of(StateRequests.consumers(body), List.of(), List.of()));
     serve(addresses.forceLeave(), this::forceLeave);
+    serve(addresses.recover(), body -> nothing(body, this::recoverOnRequest));
     serve(addresses.rtt(), this::rtt);
   }
 
@@ -290,11 +295,41 @@ final class FakePeer {
   }
 
   private JsonObject stats() {
-    return new JsonObject()
-        .put("counters", new JsonObject())
-        .put("gauges", new JsonObject().put("members.alive", members.present().size()))
-        .put("histograms", new JsonObject())
-        .put("agreement", agreement());
+    JsonObject stats =
+        new JsonObject()
+            .put("counters", new JsonObject())
+            .put("gauges", new JsonObject().put("members.alive", members.present().size()))
+            .put("histograms", new JsonObject())
+            .put("agreement", agreement());
+    quorumLoss.ifPresent(loss -> loss.addTo(stats));
+    return stats;
+  }
+
+  QuorumLoss loseQuorum(List<String> missing) {
+    if (missing.isEmpty()) {
+      throw new IllegalArgumentException("missing must name at least one voter, was empty");
+    }
+    List<String> voters = new ArrayList<>(missing);
+    voters.add(self);
+    QuorumLoss loss =
+        new QuorumLoss(self, voters, missing, "no majority of the voters is reachable");
+    quorumLoss = Optional.of(loss);
+    return loss;
+  }
+
+  Recovery recover() {
+    quorumLoss = Optional.empty();
+    Recovery recovery =
+        new Recovery(UUID.randomUUID().toString(), System.currentTimeMillis(), self);
+    bus.publish(addresses.recovery(), recovery.toJson());
+    return recovery;
+  }
+
+  private JsonObject recoverOnRequest() {
+    if (quorumLoss.isEmpty()) {
+      throw Recovery.notNeeded();
+    }
+    return recover().toJson();
   }
 
   private static JsonObject agreement() {

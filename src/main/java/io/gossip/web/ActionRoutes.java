@@ -42,6 +42,7 @@ final class ActionRoutes {
         .handler(RequestBodies.upTo(MAX_BODY_BYTES))
         .handler(new QueryRoute(peer));
     forOwner(router, api + "/force-leave", (rc, body) -> peer.forceLeave(body));
+    forOwner(router, api + "/recover", (rc, body) -> peer.recover(body));
     action(router, api + "/state/delete", peer::stateDelete);
     answer(
         guard.guard(router.post(api + "/state/set")),
@@ -59,7 +60,7 @@ final class ActionRoutes {
     answer(guard.guard(router.post(path)), MAX_BODY_BYTES, (rc, body) -> command.apply(body));
   }
 
-  /** What takes others out of the group, or lets them in. */
+  /** An action that needs the owner token or the admin role. */
   private void forOwner(
       Router router,
       String path,

@@ -3,6 +3,7 @@ package io.gossip.web;
 import io.gossip.bus.AuditEntry;
 import io.gossip.bus.FailureCode;
 import io.gossip.bus.FilmRequest;
+import io.gossip.bus.Recovery;
 import io.vertx.core.Future;
 import io.vertx.core.eventbus.ReplyException;
 import io.vertx.core.json.JsonArray;
@@ -46,6 +47,24 @@ final class AuditTrail implements Consumer<AuditEntry> {
     guard
         .guardRecord(router.get(api + "/audit"))
         .handler(rc -> PeerRoutes.answer(rc, ActionRoutes.run(rc, (asked, body) -> told(asked))));
+    router
+        .get(api + "/recoveries")
+        .handler(
+            rc ->
+                PeerRoutes.answer(
+                    rc,
+                    Future.succeededFuture(rc).compose(this::told).map(AuditTrail::recoveries)));
+  }
+
+  /** These entries name no user, so every reader may see them. */
+  private static JsonObject recoveries(JsonObject all) {
+    JsonArray entries = new JsonArray();
+    for (Object entry : all.getJsonArray("entries")) {
+      if (AuditEntry.of(entry).action().equals(Recovery.ACTION)) {
+        entries.add(entry);
+      }
+    }
+    return new JsonObject().put("entries", entries);
   }
 
   private Future<JsonObject> told(RoutingContext rc) {

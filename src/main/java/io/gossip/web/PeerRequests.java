@@ -107,6 +107,10 @@ final class PeerRequests {
     return bus.request(addresses.eventsSend(), body);
   }
 
+  Future<JsonObject> recover(JsonObject body) {
+    return bus.request(addresses.recover(), body);
+  }
+
   Future<JsonObject> forceLeave(JsonObject body) {
     return bus.request(addresses.forceLeave(), body);
   }

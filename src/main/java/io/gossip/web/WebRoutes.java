@@ -104,6 +104,7 @@ final class WebRoutes {
     streams.start(watch);
     bus.listen(addresses.events(), event -> streams.note("user-event", event));
     bus.listen(addresses.partition(), streams::parted);
+    bus.listen(addresses.recovery(), recovery -> streams.note("recovery", recovery));
     bus.listen(addresses.foreign(), packets -> streams.pass("foreign", packets));
     bus.listen(
         addresses.conflict(),

@@ -33,6 +33,7 @@ final class AnnouncementCodec {
   static final int SEEN_AT = 31;
   static final int CALL_ASKED = 32;
   static final int CALLED = 33;
+  static final int QUORUM = 34;
   static final int SIGNATURE = 40;
   static final int SIGNATURE_ASKED = 41;
   static final int REFUSAL_ASKED = 12;
@@ -113,6 +114,10 @@ final class AnnouncementCodec {
       new VarWriter(out).number(called.clock());
       out.octet(called.reached() ? 1 : 0);
       return CALLED;
+    }
+    if (field instanceof Announcement.Quorum quorum) {
+      out.octet(quorum.available() ? 1 : 0);
+      return QUORUM;
     }
     if (field instanceof Signature signature) {
       out.octet(signature.sense().number()).plain(signature.key());

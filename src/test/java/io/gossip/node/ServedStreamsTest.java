@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gossip.member.Bytes;
 import io.gossip.member.MemberAddress;
+import io.gossip.member.QuorumStatus;
 import io.gossip.message.Ack;
 import io.gossip.message.Announcement;
 import io.gossip.message.GossipMessage;
@@ -61,7 +62,8 @@ class ServedStreamsTest implements InboundStreams.Answerer {
             this,
             CODEC,
             counters,
-            new ForeignSources(new MonotonicClock(), counters, "", traffic -> {}));
+            new ForeignSources(new MonotonicClock(), counters, "", traffic -> {}),
+            () -> QuorumStatus.UNKNOWN);
     NetServer server = vertx.createNetServer().connectHandler(streams::accept);
     Future<NetServer> listening =
         Future.future(p -> loop.runOnContext(on -> server.listen(0, "127.0.0.1").onComplete(p)));

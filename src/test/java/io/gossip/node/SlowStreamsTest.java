@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gossip.member.Bytes;
 import io.gossip.member.MemberAddress;
+import io.gossip.member.QuorumStatus;
 import io.gossip.message.GossipMessage;
 import io.gossip.message.PushPull;
 import io.gossip.message.UserMessage;
@@ -74,7 +75,8 @@ class SlowStreamsTest {
             answerer,
             CODEC,
             counters,
-            new ForeignSources(new MonotonicClock(), counters, "", traffic -> {}));
+            new ForeignSources(new MonotonicClock(), counters, "", traffic -> {}),
+            () -> QuorumStatus.UNKNOWN);
     NetServer server = vertx.createNetServer().connectHandler(socket -> streams.accept(socket));
     Future<NetServer> listening =
         Future.future(p -> loop.runOnContext(on -> server.listen(0, "127.0.0.1").onComplete(p)));

@@ -2,12 +2,14 @@ package io.gossip.testing;
 
 import static io.gossip.Futures.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gossip.bus.KeysAnswer;
 import io.gossip.bus.QueryAnswers;
 import io.gossip.bus.QueryRequest;
+import io.gossip.bus.Recovery;
 import io.gossip.bus.Schemas;
 import io.gossip.client.GossipClient;
 import io.gossip.client.LiveGroup;
@@ -58,6 +60,22 @@ class FakeGossipTest {
     List<String> fromPeer =
         transcript(client(FakeGossip.SELF), new RealCluster(peers, peer.actualPort()));
     assertEquals(String.join("\n", fromPeer), String.join("\n", fromFake));
+  }
+
+  @Test
+  void simulatesQuorumLossAndRecovery() throws Exception {
+    FakeGossip fake = FakeGossip.create(vertx);
+    BlockingQueue<Recovery> events = new LinkedBlockingQueue<>();
+    client.onRecovery(events::add);
+    assertThrows(IllegalArgumentException.class, fake::loseQuorum);
+    fake.loseQuorum("b", "c");
+    JsonObject stats = await(client.stats());
+    Schemas.assertValid("stats", stats);
+    assertEquals(1, stats.getJsonArray("problems").size());
+
+    assertEquals(await(client.recover()), events.poll(20, TimeUnit.SECONDS));
+    assertFalse(await(client.stats()).containsKey("problems"));
+    assertEquals(fake.recover(), events.poll(20, TimeUnit.SECONDS));
   }
 
   /** It is no join: whoever waits for that alone misses the member for ever. */
@@ -222,6 +240,7 @@ class FakeGossipTest {
     said.add(outcome(client.state().delete("nothing")));
     said.add(outcome(client.message(Bytes.ofText("x"), "nobody")));
     said.add(outcome(client.forceLeave("nobody", false)));
+    said.add(outcome(client.recover()));
     said.add(outcome(client.rttMillis("nobody")));
     said.add(outcome(client.watches("nobody")));
     said.add(outcome(client.whyOthers("nobody")));

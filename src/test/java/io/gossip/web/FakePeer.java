@@ -65,6 +65,7 @@ final class FakePeer {
     consumers.add(bus.serve(addresses.query(), body -> said("query", body)));
     consumers.add(bus.serve(addresses.keys(), body -> said("keys", body)));
     consumers.add(bus.serve(addresses.forceLeave(), body -> said("force-leave", body)));
+    consumers.add(bus.serve(addresses.recover(), body -> said("recover", body)));
     consumers.add(bus.serve(addresses.rtt(), this::rtt));
     consumers.add(bus.serve(addresses.watches(), body -> said("watches", body)));
     consumers.add(bus.serve(addresses.whyOthers(), body -> said("why-others", body)));

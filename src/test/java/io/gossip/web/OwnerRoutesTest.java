@@ -28,7 +28,7 @@ import org.junit.jupiter.api.Timeout;
 @Timeout(60)
 class OwnerRoutesTest {
   private static final List<String> POSTS =
-      List.of("keys/list", "keys/install", "keys/use", "keys/remove", "force-leave");
+      List.of("keys/list", "keys/install", "keys/use", "keys/remove", "force-leave", "recover");
 
   private final Vertx vertx = Vertx.vertx();
   private FakePeer peer;

@@ -320,8 +320,8 @@ class PagesIT extends NineOnThePage {
     JsonArray missing = new JsonArray().add("api-1").add("api-5");
     peer.stats(FakePeer.stats().put("voting", voting.copy().put("missing", missing)));
     look.at("");
-    assertThat(look.find(".health")).containsText("Maps, locks and counters wait for a majority");
-    assertThat(look.find(".health")).containsText("2 of 3 voters are away");
+    assertThat(look.find(".health")).containsText("Quorum lost");
+    assertThat(look.find(".health")).containsText("2 of 3 Raft voters are unreachable");
   }
 
   @Test

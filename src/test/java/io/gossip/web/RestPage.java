@@ -76,7 +76,7 @@ final class RestPage {
       |`partition`
       |What the peer publishes on `gossip.partition`; told again to who comes while one lasts.
 
-      |`user-event`, `conflict`, `foreign`
+      |`user-event`, `conflict`, `foreign`, `recovery`
       |What the peer publishes on the bus under that meaning. They have no id: what a client misses does not come
       again.
       |===

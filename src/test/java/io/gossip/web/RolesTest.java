@@ -32,7 +32,7 @@ class RolesTest {
       List.of("members", "events", "stats", "state", "samples", "film", "openapi.json", "rtts");
 
   private static final List<String> FOR_ADMINS =
-      List.of("keys/install", "keys/use", "keys/remove", "force-leave");
+      List.of("keys/install", "keys/use", "keys/remove", "force-leave", "recover");
 
   @TempDir private Path folder;
   private final Vertx vertx = Vertx.vertx();

@@ -31,7 +31,7 @@ public final class AgentApi {
   private static final String TOKEN_FILE = "tokenFile";
 
   /** What an agent takes only from the user who runs it, unless people log in. */
-  private static final Pattern OWNERS = Pattern.compile("(keys|force-leave)\\b");
+  private static final Pattern OWNERS = Pattern.compile("(keys|force-leave|recover)\\b");
 
   private static final int UNAUTHORIZED = 401;
   private static final String ROOT = "/api/v1/";

@@ -1,13 +1,18 @@
 package io.gossip.cli.doctor;
 
 import io.gossip.member.MemberAddress;
+import io.gossip.member.QuorumStatus;
 import io.gossip.remote.CalledBack;
 import io.gossip.remote.PeerProbe;
 
-/** Whether the peer reaches this host over TCP, and what time it has; only our own peers say. */
+/**
+ * Whether the peer reaches this host over TCP, its time and its Raft quorum; only our own peers
+ * say.
+ */
 final class CallBackCheck {
   private static final String BACK = "tcp-back";
   private static final String CLOCK = "clock";
+  private static final String QUORUM = "quorum";
 
   /** Times of events and maintenances read odd from here on. */
   private static final long BAD_MILLIS = 2_000;
@@ -43,8 +48,20 @@ final class CallBackCheck {
     }
     if (call.done() && call.value().answered()) {
       clock(call.value().clockAheadMillis());
+      quorum(call.value().quorum());
     } else {
       findings.unknown(CLOCK, "the peer does not tell its time");
+    }
+  }
+
+  private void quorum(QuorumStatus status) {
+    if (status == QuorumStatus.AVAILABLE) {
+      findings.ok(QUORUM, "no node reports a lost Raft quorum");
+    } else if (status == QuorumStatus.LOST) {
+      findings.failed(
+          QUORUM,
+          "the Raft quorum is lost: maps, locks and counters are unavailable",
+          "Reconnect the unreachable voters; 'gossip top' lists them. If they are permanently down, run 'gossip recover'. The latest writes may be lost.");
     }
   }
 

@@ -1,5 +1,6 @@
 package io.gossip.cli.top;
 
+import io.gossip.bus.QuorumLoss;
 import io.gossip.cli.common.MemberTable;
 import io.gossip.member.Printable;
 import io.vertx.core.json.JsonArray;
@@ -92,7 +93,7 @@ final class TopFrame {
             shot.gauge("queue"),
             shot.packetsPerSecond(),
             shot.bytesPerSecond() / 1_000));
-    line(shot.problem().isEmpty() ? "" : "NO ANSWER: " + shot.problem());
+    status();
     int events = Math.min(shot.events().size(), whole ? MOST_EVENTS : (height - 8) / 3);
     table(
         whole ? shot.members().size() : height - lines.size() - 2 - events - (events > 0 ? 1 : 0));
@@ -101,6 +102,21 @@ final class TopFrame {
       shot.events().stream().skip(shot.events().size() - events).forEach(this::event);
     }
     line(footer());
+  }
+
+  /** One line for the most urgent problem; empty if there is none. */
+  private void status() {
+    JsonArray problems = shot.stats().getJsonArray("problems", new JsonArray());
+    if (!shot.problem().isEmpty()) {
+      line("NO ANSWER: " + shot.problem());
+    } else if (shot.stats().getValue(QuorumLoss.FIELD) instanceof JsonObject loss) {
+      coloured(
+          "QUORUM LOST (see gossip recover --help), unreachable voters: "
+              + String.join(", ", QuorumLoss.ofJson(loss).missing()),
+          "failed");
+    } else {
+      line(problems.isEmpty() ? "" : "PROBLEM: " + problems.getString(0));
+    }
   }
 
   private void counts() {

@@ -72,6 +72,7 @@ final class GossipRelay extends VerticleBase {
         of.stateList(),
         of.keys(),
         of.forceLeave(),
+        of.recover(),
         of.rtt());
   }
 
@@ -82,6 +83,7 @@ final class GossipRelay extends VerticleBase {
         of.conflict(),
         of.partition(),
         of.foreign(),
+        of.recovery(),
         of.events(),
         of.messages(),
         of.state());

@@ -1,6 +1,8 @@
 package io.gossip.integration.cluster;
 
 import io.gossip.bus.Addresses;
+import io.gossip.bus.Recovery;
+import io.gossip.bus.VertxNode;
 import io.gossip.member.Bytes;
 import io.gossip.node.GossipNode;
 import io.gossip.node.GossipOptions;
@@ -34,9 +36,6 @@ final class InnerPeer {
   /** For the store's queries and for names that the system looks up. */
   private static final int WORKERS = 2;
 
-  /** Nodes that start together look for each other often at first; then the pauses double. */
-  private static final long FIRST_PAUSE_MILLIS = 100;
-
   private final GossipClusterOptions options;
   private final Vertx vertx;
   private final Context context;
@@ -60,7 +59,7 @@ final class InnerPeer {
     this.context = vertx.getOrCreateContext();
     GossipOptions gossip = new GossipOptions(options.getGossip());
     if (gossip.getRejoinMinMillis() == null) {
-      gossip.setRejoinMinMillis(FIRST_PAUSE_MILLIS);
+      gossip.setRejoinMinMillis(VertxNode.REJOIN_MIN_MILLIS);
     }
     this.peer = new GossipVerticle(gossip, listeners);
   }
@@ -142,6 +141,11 @@ final class InnerPeer {
       done.fail(new IllegalStateException("This node has left its cluster", closed));
     }
     return done.future();
+  }
+
+  /** Runs the handler on the peer's event loop for each {@code gossip.recover} request. */
+  void recoveryHandler(Supplier<Future<Recovery>> handler) {
+    peer.recoveryHandler(() -> call(handler));
   }
 
   GossipClusterOptions options() {

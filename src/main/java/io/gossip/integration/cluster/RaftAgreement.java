@@ -119,7 +119,7 @@ final class RaftAgreement implements Agreement {
           Consensus started = host.inUse();
           GroupView group = started == null ? null : started.group();
           if (started != null && group != null) {
-            Voting.add(stats, started, group, host.nodes());
+            Voting.add(stats, started, group, host);
           }
           return Future.succeededFuture(stats);
         });

@@ -2,8 +2,10 @@ package io.gossip.integration.cluster;
 
 import io.gossip.bus.ClusterMessage;
 import io.gossip.bus.MessageHeard;
+import io.gossip.bus.RecoverMessage;
 import io.gossip.bus.VertxNode;
 import io.gossip.integration.cluster.raft.Consensus;
+import io.gossip.integration.cluster.raft.Group;
 import io.gossip.integration.cluster.raft.Host;
 import io.gossip.integration.cluster.raft.Parts;
 import io.gossip.integration.cluster.raft.Settings;
@@ -14,6 +16,7 @@ import io.gossip.node.NodeListener;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -27,7 +30,7 @@ import org.slf4j.LoggerFactory;
  */
 final class RaftHost implements Host, NodeListener {
   private static final Logger LOG = LoggerFactory.getLogger(GossipClusterManager.class);
-  private static final String KEY = StateEntry.CLUSTER + "voters";
+  private static final String KEY = VertxNode.VOTERS_KEY;
 
   /** Whether the optional dependency is there. */
   static final boolean ENGINE = engine();
@@ -39,6 +42,7 @@ final class RaftHost implements Host, NodeListener {
   private final Map<String, Bytes> told = new HashMap<>();
   private @Nullable InnerPeer peer;
   private @Nullable Consensus consensus;
+  private @Nullable QuorumReporter reporter;
   private boolean leaving;
   private String self = "";
 
@@ -60,6 +64,10 @@ final class RaftHost implements Host, NodeListener {
   void joined(InnerPeer joined, String id) {
     peer = joined;
     self = id;
+    if (ENGINE) {
+      reporter = new QuorumReporter(joined, this);
+      reporter.start();
+    }
   }
 
   /** Starts it with the first use; on the peer's event loop. */
@@ -121,7 +129,9 @@ final class RaftHost implements Host, NodeListener {
 
   @Override
   public void delivered(MessageHeard message) {
-    if (peer == null || !ClusterMessage.is(message.payload())) {
+    if (peer == null
+        || !ClusterMessage.is(message.payload())
+        || RecoverMessage.is(message.payload())) {
       return;
     }
     if (leaving && consensus == null) {
@@ -203,6 +213,11 @@ final class RaftHost implements Host, NodeListener {
     peer()
         .write(Map.of(KEY, group))
         .onFailure(problem -> LOG.debug("cannot tell who votes: {}", problem.getMessage()));
+  }
+
+  @Override
+  public void recovered(Group next) {
+    Objects.requireNonNull(reporter).recovered(next);
   }
 
   @Override

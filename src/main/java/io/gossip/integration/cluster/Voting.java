@@ -1,5 +1,6 @@
 package io.gossip.integration.cluster;
 
+import io.gossip.bus.QuorumLoss;
 import io.gossip.bus.VertxNode;
 import io.gossip.integration.cluster.raft.Consensus;
 import io.gossip.integration.cluster.raft.GroupView;
@@ -7,12 +8,13 @@ import io.gossip.integration.cluster.raft.Tenure;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** Who decides about maps, locks and counters, as {@code gossip.stats} and metrics tell it. */
 final class Voting {
   private Voting() {}
 
-  static void add(JsonObject stats, Consensus consensus, GroupView group, List<String> nodes) {
+  static void add(JsonObject stats, Consensus consensus, GroupView group, RaftHost host) {
     JsonArray locks = new JsonArray();
     for (Consensus.Taken each : consensus.taken()) {
       locks.add(
@@ -22,42 +24,55 @@ final class Voting {
               .put("fence", each.fence())
               .put("since", each.since()));
     }
-    List<String> missing =
-        group.voterNodes().stream().filter(node -> !nodes.contains(node)).toList();
+    List<String> missing = missing(group, host);
+    QuorumLoss loss = loss(consensus, host);
+    boolean hasLeader = loss == null && host.nodes().contains(group.leader());
     Tenure tenure = consensus.tenure();
     JsonObject voting =
         new JsonObject()
-            .put("leader", VertxNode.member(group.leader()))
-            .put("leaderSince", tenure.leads())
+            .put("leader", hasLeader ? VertxNode.member(group.leader()) : "")
+            .put("leaderSince", hasLeader ? tenure.leads() : 0)
             .put("term", group.term())
-            .put("voters", members(group.voterNodes()))
+            .put("voters", new JsonArray(members(group.voterNodes())))
             .put("votersSince", new JsonArray(List.copyOf(tenure.votes().values())))
-            .put("missing", members(missing))
+            .put("missing", new JsonArray(missing))
             .put("locks", locks);
     if (consensus.snapshotAt() > 0) {
       voting.put("snapshotAt", consensus.snapshotAt());
     }
     stats.put("voting", voting);
-    String problem = consensus.problem();
-    if (problem != null) {
-      stats.put(
-          "problems",
-          stats
-              .getJsonArray("problems", new JsonArray())
-              .copy()
-              .add("Maps, locks and counters are unavailable: " + problem));
+    if (loss != null && !stats.containsKey(QuorumLoss.FIELD)) {
+      loss.addTo(stats);
     }
     stats
         .getJsonObject("gauges")
         .put("voting.voters", group.voters().size())
         .put("voting.missing", missing.size())
-        .put("voting.quorum", problem == null ? 1 : 0)
+        .put("voting.quorum", loss == null ? 1 : 0)
         .put("voting.recoveries", group.group().succession() - 1)
         .put("voting.term", group.term())
         .put("voting.locks", locks.size());
   }
 
-  private static JsonArray members(List<String> nodes) {
-    return new JsonArray(nodes.stream().map(VertxNode::member).toList());
+  /** Returns {@code null} unless this node has lost the quorum. */
+  static @Nullable QuorumLoss loss(Consensus consensus, RaftHost host) {
+    GroupView view = consensus.effectiveView();
+    String problem = consensus.problem();
+    return view == null || problem == null
+        ? null
+        : new QuorumLoss(
+            VertxNode.member(host.self()),
+            members(view.voterNodes()),
+            missing(view, host),
+            problem);
+  }
+
+  private static List<String> missing(GroupView view, RaftHost host) {
+    return members(
+        view.voterNodes().stream().filter(node -> !host.nodes().contains(node)).toList());
+  }
+
+  private static List<String> members(List<String> nodes) {
+    return nodes.stream().map(VertxNode::member).toList();
   }
 }

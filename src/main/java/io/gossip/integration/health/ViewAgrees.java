@@ -16,7 +16,9 @@ import java.util.concurrent.atomic.AtomicInteger;
  * A procedure for {@code HealthChecks}: the peer answers, stands in its group, says that its view
  * can be relied on, and the members that tell what they hold (those of this project) hold the same.
  * Views differ for a moment after each change; only who differs at several checks in a row is
- * unhealthy. The data names the reason, or who differs.
+ * unhealthy. The data names the reason, or who differs. It also lists {@code problems}, such as a
+ * lost Raft quorum. These do not fail the check, because restarting the node could destroy the last
+ * copy of the data.
  *
  * <p>Use one object for each {@code HealthChecks}; safe from any thread.
  */
@@ -54,7 +56,7 @@ public final class ViewAgrees implements Handler<Promise<Status>> {
   public void handle(Promise<Status> check) {
     client
         .members()
-        .compose(list -> client.stats().map(stats -> status(list, stats)))
+        .compose(list -> client.stats().map(stats -> withProblems(status(list, stats), stats)))
         .otherwise(why -> Status.KO(reason(String.valueOf(why.getMessage()))))
         .onComplete(check);
   }
@@ -80,6 +82,13 @@ public final class ViewAgrees implements Handler<Promise<Status>> {
                 list.members().stream().map(Member::state).filter(s -> s.present()).count())
             .put("differing", differing);
     return inARow > patience ? Status.KO(data) : Status.OK(data);
+  }
+
+  private static Status withProblems(Status status, JsonObject stats) {
+    if (stats.containsKey("problems")) {
+      status.getData().put("problems", stats.getJsonArray("problems"));
+    }
+    return status;
   }
 
   private static JsonObject reason(String text) {

@@ -1,0 +1,53 @@
+package io.gossip.bus;
+
+import io.gossip.member.StateEntry;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
+import java.util.List;
+
+/**
+ * A clustered node's report that it cannot reach a majority of the Raft voters.
+ *
+ * @param reportedBy the member name of that node
+ * @param voters the member names of all voters
+ * @param missing the voters that it cannot reach
+ * @param reason the cause and the remedy
+ */
+public record QuorumLoss(
+    String reportedBy, List<String> voters, List<String> missing, String reason) {
+  /** The state key that holds the report for as long as the quorum is lost. */
+  public static final String KEY = StateEntry.CLUSTER + "quorum-loss";
+
+  /** The field of {@code gossip.stats} that holds the report. */
+  public static final String FIELD = "quorumLoss";
+
+  public QuorumLoss {
+    voters = List.copyOf(voters);
+    missing = List.copyOf(missing);
+  }
+
+  /** Reads a report and ignores unknown fields. */
+  public static QuorumLoss ofJson(JsonObject json) {
+    Fields fields = Fields.of(json);
+    return new QuorumLoss(
+        fields.text("reportedBy"),
+        fields.array("voters").stream().map(String::valueOf).toList(),
+        fields.array("missing").stream().map(String::valueOf).toList(),
+        fields.text("reason"));
+  }
+
+  /** Adds this report, its problem and its gauge to a reply of {@code gossip.stats}. */
+  public void addTo(JsonObject stats) {
+    JsonArray problems = stats.getJsonArray("problems", new JsonArray()).copy();
+    stats.put("problems", problems.add("Maps, locks and counters are unavailable: " + reason));
+    stats.put(FIELD, toJson()).getJsonObject("gauges").put("voting.quorum", 0);
+  }
+
+  public JsonObject toJson() {
+    return new JsonObject()
+        .put("reportedBy", reportedBy)
+        .put("voters", new JsonArray(voters))
+        .put("missing", new JsonArray(missing))
+        .put("reason", reason);
+  }
+}

@@ -1,0 +1,11 @@
+package io.gossip.member;
+
+/** What a member knows about the Raft quorum of the clustered Vert.x nodes. */
+public enum QuorumStatus {
+  /** No reachable node is known to use Raft. */
+  UNKNOWN,
+  /** Raft is in use, and no reachable node reports a lost quorum. */
+  AVAILABLE,
+  /** A reachable node reports a lost quorum. */
+  LOST
+}

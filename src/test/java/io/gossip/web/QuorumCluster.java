@@ -1,0 +1,104 @@
+package io.gossip.web;
+
+import io.gossip.bus.QuorumLoss;
+import io.gossip.client.GossipClient;
+import io.gossip.integration.cluster.GossipClusterManager;
+import io.gossip.integration.cluster.GossipClusterOptions;
+import io.gossip.integration.cluster.Managers;
+import io.gossip.node.GossipVerticle;
+import io.gossip.node.Waiting;
+import io.gossip.storage.StorageOptions;
+import io.gossip.storage.StorageVerticle;
+import io.vertx.core.Future;
+import io.vertx.core.Vertx;
+import io.vertx.core.VertxOptions;
+import io.vertx.core.eventbus.EventBusOptions;
+import io.vertx.core.json.JsonObject;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
+
+/** Three Raft voters with one map entry, and a plain agent. The agent and node-3 have stores. */
+final class QuorumCluster {
+  final Vertx agent = Vertx.vertx();
+  private final Managers managers = new Managers();
+  private final List<GossipClusterManager> voters = new ArrayList<>();
+  private final List<Vertx> nodes = new ArrayList<>();
+  private int agentPort;
+
+  static <T> T await(Future<T> future) throws Exception {
+    return future.await(60, TimeUnit.SECONDS);
+  }
+
+  static JsonObject awaitStats(Vertx member, Predicate<JsonObject> condition) throws Exception {
+    return Waiting.until(member, 60, GossipClient.create(member)::stats, condition);
+  }
+
+  void start(Path folder, int expectNodes) throws Exception {
+    for (int i = 1; i <= 3; i++) {
+      GossipClusterOptions options = managers.options().setExpectNodes(expectNodes);
+      if (i == 3) {
+        options.setStorage(store(folder, "node.db"));
+      }
+      GossipClusterManager manager = new GossipClusterManager(options);
+      voters.add(manager);
+      nodes.add(
+          await(
+              Vertx.builder()
+                  .with(
+                      new VertxOptions()
+                          .setEventBusOptions(new EventBusOptions().setHost("127.0.0.1")))
+                  .withClusterManager(manager)
+                  .buildClustered()));
+    }
+    await(agent.deployVerticle(new StorageVerticle(store(folder, "agent.db"))));
+    GossipVerticle peer =
+        new GossipVerticle(managers.options().getGossip().setName("agent").setStorage(true));
+    await(agent.deployVerticle(peer));
+    agentPort = peer.actualPort();
+    await(survivor().sharedData().getAsyncMap("m").compose(map -> map.put("k", "v")));
+    // Once the survivor lists this lock, it has applied the earlier write too.
+    await(survivor().sharedData().getLock("barrier"));
+    awaitStats(
+        survivor(),
+        stats -> gauge(stats, "voting.voters") == 3 && gauge(stats, "voting.locks") == 1);
+    awaitStats(agent, stats -> gauge(stats, "voting.quorum") == 1);
+  }
+
+  private static StorageOptions store(Path folder, String file) {
+    return new StorageOptions().setFile(folder.resolve(file).toString());
+  }
+
+  static int gauge(JsonObject stats, String name) {
+    return stats.getJsonObject("gauges").getInteger(name, -1);
+  }
+
+  Vertx survivor() {
+    return nodes.get(2);
+  }
+
+  int agentPort() {
+    return agentPort;
+  }
+
+  /** Crashes node-1 and node-2, and waits until the agent knows of the quorum loss. */
+  void crashMajority() throws Exception {
+    await(Future.all(voters.get(0).peer().close(), voters.get(1).peer().close()));
+    awaitStats(
+        agent, stats -> stats.containsKey(QuorumLoss.FIELD) && gauge(stats, "members.failed") == 2);
+  }
+
+  void crashSurvivor() throws Exception {
+    await(voters.get(2).peer().close());
+  }
+
+  Object read() throws Exception {
+    return await(survivor().sharedData().getAsyncMap("m").compose(map -> map.get("k")));
+  }
+
+  void close() throws Exception {
+    await(Future.join(nodes.stream().map(Vertx::close).toList()).eventually(agent::close));
+  }
+}
