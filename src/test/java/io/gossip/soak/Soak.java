@@ -98,13 +98,18 @@ final class Soak {
     cluster.awaitFaultTolerance();
   }
 
-  /** A rolling update in which every mix of versions has to serve calls. */
+  /**
+   * Follows the manual's upgrade procedure: one node at a time, the leader last, and all voters
+   * present before each step. Every mix of versions has to serve calls.
+   */
   private void upgrade() throws IOException, InterruptedException {
-    NodeProcess leader = cluster.awaitFaultTolerance();
-    Cluster.log("Rolling upgrade, leader %s", leader);
-    for (NodeProcess old : targets(leader)) {
+    List<NodeProcess> old = new ArrayList<>(cluster.nodes());
+    while (!old.isEmpty()) {
+      NodeProcess leader = cluster.awaitFaultTolerance();
+      NodeProcess next = old.remove(old.get(0).equals(leader) ? old.size() - 1 : 0);
+      Cluster.log("Upgrading %s, leader %s", next, leader);
       scaleTo(Cluster.SIZE + 1);
-      stop(List.of(old));
+      stop(List.of(next));
       workload.awaitProgress(cluster.nodes());
     }
     Cluster.log("  upgraded: %s", workload.counts());
