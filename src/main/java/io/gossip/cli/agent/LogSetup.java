@@ -18,6 +18,8 @@ public final class LogSetup {
           "dateTimeFormat", "yyyy-MM-dd'T'HH:mm:ss.SSSXXX",
           "showThreadName", "false",
           "showShortLogName", "true",
+          // Warns on hosts with only loopback; Netty uses the MAC address only in channel IDs.
+          "log.io.netty.util.internal.MacAddressUtil", "error",
           "log.org.flywaydb", "warn",
           // Flyway's package in the packaged jars.
           "log.vertxgossip.shaded.flyway", "warn");
