@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.gossip.interop.InstalledProgram;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -124,6 +125,7 @@ class GossipScriptTest {
   @Test
   @EnabledOnOs(value = OS.LINUX, disabledReason = "needs Linux, as systemd does")
   void theSystemdUnitRebuildsATruncatedArchive() throws Exception {
+    InstalledProgram.assume("cmp");
     String command =
         Files.readString(Path.of("deploy/systemd/gossip.service"))
             .replace("\\\n", " ")
