@@ -32,7 +32,7 @@ class LikelyLeaderTest {
 
   private final Managers managers = new Managers();
   private final BlockingQueue<Optional<Mandate>> news = new LinkedBlockingQueue<>();
-  private Vertx vertx = Vertx.vertx();
+  private final Vertx vertx = Vertx.vertx();
 
   @AfterEach
   void close() throws Exception {
@@ -105,16 +105,20 @@ class LikelyLeaderTest {
     assertThrows(ReplyException.class, () -> key.await(10, TimeUnit.SECONDS), "it still stands");
   }
 
-  /** All nodes of a cluster agree; only they do not answer before the relay is there. */
+  /** Only a Vert.x instance other than the clustered one can be without the relay. */
   @Test
   void whoStandsBeforeTheRelayIsThereIsNotTakenForItByItsName() throws Exception {
-    vertx.close().await(10, TimeUnit.SECONDS);
     GossipClusterManager manager = managers.next();
-    vertx = Managers.start(manager, new VertxOptions()).await(20, TimeUnit.SECONDS);
-    stand();
-    Future<?> nobody = GossipClient.create(vertx).members();
-    assertThrows(ReplyException.class, () -> nobody.await(10, TimeUnit.SECONDS));
-    vertx.deployVerticle(manager.relay()).await(10, TimeUnit.SECONDS);
-    assertInstanceOf(Mandate.Agreed.class, next().orElseThrow());
+    Vertx clustered = Managers.start(manager, new VertxOptions()).await(20, TimeUnit.SECONDS);
+    try {
+      stand();
+      Future<?> nobody = GossipClient.create(vertx).members();
+      assertThrows(ReplyException.class, () -> nobody.await(10, TimeUnit.SECONDS));
+      vertx.deployVerticle(manager.relay()).await(10, TimeUnit.SECONDS);
+      assertInstanceOf(Mandate.Agreed.class, next().orElseThrow());
+      vertx.close().await(20, TimeUnit.SECONDS);
+    } finally {
+      clustered.close().await(20, TimeUnit.SECONDS);
+    }
   }
 }
