@@ -39,7 +39,8 @@ class ClockSetTest {
             LoopbackPeers.quick("late"),
             events::add,
             UserState.NONE,
-            new MonotonicClock(() -> System.currentTimeMillis() - behind.get(), System::nanoTime));
+            new MonotonicClock(() -> System.currentTimeMillis() - behind.get(), System::nanoTime),
+            new GossipVerticle.SocketAndTimer(vertx));
     late.start().await(20, TimeUnit.SECONDS);
     List<String> seeds = List.of("127.0.0.1:" + late.actualPort());
     GossipNode other =
