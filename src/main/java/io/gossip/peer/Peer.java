@@ -402,15 +402,7 @@ public final class Peer {
    * just started knows nobody. One without seeds is the first of its group.
    */
   public String notReady() {
-    if (leaving()) {
-      return "it has left its group";
-    }
-    if (!standing.listed()) {
-      return "others answer it and do not list it as a member";
-    }
-    return config.seeds().isEmpty() || swim.settled()
-        ? ""
-        : "its view is not yet that of its group: no seed has answered, or they still differ";
+    return standing.notReady();
   }
 
   /** What is wrong between this peer and its group, a line each with what comes next. */

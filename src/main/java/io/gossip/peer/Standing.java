@@ -55,7 +55,7 @@ final class Standing {
   private long startedAt;
   private long answeredAt;
   private boolean joined;
-  private boolean listed = true;
+  private @Nullable NotListed refused;
   private @Nullable MemberAddress rival;
   private long rivalAt;
 
@@ -130,7 +130,7 @@ final class Standing {
     if (door.present() <= 1) {
       answeredAt = now; // nobody is there who could have answered
     }
-    listed = swim.notListed(now).isEmpty();
+    refused = swim.notListed(now).orElse(null);
     List<Trouble> troubles = troubles(now);
     if (troubles.isEmpty() && told.isEmpty()) {
       return;
@@ -141,7 +141,7 @@ final class Standing {
       if (!found.containsKey(each.getKey())) {
         told.remove(each.getKey());
         String after =
-            each.getValue().after() + ", after " + seconds(now - each.getValue().since());
+            each.getValue().after() + " (after " + seconds(now - each.getValue().since()) + ")";
         out.problem(new Problem(each.getKey(), after, true));
       }
     }
@@ -153,9 +153,17 @@ final class Standing {
         });
   }
 
-  /** Whether the others had us in their lists when we last looked. */
-  boolean listed() {
-    return listed;
+  /** Why this peer is not ready; empty if it is ready. */
+  String notReady() {
+    if (swim.leaving()) {
+      return "this peer has left the cluster";
+    }
+    if (refused != null) {
+      return refusedBy(refused);
+    }
+    return seeds.isEmpty() || swim.settled()
+        ? ""
+        : "this peer has not synchronized with the cluster yet: no seed has responded, or the views still differ";
   }
 
   /** What is wrong now, the worst first. */
@@ -164,11 +172,11 @@ final class Standing {
     troubles(now).forEach(trouble -> problems.add(trouble.text()));
     if (!partitions.there().isEmpty() && !swim.leaving()) {
       problems.add(
-          "a partition is suspected: no answer from "
+          "a partition is suspected: no response from "
               + names(partitions.there())
               + " for "
               + seconds(now - partitions.since())
-              + "; both sides go on, and meet again as soon as one member reaches another");
+              + ". Both sides keep running and merge automatically when the network recovers");
     }
     return problems;
   }
@@ -186,11 +194,13 @@ final class Standing {
       troubles.add(
           new Trouble(
               "alone",
-              "this peer is on its own: it holds all "
-                  + counts.failed()
-                  + " other members for failed. It tries them and its seeds again at least every "
+              "this peer is isolated: it considers "
+                  + (counts.failed() == 1
+                      ? "the only other member"
+                      : "all " + counts.failed() + " other members")
+                  + " failed. It tries to reconnect at least every "
                   + seconds(rejoinMillis),
-              "this peer is not on its own any more"));
+              "this peer is no longer isolated"));
     } else if (others == 0 && !joined && !seeds.isEmpty() && !swim.settled()) {
       notJoined(now, troubles);
     }
@@ -199,12 +209,12 @@ final class Standing {
       troubles.add(
           new Trouble(
               "name",
-              "another node at "
+              "name conflict: another member at "
                   + rival
-                  + " uses the name "
+                  + " also uses the name "
                   + door.self()
-                  + " too: members may show either of the two. Give one of them another name",
-              "nobody else has used this peer's name for a minute"));
+                  + ". Rename one of them",
+              "the name conflict has not recurred for a minute"));
     }
     unresolved.forEach(
         (seed, misses) -> {
@@ -212,11 +222,11 @@ final class Standing {
             troubles.add(
                 new Trouble(
                     "seed " + seed,
-                    "the seed "
+                    "cannot resolve seed "
                         + seed
-                        + " cannot be looked up; it is tried again at least every "
+                        + ". Retrying at least every "
                         + seconds(rejoinMillis),
-                    "the seed " + seed + " is found"));
+                    "resolved seed " + seed));
           }
         });
     return troubles;
@@ -225,29 +235,31 @@ final class Standing {
   private static Trouble notListed(long now, NotListed refused) {
     return new Trouble(
         "not listed",
-        names(refused.by())
-            + (refused.by().size() == 1 ? " answers" : " answer")
-            + " this peer and for "
+        refusedBy(refused)
+            + (refused.by().size() == 1 ? ", which responds but has" : ", which respond but have")
+            + " not listed it as a member for "
             + seconds(now - refused.since())
-            + " "
-            + (refused.by().size() == 1 ? "does" : "do")
-            + " not list it as a member: they refuse its name, tags, role or incarnation. Their log"
-            + " says why; it is tried again with each exchange of state",
-        "the others list this peer as a member");
+            + ". Check this peer's name and tags, and look for the cause in the log of "
+            + refused.by().get(0),
+        "this peer is no longer refused");
+  }
+
+  private static String refusedBy(NotListed refused) {
+    return "this peer is refused by " + names(refused.by());
   }
 
   private Trouble silent(long now, int others) {
     return new Trouble(
         "cut off",
         (others == 1
-                ? "the only other member has not answered for "
-                : "none of " + others + " other members has answered for ")
+                ? "the only other member has not responded for "
+                : "none of the " + others + " other members has responded for ")
             + seconds(now - answeredAt)
-            + ": this host may be cut off. It goes on asking; whoever stays silent is held for"
-            + " failed within "
+            + ": this peer may be isolated. Check its network and firewall. Unresponsive members"
+            + " are declared failed within "
             + seconds(door.suspicionMaxMillis())
-            + " of the first doubt",
-        "others answer again");
+            + " of being suspected",
+        "other members are responding again");
   }
 
   private void notJoined(long now, List<Trouble> troubles) {
@@ -255,11 +267,12 @@ final class Standing {
       troubles.add(
           new Trouble(
               "not joined",
-              "no seed has taken this peer into a group since its start: "
+              "cannot join the cluster through "
+                  + (seeds.size() == 1 ? "seed " : "seeds ")
                   + names(seeds)
-                  + ". Each is tried again at least every "
+                  + ". Check the addresses, encryption key and label. Retrying at least every "
                   + seconds(rejoinMillis),
-              "this peer has joined its group"));
+              "this peer has joined the cluster"));
     }
   }
 
@@ -284,19 +297,22 @@ final class Standing {
     List<Trouble> troubles = troubles(now);
     String why;
     if (swim.leaving()) {
-      why = "this peer has left its group";
+      why = "this peer has left the cluster";
     } else if (troubles.stream().anyMatch(trouble -> !trouble.topic().startsWith("seed "))) {
       why = troubles.get(0).text();
     } else if (door.present() == 1) {
-      why = "no other member is there to compare with";
+      why = "there are no other members to compare views with";
     } else if (!differing.isEmpty()) {
-      why = names(differing) + " hold" + (differing.size() == 1 ? "s" : "") + " another view";
+      why = names(differing) + (differing.size() == 1 ? " has" : " have") + " a different view";
     } else if (!unheard.isEmpty()) {
-      why = "nobody knows what " + names(unheard) + " hold now: no answer";
+      why = "cannot compare views: no response from " + names(unheard);
     } else if (!compared[0]) {
-      why = "no other member tells what it holds";
+      why = "cannot compare views: no other member is a vertx-gossip peer";
     } else {
-      why = swim.confirmed() ? "" : "the view has just changed, and no member has answered since";
+      why =
+          swim.confirmed()
+              ? ""
+              : "the view has just changed and no other peer has confirmed it yet";
     }
     return new ViewAgreement(differing, List.copyOf(unheard), why);
   }

@@ -44,7 +44,7 @@ class OwnTroubleTest {
     assertFalse(stats(group.get(0), OwnTroubleTest::agreed).containsKey("problems"));
     group.get(1).node().close().await();
     JsonObject alone =
-        stats(group.get(0), all -> firstProblem(all).startsWith("this peer is on its own"));
+        stats(group.get(0), all -> firstProblem(all).startsWith("this peer is isolated"));
     assertFalse(agreed(alone));
     assertEquals(firstProblem(alone), alone.getJsonObject("agreement").getString("why"));
   }
@@ -54,8 +54,11 @@ class OwnTroubleTest {
     GossipOptions options = LoopbackPeers.quick("lost").setSeeds(List.of("nowhere.invalid:7946"));
     GossipVerticle peer = peers.start(options);
     JsonObject stats = stats(peer, all -> all.getJsonArray("problems", new JsonArray()).size() > 1);
-    assertTrue(firstProblem(stats).startsWith("no seed has taken this peer into a group"));
+    assertTrue(firstProblem(stats).startsWith("cannot join the cluster through seed"));
     assertTrue(
-        stats.getJsonArray("problems").getString(1).startsWith("the seed nowhere.invalid:7946"));
+        stats
+            .getJsonArray("problems")
+            .getString(1)
+            .startsWith("cannot resolve seed nowhere.invalid:7946"));
   }
 }

@@ -90,7 +90,7 @@ class ProblemsTest {
     pass(peer, 1);
     assertEquals(2, told.size(), told.toString());
     assertTrue(told.get(1).over());
-    assertEquals("the seed nowhere:7946 is found, after 3 s", told.get(1).text());
+    assertEquals("resolved seed nowhere:7946 (after 3 s)", told.get(1).text());
   }
 
   @Test
@@ -99,7 +99,7 @@ class ProblemsTest {
     claimed(peer, "self", RIVAL);
     pass(peer, 30);
     assertEquals(1, told.size(), told.toString());
-    assertTrue(told.get(0).text().contains("127.0.0.1:7950 uses the name self too"));
+    assertTrue(told.get(0).text().contains("127.0.0.1:7950 also uses the name self"));
     pass(peer, 31);
     assertEquals(2, told.size(), told.toString());
     assertTrue(told.get(1).over());
@@ -125,8 +125,11 @@ class ProblemsTest {
     pass(peer, 3);
     assertEquals(List.of("not listed"), told.stream().map(Problem::topic).toList());
     String text = told.get(0).text();
-    assertTrue(text.startsWith("server answers this peer and for 10 s does not list it"), text);
-    assertEquals("others answer it and do not list it as a member", peer.notReady());
+    assertTrue(
+        text.startsWith(
+            "this peer is refused by server, which responds but has not listed it as a member for 10 s"),
+        text);
+    assertEquals("this peer is refused by server", peer.notReady());
     assertFalse(peer.agreement(now).agreed());
   }
 
@@ -137,7 +140,7 @@ class ProblemsTest {
     claimed(peer, "other", RIVAL);
     pass(peer, 12);
     assertEquals(1, told.size(), told.toString());
-    assertTrue(told.get(0).text().startsWith("the only other member has not answered for 9 s"));
+    assertTrue(told.get(0).text().startsWith("the only other member has not responded for 9 s"));
     pass(peer, 3);
     assertEquals(1, told.size(), told.toString());
     peer.leave(now, out);

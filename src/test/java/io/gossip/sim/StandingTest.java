@@ -85,7 +85,7 @@ class StandingTest {
       sim.runFor(SECOND);
       for (SimPeer peer : sim.peers()) {
         String said = problems(peer).toString();
-        assertFalse(said.contains("not list it"), () -> peer.name() + ": " + said);
+        assertFalse(said.contains("is refused by"), () -> peer.name() + ": " + said);
       }
     }
   }
@@ -99,10 +99,11 @@ class StandingTest {
           sim.partition(List.of(cut.name()));
           sim.runFor(15 * SECOND);
           assertEquals(1, problems(cut).size(), problems(cut).toString());
-          assertTrue(problems(cut).get(0).startsWith("none of 6 other members has answered for"));
+          assertTrue(
+              problems(cut).get(0).startsWith("none of the 6 other members has responded for"));
           assertFalse(agreement(cut).agreed());
           sim.runFor(200 * SECOND);
-          assertTrue(problems(cut).get(0).startsWith("this peer is on its own"));
+          assertTrue(problems(cut).get(0).startsWith("this peer is isolated"));
           assertFalse(agreement(cut).agreed());
           sim.heal();
           assertTrue(sim.runUntilAgreed(120 * SECOND) >= 0);
@@ -141,7 +142,7 @@ class StandingTest {
           assertEquals("", agreement(changed).why());
           sim.setTags(changed.name(), Map.of("role", "web"));
           assertEquals(
-              "the view has just changed, and no member has answered since",
+              "the view has just changed and no other peer has confirmed it yet",
               agreement(changed).why());
           sim.runFor(10 * SECOND);
           assertEquals("", agreement(changed).why());
@@ -169,7 +170,7 @@ class StandingTest {
     SimPeer alone = sim.start("alone");
     sim.runFor(30 * SECOND);
     assertEquals(List.of(), problems(alone), "it is the first of its group");
-    assertEquals("no other member is there to compare with", agreement(alone).why());
+    assertEquals("there are no other members to compare views with", agreement(alone).why());
   }
 
   @Test
@@ -178,8 +179,8 @@ class StandingTest {
     SimPeer peer = sim.start("lost", "nowhere.example:7946");
     sim.runFor(60 * SECOND);
     assertEquals(2, problems(peer).size(), problems(peer).toString());
-    assertTrue(problems(peer).get(0).startsWith("no seed has taken this peer into a group"));
-    assertTrue(problems(peer).get(1).startsWith("the seed nowhere.example:7946 cannot be looked"));
+    assertTrue(problems(peer).get(0).startsWith("cannot join the cluster through seed"));
+    assertTrue(problems(peer).get(1).startsWith("cannot resolve seed nowhere.example:7946"));
     SimPeer found = sim.start("found");
     sim.name("nowhere.example:7946", List.of(found.address()));
     sim.runFor(60 * SECOND);
