@@ -22,78 +22,84 @@ final class RestPage {
   private static final String ITEMS = "items";
   private static final String FURTHER = "additionalProperties";
 
+  /** Published section anchors, by OpenAPI tag. */
+  private static final Map<String, String> ANCHORS =
+      Map.of(
+          "view", "_what_the_peer_knows",
+          "action", "_what_changes_something",
+          "operation", "_for_those_who_run_it");
+
   private static final String TOP =
       """
-      = The HTTP API
-      // Written by RestPageTest from openapi.json and the schemas: change what they say, then run it with
-      // -Drest.write=true.
+      = HTTP API
+      // Generated from openapi.json and the schemas. To update, run RestPageTest with -Drest.write=true.
 
-      A peer answers over HTTP with `--web HOST:PORT` (an agent) or with a deployed `WebVerticle`. What stands
-      here is also served as OpenAPI 3.1: `GET /api/v1/openapi.json`. Every path of `/api/v1/` is there under
-      `/api/` too.
+      To enable the HTTP API, start an agent with `--web HOST:PORT` or deploy a `WebVerticle`. The API is described
+      in OpenAPI 3.1 format at `GET /api/v1/openapi.json`. Every path under `/api/v1/` is also available under `/api/`.
 
       ----
       $ curl -s http://127.0.0.1:8080/api/v1/members
       $ curl -s -H 'content-type: application/json' -d '{"addresses":["10.0.0.7"]}' http://127.0.0.1:8080/api/v1/join
       ----
 
-      Errors:: Every answer that is no success has the type `application/problem+json` (RFC 9457) and the body
-      `problem`: `detail` says in a sentence what is wrong, `status` is the code of the answer. The codes are those
-      of the page xref:contract.adoc[Event bus API]; besides, 401 wants a login, 403 says that the one who asks may
-      not act, 405 that the method does not fit, 415 that the body is not `application/json`, 421 that the Host
-      header does not fit, and 429 that one has guessed too often (`retry-after` says how long to wait). Only
-      `/health/ready` answers its 503 with its own body, and over HTTP/2 a refusal of too long headers has none.
+      Errors:: Error responses have the content type `application/problem+json` (RFC 9457) and a `problem` body, in
+      which `detail` describes the error and `status` repeats the status code. The API uses the codes of the
+      xref:contract.adoc[event bus API], and also 401 (authentication required), 403 (permission denied), 405 (method
+      not allowed), 415 (the body is not `application/json`), 421 (the Host header is not allowed) and 429 (too many
+      failed logins; `retry-after` gives the delay). There are two exceptions: `/health/ready` returns its own body
+      with 503, and an HTTP/2 request with oversized headers is rejected without a body.
 
-      Who may act:: Reading is open to whoever reaches the port, unless the option `reading` is `login`. What changes something is `POST` with a body of
-      `application/json`, at most 64 KiB (8 KiB to log in), and is taken as the option `actions` says: by default
-      from this machine only. The page xref:security.adoc[Security] tells the rest. `GET /api/v1/session` says
-      whether the one who asks may act. Who logs in does so by `POST /api/v1/login`, whose cookie is the session, or
-      sends HTTP Basic or `Authorization: Bearer` and a token of `gossip token` with each request. With `reading` `login`
-      all but `/health/live`, `/health/ready` and `GET /api/v1/session` need it.
+      Access control:: Read requests need no authentication unless the `reading` option is `login`. In that case, every path
+      except `/health/live`, `/health/ready` and `GET /api/v1/session` requires it. Changes are `POST` requests with an
+      `application/json` body of at most 64 KiB (8 KiB for a login). The `actions` option controls who can send them;
+      by default, only local clients can. `GET /api/v1/session` returns the caller's permissions. To authenticate, obtain
+      a session cookie from `POST /api/v1/login`, or send HTTP Basic credentials or `Authorization: Bearer` with a token from
+      `gossip token` in each request. See xref:security.adoc[Security].
 
-      For operation:: `/health/live` and `/health/ready` are for probes, `/metrics` is for Prometheus and there if
-      Micrometer is on the class path (xref:deploy.adoc[Deployment and monitoring] names each number), `/docs` is this manual,
-      if the build has rendered it.
+      Monitoring:: `/health/live` and `/health/ready` serve liveness and readiness probes. `/metrics` serves Prometheus
+      metrics if Micrometer is on the class path; see xref:deploy.adoc[Deployment and monitoring]. `/docs` serves this
+      manual if it was included in the build.
 
-      == The live stream
+      [#_the_live_stream]
+      == Event streams
 
-      `GET /api/v1/events` with `Accept: text/event-stream` stays open (server-sent events):
+      With `Accept: text/event-stream`, `GET /api/v1/events` returns a stream of server-sent events. Without this header,
+      it returns a page of recent events.
 
       [cols="2,7",options="header"]
       |===
       |`event:` |`data:`
 
       |none
-      |One member event (body `event`). Its `id:` is `RUN:SEQ`.
+      |A member event (body `event`). Its `id:` is `RUN:SEQ`.
 
       |`relist`
-      |`{"run","seq"}`: events are missing between the last one and this id; read the list of members again.
+      |`{"run","seq"}`. Events before this ID were missed. Fetch the member list again.
 
       |`now`
-      |`{"run","seq","at","problem"?}`, every five seconds: where this stream stands, the time, and why the peer
-      cannot be seen if it cannot.
+      |`{"run","seq","at","problem"?}`. A heartbeat, sent every five seconds, with the stream position, the current time
+      and, if the peer is unavailable, the reason.
 
       |`partition`
-      |What the peer publishes on `gossip.partition`; told again to who comes while one lasts.
+      |The message published on `gossip.partition`. It is also sent to clients that connect during a partition.
 
       |`user-event`, `conflict`, `foreign`, `recovery`
-      |What the peer publishes on the bus under that meaning. They have no id: what a client misses does not come
-      again.
+      |The corresponding event bus message. These events have no ID and are not replayed after a reconnect.
       |===
 
-      A client that was cut off sends the last id as `Last-Event-ID`, as browsers do by themselves, and goes on
-      behind it. Without it the stream begins behind `run` and `since`, or else with the next event. Who takes
-      nothing for half a minute is cut off; beyond `maxStreams` the answer is 503, unless another
-      address has more streams than yours: then it loses its last one. Without that `Accept` the answer is a page of
-      the last events.
+      To resume after a disconnect, send the last ID in the `Last-Event-ID` header, as browsers do automatically. Without
+      this header, the stream starts after the position given by `run` and `since`, or with the next event.
+
+      A client that stops reading for 30 seconds is disconnected. When `maxStreams` streams are open, a new request fails
+      with 503, unless another client address has more open streams. In that case, the last stream of that address is closed.
 
       ----
       $ curl -sN -H 'accept: text/event-stream' http://127.0.0.1:8080/api/v1/events
       ----
 
-      `POST /api/v1/query` with that `Accept` tells what comes in as it comes: `ack` (body `query-ack`) for each
-      member that heard the question, `response` (body `query-response`) for each answer, and at the end `done` with
-      all of them (body `query-answer`), or `problem`.
+      With the same `Accept` header, `POST /api/v1/query` streams results as they arrive: an `ack` event (body `query-ack`)
+      for each acknowledgement and a `response` event (body `query-response`) for each response. The stream ends with
+      `done`, which contains all results (body `query-answer`), or with `problem`.
       """;
 
   private final StringBuilder page = new StringBuilder(TOP);
@@ -114,8 +120,8 @@ final class RestPage {
     for (Object each : document.getJsonArray("tags")) {
       JsonObject tag = (JsonObject) each;
       String title = tag.getString("description");
-      page.append("\n== ").append(title.substring(0, 1).toUpperCase(Locale.ROOT));
-      page.append(title.substring(1)).append('\n');
+      page.append("\n[#").append(ANCHORS.get(tag.getString("name"))).append("]\n== ");
+      page.append(title).append('\n');
       for (Map.Entry<String, Object> path : document.getJsonObject("paths")) {
         for (Map.Entry<String, Object> method : (JsonObject) path.getValue()) {
           JsonObject operation = (JsonObject) method.getValue();
@@ -130,9 +136,11 @@ final class RestPage {
   private void operation(String title, JsonObject operation) {
     page.append("\n=== ").append(code(title)).append("\n\n");
     page.append(operation.getString("summary")).append(".\n");
+    Optional.ofNullable(operation.getString("description"))
+        .ifPresent(more -> page.append(more).append("\n"));
     JsonArray parameters = operation.getJsonArray("parameters", new JsonArray());
     if (!parameters.isEmpty()) {
-      page.append(table("2,1,2,5", "|Parameter |In |Type |Meaning"));
+      page.append(table("2,1,2,5", "|Parameter |In |Type |Description"));
       for (Object each : parameters) {
         JsonObject parameter = (JsonObject) each;
         page.append(
@@ -140,7 +148,7 @@ final class RestPage {
                 code(parameter.getString("name")),
                 parameter.getString("in"),
                 type(parameter.getJsonObject("schema")),
-                (parameter.getBoolean("required") ? "Must be given: " : "")
+                (parameter.getBoolean("required") ? "Required. " : "")
                     + parameter.getString("description")));
       }
       page.append("|===\n");
@@ -174,7 +182,8 @@ final class RestPage {
   }
 
   private void bodies() {
-    page.append("\n== Bodies\n\nFields marked with * are always there, or must be given.\n");
+    page.append(
+        "\n== Bodies\n\nFields marked with * are required in requests and always present in responses.\n");
     JsonObject schemas = document.getJsonObject("components").getJsonObject("schemas");
     for (String name : new TreeSet<>(schemas.fieldNames())) {
       JsonObject schema = schemas.getJsonObject(name);
@@ -182,7 +191,7 @@ final class RestPage {
       Optional.ofNullable(schema.getString("title"))
           .ifPresent(title -> page.append(title).append(".\n"));
       Optional.ofNullable(schema.getString("description"))
-          .ifPresent(more -> page.append("Here ").append(more).append(".\n"));
+          .ifPresent(more -> page.append(more).append("\n"));
       List<String> fields = new ArrayList<>();
       fields(fields, "", schema);
       page.append(fields.isEmpty() ? "\n" + type(schema) + ".\n" : rows(fields));
@@ -190,7 +199,7 @@ final class RestPage {
   }
 
   private static String rows(List<String> fields) {
-    return table("3,3,5", "|Field |Type |Meaning") + String.join("", fields) + "|===\n";
+    return table("3,3,5", "|Field |Type |Description") + String.join("", fields) + "|===\n";
   }
 
   /** The fields of an object and of the objects in it, by their paths. */
@@ -240,7 +249,7 @@ final class RestPage {
       return "list" + (most == null ? "" : " (at most " + most + ")") + " of " + type(items);
     }
     if (schema.getValue(FURTHER) instanceof JsonObject values) {
-      return "object: NAME to " + type(values);
+      return "map of NAME to " + type(values);
     }
     if (schema.getValue(FURTHER) == Boolean.FALSE && !schema.containsKey(PROPERTIES)) {
       return code("{}");
@@ -267,7 +276,7 @@ final class RestPage {
     }
     String pattern = schema.getString("pattern", "");
     boolean base64 = pattern.equals(BASE64);
-    limits.append(base64 ? ", base64" : pattern.isEmpty() ? "" : ", as " + code(pattern));
+    limits.append(base64 ? ", base64" : pattern.isEmpty() ? "" : ", matching " + code(pattern));
     return limits.toString();
   }
 }
