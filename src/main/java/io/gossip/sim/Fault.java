@@ -49,6 +49,46 @@ public sealed interface Fault {
       long atMillis, int count, boolean incoming, double loss, long onMillis, long offMillis)
       implements Fault {}
 
+  /**
+   * Firewalls in front of some peers reject traffic from part of the cluster for a while.
+   *
+   * @param count the number of peers behind a firewall
+   * @param senders the number of other peers that each firewall rejects; all of them if the cluster
+   *     has no more
+   */
+  record Firewall(long atMillis, int count, int senders, long forMillis, Rejection rejection)
+      implements Fault {
+    public Firewall {
+      if (senders < 1) {
+        throw new IllegalArgumentException("senders must be 1 or more, was " + senders);
+      }
+    }
+  }
+
+  /**
+   * Additional peers with unique names join one after another, are killed and never return.
+   *
+   * @param everyMillis the time between two starts
+   * @param lifeMillis how long each one runs
+   * @param silent whether its address disappears with it, as a pod's does; otherwise its host
+   *     closes its connections and refuses new ones
+   */
+  record Churn(long atMillis, int count, long everyMillis, long lifeMillis, boolean silent)
+      implements Fault {
+    public Churn {
+      if (count < 1 || everyMillis < 0 || lifeMillis < 1) {
+        throw new IllegalArgumentException(
+            "count and lifeMillis must be 1 or more and everyMillis 0 or more, were %d, %d and %d"
+                .formatted(count, lifeMillis, everyMillis));
+      }
+    }
+
+    /** The time from the start of the first peer to the end of the last one. */
+    public long durationMillis() {
+      return (count - 1) * everyMillis + lifeMillis;
+    }
+  }
+
   /** So many peers have clocks that run at another rate from then on. */
   record Skew(long atMillis, int count, double rate) implements Fault {
     public Skew {

@@ -59,6 +59,11 @@ final class Faults {
       draw(twin.count()).forEach(peer -> twin(peer, twin.forMillis()));
     } else if (fault instanceof Fault.Forge forge) {
       forge(forge);
+    } else if (fault instanceof Fault.Firewall firewall) {
+      draw(firewall.count()).forEach(peer -> firewall(peer, firewall));
+    } else if (fault instanceof Fault.Churn churn) {
+      ends(sim.now() + churn.durationMillis());
+      sim.pods().begin(churn, pod -> witness.killed(sim.now(), pod.name()));
     }
   }
 
@@ -66,7 +71,7 @@ final class Faults {
   private List<SimPeer> draw(int count) {
     List<SimPeer> peers = new ArrayList<>();
     for (SimPeer peer : sim.peers()) {
-      if (peer.running() && !drawn.contains(peer.name())) {
+      if (peer.running() && !drawn.contains(peer.name()) && !Churn.isPod(peer)) {
         peers.add(peer);
       }
     }
@@ -153,6 +158,18 @@ final class Faults {
     if (line.offMillis() > 0) {
       sim.after(line.offMillis(), () -> badLine(peers, line));
     }
+  }
+
+  private void firewall(SimPeer host, Fault.Firewall firewall) {
+    List<String> others = new ArrayList<>();
+    sim.peers().stream()
+        .filter(peer -> peer != host && peer.running())
+        .forEach(peer -> others.add(peer.name()));
+    Collections.shuffle(others, random);
+    List<String> senders = others.subList(0, Math.min(firewall.senders(), others.size()));
+    sim.reject(host.name(), senders, firewall.rejection());
+    ends(sim.now() + firewall.forMillis());
+    sim.after(firewall.forMillis(), () -> sim.network().links().firewalls().open(host.address()));
   }
 
   private void forge(Fault.Forge forge) {

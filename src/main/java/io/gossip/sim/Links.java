@@ -3,6 +3,7 @@ package io.gossip.sim;
 import io.gossip.member.MemberAddress;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -30,6 +31,8 @@ final class Links {
   private final Map<MemberAddress, Conditions> into = new HashMap<>();
   private final Map<MemberAddress, Conditions> outOf = new HashMap<>();
   private final List<ZoneRule> zoneRules = new ArrayList<>();
+  private final Set<MemberAddress> removed = new HashSet<>();
+  private final Firewalls firewalls = new Firewalls();
   private Conditions everywhere;
 
   Links(Conditions everywhere) {
@@ -81,8 +84,18 @@ final class Links {
     cuts.removeIf(cut -> cut == apart);
   }
 
-  /** Ends partitions and all that was said of single links and edges; zones stay. */
+  /** Takes an address off the network permanently. */
+  void remove(MemberAddress address) {
+    removed.add(address);
+  }
+
+  Firewalls firewalls() {
+    return firewalls;
+  }
+
+  /** Ends partitions, firewalls and all that was said of single links and edges; zones stay. */
   void heal() {
+    firewalls.clear();
     sides.clear();
     cuts.clear();
     single.clear();
@@ -91,6 +104,9 @@ final class Links {
   }
 
   Conditions of(MemberAddress from, MemberAddress to) {
+    if (!removed.isEmpty() && (removed.contains(from) || removed.contains(to))) {
+      return Conditions.CUT;
+    }
     if (!sides.isEmpty() && !sides.getOrDefault(from, 0).equals(sides.getOrDefault(to, 0))) {
       return Conditions.CUT;
     }

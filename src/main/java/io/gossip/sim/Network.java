@@ -11,7 +11,7 @@ final class Network {
   private static final long BUFFER_MILLIS = 1_000;
 
   /** First pause before a lost segment is sent again, of a connect and later; each is doubled. */
-  private static final long CONNECT_AGAIN_MILLIS = 1_000;
+  static final long CONNECT_AGAIN_MILLIS = 1_000;
 
   private static final long AGAIN_MILLIS = 200;
 
@@ -122,7 +122,9 @@ final class Network {
         () -> {
           SimPeer peer = listening.get(to);
           // A cut that began meanwhile takes what is under way with it.
-          if (peer != null && links.of(from, to).loss() < 1) {
+          if (links.firewalls().rejects(from, to)) {
+            links.firewalls().responds(timeline.now(), from, to);
+          } else if (peer != null && links.of(from, to).loss() < 1) {
             peer.datagram(from, datagram);
           }
         });

@@ -36,11 +36,12 @@ final class SimStreams {
     Once once = new Once(token, peer.generation(), answered);
     byte[] bytes = codec.sealRequest(strangers.says(peer, request));
     simulation.after(TIMEOUT_MILLIS, () -> once.fail(StreamFailure.TIMEOUT));
+    long deadline = simulation.now() + TIMEOUT_MILLIS;
     peer.outgoing(
         () -> {
           simulation.traffic().connection();
           simulation.streamed(peer, to, bytes);
-          simulation.after(opening(to, bytes.length), () -> arrive(once, to, bytes));
+          simulation.after(opening(to, bytes.length), () -> arrive(once, to, bytes, deadline));
         });
   }
 
@@ -52,7 +53,7 @@ final class SimStreams {
         + network.streamDelay(peer.address(), to, bytes);
   }
 
-  private void arrive(Once once, MemberAddress to, byte[] request) {
+  private void arrive(Once once, MemberAddress to, byte[] request, long deadline) {
     Links links = simulation.network().links();
     Conditions there = links.of(peer.address(), to);
     Conditions back = links.of(to, peer.address());
@@ -61,7 +62,15 @@ final class SimStreams {
     if (once.over() || silent) {
       return;
     }
-    if (server == null || there.tcp() == Conditions.Tcp.REFUSED) {
+    Firewalls firewalls = links.firewalls();
+    if (firewalls.responds(simulation.now(), peer.address(), to)) {
+      once.fail(StreamFailure.REFUSED);
+    } else if (firewalls.rejects(peer.address(), to) || firewalls.rejects(to, peer.address())) {
+      // The handshake gets no response, or our own firewall rejects the response.
+      if (simulation.now() < deadline) {
+        simulation.after(Network.CONNECT_AGAIN_MILLIS, () -> arrive(once, to, request, deadline));
+      }
+    } else if (server == null || there.tcp() == Conditions.Tcp.REFUSED) {
       once.fail(StreamFailure.REFUSED);
     } else if (there.tcp() == Conditions.Tcp.WORKS) {
       simulation.traffic().stream(request.length);

@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Predicate;
 
 /** The idle streams of one simulated peer, those that it opened and those that others opened. */
 final class SimWatches {
@@ -72,7 +73,11 @@ final class SimWatches {
   }
 
   private Conditions.Tcp tcp(MemberAddress to) {
-    return simulation.network().links().of(peer.address(), to).tcp();
+    Links links = simulation.network().links();
+    boolean rejected =
+        links.firewalls().rejects(peer.address(), to)
+            || links.firewalls().rejects(to, peer.address());
+    return rejected ? Conditions.Tcp.REFUSED : links.of(peer.address(), to).tcp();
   }
 
   /** We, the server, keep a stream that was opened to us. */
@@ -116,10 +121,15 @@ final class SimWatches {
 
   /** All break, but the processes live: a middlebox has forgotten its connections. */
   void breakAll() {
+    breakWith(other -> true);
+  }
+
+  /** Resets the connections to and from certain peers. */
+  void breakWith(Predicate<SimPeer> others) {
     List<Line> lines = new ArrayList<>(opened.values());
     lines.addAll(accepted.values());
     for (Line line : lines) {
-      if (line.server != null) {
+      if (line.server != null && others.test(line.client == peer ? line.server : line.client)) {
         tellClient(line);
         tellServer(line);
       }

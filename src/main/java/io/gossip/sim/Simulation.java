@@ -42,6 +42,7 @@ public final class Simulation {
   private Dialect dialect = Dialect.SERF;
   private final Traffic traffic = new Traffic();
   private final Shared shared = new Shared();
+  private final Churn pods = new Churn(this);
   private boolean history = true;
   private final SimSigner.Ledger keys = new SimSigner.Ledger();
   private Predicate<String> signing = name -> false;
@@ -251,7 +252,33 @@ public final class Simulation {
     after(millis, () -> network.links().join(addresses));
   }
 
-  /** Ends all partitions and whatever was said of single links and edges. */
+  /**
+   * Puts a firewall in front of a peer that rejects all traffic from the given peers, until {@link
+   * #heal} is called. Datagrams that the peer sends still arrive.
+   */
+  public void reject(String name, Collection<String> senders, Rejection rejection) {
+    SimPeer host = peer(name);
+    for (String sender : senders) {
+      network.links().firewalls().reject(peer(sender).address(), host.address(), rejection);
+    }
+    if (rejection == Rejection.RESET) {
+      host.watches().breakWith(other -> senders.contains(other.name()));
+    }
+  }
+
+  /**
+   * Starts short-lived peers named {@code pod-0} and up, each at a new address. They are killed and
+   * never return. The churn begins {@code atMillis} from now and proceeds as time passes.
+   */
+  public void churn(Fault.Churn churn) {
+    after(churn.atMillis(), () -> pods.begin(churn, pod -> {}));
+  }
+
+  Churn pods() {
+    return pods;
+  }
+
+  /** Ends all partitions and firewalls, and whatever was said of single links and edges. */
   public void heal() {
     network.links().heal();
   }

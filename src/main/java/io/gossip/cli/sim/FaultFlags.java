@@ -43,6 +43,20 @@ final class FaultFlags {
   private List<String> badLine;
 
   @Option(
+      names = "--firewall",
+      paramLabel = "N:REJECTS:FOR[:reset|icmp]",
+      description = "Put N peers behind firewalls that each reject REJECTS other peers.")
+  private List<String> firewall;
+
+  @Option(
+      names = "--churn",
+      paramLabel = "N:EVERY:FOR[:gone|refuses]",
+      description =
+          "Start N additional peers with unique names, one per EVERY, and kill each after FOR."
+              + " Its address then disappears (gone, the default) or refuses connections.")
+  private List<String> churn;
+
+  @Option(
       names = "--skew",
       paramLabel = "N:RATE",
       description = "Have clocks that run at 0.1 to 10 times true time.")
@@ -71,6 +85,8 @@ final class FaultFlags {
     add(faults, "skew", skew, peers);
     add(faults, "twin", twin, peers);
     add(faults, "forge", forge, peers);
+    add(faults, "firewall", firewall, peers);
+    add(faults, "churn", churn, peers);
   }
 
   private static void add(JsonArray faults, String kind, List<String> texts, int peers) {

@@ -2,6 +2,7 @@ package io.gossip.cli.sim;
 
 import io.gossip.cli.common.StrictJson;
 import io.gossip.sim.Fault;
+import io.gossip.sim.Rejection;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -10,21 +11,24 @@ import java.util.TreeMap;
 /** Faults as a scenario file writes them. */
 final class FaultJson {
   private static final long AT_MILLIS = 10_000;
+  private static final int MAX_PODS = 10_000;
 
   /** What each kind needs, in the order in which a flag gives it; the first is always how many. */
   static final Map<String, List<String>> FIELDS =
       new TreeMap<>(
-          Map.of(
-              "kill", List.of("peers"),
-              "leave", List.of("peers"),
-              "move", List.of("peers"),
-              "restart", List.of("peers", "for", "memory"),
-              "pause", List.of("peers", "for", "every"),
-              "partition", List.of("peers", "for"),
-              "bad-line", List.of("peers", "direction", "loss", "on", "off"),
-              "skew", List.of("peers", "rate"),
-              "twin", List.of("peers", "for"),
-              "forge", List.of("strangers", "perSecond", "for")));
+          Map.ofEntries(
+              Map.entry("kill", List.of("peers")),
+              Map.entry("leave", List.of("peers")),
+              Map.entry("move", List.of("peers")),
+              Map.entry("restart", List.of("peers", "for", "memory")),
+              Map.entry("pause", List.of("peers", "for", "every")),
+              Map.entry("partition", List.of("peers", "for")),
+              Map.entry("bad-line", List.of("peers", "direction", "loss", "on", "off")),
+              Map.entry("firewall", List.of("peers", "rejects", "for", "with")),
+              Map.entry("churn", List.of("pods", "every", "for", "address")),
+              Map.entry("skew", List.of("peers", "rate")),
+              Map.entry("twin", List.of("peers", "for")),
+              Map.entry("forge", List.of("strangers", "perSecond", "for"))));
 
   private FaultJson() {}
 
@@ -53,6 +57,9 @@ final class FaultJson {
       int perSecond = (int) json.whole("perSecond", 1, 1_000);
       return new Fault.Forge(at, strangers, perSecond, json.millis("for", 1));
     }
+    if (kind.equals("churn")) {
+      return churn(json, at);
+    }
     int hit = json.some("peers", peers);
     return switch (kind) {
       case "kill" -> new Fault.Kill(at, hit);
@@ -63,8 +70,31 @@ final class FaultJson {
       case "partition" -> new Fault.Partition(at, json.millis("for", 1), hit / (double) peers);
       case "twin" -> new Fault.Twin(at, hit, json.millis("for", 1));
       case "skew" -> new Fault.Skew(at, hit, json.number("rate", 0.1, 10));
+      case "firewall" -> firewall(json, at, hit, peers);
       default -> badLine(json, at, hit);
     };
+  }
+
+  private static Fault churn(StrictJson json, long at) {
+    int pods = (int) json.whole("pods", 1, MAX_PODS);
+    long every = json.millis("every", 1);
+    long life = json.millis("for", 1);
+    String address = json.text("address", "gone");
+    if (!address.equals("gone") && !address.equals("refuses")) {
+      throw json.wrong("address", "must be gone or refuses");
+    }
+    return new Fault.Churn(at, pods, every, life, address.equals("gone"));
+  }
+
+  private static Fault firewall(StrictJson json, long at, int hit, int peers) {
+    int senders = json.some("rejects", peers);
+    long millis = json.millis("for", 1);
+    String with = json.text("with", "reset");
+    if (!with.equals("reset") && !with.equals("icmp")) {
+      throw json.wrong("with", "must be reset or icmp");
+    }
+    Rejection rejection = with.equals("reset") ? Rejection.RESET : Rejection.ICMP;
+    return new Fault.Firewall(at, hit, senders, millis, rejection);
   }
 
   private static Fault badLine(StrictJson json, long at, int hit) {
@@ -80,7 +110,7 @@ final class FaultJson {
   /** How many peers a fault takes for itself; a partition shares them, strangers are none. */
   static int taken(StrictJson json, int peers) {
     String kind = kind(json);
-    return kind.equals("forge") || kind.equals("partition") ? 0 : json.some("peers", peers);
+    return List.of("forge", "partition", "churn").contains(kind) ? 0 : json.some("peers", peers);
   }
 
   private static String kind(StrictJson json) {

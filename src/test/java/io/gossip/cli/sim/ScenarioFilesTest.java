@@ -72,7 +72,11 @@ class ScenarioFilesTest {
         "'protocol':{'gossipNodes':65} | x: gossipNodes must lie between 1 and 64, was 65",
         "'faults':{} | x: faults must be an array",
         "'faults':[7] | x: faults[0] must be an object, was 7",
-        "'faults':[{'fault':'flood'}] | x: faults[0].fault must be one of [bad-line, forge",
+        "'faults':[{'fault':'flood'}] | x: faults[0].fault must be one of [bad-line, churn",
+        "'faults':[{'fault':'firewall','peers':1,'rejects':2,'for':'5s','with':'drop'}] | x:"
+            + " faults[0].with must be reset or icmp",
+        "'faults':[{'fault':'churn','pods':1,'every':'1s','for':'5s','address':'x'}] | x:"
+            + " faults[0].address must be gone or refuses",
         "'faults':[{'fault':'kill','peers':1,'for':'5s'}] | x: faults[0].for is unknown",
         "'faults':[{'fault':'kill'}] | x: faults[0].peers is missing",
         "'faults':[{'fault':'kill','peers':8}] | x: faults[0].peers must lie between 1 and 7, was"
