@@ -44,6 +44,7 @@
     <micrometer.version>1.15.10</micrometer.version>
     <jline.version>3.30.6</jline.version>
     <snakeyaml.version>2.4</snakeyaml.version>
+    <snakeyaml.engine.version>3.2</snakeyaml.engine.version>
     <jspecify.version>1.0.0</jspecify.version>
     <!-- The last that runs on Java 17. -->
     <errorprone.version>2.42.0</errorprone.version>
@@ -179,6 +180,14 @@
       <groupId>org.flywaydb</groupId>
       <artifactId>flyway-core</artifactId>
       <version>${flyway.version}</version>
+      <optional>true</optional>
+    </dependency>
+
+    <!-- YAML configuration files. Relocated into the library jar, like Flyway. -->
+    <dependency>
+      <groupId>org.snakeyaml</groupId>
+      <artifactId>snakeyaml-engine</artifactId>
+      <version>${snakeyaml.engine.version}</version>
       <optional>true</optional>
     </dependency>
 
@@ -646,9 +655,10 @@
           <createDependencyReducedPom>false</createDependencyReducedPom>
         </configuration>
         <executions>
-          <!-- Spring Boot runs Flyway on the application's database if it finds Flyway's classes. -->
+          <!-- Spring Boot runs Flyway on the application's database if it finds Flyway's classes, and
+               an application may depend on an incompatible version of the YAML parser. -->
           <execution>
-            <id>private-flyway</id>
+            <id>private-libraries</id>
             <goals>
               <goal>shade</goal>
             </goals>
@@ -656,12 +666,17 @@
               <artifactSet>
                 <includes>
                   <include>org.flywaydb:flyway-core</include>
+                  <include>org.snakeyaml:snakeyaml-engine</include>
                 </includes>
               </artifactSet>
               <relocations>
                 <relocation>
                   <pattern>org.flywaydb</pattern>
                   <shadedPattern>vertxgossip.shaded.flyway</shadedPattern>
+                </relocation>
+                <relocation>
+                  <pattern>org.snakeyaml.engine</pattern>
+                  <shadedPattern>vertxgossip.shaded.yaml</shadedPattern>
                 </relocation>
               </relocations>
               <transformers>
@@ -674,6 +689,13 @@
                     <exclude>META-INF/MANIFEST.MF</exclude>
                     <!-- install:install-file expects one POM in a jar. -->
                     <exclude>META-INF/maven/**</exclude>
+                  </excludes>
+                </filter>
+                <filter>
+                  <artifact>org.snakeyaml:*</artifact>
+                  <excludes>
+                    <exclude>META-INF/**</exclude>
+                    <exclude>module-info.class</exclude>
                   </excludes>
                 </filter>
               </filters>
@@ -690,6 +712,7 @@
               <artifactSet>
                 <excludes>
                   <exclude>org.flywaydb:flyway-core</exclude>
+                  <exclude>org.snakeyaml:snakeyaml-engine</exclude>
                 </excludes>
               </artifactSet>
               <transformers>
@@ -774,6 +797,28 @@
         <artifactId>maven-antrun-plugin</artifactId>
         <version>3.1.0</version>
         <executions>
+          <!-- Records the version and commit for BuildInfo. The commit is empty without Git or .git,
+               unless -Dbuild.commit=ID sets it. Naming .git keeps Git from using an enclosing repository. -->
+          <execution>
+            <id>build-info</id>
+            <phase>generate-resources</phase>
+            <goals>
+              <goal>run</goal>
+            </goals>
+            <configuration>
+              <target>
+                <exec executable="git" dir="${project.basedir}" failifexecutionfails="false"
+                      outputproperty="git.commit" errorproperty="git.error" resultproperty="git.status">
+                  <arg line="--git-dir=.git describe --always --dirty --abbrev=10 --exclude=*"/>
+                </exec>
+                <condition property="build.commit" value="${git.commit}" else="">
+                  <equals arg1="${git.status}" arg2="0"/>
+                </condition>
+                <echo file="${project.build.outputDirectory}/io/gossip/bus/build.properties"
+                      message="version=${project.version}&#10;commit=${build.commit}&#10;"/>
+              </target>
+            </configuration>
+          </execution>
           <!-- Moditect leaves the library jar readable only by its owner. -->
           <execution>
             <id>readable-jar</id>

@@ -1,5 +1,6 @@
 package io.gossip.cli;
 
+import io.gossip.bus.BuildInfo;
 import io.gossip.bus.DidYouMean;
 import io.gossip.cli.agent.AgentCommand;
 import io.gossip.cli.agent.EnvironmentDefaults;
@@ -37,7 +38,7 @@ import picocli.CommandLine.UnmatchedArgumentException;
 /** The command {@code gossip}: only routes to its sub-commands and turns failures into one line. */
 @Command(
     name = "gossip",
-    description = "Group membership by gossip: run a peer, look at a group, change it.",
+    description = "Run a gossip agent, and inspect or manage its cluster.",
     mixinStandardHelpOptions = true,
     versionProvider = Main.Version.class,
     subcommands = {
@@ -108,7 +109,7 @@ public final class Main implements Runnable {
     if (!System.out.checkError()) {
       return code;
     }
-    String reason = "some of it is missing";
+    String reason = "the output is incomplete";
     try (OutputStream out = new FileOutputStream(FileDescriptor.out)) {
       out.write('\n'); // Only this tells the reason.
     } catch (IOException e) {
@@ -117,7 +118,7 @@ public final class Main implements Runnable {
     if (reason.toLowerCase(Locale.ROOT).contains("pipe") || reason.equals(withoutReader())) {
       return code;
     }
-    System.err.println("gossip: the output could not be written: " + reason);
+    System.err.println("gossip: cannot write to standard output: " + reason);
     return code == 0 ? FAILED : code;
   }
 
@@ -177,7 +178,7 @@ public final class Main implements Runnable {
   @Override
   public void run() {
     throw new ParameterException(
-        spec.commandLine(), "a command is missing, one of " + spec.subcommands().keySet());
+        spec.commandLine(), "missing command; expected one of " + spec.subcommands().keySet());
   }
 
   private static int wrongUsage(ParameterException failure, String[] args) {
@@ -226,8 +227,7 @@ public final class Main implements Runnable {
   static final class Version implements IVersionProvider {
     @Override
     public String[] getVersion() {
-      String version = Main.class.getPackage().getImplementationVersion();
-      return new String[] {"gossip " + (version == null ? "(not from a jar)" : version)};
+      return new String[] {"gossip " + BuildInfo.version()};
     }
   }
 }

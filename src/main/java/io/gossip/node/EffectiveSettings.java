@@ -1,5 +1,6 @@
 package io.gossip.node;
 
+import io.gossip.bus.BuildInfo;
 import io.gossip.bus.VertxNode;
 import io.gossip.member.Bytes;
 import io.gossip.protocol.Hash64;
@@ -18,8 +19,6 @@ import java.util.Set;
 final class EffectiveSettings {
   /** Of the whole value: it has to fit a packet, and everybody keeps it of everybody. */
   static final int MAX_BYTES = 900;
-
-  private static final String UNRELEASED = "unreleased";
 
   private static final Set<String> OWN_AFFAIRS =
       Set.of(
@@ -54,7 +53,7 @@ final class EffectiveSettings {
     JsonObject set = new JsonObject();
     JsonObject value =
         new JsonObject()
-            .put("version", version())
+            .put("version", BuildInfo.version())
             .put("hash", HexFormat.of().toHexDigits(new Hash64().add(all).value()))
             .put("set", set);
     JsonObject given = options.toJson();
@@ -111,11 +110,6 @@ final class EffectiveSettings {
         "" + options.isVerifyIncoming(),
         "" + options.isVerifyOutgoing(),
         "" + options.getTcpTimeoutMillis());
-  }
-
-  private static String version() {
-    String version = EffectiveSettings.class.getPackage().getImplementationVersion();
-    return version == null ? UNRELEASED : version;
   }
 
   private static Bytes bytes(JsonObject value) {

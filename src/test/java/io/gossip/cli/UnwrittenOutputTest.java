@@ -41,7 +41,7 @@ class UnwrittenOutputTest {
   void aFullDiskIsAFailure() throws Exception {
     Assumptions.assumeTrue(FULL.exists(), "needs /dev/full");
     String end = ended(keygen(Redirect.to(FULL)).start());
-    assertTrue(end.startsWith("1 gossip: the output could not be written: "), end);
+    assertTrue(end.startsWith("1 gossip: cannot write to standard output: "), end);
   }
 
   @Test
