@@ -19,13 +19,14 @@ final class OptionsPage {
   private static final String TOP =
       """
       = Options
-      // Written by OptionsPageTest from the data objects: change the javadoc there, then run it with
-      // -Doptions.write=true.
+      // Generated from the Javadoc of the option classes. To update, run OptionsPageTest with -Doptions.write=true.
 
-      Each verticle takes its options as JSON (the deployment's configuration) or in code, and the agent
-      in its file (`--config`). A bad value is refused with its name, its value and the rule. A dash
-      means: not set. What the `profile` decides has the value of `lan`, then those of `wan` and
-      `local` where they differ.
+      Pass options to a verticle in code or as its JSON deployment configuration. The agent reads them from its
+      configuration file (`--config`). An invalid value is rejected with an error that names the option, the value and
+      the rule.
+
+      In the Default column, a dash means that the option is not set. Options that depend on `profile` show the `lan`
+      value, followed by the `wan` and `local` values where they differ.
       """;
 
   private OptionsPage() {}
@@ -34,7 +35,7 @@ final class OptionsPage {
     StringBuilder page = new StringBuilder(TOP);
     for (Class<?> type : dataObjects) {
       page.append("\n== `").append(type.getSimpleName()).append("`\n\n");
-      page.append("[cols=\"3,2,7\",options=\"header\"]\n|===\n|Option |Default |Meaning\n");
+      page.append("[cols=\"3,2,7\",options=\"header\"]\n|===\n|Option |Default |Description\n");
       Object defaults = type.getConstructor().newInstance();
       for (Class<?> level : levels(type)) {
         rows(page, level, defaults);

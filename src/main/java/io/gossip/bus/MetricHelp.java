@@ -11,75 +11,77 @@ final class MetricHelp {
 
   static {
     // Members and agreement
-    say("up", "Whether the peer answers");
-    say("ready", "Whether the peer takes part in its group: 1 or 0");
-    say("members", "Members by state, this peer among them");
+    say("up", "Whether the peer is responding");
+    say("ready", "Whether the peer is ready (1) or not (0)");
+    say("members", "Members by state, including this peer");
     say("member.events", "Member events published");
-    say("agreement.differing", "Members that see another group");
-    say("problems", "Things that the peer says are wrong: see problems of gossip.stats");
+    say("agreement.differing", "Members whose view differs from this peer's");
+    say("problems", "Current problems, listed in the problems field of gossip.stats");
     say("partitions", "Partitions suspected and healed");
-    say("conflicts", "Other peers that claimed this one's name");
-    say("names.lost", "Votes on this peer's name that it lost");
-    say("seq", "Number of the last member event");
+    say("conflicts", "Name conflicts with other peers");
+    say("names.lost", "Name conflict votes lost by this peer");
+    say("seq", "Sequence number of the last member event");
     // Failure detection
-    say("health.score", "Lifeguard's awareness: 0 is well, each point stretches the timeouts");
-    say("lags", "Pauses of the event loop that were noticed");
-    say("clock.set", "Times that the system's clock was set");
-    say("probes.late", "Direct pings without an answer in time");
-    say("probes.failed", "Probes that nobody got answered");
-    say("suspicions.false", "Suspects that came back");
-    say("wakeups", "Timers of the protocol that wait");
-    say("probe.rtt", "Round trips of direct pings");
-    say("rumour.spread", "How long canaries take to single members");
-    say("loop.lag", "How late the peer's timers come");
+    say(
+        "health.score",
+        "Lifeguard local health score: 0 is healthy, higher values extend timeouts");
+    say("lags", "Event loop stalls detected");
+    say("clock.set", "System clock changes detected");
+    say("probes.late", "Direct pings that timed out");
+    say("probes.failed", "Probes that received no direct or indirect ack");
+    say("suspicions.false", "Suspicions that were refuted");
+    say("wakeups", "Pending protocol timers");
+    say("probe.rtt", "Round-trip time of direct pings");
+    say("rumour.spread", "Time for a canary broadcast to reach a member");
+    say("loop.lag", "Event loop lag, measured as the delay of the peer's timers");
     // Packets and streams
     say("packets", "Datagrams received and sent");
-    say("packets.failed", "Datagrams that the system refused to send");
-    say("packets.out.largest", "Bytes of the largest datagram sent");
-    say("packet.bytes", "Bytes of datagrams");
-    say("packet.messages", "Messages in datagrams");
-    say("stream.bytes", "Bytes over TCP");
+    say("packets.failed", "Datagrams that could not be sent");
+    say("packets.out.largest", "Size of the largest datagram sent, in bytes");
+    say("packet.bytes", "Bytes received and sent over UDP");
+    say("packet.messages", "Protocol messages in datagrams");
+    say("stream.bytes", "Bytes received and sent over TCP");
     say("stream.requests", "Requests over TCP");
-    say("stream.answers", "Answers over TCP");
-    say("streams.failed", "Own TCP streams that came to nothing");
-    say("streams.ended", "TCP streams of others that ended before their time");
-    say("streams.open", "TCP streams open now");
+    say("stream.answers", "Responses over TCP");
+    say("streams.failed", "Outbound TCP streams that failed");
+    say("streams.ended", "Inbound TCP streams that closed prematurely");
+    say("streams.open", "Open TCP streams");
     say("watches.opened", "Monitoring connections opened");
-    say("watches.ended", "Monitoring connections that ended");
-    say("watches.open", "Monitoring connections open now");
+    say("watches.ended", "Monitoring connections closed");
+    say("watches.open", "Open monitoring connections");
     say("drops", "Packets and frames that were dropped");
-    say("refused", "Claims and requests that the rules left out");
-    say("foreign", "Traffic of another label, key or dialect");
-    say("errors", "Faults of the peer itself: each is worth a report");
-    say("seeds.unresolved", "Seeds whose name had no address");
+    say("refused", "Updates and requests rejected by protocol rules");
+    say("foreign", "Traffic with a different label, key or dialect");
+    say("errors", "Internal errors; please report each as a bug");
+    say("seeds.unresolved", "Seed host names that could not be resolved");
     // What applications send
-    say("queue.size", "Broadcasts that wait to be sent on");
-    say("canaries.started", "Broadcasts that only measure, begun here");
-    say("canaries.expected", "Answers expected to them");
-    say("canaries.answered", "Answers that came");
-    say("messages.sent", "Messages sent to single members");
-    say("messages.delivered", "Messages handed to the application");
-    say("user.events.heard", "User events handed to the application");
-    say("queries.asked", "Own queries that are open");
-    say("queries.heard", "Queries handed to the application");
-    say("queries.answered", "Queries that the application answered");
-    say("queries.too.long.answers", "Answers too long to be sent");
+    say("queue.size", "Broadcasts queued for transmission");
+    say("canaries.started", "Canary broadcasts started by this peer");
+    say("canaries.expected", "Responses expected to canary broadcasts");
+    say("canaries.answered", "Responses received to canary broadcasts");
+    say("messages.sent", "Messages sent to individual members");
+    say("messages.delivered", "Messages delivered to the application");
+    say("user.events.heard", "User events delivered to the application");
+    say("queries.asked", "Queries in progress that this peer sent");
+    say("queries.heard", "Queries delivered to the application");
+    say("queries.answered", "Queries to which the application responded");
+    say("queries.too.long.answers", "Query responses that exceeded the size limit");
     say("state.owners", "Members with shared state");
-    say("state.keys", "Keys of the shared state");
-    say("state.bytes", "Bytes of the shared state");
-    say("table.size", "Entries of the tables that a peer keeps");
+    say("state.keys", "Keys in the shared state");
+    say("state.bytes", "Size of the shared state, in bytes");
+    say("table.size", "Entries in the peer's internal tables");
     // Raft
     say("voting.quorum", "Whether maps, locks and counters have a Raft quorum: 1 or 0");
     say("voting.voters", "Raft voters");
     say("voting.missing", "Raft voters that are unreachable");
     say("recoveries", "Recoveries from a lost Raft quorum; each may have lost the latest writes");
     // The store
-    say("storage.queued", "Changes that wait to be stored");
-    say("storage.received", "Changes that the store was given");
-    say("storage.batches", "Transactions of the store");
+    say("storage.queued", "Changes waiting to be written");
+    say("storage.received", "Changes received by the store");
+    say("storage.batches", "Transactions committed by the store");
     say("storage.written", "Rows written");
-    say("storage.collapsed", "Changes that newer ones replaced before they were written");
-    say("storage.dropped", "Changes dropped because too many waited");
+    say("storage.collapsed", "Changes superseded before they were written");
+    say("storage.dropped", "Changes dropped because the write queue was full");
     say("storage.failed", "Writes that failed");
   }
 

@@ -14,8 +14,8 @@ import java.util.Map;
 import java.util.Objects;
 
 /**
- * All that a peer can be told. Setters check one value and name the field, the rule and the value;
- * relations between values are checked by {@link #toProtocolConfig}.
+ * Options for a gossip peer. Each setter validates its own value and reports the field, value and
+ * rule on failure. Constraints between options are validated by {@link #toProtocolConfig}.
  */
 @DataObject
 @JsonGen(publicConverter = false, inheritConverter = true)
@@ -28,10 +28,13 @@ public final class GossipOptions extends ProtocolOptions<GossipOptions> {
   public static final boolean DEFAULT_STORAGE = true;
   public static final boolean DEFAULT_REPLAY_EVENTS = false;
 
-  /** As memberlist and Serf. */
+  /** Compression is enabled by default, as in memberlist and Serf. */
   public static final boolean DEFAULT_COMPRESSION = true;
 
-  /** As memberlist: what has a key demands encryption and encrypts. */
+  /**
+   * By default, a peer with a key encrypts its traffic and rejects unencrypted traffic, as in
+   * memberlist.
+   */
   public static final boolean DEFAULT_VERIFY = true;
 
   /** 10 seconds, as in memberlist. */
@@ -63,10 +66,10 @@ public final class GossipOptions extends ProtocolOptions<GossipOptions> {
   private String signingKey;
   private Map<String, String> memberKeys = Map.of();
 
-  /** The defaults. */
+  /** Creates options with default values. */
   public GossipOptions() {}
 
-  /** A copy. */
+  /** Copy constructor. */
   public GossipOptions(GossipOptions other) {
     super(other);
     name = other.name;
@@ -94,10 +97,10 @@ public final class GossipOptions extends ProtocolOptions<GossipOptions> {
   }
 
   /**
-   * The defaults, changed by what the JSON says.
+   * Creates options from JSON. Omitted options keep their defaults.
    *
-   * @throws IllegalArgumentException if a value breaks its rule, or if a key is no option or its
-   *     value of another type; nothing is left out in silence
+   * @throws IllegalArgumentException if an option is unknown, has the wrong type or has an invalid
+   *     value
    */
   public GossipOptions(JsonObject json) {
     OptionRule.allKnown(json, GossipOptions.class);
@@ -111,8 +114,9 @@ public final class GossipOptions extends ProtocolOptions<GossipOptions> {
   }
 
   /**
-   * Name of this peer, 1 to 255 bytes of UTF-8, unique in its pool. Not set means the one that the
-   * store remembers, or else {@code HOST-vertx-PORT}, which is no other program's.
+   * Name of this peer: 1 to 255 bytes of UTF-8, unique in the cluster. Defaults to the stored name
+   * or, if there is none, to {@code HOST-vertx-PORT}, which does not clash with the default names
+   * of other programs.
    */
   public GossipOptions setName(String value) {
     name = Rule.text("name", value, 255);
@@ -124,8 +128,8 @@ public final class GossipOptions extends ProtocolOptions<GossipOptions> {
   }
 
   /**
-   * Prefix of all event bus addresses. Several peers in one Vert.x need one each; the storage, the
-   * dashboard and the clients of a peer share it.
+   * Prefix of the peer's event bus addresses. Each peer in a Vert.x instance needs its own prefix.
+   * The peer's storage, dashboard and clients must use the same one.
    */
   public GossipOptions setAddress(String value) {
     address = Rule.text("address", Objects.requireNonNull(value, "address"), 255);
@@ -136,7 +140,9 @@ public final class GossipOptions extends ProtocolOptions<GossipOptions> {
     return address;
   }
 
-  /** Host name or IP address to listen on; {@code 0.0.0.0} and {@code ::} listen on all. */
+  /**
+   * Host name or IP address to listen on. {@code 0.0.0.0} and {@code ::} listen on all interfaces.
+   */
   public GossipOptions setHost(String value) {
     host = Rule.host("host", Objects.requireNonNull(value, "host"));
     return this;
@@ -146,7 +152,7 @@ public final class GossipOptions extends ProtocolOptions<GossipOptions> {
     return host;
   }
 
-  /** Port for TCP and UDP alike, 0 to 65,535; 0 takes a free one. */
+  /** TCP and UDP port to listen on, 0 to 65,535. 0 selects a free port. */
   public GossipOptions setPort(int value) {
     port = Rule.range("port", value, 0, 65_535);
     return this;
@@ -157,8 +163,9 @@ public final class GossipOptions extends ProtocolOptions<GossipOptions> {
   }
 
   /**
-   * Host name or IP address that others are told to use; needed behind a NAT. Not set means the
-   * address listened on, or the first fitting one of this host if that is all of them.
+   * Host name or IP address advertised to other members. Required behind NAT. Defaults to the
+   * listen address or, when listening on all interfaces, to the first suitable address of this
+   * host.
    */
   public GossipOptions setAdvertiseHost(String value) {
     advertiseHost = Rule.reachable("advertiseHost", value);
@@ -169,7 +176,7 @@ public final class GossipOptions extends ProtocolOptions<GossipOptions> {
     return advertiseHost;
   }
 
-  /** Port that others are told to use, 1 to 65,535. Not set means the one listened on. */
+  /** Port advertised to other members, 1 to 65,535. Defaults to the listen port. */
   public GossipOptions setAdvertisePort(Integer value) {
     advertisePort = Rule.range("advertisePort", value, 1, 65_535);
     return this;
@@ -180,10 +187,10 @@ public final class GossipOptions extends ProtocolOptions<GossipOptions> {
   }
 
   /**
-   * {@code HOST} or {@code HOST:PORT} of members to start from, tried for ever; without a port it
-   * is this peer's own {@code port}. One text may hold several, apart by commas, and {@code
-   * NAME/HOST:PORT} is read as Serf does. Names are looked up afresh each time and may stand for
-   * many addresses. More survive more failures.
+   * Addresses of members to join, as {@code HOST} or {@code HOST:PORT}. The port defaults to this
+   * peer's {@code port}. An entry may be a comma-separated list, and Serf's {@code NAME/HOST:PORT}
+   * form is accepted. Seeds are retried indefinitely. Host names are resolved on every attempt and
+   * may resolve to several addresses. List several seeds to tolerate failures.
    */
   public GossipOptions setSeeds(List<String> value) {
     seeds = value.stream().flatMap(text -> HostAndPort.split(text).stream()).toList();
@@ -196,8 +203,8 @@ public final class GossipOptions extends ProtocolOptions<GossipOptions> {
   }
 
   /**
-   * What this peer says about itself; all together at most 512 bytes on the wire. The memberlist
-   * dialect knows but one, {@code meta}: the whole metadata in base64.
+   * Tags that this peer publishes, at most 512 bytes in total when encoded. The memberlist dialect
+   * supports only the tag {@code meta}, which holds the node metadata in base64.
    */
   public GossipOptions setTags(Map<String, String> value) {
     tags = new LinkedHashMap<>(value);
@@ -208,7 +215,10 @@ public final class GossipOptions extends ProtocolOptions<GossipOptions> {
     return tags;
   }
 
-  /** {@code lan}, {@code wan} (slower and more patient) or {@code local} (one host). */
+  /**
+   * Timing profile: {@code lan}, {@code wan} (longer intervals and timeouts) or {@code local} (a
+   * single host).
+   */
   public GossipOptions setProfile(String value) {
     profile = Rule.oneOf("profile", value, List.of("lan", "wan", "local"));
     return this;
@@ -218,7 +228,10 @@ public final class GossipOptions extends ProtocolOptions<GossipOptions> {
     return profile;
   }
 
-  /** {@code serf} joins pools of Serf, {@code memberlist} those of bare memberlist. */
+  /**
+   * Protocol dialect: {@code serf} to join Serf clusters, or {@code memberlist} to join plain
+   * memberlist clusters.
+   */
   public GossipOptions setDialect(String value) {
     dialect = Rule.oneOf("dialect", value, List.of("serf", "memberlist"));
     return this;
@@ -229,9 +242,9 @@ public final class GossipOptions extends ProtocolOptions<GossipOptions> {
   }
 
   /**
-   * Keeps groups apart that could reach each other: members with another label, or with none where
-   * there is one, are not heard. At most 255 bytes of UTF-8; empty for none. Peers of memberlist
-   * 0.2.2 and of Serf know no labels.
+   * Label that isolates clusters on the same network. Traffic with a different or missing label is
+   * dropped. At most 255 bytes of UTF-8; empty for no label. Serf and memberlist 0.2.2 do not
+   * support labels.
    */
   public GossipOptions setLabel(String value) {
     int length = value.getBytes(StandardCharsets.UTF_8).length;
@@ -247,8 +260,9 @@ public final class GossipOptions extends ProtocolOptions<GossipOptions> {
   }
 
   /**
-   * The key that all members encrypt with: base64 of 16, 24 or 32 bytes. Not set means no
-   * encryption, or the keys of the {@code keyring} file. A secret: it is in {@link #toJson}.
+   * Cluster encryption key: 16, 24 or 32 bytes, base64-encoded. If not set, the peer uses the keys
+   * in the {@code keyring} file, or no encryption. This secret is included in the output of {@link
+   * #toJson}.
    */
   public GossipOptions setEncrypt(String value) {
     encrypt = Rule.key("encrypt", value);
@@ -260,10 +274,10 @@ public final class GossipOptions extends ProtocolOptions<GossipOptions> {
   }
 
   /**
-   * A file that keeps the keys of a group whose keys change: a JSON array of base64, the primary
-   * first, as Serf's. It is read at the start and written whenever a key is installed, used or
-   * removed. If it does not exist yet, {@code encrypt} gives its first key; once it exists, {@code
-   * encrypt} must be left out or be one of its keys.
+   * Path of the keyring file, which persists key rotations. It uses Serf's format: a JSON array of
+   * base64-encoded keys, with the primary key first. The file is read at startup and rewritten
+   * whenever a key is installed, made primary or removed. If it does not exist, {@code encrypt}
+   * provides the first key. If it exists, {@code encrypt} must be unset or match one of its keys.
    */
   public GossipOptions setKeyring(String value) {
     keyring = Rule.text("keyring", value, 4_096);
@@ -275,9 +289,9 @@ public final class GossipOptions extends ProtocolOptions<GossipOptions> {
   }
 
   /**
-   * Whether this peer signs what it says of itself and its shared state, and lets nobody but its
-   * owner speak for a member that signs. The key pair is made at the first start and kept in the
-   * store, or in the file {@code signingKey}.
+   * Whether this peer signs its announcements and shared state, and verifies the signatures of
+   * other signing members. The key pair is generated on the first start and saved in the store or
+   * in the {@code signingKey} file.
    */
   public GossipOptions setSigned(boolean value) {
     signed = value;
@@ -289,8 +303,8 @@ public final class GossipOptions extends ProtocolOptions<GossipOptions> {
   }
 
   /**
-   * With {@code signed}: a file that keeps the key pair of this peer, for those without a store. It
-   * is made if it is not there.
+   * Path of the file that holds this peer's key pair, for peers without a store. The file is
+   * created if it does not exist. Used with {@code signed}.
    */
   public GossipOptions setSigningKey(String value) {
     signingKey = Rule.text("signingKey", value, 4_096);
@@ -302,8 +316,8 @@ public final class GossipOptions extends ProtocolOptions<GossipOptions> {
   }
 
   /**
-   * With {@code signed}: public keys of members, by name. Whoever has one of these names is
-   * believed with this key only. Of all others the first key counts that they are heard with.
+   * Pinned public keys, by member name. A listed member is accepted only with its pinned key. The
+   * keys of other members are trusted on first use. Used with {@code signed}.
    */
   public GossipOptions setMemberKeys(Map<String, String> value) {
     value.forEach((name, key) -> Rule.publicKey("memberKeys." + name, key));
@@ -316,8 +330,9 @@ public final class GossipOptions extends ProtocolOptions<GossipOptions> {
   }
 
   /**
-   * Whether what comes in must be encrypted once there is a key. Off only while encryption is
-   * switched on in a running group (memberlist's {@code GossipVerifyIncoming}).
+   * Whether unencrypted incoming traffic is rejected when a key is configured. Disable it only
+   * while enabling encryption in a running cluster. Equivalent to memberlist's {@code
+   * GossipVerifyIncoming}.
    */
   public GossipOptions setVerifyIncoming(boolean value) {
     verifyIncoming = value;
@@ -329,8 +344,9 @@ public final class GossipOptions extends ProtocolOptions<GossipOptions> {
   }
 
   /**
-   * Whether what goes out is encrypted once there is a key. Off only for the first step of that
-   * switch (memberlist's {@code GossipVerifyOutgoing}).
+   * Whether outgoing traffic is encrypted when a key is configured. Disable it only for the first
+   * step of enabling encryption in a running cluster. Equivalent to memberlist's {@code
+   * GossipVerifyOutgoing}.
    */
   public GossipOptions setVerifyOutgoing(boolean value) {
     verifyOutgoing = value;
@@ -342,8 +358,8 @@ public final class GossipOptions extends ProtocolOptions<GossipOptions> {
   }
 
   /**
-   * Whether what goes out is compressed: less traffic for more work. Members with and without it
-   * understand each other.
+   * Whether outgoing traffic is compressed, which saves bandwidth at the cost of CPU time. Members
+   * with different settings interoperate.
    */
   public GossipOptions setCompression(boolean value) {
     compression = value;
@@ -355,8 +371,8 @@ public final class GossipOptions extends ProtocolOptions<GossipOptions> {
   }
 
   /**
-   * How long one TCP exchange may take, 1 to 600,000 ms. Longer lets slow links finish a large
-   * push/pull; shorter frees what a silent stranger holds.
+   * Timeout of a TCP exchange, 1 to 600,000 ms. A longer timeout lets a large push/pull complete on
+   * a slow link. A shorter one releases stalled connections sooner.
    */
   public GossipOptions setTcpTimeoutMillis(long value) {
     tcpTimeoutMillis = Rule.range("tcpTimeoutMillis", value, 1, 600_000);
@@ -367,7 +383,7 @@ public final class GossipOptions extends ProtocolOptions<GossipOptions> {
     return tcpTimeoutMillis;
   }
 
-  /** Whether to ask the store for name, incarnation and peers at the start. */
+  /** Whether to load the name, incarnation and known peers from the store at startup. */
   public GossipOptions setStorage(boolean value) {
     storage = value;
     return this;
@@ -378,8 +394,8 @@ public final class GossipOptions extends ProtocolOptions<GossipOptions> {
   }
 
   /**
-   * Serf's dialect: whether the application is also told of user events from before this peer
-   * joined, up to 512 of them. An application that acts on events would do so again at each start.
+   * Whether up to 512 user events sent before this peer joined are delivered to the application. If
+   * enabled, the application receives these events again after every restart. Serf dialect only.
    */
   public GossipOptions setReplayEvents(boolean value) {
     replayEvents = value;
@@ -391,19 +407,18 @@ public final class GossipOptions extends ProtocolOptions<GossipOptions> {
   }
 
   /**
-   * The profile with all values that were set.
+   * Returns the profile's configuration with these options applied.
    *
-   * @throws IllegalArgumentException if two values do not go together
+   * @throws IllegalArgumentException if two options conflict
    */
   public ProtocolConfig toProtocolConfig() {
     return ProtocolConfigs.of(profile, this);
   }
 
   /**
-   * Checks the tags as a whole, in the dialect that was chosen. Each start does so too.
+   * Validates the complete set of tags for the configured dialect. This check also runs at startup.
    *
-   * @throws IllegalArgumentException if this dialect cannot say them; members with too many would
-   *     not be heard
+   * @throws IllegalArgumentException if the tags are too large or the dialect does not support them
    */
   public void checkTogether() {
     int size = NodeStart.tagCodec(toDialect()).encode(tags).length();

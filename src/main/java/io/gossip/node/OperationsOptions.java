@@ -4,9 +4,9 @@ import io.gossip.member.HostAndPort;
 import io.gossip.protocol.Setting;
 
 /**
- * What helps those who run a group through outages. A value that is not set is the usual one.
+ * Options for handling and observing outages. Unset options use their defaults.
  *
- * @param <T> the options that the setters return
+ * @param <T> the options type returned by the setters
  */
 public class OperationsOptions<T extends OperationsOptions<T>> extends StateOptions<T> {
   private Long flapHalfLifeMillis;
@@ -34,8 +34,8 @@ public class OperationsOptions<T extends OperationsOptions<T>> extends StateOpti
   }
 
   /**
-   * Members that come and go collect a penalty that lengthens their suspicions; it halves in so
-   * many milliseconds. 0 to 30 days, 0 for none. Longer remembers longer.
+   * Half-life of the penalty that extends the suspicion timeout of a flapping member, in
+   * milliseconds, from 0 to 30 days. 0 disables the penalty.
    */
   public T setFlapHalfLifeMillis(Long value) {
     flapHalfLifeMillis = Rule.checked(Setting.FLAP_HALF_LIFE, value);
@@ -47,8 +47,9 @@ public class OperationsOptions<T extends OperationsOptions<T>> extends StateOpti
   }
 
   /**
-   * How many members are told of our leave directly and have to confirm it. 0 to 16, 0 for none.
-   * More make sure that no leave is taken for a failure; the leave's timeout holds all the same.
+   * Number of members that are notified of a leave directly and must acknowledge it, 0 to 16.
+   * Higher values make it less likely that a leave is mistaken for a failure. {@code
+   * leaveTimeoutMillis} still applies.
    */
   public T setLeaveAcks(Integer value) {
     leaveAcks = Rule.checked(Setting.LEAVE_ACKS, value);
@@ -60,8 +61,9 @@ public class OperationsOptions<T extends OperationsOptions<T>> extends StateOpti
   }
 
   /**
-   * A partition is suspected when so many percent of the group are lost at once. 0 to 100, 0 for
-   * never. Lower notices small ones and takes more outages of hosts for one.
+   * Percentage of the cluster that must be lost at once for a network partition to be suspected, 0
+   * to 100. 0 disables partition detection. Lower values detect smaller partitions but mistake more
+   * host outages for one.
    */
   public T setPartitionPercent(Integer value) {
     partitionPercent = Rule.checked(Setting.PARTITION_PERCENT, value);
@@ -73,10 +75,9 @@ public class OperationsOptions<T extends OperationsOptions<T>> extends StateOpti
   }
 
   /**
-   * About every so many milliseconds one peer of the group starts a small rumour that only measures
-   * how quickly rumours spread, for {@code gossip.stats} and {@code /metrics}. 1,000 to 30 days,
-   * 180,000 if not set, 0 for never. Shorter measures more often; each costs every peer one small
-   * message.
+   * Approximate interval at which one peer in the cluster sends a canary broadcast to measure
+   * dissemination time for {@code gossip.stats} and {@code /metrics}, from 1,000 ms to 30 days.
+   * Defaults to 180,000; 0 disables canaries. Each canary costs one small message per peer.
    */
   public T setCanaryIntervalMillis(Long value) {
     if (value != null && value > 0 && value < 1_000) {
@@ -91,8 +92,9 @@ public class OperationsOptions<T extends OperationsOptions<T>> extends StateOpti
   }
 
   /**
-   * Accepted and without effect: whoever hears that it is suspected or dead refutes at once.
-   * Earlier versions held members on bad lines back for so many milliseconds, 0 to one hour.
+   * Has no effect and is accepted for compatibility, from 0 ms to one hour. Earlier versions
+   * delayed refutations on lossy links by this time. A peer now always refutes a suspicion or
+   * failure immediately.
    */
   public T setSteadyMillis(Long value) {
     steadyMillis = Rule.checked(Setting.STEADY, value);
@@ -104,8 +106,8 @@ public class OperationsOptions<T extends OperationsOptions<T>> extends StateOpti
   }
 
   /**
-   * {@code HOST} or {@code HOST:PORT} of the name server that seeds are looked up at, an IP address
-   * and 53 if no port is named; by default the system's own look-up.
+   * DNS server used to resolve seeds, as {@code HOST} or {@code HOST:PORT}. The host must be an IP
+   * address, and the port defaults to 53. If not set, the system resolver is used.
    */
   public T setDnsServer(String value) {
     if (value != null && !HostAndPort.parse(Rule.hostAndPort("dnsServer", value), 53).literal()) {

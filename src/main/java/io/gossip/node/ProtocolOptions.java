@@ -3,10 +3,10 @@ package io.gossip.node;
 import io.gossip.protocol.Setting;
 
 /**
- * How fast and how patiently a peer works. A value that is not set is that of the profile; each
- * setter checks its one value, and the relations between them are checked when a peer is made.
+ * Protocol timing options. Unset options take their values from the profile. Each setter validates
+ * its own value; constraints between options are validated when the peer is created.
  *
- * @param <T> the options that the setters return
+ * @param <T> the options type returned by the setters
  */
 public class ProtocolOptions<T extends ProtocolOptions<T>> extends OperationsOptions<T> {
   private Long probeIntervalMillis;
@@ -72,8 +72,8 @@ public class ProtocolOptions<T extends ProtocolOptions<T>> extends OperationsOpt
   }
 
   /**
-   * Time between two probes, in milliseconds. 1 to one day. Shorter notices deaths sooner and costs
-   * more packets. Must be longer than the probe timeout.
+   * Interval between probes, from 1 ms to one day. A shorter interval detects failures sooner but
+   * sends more packets. Must be greater than {@code probeTimeoutMillis}.
    */
   public T setProbeIntervalMillis(Long value) {
     probeIntervalMillis = Rule.checked(Setting.PROBE_INTERVAL, value);
@@ -85,8 +85,8 @@ public class ProtocolOptions<T extends ProtocolOptions<T>> extends OperationsOpt
   }
 
   /**
-   * How long a direct ping may take, in milliseconds. 1 to one day. Longer forgives slow hosts;
-   * shorter asks others for help sooner. Must be below the probe interval.
+   * Timeout of a direct ping, from 1 ms to one day. A longer timeout tolerates slow hosts; a
+   * shorter one starts indirect probes sooner. Must be less than {@code probeIntervalMillis}.
    */
   public T setProbeTimeoutMillis(Long value) {
     probeTimeoutMillis = Rule.checked(Setting.PROBE_TIMEOUT, value);
@@ -98,8 +98,8 @@ public class ProtocolOptions<T extends ProtocolOptions<T>> extends OperationsOpt
   }
 
   /**
-   * Members asked to ping in our place when a direct ping was not answered. 0 to 16. More tell a
-   * lost packet from a dead member more surely and cost more packets.
+   * Number of members asked to probe a target after a direct ping times out, 0 to 16. Higher values
+   * distinguish packet loss from failure more reliably but send more packets.
    */
   public T setIndirectChecks(Integer value) {
     indirectChecks = Rule.checked(Setting.INDIRECT_CHECKS, value);
@@ -111,8 +111,8 @@ public class ProtocolOptions<T extends ProtocolOptions<T>> extends OperationsOpt
   }
 
   /**
-   * Whether a silent member is pinged over TCP as well. On keeps members whose UDP is broken; off
-   * spares a connection for each lost ping.
+   * Whether an unresponsive member is also pinged over TCP. This keeps members with broken UDP
+   * connectivity in the cluster, at the cost of one connection per lost ping.
    */
   public T setTcpPings(Boolean value) {
     tcpPings = value;
@@ -124,8 +124,8 @@ public class ProtocolOptions<T extends ProtocolOptions<T>> extends OperationsOpt
   }
 
   /**
-   * Lifeguard's health score stays below this. 1 to 64. Higher lets a slow host slow its own
-   * probing further down; 1 switches that off.
+   * Exclusive upper bound of Lifeguard's local health score, 1 to 64. Higher values let an
+   * overloaded host slow its own probing further. 1 disables the slowdown.
    */
   public T setAwarenessMaxMultiplier(Integer value) {
     awarenessMaxMultiplier = Rule.checked(Setting.AWARENESS_MAX, value);
@@ -137,8 +137,8 @@ public class ProtocolOptions<T extends ProtocolOptions<T>> extends OperationsOpt
   }
 
   /**
-   * Multiplies the time a suspect has to refute. 1 to 100. Higher accuses fewer of the living;
-   * lower notices deaths sooner.
+   * Multiplier for the suspicion timeout, 1 to 100. Higher values reduce false positives; lower
+   * values detect failures sooner.
    */
   public T setSuspicionMult(Integer value) {
     suspicionMult = Rule.checked(Setting.SUSPICION_MULT, value);
@@ -150,8 +150,8 @@ public class ProtocolOptions<T extends ProtocolOptions<T>> extends OperationsOpt
   }
 
   /**
-   * The longest suspicion is this many times the shortest. 1 to 100. Higher gives a lone accuser,
-   * who may be the sick one, less weight.
+   * Ratio of the maximum to the minimum suspicion timeout, 1 to 100. Higher values give less weight
+   * to an unconfirmed suspicion, which may come from an unhealthy member.
    */
   public T setSuspicionMaxTimeoutMult(Integer value) {
     suspicionMaxTimeoutMult = Rule.checked(Setting.SUSPICION_MAX_MULT, value);
@@ -162,7 +162,10 @@ public class ProtocolOptions<T extends ProtocolOptions<T>> extends OperationsOpt
     return suspicionMaxTimeoutMult;
   }
 
-  /** Members that each tick gossips to. 1 to 64. More spread news faster and cost more packets. */
+  /**
+   * Number of members to gossip to in each gossip interval, 1 to 64. Higher values spread updates
+   * faster but send more packets.
+   */
   public T setGossipNodes(Integer value) {
     gossipNodes = Rule.checked(Setting.GOSSIP_NODES, value);
     return self();
@@ -173,8 +176,8 @@ public class ProtocolOptions<T extends ProtocolOptions<T>> extends OperationsOpt
   }
 
   /**
-   * Time between two gossip ticks while there is something to say, in milliseconds. 1 to 60,000.
-   * Shorter spreads news faster; longer packs more of it into one packet.
+   * Interval between gossip rounds while updates are queued, 1 to 60,000 ms. A shorter interval
+   * spreads updates faster; a longer one packs more updates into each packet.
    */
   public T setGossipIntervalMillis(Long value) {
     gossipIntervalMillis = Rule.checked(Setting.GOSSIP_INTERVAL, value);
@@ -186,8 +189,8 @@ public class ProtocolOptions<T extends ProtocolOptions<T>> extends OperationsOpt
   }
 
   /**
-   * Each rumour is sent this often, times log10(n + 1). 1 to 100. Higher survives more loss and
-   * costs more packets.
+   * Retransmission multiplier, 1 to 100. Each update is sent this many times, multiplied by log10(n
+   * + 1) for n members. Higher values tolerate more packet loss but send more packets.
    */
   public T setRetransmitMult(Integer value) {
     retransmitMult = Rule.checked(Setting.RETRANSMIT_MULT, value);
@@ -199,8 +202,9 @@ public class ProtocolOptions<T extends ProtocolOptions<T>> extends OperationsOpt
   }
 
   /**
-   * How long the dead are still gossiped to, in milliseconds, so that they can refute. At least 0.
-   * Longer brings back more of the wrongly accused; shorter wastes fewer packets.
+   * How long failed members continue to receive gossip so that they can refute the failure, in
+   * milliseconds, at least 0. A longer period helps wrongly failed members recover; a shorter one
+   * wastes fewer packets.
    */
   public T setGossipToTheDeadMillis(Long value) {
     gossipToTheDeadMillis = Rule.checked(Setting.GOSSIP_TO_THE_DEAD, value);
@@ -212,8 +216,9 @@ public class ProtocolOptions<T extends ProtocolOptions<T>> extends OperationsOpt
   }
 
   /**
-   * Time between two exchanges of full state in a group of up to 32, in milliseconds; 0 for never.
-   * At least 0. Shorter heals lost news sooner and costs traffic in proportion to the group.
+   * Interval between full state exchanges (push/pull) in a cluster of up to 32 members, in
+   * milliseconds. 0 disables them. A shorter interval repairs missed updates sooner, at a cost in
+   * traffic proportional to the cluster size.
    */
   public T setPushPullIntervalMillis(Long value) {
     pushPullIntervalMillis = Rule.checked(Setting.PUSH_PULL_INTERVAL, value);
@@ -225,8 +230,8 @@ public class ProtocolOptions<T extends ProtocolOptions<T>> extends OperationsOpt
   }
 
   /**
-   * First pause before seeds and lost members are tried again, in milliseconds. 1 to one day.
-   * Shorter finds a group sooner. Must not exceed the longest pause.
+   * Initial delay before retrying seeds and failed members, from 1 ms to one day. A shorter delay
+   * finds the cluster sooner. Must not exceed {@code rejoinMaxMillis}.
    */
   public T setRejoinMinMillis(Long value) {
     rejoinMinMillis = Rule.checked(Setting.REJOIN_MIN, value);
@@ -238,8 +243,9 @@ public class ProtocolOptions<T extends ProtocolOptions<T>> extends OperationsOpt
   }
 
   /**
-   * Longest pause between two such attempts, in milliseconds; each is jittered by half. 1 to one
-   * day. Shorter heals a partition sooner; longer costs the unreachable less.
+   * Maximum delay between retries of seeds and failed members, from 1 ms to one day. Each delay has
+   * 50% jitter. A shorter delay heals partitions sooner; a longer one sends less traffic to
+   * unreachable members.
    */
   public T setRejoinMaxMillis(Long value) {
     rejoinMaxMillis = Rule.checked(Setting.REJOIN_MAX, value);
@@ -251,9 +257,9 @@ public class ProtocolOptions<T extends ProtocolOptions<T>> extends OperationsOpt
   }
 
   /**
-   * A dead member's name may be taken at another address after this many milliseconds; 0 for never.
-   * At least 0. Shorter lets a restarted host with a new address back sooner; longer protects a
-   * name better.
+   * Time after which a failed member's name can be reused at another address, in milliseconds. 0
+   * means never. A shorter time lets a restarted host rejoin with a new address sooner; a longer
+   * one gives more protection against name takeover.
    */
   public T setDeadNodeReclaimMillis(Long value) {
     deadNodeReclaimMillis = Rule.checked(Setting.DEAD_NODE_RECLAIM, value);
@@ -265,8 +271,8 @@ public class ProtocolOptions<T extends ProtocolOptions<T>> extends OperationsOpt
   }
 
   /**
-   * How long dead and left members are shown, in milliseconds. At least 1. Longer keeps more
-   * history in memory and in every push/pull.
+   * How long failed and left members remain in the member list, in milliseconds, at least 1. A
+   * longer time increases memory use and the size of each push/pull.
    */
   public T setReapAfterMillis(Long value) {
     reapAfterMillis = Rule.checked(Setting.REAP_AFTER, value);
@@ -278,8 +284,9 @@ public class ProtocolOptions<T extends ProtocolOptions<T>> extends OperationsOpt
   }
 
   /**
-   * How much longer they are remembered as dead, in milliseconds. At least 0. Longer keeps old news
-   * from reviving them; shorter frees memory.
+   * How long a tombstone is kept after a member is removed from the list, in milliseconds, at least
+   * 0. Tombstones prevent stale updates from reviving the member. A shorter time frees memory
+   * sooner.
    */
   public T setTombstoneAfterMillis(Long value) {
     tombstoneAfterMillis = Rule.checked(Setting.TOMBSTONE_AFTER, value);
@@ -291,8 +298,8 @@ public class ProtocolOptions<T extends ProtocolOptions<T>> extends OperationsOpt
   }
 
   /**
-   * How long a leave may take, in milliseconds. 1 to 60,000. Longer tells more members; shorter
-   * stops faster.
+   * Maximum duration of a graceful leave, 1 to 60,000 ms. A longer timeout notifies more members; a
+   * shorter one speeds up shutdown.
    */
   public T setLeaveTimeoutMillis(Long value) {
     leaveTimeoutMillis = Rule.checked(Setting.LEAVE_TIMEOUT, value);
@@ -304,8 +311,8 @@ public class ProtocolOptions<T extends ProtocolOptions<T>> extends OperationsOpt
   }
 
   /**
-   * How many members the table holds; newcomers beyond are counted and refused. 1 to 1,000,000.
-   * Higher allows larger groups; lower bounds the memory an attacker can take.
+   * Maximum size of the member table, 1 to 1,000,000. Additional members are rejected and counted.
+   * The limit bounds the memory that an attacker can consume.
    */
   public T setMaxMembers(Integer value) {
     maxMembers = Rule.checked(Setting.MAX_MEMBERS, value);
@@ -317,9 +324,9 @@ public class ProtocolOptions<T extends ProtocolOptions<T>> extends OperationsOpt
   }
 
   /**
-   * Whether acks among peers that announced themselves carry a digest of the view, and only what
-   * differs is exchanged. On saves nearly all exchanges of full state; off has them as in
-   * memberlist.
+   * Whether acks between vertx-gossip peers carry a digest of the view, so that peers exchange only
+   * their differences. This avoids almost all full state exchanges. If disabled, peers exchange
+   * full state as in memberlist.
    */
   public T setDigests(Boolean value) {
     digests = value;
@@ -331,8 +338,9 @@ public class ProtocolOptions<T extends ProtocolOptions<T>> extends OperationsOpt
   }
 
   /**
-   * The whole group exchanges full state about once in so many milliseconds while digests are on.
-   * 1000 to 30 days. A net under the digests: longer costs less.
+   * Approximate interval between full state exchanges across the whole cluster while {@code
+   * digests} is enabled, from 1,000 ms to 30 days. These exchanges are a fallback for digest
+   * synchronization. Longer intervals reduce traffic.
    */
   public T setFullExchangeIntervalMillis(Long value) {
     fullExchangeIntervalMillis = Rule.checked(Setting.FULL_EXCHANGE_INTERVAL, value);
@@ -344,9 +352,9 @@ public class ProtocolOptions<T extends ProtocolOptions<T>> extends OperationsOpt
   }
 
   /**
-   * Whether a peer whose own timers came late, or that hears nothing from anybody, does not believe
-   * its own timeouts for a while and tells the others so. On spares healthy members the accusations
-   * of a host that stood still.
+   * Whether a peer temporarily distrusts its own timeouts, and notifies other members, after its
+   * timers fire late or it stops receiving traffic. This prevents a stalled host from suspecting
+   * healthy members.
    */
   public T setSelfDoubt(Boolean value) {
     selfDoubt = value;
@@ -358,9 +366,9 @@ public class ProtocolOptions<T extends ProtocolOptions<T>> extends OperationsOpt
   }
 
   /**
-   * Whether a direct ping waits only as long as the member's round trips say, from 20 ms up to
-   * {@code probeTimeoutMillis}. On asks others for help after tens of milliseconds on a fast
-   * network; off always waits the whole timeout.
+   * Whether the direct ping timeout adapts to each member's round-trip time, between 20 ms and
+   * {@code probeTimeoutMillis}. On a fast network, indirect probes then start within tens of
+   * milliseconds. If disabled, the full timeout always applies.
    */
   public T setAdaptiveTimeouts(Boolean value) {
     adaptiveTimeouts = value;
@@ -372,9 +380,9 @@ public class ProtocolOptions<T extends ProtocolOptions<T>> extends OperationsOpt
   }
 
   /**
-   * Whether a member that answers no ping and whose port refuses twice is declared dead at once, if
-   * another announced peer finds the same. On spares a killed process the wait of a suspicion;
-   * silent hosts get that wait all the same.
+   * Whether a member is declared failed immediately if it does not respond to pings, its port
+   * refuses two connections, and another vertx-gossip peer confirms this. A crashed process is then
+   * detected without waiting for the suspicion timeout, which still applies to unresponsive hosts.
    */
   public T setEvidence(Boolean value) {
     evidence = value;
@@ -386,8 +394,9 @@ public class ProtocolOptions<T extends ProtocolOptions<T>> extends OperationsOpt
   }
 
   /**
-   * Members that this peer holds an idle TCP stream to, whose end tells of a death at once. 0 to 8,
-   * 0 for none. More survive more broken connections and cost more of them.
+   * Number of members to which this peer keeps an idle TCP connection to detect crashes
+   * immediately, 0 to 8. 0 disables these monitoring connections. Higher values tolerate more
+   * broken connections but keep more sockets open.
    */
   public T setWatchers(Integer value) {
     watchers = Rule.checked(Setting.WATCHERS, value);

@@ -3,10 +3,10 @@ package io.gossip.node;
 import io.gossip.protocol.Setting;
 
 /**
- * How fresh rumours spread before the ticks of gossip. All is on by default; each step can be
- * switched off, so that its worth can be measured.
+ * Options for spreading updates between gossip intervals. All features are enabled by default and
+ * can be disabled individually to measure their effect.
  *
- * @param <T> the options that the setters return
+ * @param <T> the options type returned by the setters
  */
 public class RumourOptions<T extends RumourOptions<T>> {
   private Boolean gossipAtOnce;
@@ -29,8 +29,9 @@ public class RumourOptions<T extends RumourOptions<T>> {
   }
 
   /**
-   * Whether a fresh rumour leaves at once. On, news is everywhere within milliseconds; off, each
-   * hop waits for a tick, as in memberlist, and the tree and the feedback are off too.
+   * Whether new updates are sent immediately, so that they reach all members within milliseconds.
+   * If disabled, each hop waits for the next gossip interval, as in memberlist, and {@code
+   * gossipTree} and {@code gossipFeedback} have no effect.
    */
   public T setGossipAtOnce(Boolean value) {
     gossipAtOnce = value;
@@ -42,8 +43,9 @@ public class RumourOptions<T extends RumourOptions<T>> {
   }
 
   /**
-   * Whether announced peers pass fresh rumours down a tree over their names. On, each gets about
-   * one packet; off, everybody sends to a few at random. Needs {@code gossipAtOnce}.
+   * Whether vertx-gossip peers forward new updates along a tree built from the member names, so
+   * that each peer receives about one packet. If disabled, each peer forwards to a few random
+   * members. Requires {@code gossipAtOnce}.
    */
   public T setGossipTree(Boolean value) {
     gossipTree = value;
@@ -55,9 +57,10 @@ public class RumourOptions<T extends RumourOptions<T>> {
   }
 
   /**
-   * Whether a rumour that came back from others is sent less often, and announced peers are told
-   * its number in place of the whole. On saves most of the bytes; off sends it as often as
-   * memberlist does. Needs {@code gossipAtOnce}.
+   * Whether an update is retransmitted less often once it has been received back from other
+   * members, and vertx-gossip peers are sent its ID instead of its content. This eliminates most
+   * gossip traffic. If disabled, updates are retransmitted as in memberlist. Requires {@code
+   * gossipAtOnce}.
    */
   public T setGossipFeedback(Boolean value) {
     gossipFeedback = value;
@@ -69,9 +72,9 @@ public class RumourOptions<T extends RumourOptions<T>> {
   }
 
   /**
-   * Packets that a peer sends between the ticks, per second. 1 to 1,000,000. More keeps news fast
-   * in a storm of changes; less bounds what a storm may cost: what is left over waits for the
-   * ticks.
+   * Maximum number of packets per second sent between gossip intervals, 1 to 1,000,000. Updates
+   * over the limit wait for the next interval. A higher limit keeps latency low during bursts of
+   * changes; a lower one caps their traffic.
    */
   public T setGossipPacketsPerSecond(Integer value) {
     gossipPacketsPerSecond = Rule.checked(Setting.GOSSIP_PACKETS_PER_SECOND, value);

@@ -3,10 +3,9 @@ package io.gossip.node;
 import io.gossip.state.StateConfig;
 
 /**
- * How a peer keeps the state that it shares with its group. A value that is not set is the usual
- * one.
+ * Options for shared state. Unset options use their defaults.
  *
- * @param <T> the options that the setters return
+ * @param <T> the options type returned by the setters
  */
 public class StateOptions<T extends StateOptions<T>> extends RumourOptions<T> {
   private static final long DAY = 24 * 3_600_000L;
@@ -35,7 +34,10 @@ public class StateOptions<T extends StateOptions<T>> extends RumourOptions<T> {
     return (T) this;
   }
 
-  /** Whether state is shared, default true. Off: keys are refused, and others' are not kept. */
+  /**
+   * Whether shared state is enabled. Defaults to true. If disabled, writes are rejected and the
+   * entries of other members are not stored.
+   */
   public T setState(Boolean value) {
     state = value;
     return self();
@@ -46,9 +48,9 @@ public class StateOptions<T extends StateOptions<T>> extends RumourOptions<T> {
   }
 
   /**
-   * Between two comparisons of state with another peer, in milliseconds. 0 for never, or 100 to one
-   * day; default 5000. Shorter repairs sooner what rumours missed, and costs a packet of some 20
-   * bytes each time.
+   * Interval between shared state comparisons with another peer, from 100 ms to one day. Defaults
+   * to 5,000; 0 disables them. A shorter interval repairs missed updates sooner. Each comparison
+   * sends a packet of about 20 bytes.
    */
   public T setStateRepairIntervalMillis(Long value) {
     if (value != null && value != 0) {
@@ -63,8 +65,8 @@ public class StateOptions<T extends StateOptions<T>> extends RumourOptions<T> {
   }
 
   /**
-   * How long the state of a member that is gone is kept, in milliseconds. 1000 to 365 days; default
-   * one day. All members of a group should have the same.
+   * How long the state of a failed or left member is kept, from 1,000 ms to 365 days. Defaults to
+   * one day. Use the same value on all members.
    */
   public T setStateKeepAbsentMillis(Long value) {
     stateKeepAbsentMillis = Rule.range("stateKeepAbsentMillis", value, 1_000, 365 * DAY);
@@ -76,9 +78,9 @@ public class StateOptions<T extends StateOptions<T>> extends RumourOptions<T> {
   }
 
   /**
-   * How long a delete is remembered, in milliseconds. 1000 to 365 days; default 10 minutes. Whoever
-   * was away for longer is given the owner's whole state instead: longer saves that, shorter saves
-   * memory.
+   * How long the tombstone of a deleted key is kept, from 1,000 ms to 365 days. Defaults to 10
+   * minutes. A peer that is absent for longer must fetch the owner's complete state. A shorter time
+   * saves memory.
    */
   public T setStateTombstoneMillis(Long value) {
     stateTombstoneMillis = Rule.range("stateTombstoneMillis", value, 1_000, 365 * DAY);
@@ -90,8 +92,9 @@ public class StateOptions<T extends StateOptions<T>> extends RumourOptions<T> {
   }
 
   /**
-   * Bytes of keys and values that are held of all peers together. 65,536 or more; default 64 MiB.
-   * What is beyond is refused: a bound for the memory that strangers can take.
+   * Maximum total size of the keys and values stored for all peers, at least 65,536 bytes. Defaults
+   * to 64 MiB. Entries over the limit are rejected, which bounds the memory that other members can
+   * consume.
    */
   public T setStateMaxBytes(Long value) {
     stateMaxBytes = Rule.range("stateMaxBytes", value, 65_536, Long.MAX_VALUE);
@@ -103,9 +106,10 @@ public class StateOptions<T extends StateOptions<T>> extends RumourOptions<T> {
   }
 
   /**
-   * How often this peer tells its group of its view at most, in milliseconds, as its key {@code
-   * gossip.view}: whom it does not hold alive, and its digest. 0 for never, or 100 to one day;
-   * default 10,000, or one second for each member if that is longer. Dashboards compare these keys.
+   * Minimum interval between updates of this peer's {@code gossip.view} key, from 100 ms to one
+   * day. The key holds the peer's view digest and the members that it does not consider alive;
+   * dashboards use it to compare views. Defaults to 10,000, or one second per member if that is
+   * longer. 0 disables the key.
    */
   public T setStateViewIntervalMillis(Long value) {
     if (value != null && value != 0) {

@@ -5,12 +5,12 @@ import io.gossip.wire.WireOptions;
 import java.util.List;
 
 /**
- * How patiently a remote peer is asked, and how its group speaks.
+ * Timeout and wire settings for querying a remote peer.
  *
- * @param timeoutMillis longest wait for the answer over TCP, and for each page over UDP; 1 to
- *     600,000
- * @param attempts how often a page is asked for within that time, 1 to 100; more survive more loss
- * @param wire what the members of the group have agreed on
+ * @param timeoutMillis timeout of a TCP response, and of each page over UDP, 1 to 600,000 ms
+ * @param attempts number of times a page is requested within the timeout, 1 to 100; more attempts
+ *     tolerate more packet loss
+ * @param wire wire settings of the cluster, such as its label and keys
  */
 public record RemoteOptions(long timeoutMillis, int attempts, WireOptions wire) {
   public RemoteOptions {
@@ -23,26 +23,26 @@ public record RemoteOptions(long timeoutMillis, int attempts, WireOptions wire) 
     }
   }
 
-  /** For a group without encryption and label: up to four attempts within the time. */
+  /** Creates options for a cluster without encryption or a label, with up to four attempts. */
   public static RemoteOptions plain(long timeoutMillis) {
     return new RemoteOptions(timeoutMillis, 4, WireOptions.PLAIN);
   }
 
   /**
-   * For a group with this label.
+   * Returns a copy with the given cluster label.
    *
-   * @param label at most 255 bytes of UTF-8; empty for none
+   * @param label at most 255 bytes of UTF-8; empty for no label
    */
   public RemoteOptions withLabel(String label) {
     return new RemoteOptions(timeoutMillis, attempts, wire.withLabel(label));
   }
 
   /**
-   * For a group that encrypts.
+   * Returns a copy with the given encryption keys.
    *
-   * @param keys of 16, 24 or 32 bytes in base64, the one to encrypt with first; none to speak in
-   *     the clear
-   * @throws IllegalArgumentException if one is no such key; the text does not show it
+   * @param keys base64-encoded keys of 16, 24 or 32 bytes, primary key first; empty for no
+   *     encryption
+   * @throws IllegalArgumentException if a key is invalid; the message does not include the key
    */
   public RemoteOptions withKeys(List<String> keys) {
     Keyring keyring = keys.isEmpty() ? Keyring.off() : Keyring.ofBase64(keys);

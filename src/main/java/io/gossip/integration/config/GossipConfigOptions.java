@@ -5,7 +5,7 @@ import io.vertx.codegen.annotations.DataObject;
 import io.vertx.codegen.json.annotations.JsonGen;
 import io.vertx.core.json.JsonObject;
 
-/** Where settings are kept. Setters name the field, the rule and the value they refuse. */
+/** Options for the gossip configuration store. Setters validate their values. */
 @DataObject
 @JsonGen(publicConverter = false)
 public final class GossipConfigOptions {
@@ -17,10 +17,10 @@ public final class GossipConfigOptions {
   private String prefix = DEFAULT_PREFIX;
   private String sources = DEFAULT_SOURCES;
 
-  /** The defaults. */
+  /** Creates options with default values. */
   public GossipConfigOptions() {}
 
-  /** A copy. */
+  /** Copy constructor. */
   public GossipConfigOptions(GossipConfigOptions other) {
     address = other.address;
     prefix = other.prefix;
@@ -28,10 +28,10 @@ public final class GossipConfigOptions {
   }
 
   /**
-   * The defaults, changed by what the JSON says.
+   * Creates options from JSON. Omitted options keep their defaults.
    *
-   * @throws IllegalArgumentException if a value breaks its rule, or if a key is no option or its
-   *     value of another type
+   * @throws IllegalArgumentException if an option is unknown, has the wrong type or has an invalid
+   *     value
    */
   public GossipConfigOptions(JsonObject json) {
     OptionRule.allKnown(json, GossipConfigOptions.class);
@@ -44,7 +44,7 @@ public final class GossipConfigOptions {
     return json;
   }
 
-  /** Prefix of the bus addresses of the peer that is asked: that peer's option {@code address}. */
+  /** Event bus address prefix of the peer to use. Must match that peer's {@code address} option. */
   public GossipConfigOptions setAddress(String value) {
     address = OptionRule.text("address", value);
     return this;
@@ -54,7 +54,10 @@ public final class GossipConfigOptions {
     return address;
   }
 
-  /** What stands before the names of settings; applications apart in one group need their own. */
+  /**
+   * Prefix of the state keys that hold settings. Use a different prefix for each application in a
+   * cluster to keep their settings separate.
+   */
   public GossipConfigOptions setPrefix(String value) {
     prefix = OptionRule.text("prefix", value);
     return this;
@@ -65,7 +68,8 @@ public final class GossipConfigOptions {
   }
 
   /**
-   * Under which name the configuration tells the owner and version of each setting; empty for none.
+   * Configuration key under which the owner and version of each setting are reported. Empty to omit
+   * them.
    */
   public GossipConfigOptions setSources(String value) {
     if (value == null) {

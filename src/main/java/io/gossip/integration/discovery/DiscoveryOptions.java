@@ -5,10 +5,7 @@ import io.vertx.codegen.annotations.DataObject;
 import io.vertx.codegen.json.annotations.JsonGen;
 import io.vertx.core.json.JsonObject;
 
-/**
- * How importer and exporter read and write, the same for both. Setters name the field, the rule and
- * the value they refuse.
- */
+/** Options shared by the service importer and exporter. Setters validate their values. */
 @DataObject
 @JsonGen(publicConverter = false)
 public final class DiscoveryOptions {
@@ -20,10 +17,10 @@ public final class DiscoveryOptions {
   private String prefix = DEFAULT_PREFIX;
   private String recordPrefix = DEFAULT_RECORD_PREFIX;
 
-  /** The defaults. */
+  /** Creates options with default values. */
   public DiscoveryOptions() {}
 
-  /** A copy. */
+  /** Copy constructor. */
   public DiscoveryOptions(DiscoveryOptions other) {
     address = other.address;
     prefix = other.prefix;
@@ -31,10 +28,10 @@ public final class DiscoveryOptions {
   }
 
   /**
-   * The defaults, changed by what the JSON says.
+   * Creates options from JSON. Omitted options keep their defaults.
    *
-   * @throws IllegalArgumentException if a value breaks its rule, or if a key is no option or its
-   *     value of another type
+   * @throws IllegalArgumentException if an option is unknown, has the wrong type or has an invalid
+   *     value
    */
   public DiscoveryOptions(JsonObject json) {
     OptionRule.allKnown(json, DiscoveryOptions.class);
@@ -47,7 +44,7 @@ public final class DiscoveryOptions {
     return json;
   }
 
-  /** Prefix of the bus addresses of the peer that is asked: that peer's option {@code address}. */
+  /** Event bus address prefix of the peer to use. Must match that peer's {@code address} option. */
   public DiscoveryOptions setAddress(String value) {
     address = OptionRule.text("address", value);
     return this;
@@ -57,7 +54,7 @@ public final class DiscoveryOptions {
     return address;
   }
 
-  /** What stands before a service's name in tags and state keys; the value is a port. */
+  /** Prefix of service names in tags and state keys whose value is a port. */
   public DiscoveryOptions setPrefix(String value) {
     prefix = OptionRule.text("prefix", value);
     return this;
@@ -67,7 +64,7 @@ public final class DiscoveryOptions {
     return prefix;
   }
 
-  /** What stands before a registration's id in state keys; the value is a whole record. */
+  /** Prefix of registration IDs in state keys whose value is a complete service record. */
   public DiscoveryOptions setRecordPrefix(String value) {
     recordPrefix = OptionRule.text("recordPrefix", value);
     return this;

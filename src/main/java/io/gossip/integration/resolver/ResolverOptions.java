@@ -6,7 +6,7 @@ import io.vertx.codegen.json.annotations.JsonGen;
 import io.vertx.core.json.JsonObject;
 import java.util.List;
 
-/** How services are found. Setters name the field, the rule and the value they refuse. */
+/** Options for service resolution. Setters validate their values. */
 @DataObject
 @JsonGen(publicConverter = false)
 public final class ResolverOptions {
@@ -26,10 +26,10 @@ public final class ResolverOptions {
   private int rttRefreshMillis = DEFAULT_RTT_REFRESH_MILLIS;
   private int waitMillis = DEFAULT_WAIT_MILLIS;
 
-  /** The defaults. */
+  /** Creates options with default values. */
   public ResolverOptions() {}
 
-  /** A copy. */
+  /** Copy constructor. */
   public ResolverOptions(ResolverOptions other) {
     address = other.address;
     prefix = other.prefix;
@@ -41,10 +41,10 @@ public final class ResolverOptions {
   }
 
   /**
-   * The defaults, changed by what the JSON says.
+   * Creates options from JSON. Omitted options keep their defaults.
    *
-   * @throws IllegalArgumentException if a value breaks its rule, or if a key is no option or its
-   *     value of another type
+   * @throws IllegalArgumentException if an option is unknown, has the wrong type or has an invalid
+   *     value
    */
   public ResolverOptions(JsonObject json) {
     OptionRule.allKnown(json, ResolverOptions.class);
@@ -57,7 +57,7 @@ public final class ResolverOptions {
     return json;
   }
 
-  /** Prefix of the bus addresses of the peer that is asked: that peer's option {@code address}. */
+  /** Event bus address prefix of the peer to use. Must match that peer's {@code address} option. */
   public ResolverOptions setAddress(String value) {
     address = OptionRule.text("address", value);
     return this;
@@ -67,7 +67,7 @@ public final class ResolverOptions {
     return address;
   }
 
-  /** What stands before a service's name in tags and state keys. */
+  /** Prefix of service names in tags and state keys. */
   public ResolverOptions setPrefix(String value) {
     prefix = OptionRule.text("prefix", value);
     return this;
@@ -78,8 +78,9 @@ public final class ResolverOptions {
   }
 
   /**
-   * {@code any} (all live members that serve), {@code zone} (those of our peer's zone, as long as
-   * one is live) or {@code rtt} (those whose round trip is about the lowest).
+   * Endpoint selection: {@code any} (all live members that provide the service), {@code zone}
+   * (members in the local peer's zone, if any is alive) or {@code rtt} (members with close to the
+   * lowest round-trip time).
    */
   public ResolverOptions setPrefer(String value) {
     prefer = OptionRule.oneOf("prefer", value, List.of("any", "zone", "rtt"));
@@ -90,7 +91,7 @@ public final class ResolverOptions {
     return prefer;
   }
 
-  /** The tag that names a member's zone. */
+  /** Name of the tag that holds a member's zone. */
   public ResolverOptions setZoneTag(String value) {
     zoneTag = OptionRule.text("zoneTag", value);
     return this;
@@ -100,7 +101,10 @@ public final class ResolverOptions {
     return zoneTag;
   }
 
-  /** With {@code rtt}: by how much a round trip may exceed the lowest, 0 to 60,000 ms. */
+  /**
+   * Amount by which a member's round-trip time may exceed the lowest, 0 to 60,000 ms. Used when
+   * {@code prefer} is {@code rtt}.
+   */
   public ResolverOptions setRttSlackMillis(int value) {
     rttSlackMillis = OptionRule.range("rttSlackMillis", value, 0, 60_000);
     return this;
@@ -110,7 +114,10 @@ public final class ResolverOptions {
     return rttSlackMillis;
   }
 
-  /** With {@code rtt}: how often round trips are read again, 100 to 3,600,000 ms. */
+  /**
+   * Interval between refreshes of the round-trip times, 100 to 3,600,000 ms. Used when {@code
+   * prefer} is {@code rtt}.
+   */
   public ResolverOptions setRttRefreshMillis(int value) {
     rttRefreshMillis = OptionRule.range("rttRefreshMillis", value, 100, 3_600_000);
     return this;
@@ -120,7 +127,7 @@ public final class ResolverOptions {
     return rttRefreshMillis;
   }
 
-  /** How long a request waits for the first list of members, 1 to 600,000 ms. */
+  /** Maximum time that a request waits for the initial member list, 1 to 600,000 ms. */
   public ResolverOptions setWaitMillis(int value) {
     waitMillis = OptionRule.range("waitMillis", value, 1, 600_000);
     return this;
