@@ -17,7 +17,8 @@ public final class DidYouMean {
     return best(word, known).map(meant -> "; did you mean " + meant + "?").orElse("");
   }
 
-  static Optional<String> best(String word, Collection<String> known) {
+  /** The known word that is most similar to this one, if any is similar enough. */
+  public static Optional<String> best(String word, Collection<String> known) {
     String plain = plain(word);
     return known.stream()
         .filter(each -> like(plain, plain(each)))

@@ -6,6 +6,7 @@ import io.gossip.cli.agent.AgentCommand;
 import io.gossip.cli.agent.EnvironmentDefaults;
 import io.gossip.cli.agent.Lifetime;
 import io.gossip.cli.agent.LogSetup;
+import io.gossip.cli.agent.MisnamedVariables;
 import io.gossip.cli.agent.WarmUpCommand;
 import io.gossip.cli.bench.BenchCommand;
 import io.gossip.cli.common.WrongUsage;
@@ -204,6 +205,9 @@ public final class Main implements Runnable {
 
   private static int failed(Exception failure, CommandLine command) {
     if (!Lifetime.ending()) {
+      if (!(command.getCommand() instanceof AgentCommand)) { // the agent logs these at startup
+        MisnamedVariables.warnings(System.getenv()).forEach(warning -> print(command, warning));
+      }
       print(command, Objects.requireNonNullElse(failure.getMessage(), failure.toString()));
     }
     return failure instanceof WrongUsage ? WRONG_USAGE : FAILED;

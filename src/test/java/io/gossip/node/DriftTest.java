@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.gossip.bus.BuildInfo;
 import io.gossip.bus.Schemas;
 import io.gossip.member.Bytes;
 import io.vertx.core.json.JsonArray;
@@ -34,6 +35,7 @@ class DriftTest {
     assertEquals(0, drift.getInteger("same") + drift.getInteger("differ"), drift.encode());
     JsonObject version = drift.getJsonArray("versions").getJsonObject(0);
     assertEquals(new JsonArray().add("one"), version.getValue("names"));
+    assertEquals(BuildInfo.version(), version.getString("version"));
   }
 
   @Test

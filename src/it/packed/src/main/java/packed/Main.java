@@ -1,5 +1,6 @@
 package packed;
 
+import io.gossip.bus.ConfigReader;
 import io.gossip.client.GossipClient;
 import io.gossip.node.GossipOptions;
 import io.gossip.node.GossipVerticle;
@@ -39,8 +40,10 @@ public final class Main {
   }
 
   private static void run(Path file, List<String> storedKeys) throws Exception {
-    Vertx vertx = Vertx.vertx();
-    GossipOptions gossip = new GossipOptions().setName("ann").setHost("127.0.0.1").setPort(0);
+    Vertx vertx = Vertx.vertx();    // The relocated YAML parser must work in every packaging.
+    Path yaml = file.resolveSibling("peer.yaml");
+    Files.writeString(yaml, "name: ann\nhost: 127.0.0.1\nport: 0\n");
+    GossipOptions gossip = new GossipOptions(ConfigReader.of(GossipOptions.class).read(yaml));
     WebVerticle web = new WebVerticle(new WebOptions().setHost("127.0.0.1").setPort(0));
     try {
       vertx

@@ -131,7 +131,7 @@ public final class AgentCommand implements Callable<Integer> {
       names = "--config",
       paramLabel = "FILE",
       defaultValue = "${env:GOSSIP_CONFIG}",
-      description = "JSON file with these settings.")
+      description = "Configuration file in JSON or YAML (default: GOSSIP_CONFIG).")
   private Path config;
 
   /** Parses the arguments that follow {@code agent}, ignoring the environment of this process. */
@@ -149,6 +149,7 @@ public final class AgentCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws Exception {
+    MisnamedVariables.warnings(System.getenv()).forEach(LOG::warn);
     AgentSettings settings = settings(System.getenv());
     Vertx vertx = SmallVertx.create(1);
     LocalPeer peer = new LocalPeer(vertx, settings);

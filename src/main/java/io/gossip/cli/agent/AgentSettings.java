@@ -1,5 +1,6 @@
 package io.gossip.cli.agent;
 
+import io.gossip.bus.OptionRule;
 import io.gossip.cli.common.HostPort;
 import io.gossip.cli.common.SettingText;
 import io.gossip.cli.common.WrongUsage;
@@ -34,7 +35,7 @@ public record AgentSettings(
     Optional<HostAndPort> web,
     WebOptions access,
     Map<String, String> onQuery) {
-  private static final List<String> WEB_FIELDS =
+  static final List<String> WEB_FIELDS =
       List.of(
           "reading",
           "trustedProxies",
@@ -161,7 +162,7 @@ public record AgentSettings(
         String.class,
         text -> access.setUsers(SettingText.file(text).toString()));
     if (access.getActions().equals("on") && access.getUsers() == null) {
-      throw new WrongUsage("--web-users is needed when --web-actions is on: who may log in");
+      throw new WrongUsage("--web-users is required when --web-actions is on");
     }
     return access;
   }
@@ -171,7 +172,9 @@ public record AgentSettings(
     for (String field : given.fieldNames()) {
       if (!WEB_FIELDS.contains(field)) {
         throw new IllegalArgumentException(
-            field + " is no field here; there are " + String.join(", ", WEB_FIELDS));
+            OptionRule.shown(field)
+                + " is not allowed here; expected one of "
+                + String.join(", ", WEB_FIELDS));
       }
     }
     WebOptions options = new WebOptions(given);
@@ -212,7 +215,7 @@ public record AgentSettings(
 
   private static String notEmpty(String text) {
     if (text.isBlank()) {
-      throw new IllegalArgumentException("must be a file or none, was empty");
+      throw new IllegalArgumentException("must be a file name or none, was empty");
     }
     return text;
   }

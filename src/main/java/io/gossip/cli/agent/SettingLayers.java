@@ -1,11 +1,14 @@
 package io.gossip.cli.agent;
 
+import io.gossip.bus.ConfigReader;
 import io.gossip.bus.DidYouMean;
 import io.gossip.bus.OptionRule;
-import io.gossip.cli.common.JsonFile;
 import io.gossip.cli.common.SettingText;
 import io.gossip.cli.common.WrongUsage;
 import io.gossip.node.GossipOptions;
+import io.gossip.storage.StorageOptions;
+import io.gossip.web.WebOptions;
+import io.vertx.core.json.JsonObject;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.EnumMap;
@@ -22,14 +25,15 @@ public final class SettingLayers {
 
   private final Map<AgentSetting, Value> values = new EnumMap<>(AgentSetting.class);
 
-  /** Adds a JSON file; a field that is no setting is wrong, as it is most likely misspelt. */
+  /**
+   * Adds a JSON or YAML file; a field that is no setting is wrong, as it is most likely misspelt.
+   */
   public SettingLayers file(Path file) {
-    for (Map.Entry<String, Object> field : JsonFile.object("--config", file)) {
-      String source = "\"" + field.getKey() + "\" in " + file;
+    for (Map.Entry<String, Object> field : read(file)) {
+      String source = "\"" + OptionRule.shown(field.getKey()) + "\" in " + file;
       AgentSetting setting =
           AgentSetting.ofKey(field.getKey())
-              .orElseThrow(
-                  () -> new WrongUsage(source + " is no setting of the agent" + hint(field)));
+              .orElseThrow(() -> new WrongUsage(source + " is not an agent setting" + hint(field)));
       if (field.getValue() != null) { // as in options, null is "not set"
         put(setting, source, () -> setting.fromJson(field.getValue()));
       }
@@ -78,6 +82,22 @@ public final class SettingLayers {
     }
   }
 
+  private static JsonObject read(Path file) {
+    Map<String, Class<?>> sections =
+        Map.of(
+            AgentSetting.GOSSIP.key(),
+            GossipOptions.class,
+            AgentSetting.STORAGE.key(),
+            StorageOptions.class,
+            AgentSetting.WEB_OPTIONS.key(),
+            WebOptions.class);
+    try {
+      return new ConfigReader(sections).read(file);
+    } catch (IllegalArgumentException e) {
+      throw new WrongUsage("--config: " + e.getMessage());
+    }
+  }
+
   private interface Source {
     Object read();
   }
@@ -92,7 +112,7 @@ public final class SettingLayers {
 
   private static String hint(Map.Entry<String, Object> field) {
     if (OptionRule.names(GossipOptions.class).contains(field.getKey())) {
-      return "; it belongs into \"" + AgentSetting.GOSSIP.key() + "\"";
+      return "; move it into \"" + AgentSetting.GOSSIP.key() + "\"";
     }
     return DidYouMean.hint(
         field.getKey(), Arrays.stream(AgentSetting.values()).map(AgentSetting::key).toList());

@@ -1,41 +1,32 @@
 package io.gossip.cli.common;
 
+import io.gossip.bus.ConfigReader;
 import io.gossip.bus.JsonText;
 import io.gossip.bus.TextFile;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.nio.file.Path;
-import java.util.function.Function;
 
-/** Reads the JSON files that people write for the command line. */
+/** Reads the JSON files that are passed to commands. */
 public final class JsonFile {
-  /** JSON has no comments: what stands in this field is for people, at every depth. */
-  private static final String COMMENT = "//";
-
-  /** For editors. */
-  private static final String SCHEMA = "$schema";
-
   private JsonFile() {}
 
   /**
-   * An object without its comments.
+   * Reads an object and removes its comments.
    *
-   * @param option that names the file
-   * @throws WrongUsage with option, file and place
+   * @param option the option that names the file
+   * @throws WrongUsage with the option, the file and the position of the error
    */
   public static JsonObject object(String option, Path file) {
-    JsonObject object = read(option, file, JsonText::object);
-    object.remove(SCHEMA);
-    dropComments(object);
-    return object;
+    try {
+      return ConfigReader.readJson(file);
+    } catch (IllegalArgumentException e) {
+      throw new WrongUsage(option + ": " + e.getMessage());
+    }
   }
 
-  /** An array, as above. */
+  /** Reads an array. */
   static JsonArray array(String option, Path file) {
-    return read(option, file, JsonText::array);
-  }
-
-  private static <T> T read(String option, Path file, Function<String, T> reader) {
     String text;
     try {
       text = TextFile.read(file);
@@ -43,18 +34,9 @@ public final class JsonFile {
       throw new WrongUsage(option + ": " + e.getMessage());
     }
     try {
-      return reader.apply(text);
+      return JsonText.array(text);
     } catch (IllegalArgumentException e) {
       throw new WrongUsage(option + ": " + file + " " + e.getMessage());
-    }
-  }
-
-  private static void dropComments(Object value) {
-    if (value instanceof JsonObject object) {
-      object.remove(COMMENT);
-      object.forEach(field -> dropComments(field.getValue()));
-    } else if (value instanceof JsonArray array) {
-      array.forEach(JsonFile::dropComments);
     }
   }
 }

@@ -1,61 +1,69 @@
 package io.gossip.integration.cluster;
 
-import io.gossip.bus.TextFile;
-import io.vertx.core.json.DecodeException;
+import io.gossip.bus.ConfigReader;
 import io.vertx.core.json.JsonObject;
-import java.io.IOException;
-import java.io.InputStream;
 import java.net.URL;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.LoggerFactory;
 
 /**
- * Options for a manager that nobody constructs: the file that the system property {@value
- * #PROPERTY} names, or else {@value #RESOURCE} on the class path. Without either this library does
- * not offer itself as a cluster manager, so that its jar never takes the place of another.
+ * Options for a manager that the application does not construct: the file named by the system
+ * property {@value #PROPERTY}, or else the first of {@link #RESOURCES} on the class path. Without a
+ * file the manager does not register itself, so it never displaces another cluster manager.
  */
 final class ConfigFile {
   static final String PROPERTY = "vertx.gossip.config";
-  static final String RESOURCE = "vertx-gossip.json";
+
+  private static final List<String> RESOURCES =
+      List.of("vertx-gossip.json", "vertx-gossip.yaml", "vertx-gossip.yml");
 
   private ConfigFile() {}
 
   static boolean exists() {
-    return System.getProperty(PROPERTY) != null || resource() != null;
+    return System.getProperty(PROPERTY) != null || !resources().isEmpty();
   }
 
   /**
-   * The options in the file; the defaults without one. Blocks.
+   * Returns the options in the file, or the defaults if there is no file. Blocks.
    *
-   * @throws IllegalArgumentException with the file and what is wrong with it
+   * @throws IllegalArgumentException with the file name and the cause
    */
   static GossipClusterOptions read() {
+    ConfigReader reader = ConfigReader.of(GossipClusterOptions.class);
     String file = System.getProperty(PROPERTY);
     if (file != null) {
-      return options(file, TextFile.read(Path.of(file)));
+      return options(file, reader.read(Path.of(file)));
     }
-    URL resource = resource();
-    if (resource == null) {
+    List<URL> found = resources();
+    if (found.isEmpty()) {
       return new GossipClusterOptions();
     }
-    try (InputStream in = resource.openStream()) {
-      return options(resource.toString(), TextFile.decode(in.readAllBytes()));
-    } catch (IOException e) {
-      throw new IllegalArgumentException("cannot read " + resource + ": " + e.getMessage(), e);
+    URL used = found.get(0);
+    for (URL ignored : found.subList(1, found.size())) {
+      LoggerFactory.getLogger(ConfigFile.class)
+          .warn("Ignoring {} because {} takes precedence; remove one of them", ignored, used);
     }
+    return options(used.toString(), reader.read(used));
   }
 
-  private static GossipClusterOptions options(String file, String text) {
+  private static GossipClusterOptions options(String file, JsonObject json) {
     try {
-      return new GossipClusterOptions(new JsonObject(text));
-    } catch (DecodeException | IllegalArgumentException e) {
+      return new GossipClusterOptions(json);
+    } catch (IllegalArgumentException e) {
       throw new IllegalArgumentException(file + ": " + e.getMessage(), e);
     }
   }
 
-  private static @Nullable URL resource() {
+  private static List<URL> resources() {
+    return RESOURCES.stream().map(ConfigFile::resource).filter(Objects::nonNull).toList();
+  }
+
+  private static @Nullable URL resource(String name) {
     ClassLoader application = Thread.currentThread().getContextClassLoader();
-    URL found = application == null ? null : application.getResource(RESOURCE);
-    return found == null ? ConfigFile.class.getClassLoader().getResource(RESOURCE) : found;
+    URL found = application == null ? null : application.getResource(name);
+    return found == null ? ConfigFile.class.getClassLoader().getResource(name) : found;
   }
 }

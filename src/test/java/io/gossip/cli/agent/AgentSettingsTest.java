@@ -233,7 +233,7 @@ class AgentSettingsTest {
     WrongUsage nobody =
         assertThrows(
             WrongUsage.class, () -> AgentSettings.of(none().flag(AgentSetting.WEB_ACTIONS, "on")));
-    assertTrue(nobody.getMessage().startsWith("--web-users is needed"), nobody.getMessage());
+    assertTrue(nobody.getMessage().startsWith("--web-users is required"), nobody.getMessage());
   }
 
   @Test
@@ -307,10 +307,10 @@ class AgentSettingsTest {
       delimiter = '|',
       quoteCharacter = '`',
       value = {
-        "{\"pears\":1} | \"pears\" in | no setting of the agent",
+        "{\"pears\":1} | \"pears\" in | is not an agent setting",
         "{\"tag\":{\"a\":\"b\"}} | \"tag\" in | did you mean tags?",
         "{\"web-actions\":\"on\"} | \"web-actions\" in | did you mean webActions?",
-        "{\"seeds\":[\"a:1\"]} | \"seeds\" in | belongs into \"gossip\"",
+        "{\"seeds\":[\"a:1\"]} | \"seeds\" in | move it into \"gossip\"",
         "{\"name\":\"a\",\"name\":\"b\"} | --config | \"name\" stands twice",
         "{\"tags\":{\"a\":\"b\"},\"tags\":{}} | --config | \"tags\" stands twice",
         "{\"name\":\"a\" \"db\":\"none\"} | agent.json | line 1, column 13",
@@ -371,6 +371,30 @@ class AgentSettingsTest {
   void theFilesInConfAreGood(String profile) {
     SettingLayers layers = new SettingLayers().file(Path.of("conf", profile + ".json"));
     assertEquals(profile, AgentSettings.of(layers).gossip().getProfile());
+  }
+
+  @Test
+  void readsYaml() throws IOException {
+    String yaml =
+"""
+name: 0123
+db: off
+web: off
+join: [a:1]
+tags: {version: 1.10}
+gossip: {indirectChecks: 5}
+storage: {historyDays: 2}
+webOptions: {maxStreams: 7}
+""";
+    Path file = Files.writeString(folder.resolve("agent.yaml"), yaml);
+    AgentSettings settings = AgentSettings.of(new SettingLayers().file(file));
+    assertEquals("0123", settings.gossip().getName());
+    assertEquals(Optional.empty(), settings.db());
+    assertEquals(List.of("a:1"), settings.gossip().getSeeds());
+    assertEquals(Map.of("version", "1.10"), settings.gossip().getTags());
+    assertEquals(5, settings.gossip().getIndirectChecks());
+    assertEquals(2, settings.storage().getHistoryDays());
+    assertEquals(7, settings.access().getMaxStreams());
   }
 
   private static SettingLayers none() {

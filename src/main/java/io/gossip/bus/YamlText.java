@@ -1,0 +1,241 @@
+package io.gossip.bus;
+
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
+import java.util.HashSet;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+import org.snakeyaml.engine.v2.api.LoadSettings;
+import org.snakeyaml.engine.v2.api.lowlevel.Compose;
+import org.snakeyaml.engine.v2.api.lowlevel.Parse;
+import org.snakeyaml.engine.v2.common.Anchor;
+import org.snakeyaml.engine.v2.events.AliasEvent;
+import org.snakeyaml.engine.v2.events.CollectionEndEvent;
+import org.snakeyaml.engine.v2.events.CollectionStartEvent;
+import org.snakeyaml.engine.v2.events.DocumentStartEvent;
+import org.snakeyaml.engine.v2.events.Event;
+import org.snakeyaml.engine.v2.events.NodeEvent;
+import org.snakeyaml.engine.v2.events.ScalarEvent;
+import org.snakeyaml.engine.v2.exceptions.Mark;
+import org.snakeyaml.engine.v2.exceptions.MarkedYamlEngineException;
+import org.snakeyaml.engine.v2.exceptions.ReaderException;
+import org.snakeyaml.engine.v2.exceptions.YamlEngineException;
+import org.snakeyaml.engine.v2.nodes.MappingNode;
+import org.snakeyaml.engine.v2.nodes.Node;
+import org.snakeyaml.engine.v2.nodes.NodeTuple;
+import org.snakeyaml.engine.v2.nodes.ScalarNode;
+import org.snakeyaml.engine.v2.nodes.SequenceNode;
+import org.snakeyaml.engine.v2.nodes.Tag;
+import org.snakeyaml.engine.v2.schema.CoreSchema;
+
+/**
+ * Converts a YAML configuration to JSON. The type of the option, not the spelling of the value,
+ * decides whether a scalar is a string, so a tag value such as {@code 1.10} is kept as written.
+ *
+ * <p>The parser only builds a node tree and never instantiates a class named in the document. Its
+ * exceptions quote the source, so they are neither thrown nor attached as causes.
+ */
+final class YamlText {
+  private static final int MAX_DEPTH = 20;
+  private static final int MAX_ALIASES = 50;
+  private static final int MAX_VALUES = 100_000;
+
+  private static final Set<Class<?>> NUMBERS =
+      Set.of(int.class, Integer.class, long.class, Long.class, double.class, Double.class);
+  private static final Map<String, Boolean> BOOLEANS =
+      Map.of("true", true, "yes", true, "on", true, "false", false, "no", false, "off", false);
+
+  /** A name that ran into its value, as in <code>{encrypt:KEY}</code>. */
+  private static final Pattern NAME_AND_VALUE = Pattern.compile("[:=\\s]");
+
+  private int values;
+  private long characters;
+
+  private YamlText() {}
+
+  /**
+   * Reads one document.
+   *
+   * @param types the types of the top-level fields
+   * @throws IllegalArgumentException with the line, the column and the cause
+   */
+  static JsonObject object(String text, Map<String, Class<?>> types) {
+    LoadSettings settings =
+        LoadSettings.builder()
+            .setSchema(new CoreSchema())
+            .setAllowNonScalarKeys(true) // rejected below, with a position
+            .setCodePointLimit(TextFile.MAX_BYTES)
+            .setMaxAliasesForCollections(MAX_ALIASES)
+            // With a smaller buffer, scanning a long value takes quadratic time.
+            .setBufferSize(text.length() + 1)
+            .build();
+    Node root;
+    try {
+      checkEvents(new Parse(settings).parseString(text));
+      root = new Compose(settings).composeString(text).orElse(null);
+    } catch (MarkedYamlEngineException e) {
+      throw syntaxError(e);
+    } catch (ReaderException e) {
+      throw invalidCharacter(text, e.getCodePoint());
+    } catch (YamlEngineException e) {
+      String problem = OptionRule.shown(String.valueOf(e.getMessage()));
+      throw new IllegalArgumentException("is not valid YAML: " + problem);
+    }
+    if (root == null || root.getTag().equals(Tag.NULL)) {
+      throw new IllegalArgumentException("is empty; write {} to use the defaults");
+    }
+    if (!(root instanceof MappingNode mapping)) {
+      throw error(root.getStartMark(), "expected a YAML mapping of the form \"name: value\"");
+    }
+    return new YamlText().mapping(mapping, types, 1);
+  }
+
+  /** Enforces the limits before the tree is built, because building it is recursive. */
+  private static void checkEvents(Iterable<Event> events) {
+    Set<Anchor> anchors = new HashSet<>();
+    int documents = 0;
+    int depth = 0;
+    int aliases = 0;
+    int nodes = 0;
+    for (Event event : events) {
+      Optional<Mark> at = event.getStartMark();
+      if (event instanceof DocumentStartEvent && ++documents > 1) {
+        throw error(at, "found a second YAML document; the file must contain only one");
+      }
+      if (event instanceof AliasEvent alias) {
+        checkLimit(at, ++aliases, MAX_ALIASES, "aliases");
+        if (!anchors.contains(alias.getAlias())) {
+          throw error(at, "undefined alias; quote a value that starts with *");
+        }
+      } else if (event instanceof NodeEvent node) {
+        checkLimit(at, ++nodes, MAX_VALUES, "values");
+        checkSupported(node);
+        node.getAnchor().ifPresent(anchors::add);
+      }
+      if (event instanceof CollectionStartEvent) {
+        checkLimit(at, ++depth, MAX_DEPTH, "levels of nesting");
+      } else if (event instanceof CollectionEndEvent) {
+        depth--;
+      }
+    }
+  }
+
+  private static void checkSupported(NodeEvent node) {
+    Optional<String> tag = Optional.empty();
+    if (node instanceof CollectionStartEvent collection) {
+      tag = collection.getTag();
+    } else if (node instanceof ScalarEvent scalar) {
+      tag = scalar.getTag().filter(name -> !name.equals(Tag.STR.getValue()));
+      if (scalar.isPlain() && scalar.getValue().equals("<<")) {
+        throw error(node.getStartMark(), "merge keys (<<) are not supported; list each field");
+      }
+      if (scalar.isPlain() && scalar.getValue().isEmpty() && scalar.getAnchor().isPresent()) {
+        throw error(node.getStartMark(), "anchor has no value; quote a value that starts with &");
+      }
+    }
+    if (tag.isPresent()) {
+      throw error(
+          node.getStartMark(),
+          "YAML tags other than !!str are not supported; quote a value that starts with !");
+    }
+  }
+
+  /** Converts a mapping of options or, if there are no types, of strings. */
+  private JsonObject mapping(MappingNode node, Map<String, Class<?>> types, int depth) {
+    JsonObject object = new JsonObject();
+    boolean options = !types.isEmpty();
+    for (NodeTuple field : node.getValue()) {
+      Optional<Mark> at = field.getKeyNode().getStartMark();
+      if (!(field.getKeyNode() instanceof ScalarNode key)) {
+        throw error(at, "a field name must be a string; quote a value that starts with {");
+      }
+      String name = count(key).getValue();
+      if (options
+          && (NAME_AND_VALUE.matcher(name).find() || !OptionRule.shown(name).equals(name))) {
+        throw error(at, "expected \"name: value\", with a space after the colon");
+      }
+      if (object.containsKey(name)) {
+        throw error(at, "duplicate field \"" + OptionRule.shown(name) + "\"");
+      }
+      Node value = field.getValueNode();
+      boolean unset = options && value.getTag().equals(Tag.NULL);
+      object.put(name, unset ? null : value(value, types.getOrDefault(name, String.class), depth));
+    }
+    return object;
+  }
+
+  private Object value(Node node, Class<?> type, int depth) {
+    if (node instanceof ScalarNode scalar) {
+      return scalar(count(scalar), type);
+    }
+    // Aliases can make the tree deeper and larger than its source, or circular.
+    checkLimit(node.getStartMark(), depth + 1, MAX_DEPTH, "levels of nesting");
+    checkLimit(node.getStartMark(), ++values, MAX_VALUES, "values");
+    if (node instanceof MappingNode mapping) {
+      return mapping(mapping, ConfigReader.fieldTypes(type), depth + 1);
+    }
+    JsonArray array = new JsonArray();
+    for (Node item : ((SequenceNode) node).getValue()) {
+      array.add(value(item, String.class, depth + 1));
+    }
+    return array;
+  }
+
+  /** A value that does not match its type stays a string, which the options then reject. */
+  private static Object scalar(ScalarNode node, Class<?> type) {
+    String text = node.getValue();
+    @Nullable Object typed = null;
+    if (node.isPlain() && (type == boolean.class || type == Boolean.class)) {
+      typed = BOOLEANS.get(text.toLowerCase(Locale.ROOT));
+    } else if (node.isPlain() && NUMBERS.contains(type)) {
+      // JSON's grammar excludes 0123, which YAML versions read as different numbers.
+      typed = JsonText.valueOrText(text) instanceof Number number ? number : null;
+    }
+    return typed == null ? text : typed;
+  }
+
+  private ScalarNode count(ScalarNode node) {
+    characters += node.getValue().length();
+    checkLimit(node.getStartMark(), ++values, MAX_VALUES, "values");
+    checkLimit(node.getStartMark(), characters, TextFile.MAX_BYTES, "characters");
+    return node;
+  }
+
+  private static void checkLimit(Optional<Mark> at, long count, int limit, String what) {
+    if (count > limit) {
+      throw error(at, "the document exceeds the limit of " + limit + " " + what);
+    }
+  }
+
+  private static IllegalArgumentException syntaxError(MarkedYamlEngineException failure) {
+    String problem = "invalid YAML: " + OptionRule.shown(failure.getProblem());
+    String context = failure.getContext();
+    Optional<Mark> start = failure.getContextMark();
+    if (context != null && !context.isEmpty() && start.isPresent()) {
+      problem += " (" + context + " that starts on line " + (start.get().getLine() + 1) + ")";
+    }
+    return error(failure.getProblemMark(), problem);
+  }
+
+  private static IllegalArgumentException invalidCharacter(String text, int codePoint) {
+    String before = text.substring(0, Math.max(0, text.indexOf(codePoint)));
+    return new IllegalArgumentException(
+        String.format(
+            Locale.ROOT,
+            "line %d, column %d: YAML does not allow the character U+%04X",
+            1 + before.chars().filter(c -> c == '\n').count(),
+            before.length() - before.lastIndexOf('\n'),
+            codePoint));
+  }
+
+  private static IllegalArgumentException error(Optional<Mark> at, String problem) {
+    String position =
+        at.map(mark -> "line " + (mark.getLine() + 1) + ", column " + (mark.getColumn() + 1) + ": ")
+            .orElse("");
+    return new IllegalArgumentException(position + problem);
+  }
+}
