@@ -1,5 +1,6 @@
 package io.gossip.node;
 
+import io.gossip.bus.ConditionJson;
 import io.gossip.bus.OthersAnswer;
 import io.gossip.bus.QuorumLoss;
 import io.gossip.bus.WatchesAnswer;
@@ -259,6 +260,11 @@ final class RunningPeer {
     parts.mirror().problem(advertised).ifPresent(problems::add);
     if (!problems.isEmpty()) {
       stats.put("problems", problems);
+    }
+    ConditionJson.addTo(stats, peer.conditions(now()));
+    List<String> unseen = peer.unseen();
+    if (!unseen.isEmpty()) {
+      stats.put("unseen", new JsonArray(unseen));
     }
     stats
         .put("mirror", parts.mirror().toJson(advertised))

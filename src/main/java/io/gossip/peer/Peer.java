@@ -1,6 +1,7 @@
 package io.gossip.peer;
 
 import io.gossip.member.Bytes;
+import io.gossip.member.Condition;
 import io.gossip.member.Dialect;
 import io.gossip.member.Evidence.Attempt;
 import io.gossip.member.Member;
@@ -408,6 +409,16 @@ public final class Peer {
   /** What is wrong between this peer and its group, a line each with what comes next. */
   public List<String> problems(long now) {
     return standing.problems(now, partitions);
+  }
+
+  /** The same problems as {@link #problems}, each with its code. */
+  public List<Condition> conditions(long now) {
+    return standing.conditions(now, partitions);
+  }
+
+  /** Members of the previous run that are not accounted for yet, sorted by name. */
+  public List<String> unseen() {
+    return swim.unseen();
   }
 
   /** Whether all hold the same view, and if not, what speaks against it. */

@@ -1,5 +1,6 @@
 package io.gossip.peer;
 
+import io.gossip.member.Condition;
 import io.gossip.member.Member;
 import io.gossip.member.MemberAddress;
 import io.gossip.member.MemberCounts;
@@ -168,17 +169,36 @@ final class Standing {
 
   /** What is wrong now, the worst first. */
   List<String> problems(long now, Partitions partitions) {
-    List<String> problems = new ArrayList<>();
-    troubles(now).forEach(trouble -> problems.add(trouble.text()));
+    return conditions(now, partitions).stream().map(Condition::text).toList();
+  }
+
+  List<Condition> conditions(long now, Partitions partitions) {
+    List<Condition> conditions = new ArrayList<>();
+    for (Trouble trouble : troubles(now)) {
+      conditions.add(new Condition(code(trouble.topic()), trouble.text(), List.of(), 0));
+    }
     if (!partitions.there().isEmpty() && !swim.leaving()) {
-      problems.add(
+      String text =
           "a partition is suspected: no response from "
               + names(partitions.there())
               + " for "
               + seconds(now - partitions.since())
-              + ". Both sides keep running and merge automatically when the network recovers");
+              + ". Both sides keep running and merge automatically when the network recovers";
+      conditions.add(
+          new Condition(
+              Condition.PARTITION, text, List.copyOf(partitions.there()), partitions.since()));
     }
-    return problems;
+    return conditions;
+  }
+
+  private static String code(String topic) {
+    return switch (topic) {
+      case "alone", "cut off" -> Condition.ISOLATED;
+      case "not joined" -> Condition.NOT_JOINED;
+      case "not listed" -> Condition.REFUSED;
+      case "name" -> Condition.CONFLICT;
+      default -> topic.startsWith("seed ") ? Condition.SEED : topic;
+    };
   }
 
   private List<Trouble> troubles(long now) {

@@ -91,7 +91,9 @@ final class PushPulls {
   PushPull reply(PushPull request) {
     if (!request.about().isEmpty()) {
       Entry entry = core.members().get(request.about());
-      List<NodeState> held = entry == null ? List.of() : List.of(state(entry));
+      // A failure that was reaped here must not be listed again by a peer that restarts.
+      boolean unknown = entry == null || (!entry.shown() && entry.is(MemberState.DEAD));
+      List<NodeState> held = unknown ? List.of() : List.of(state(entry));
       return new PushPull(false, held, Bytes.EMPTY);
     }
     List<NodeState> states =

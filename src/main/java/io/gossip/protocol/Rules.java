@@ -29,6 +29,7 @@ final class Rules {
   private final DeadProber deadProber;
   private final Watches watches;
   private final Rejoiner rejoiner;
+  private final UnseenMembers unseen;
   private final Leaver leaver;
   private final StreamServer server;
   private final StreamClient client;
@@ -58,6 +59,7 @@ final class Rules {
     prober = new Prober(core, packer, suspectRule, reaper, streams, agreement, inquests, contacts);
     watches = new Watches(core, streams, inquests, prober, contacts);
     rejoiner = new Rejoiner(core, streams, pushPulls, seeds);
+    unseen = new UnseenMembers(core, streams);
     leaver = new Leaver(core, deadRule, streams, packer);
     server = new StreamServer(core, pushPulls, viewRepair, watches, contacts);
     client =
@@ -71,6 +73,7 @@ final class Rules {
             catchUp,
             contacts,
             rejoiner,
+            unseen,
             disputes);
   }
 
@@ -86,6 +89,7 @@ final class Rules {
     if (wakeup instanceof Wakeup.ProbeDue) {
       prober.due(now, out);
       deadProber.due(out);
+      unseen.due(now, out);
     } else if (wakeup instanceof Wakeup.PingLate late) {
       prober.pingLate(now, late.seqNo(), out);
     } else if (wakeup instanceof Wakeup.ProbeOver over) {
@@ -226,6 +230,10 @@ final class Rules {
 
   Rejoiner rejoiner() {
     return rejoiner;
+  }
+
+  UnseenMembers unseen() {
+    return unseen;
   }
 
   Leaver leaver() {

@@ -19,6 +19,7 @@ final class StreamClient {
   private final CatchUp catchUp;
   private final Contacts contacts;
   private final Rejoiner rejoiner;
+  private final UnseenMembers unseen;
   private final Disputes disputes;
 
   StreamClient(
@@ -31,7 +32,9 @@ final class StreamClient {
       CatchUp catchUp,
       Contacts contacts,
       Rejoiner rejoiner,
+      UnseenMembers unseen,
       Disputes disputes) {
+    this.unseen = unseen;
     this.disputes = disputes;
     this.rejoiner = rejoiner;
     this.contacts = contacts;
@@ -58,6 +61,10 @@ final class StreamClient {
       if (said != null) {
         pushPulls.saidItself(now, said, stream.to(), out);
       }
+      return;
+    }
+    if (stream.purpose() == Streams.Purpose.UNSEEN) {
+      unseen.answered(now, stream.to(), answer, out);
       return;
     }
     String problem = "";

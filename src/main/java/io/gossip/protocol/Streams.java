@@ -22,6 +22,8 @@ final class Streams {
     PUSH_PULL,
     /** Asks a member what it says itself. */
     OWN_WORD,
+    /** Asks a peer about a member of our previous run. */
+    UNSEEN,
     /** An exchange of what differs. */
     REPAIR,
     /** Whether a port refuses. */

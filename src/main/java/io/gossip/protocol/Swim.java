@@ -82,6 +82,7 @@ public final class Swim {
     }
     if (record.state().present()) {
       rules.rejoiner().remember(record.name(), record.address());
+      rules.unseen().remember(record);
     } else if (!core.members().full()) {
       core.members().createGone(record);
     }
@@ -347,6 +348,11 @@ public final class Swim {
   /** Names of the announced members that were last heard with another view than ours. */
   public List<String> differing() {
     return rules.agreement().names();
+  }
+
+  /** Members of the previous run that are not accounted for yet, sorted by name. */
+  public List<String> unseen() {
+    return rules.unseen().names();
   }
 
   /** Whether the last one to answer held our list of members, as it is now. */

@@ -1,6 +1,7 @@
 package io.gossip.serf;
 
 import io.gossip.member.Bytes;
+import io.gossip.member.EventReasons;
 import io.gossip.member.MemberEventType;
 import io.gossip.member.MemberState;
 import io.gossip.message.Signature;
@@ -103,7 +104,7 @@ final class Intents {
     }
     ground.door().layerTime(intent.node(), intent.time());
     note(intent.node());
-    apply(now, member, intent.prune(), out);
+    apply(now, member, intent.prune(), EventReasons.FORCE_LEAVE, out);
     return true;
   }
 
@@ -124,7 +125,7 @@ final class Intents {
     } else if (ground.door().parts(node, Signature.NONE)) {
       ground.door().layerTime(node, time);
       note(node);
-      apply(now, member, false, out);
+      apply(now, member, false, EventReasons.REPORTED_LEFT, out);
     }
   }
 
@@ -193,7 +194,9 @@ final class Intents {
   /** Whether a member that SWIM lost had said that it would leave. */
   boolean gone(String name) {
     lost.add(name);
-    return leaving.remove(name);
+    // A member of our previous run may have left before it got a row in this one.
+    Buffered intent = buffered.get(name);
+    return leaving.remove(name) || (intent != null && intent.leave());
   }
 
   /** Whether SWIM has lost a member and not found it again. */
@@ -226,7 +229,7 @@ final class Intents {
         .mark(name, nothing ? 0 : new Hash64().add(name).add(time).add(leaves ? 1 : 0).value());
   }
 
-  private void apply(long now, MemberRecord member, boolean prune, SerfEffects out) {
+  private void apply(long now, MemberRecord member, boolean prune, String reason, SerfEffects out) {
     String name = member.name();
     switch (member.state()) {
       case ALIVE, SUSPECT -> {
@@ -236,7 +239,7 @@ final class Intents {
       }
       case DEAD -> {
         MemberRecord left = ground.door().left(now, name);
-        out.shown(new MemberChange(MemberEventType.LEAVE, left, "was told to leave"));
+        out.shown(new MemberChange(MemberEventType.LEAVE, left, reason));
       }
       case LEAVING, LEFT -> {}
     }

@@ -1,6 +1,7 @@
 package io.gossip.serf;
 
 import io.gossip.member.Bytes;
+import io.gossip.member.EventReasons;
 import io.gossip.member.MemberAddress;
 import io.gossip.member.MemberEventType;
 import io.gossip.message.TagCodec;
@@ -124,7 +125,10 @@ public final class Serf implements Layer, DialectRules {
         if (intents.gone(name)) {
           shown =
               new MemberChange(
-                  MemberEventType.LEAVE, ground.door().left(now, name), "left", change.evidence());
+                  MemberEventType.LEAVE,
+                  ground.door().left(now, name),
+                  change.reason().equals(EventReasons.AFTER_RESTART) ? change.reason() : "left",
+                  change.evidence());
         }
       }
       case LEAVE -> intents.gone(name);

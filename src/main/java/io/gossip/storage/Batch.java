@@ -1,6 +1,7 @@
 package io.gossip.storage;
 
 import io.gossip.bus.Disagreement;
+import io.gossip.bus.HistoryNote;
 import io.gossip.member.MemberEvent;
 import io.gossip.member.StateEntry;
 import java.util.List;
@@ -14,14 +15,17 @@ import java.util.Optional;
  * @param events in the order in which they were heard
  * @param state at most one entry for each key; those that are gone are deleted
  * @param disagreements each replaces the one of the same member and beginning
+ * @param notes each is stored once, even if it is written again
  */
 record Batch(
     Optional<Identity> identity,
     List<PeerRow> peers,
     List<MemberEvent> events,
     List<StateEntry> state,
-    List<Disagreement> disagreements) {
+    List<Disagreement> disagreements,
+    List<HistoryNote> notes) {
   Batch {
+    notes = List.copyOf(notes);
     disagreements = List.copyOf(disagreements);
     state = List.copyOf(state);
     peers = List.copyOf(peers);
@@ -40,6 +44,15 @@ record Batch(
     this(identity, peers, events, state, List.of());
   }
 
+  Batch(
+      Optional<Identity> identity,
+      List<PeerRow> peers,
+      List<MemberEvent> events,
+      List<StateEntry> state,
+      List<Disagreement> disagreements) {
+    this(identity, peers, events, state, disagreements, List.of());
+  }
+
   static Batch of(Identity identity) {
     return new Batch(Optional.of(identity), List.of(), List.of());
   }
@@ -50,6 +63,6 @@ record Batch(
 
   int rows() {
     int known = (identity.isPresent() ? 1 : 0) + peers.size() + state.size();
-    return known + events.size() + disagreements.size();
+    return known + events.size() + disagreements.size() + notes.size();
   }
 }

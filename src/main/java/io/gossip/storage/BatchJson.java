@@ -1,6 +1,7 @@
 package io.gossip.storage;
 
 import io.gossip.bus.Disagreement;
+import io.gossip.bus.HistoryNote;
 import io.gossip.bus.MemberJson;
 import io.gossip.bus.StateJson;
 import io.gossip.member.Member;
@@ -51,7 +52,7 @@ final class BatchJson {
       batch.disagreements().forEach(each -> apart.add(each.toJson()));
       json.put("disagreements", apart);
     }
-    return json;
+    return HistoryNote.addTo(json, batch.notes());
   }
 
   /** Throws what the reader of a broken field throws. */
@@ -84,7 +85,8 @@ final class BatchJson {
         peers,
         events,
         state,
-        disagreements);
+        disagreements,
+        HistoryNote.in(json));
   }
 
   private static JsonObject encode(PeerRow row) {

@@ -14,7 +14,8 @@ record BatchRows(
     List<Tuple> events,
     List<Tuple> state,
     List<Tuple> stateGone,
-    List<Tuple> disagreements) {
+    List<Tuple> disagreements,
+    List<Tuple> notes) {
   static BatchRows of(Batch batch) {
     return new BatchRows(
         batch.identity().map(BatchRows::of).stream().toList(),
@@ -26,7 +27,8 @@ record BatchRows(
         batch.events().stream().map(MemberRows::ofEvent).toList(),
         StateRows.saved(batch.state()),
         StateRows.deleted(batch.state()),
-        batch.disagreements().stream().map(DisagreementRows::tuple).toList());
+        batch.disagreements().stream().map(DisagreementRows::tuple).toList(),
+        batch.notes().stream().map(NoteRows::tuple).toList());
   }
 
   private static Tuple of(Identity known) {

@@ -1,6 +1,7 @@
 package io.gossip.storage;
 
 import io.gossip.bus.Disagreement;
+import io.gossip.bus.HistoryNote;
 import io.gossip.member.MemberEvent;
 import io.gossip.member.StateEntry;
 import io.vertx.core.Future;
@@ -54,6 +55,11 @@ final class BatchWriter {
 
   void add(Disagreement each) {
     queue.add(each);
+    later();
+  }
+
+  void add(HistoryNote note) {
+    queue.add(note);
     later();
   }
 

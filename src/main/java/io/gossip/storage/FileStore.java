@@ -2,6 +2,7 @@ package io.gossip.storage;
 
 import io.gossip.bus.AuditEntry;
 import io.gossip.bus.Disagreement;
+import io.gossip.bus.HistoryNote;
 import io.gossip.member.Member;
 import io.gossip.member.MemberEvent;
 import io.gossip.member.StateEntry;
@@ -93,6 +94,11 @@ final class FileStore implements PeerStore {
   }
 
   @Override
+  public Future<List<HistoryNote>> notes(long from, long until, int limit) {
+    return memory.notes(from, until, limit);
+  }
+
+  @Override
   public Future<List<Disagreement>> disagreements(long from, long until, int limit) {
     return memory.disagreements(from, until, limit);
   }
@@ -174,7 +180,8 @@ final class FileStore implements PeerStore {
             all.peers(),
             events.subList(0, first),
             all.state(),
-            all.disagreements());
+            all.disagreements(),
+            all.notes());
     return Stream.concat(
         Stream.of(begin),
         IntStream.iterate(first, at -> at < events.size(), at -> at + EVENTS_OF_LINE)

@@ -4,6 +4,7 @@ import io.gossip.bus.Addresses;
 import io.gossip.bus.FailureCode;
 import io.gossip.bus.Film;
 import io.gossip.bus.FilmRequest;
+import io.gossip.bus.HistoryNote;
 import io.gossip.bus.LocalBus;
 import io.gossip.bus.MemberJson;
 import io.gossip.bus.Requests;
@@ -160,6 +161,16 @@ final class Keeper {
     if (event.member().self()) {
       cover(event.member().incarnation());
     }
+    counted();
+  }
+
+  /** Stores a user event, partition, name conflict or recovery. */
+  void noted(HistoryNote note) {
+    writer.add(note);
+    counted();
+  }
+
+  private void counted() {
     unpruned++;
     if (unpruned > Math.max(MIN_PRUNED, options.getHistoryMaxEvents() / 4)) {
       prune();

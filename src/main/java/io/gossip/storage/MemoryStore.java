@@ -2,6 +2,7 @@ package io.gossip.storage;
 
 import io.gossip.bus.AuditEntry;
 import io.gossip.bus.Disagreement;
+import io.gossip.bus.HistoryNote;
 import io.gossip.member.Member;
 import io.gossip.member.MemberEvent;
 import io.gossip.member.MemberState;
@@ -14,9 +15,11 @@ import java.util.Deque;
 import java.util.HashMap;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 
 /** Keeps things as long as the process lives: the store of those who want none or have no disk. */
@@ -29,6 +32,7 @@ final class MemoryStore implements PeerStore {
   private final Deque<MemberEvent> events = new ArrayDeque<>();
   private final Deque<AuditEntry> audit = new ArrayDeque<>();
   private final Map<List<Object>, Disagreement> disagreements = new LinkedHashMap<>();
+  private final Set<HistoryNote> notes = new LinkedHashSet<>();
   private final int maxEvents;
   private Optional<Identity> identity;
 
@@ -104,6 +108,8 @@ final class MemoryStore implements PeerStore {
       }
     }
     batch.events().forEach(this::append);
+    notes.addAll(batch.notes());
+    keepNewestNotes(maxEvents);
     for (StateEntry entry : batch.state()) {
       if (entry.gone()) {
         state.remove(List.of(entry.peer(), entry.key()));
@@ -115,6 +121,16 @@ final class MemoryStore implements PeerStore {
       disagreements.put(List.of(each.name(), each.since()), each);
     }
     return Future.succeededFuture();
+  }
+
+  @Override
+  public Future<List<HistoryNote>> notes(long from, long until, int limit) {
+    List<HistoryNote> all =
+        notes.stream()
+            .filter(note -> note.at() > from && note.at() <= until)
+            .sorted(Comparator.comparingLong(HistoryNote::at))
+            .toList();
+    return Future.succeededFuture(all.subList(Math.max(0, all.size() - limit), all.size()));
   }
 
   @Override
@@ -132,6 +148,13 @@ final class MemoryStore implements PeerStore {
     audit.addAll(entries);
     trim(true, MAX_REFUSED);
     return Future.succeededFuture();
+  }
+
+  private void keepNewestNotes(int most) {
+    for (Iterator<?> oldest = notes.iterator(); notes.size() > most; ) {
+      oldest.next();
+      oldest.remove();
+    }
   }
 
   private void forgetPeers() {
@@ -184,7 +207,8 @@ final class MemoryStore implements PeerStore {
             rows,
             List.copyOf(events),
             List.copyOf(state.values()),
-            List.copyOf(disagreements.values())));
+            List.copyOf(disagreements.values()),
+            List.copyOf(notes)));
   }
 
   private static long seen(Member member) {
@@ -203,6 +227,8 @@ final class MemoryStore implements PeerStore {
       oldest.next();
       oldest.remove();
     }
+    notes.removeIf(note -> note.at() < before);
+    keepNewestNotes(most);
     audit.removeIf(entry -> entry.at() < before);
     forgetPeers();
     trim(false, most);

@@ -31,7 +31,8 @@ final class Migrations implements ResourceProvider {
           "V3__state.sql",
           "V5__audit.sql",
           "V6__signing_key.sql",
-          "V7__disagreements.sql");
+          "V7__disagreements.sql",
+          "V8__notes.sql");
 
   private final List<LoadableResource> scripts = new ArrayList<>();
 

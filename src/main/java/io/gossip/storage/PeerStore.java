@@ -2,6 +2,7 @@ package io.gossip.storage;
 
 import io.gossip.bus.AuditEntry;
 import io.gossip.bus.Disagreement;
+import io.gossip.bus.HistoryNote;
 import io.gossip.member.Member;
 import io.gossip.member.MemberEvent;
 import io.gossip.member.StateEntry;
@@ -77,6 +78,14 @@ interface PeerStore {
    * @param limit 0 or more: the newest
    */
   Future<List<Disagreement>> disagreements(long from, long until, int limit);
+
+  /**
+   * The newest notes of a period, oldest first.
+   *
+   * @param from epoch milliseconds, exclusive
+   * @param until epoch milliseconds, inclusive
+   */
+  Future<List<HistoryNote>> notes(long from, long until, int limit);
 
   /** Stores all of it or nothing; when it succeeds, it outlives a crash if the kind can. */
   Future<Void> write(Batch batch);

@@ -2,6 +2,7 @@ package io.gossip.storage;
 
 import io.gossip.bus.AuditEntry;
 import io.gossip.bus.Disagreement;
+import io.gossip.bus.HistoryNote;
 import io.gossip.member.Member;
 import io.gossip.member.MemberEvent;
 import io.gossip.member.StateEntry;
@@ -192,6 +193,13 @@ final class SqliteStore implements PeerStore {
   }
 
   @Override
+  public Future<List<HistoryNote>> notes(long from, long until, int limit) {
+    return reader
+        .read(NoteRows.BETWEEN, NoteRows::note, from, until, limit)
+        .map(SqliteStore::oldestFirst);
+  }
+
+  @Override
   public Future<List<Disagreement>> disagreements(long from, long until, int limit) {
     return reader
         .read(DisagreementRows.BETWEEN, DisagreementRows::disagreement, from, until, limit)
@@ -205,7 +213,8 @@ final class SqliteStore implements PeerStore {
         .compose(done -> run(connection, SAVE_EVENT, rows.events()))
         .compose(done -> run(connection, StateRows.SAVE, rows.state()))
         .compose(done -> run(connection, StateRows.DELETE, rows.stateGone()))
-        .compose(done -> run(connection, DisagreementRows.SAVE, rows.disagreements()));
+        .compose(done -> run(connection, DisagreementRows.SAVE, rows.disagreements()))
+        .compose(done -> run(connection, NoteRows.SAVE, rows.notes()));
   }
 
   /**
@@ -224,6 +233,8 @@ final class SqliteStore implements PeerStore {
         FIRST_PRUNE_STEP,
         connection ->
             run(connection, StateRows.PRUNE, List.of(Tuple.of(before)))
+                .compose(done -> run(connection, NoteRows.TOO_OLD, List.of(Tuple.of(before))))
+                .compose(done -> run(connection, NoteRows.TOO_MANY, List.of(Tuple.of(maxEvents))))
                 .compose(done -> run(connection, AuditRows.TOO_OLD, List.of(Tuple.of(before))))
                 .compose(done -> run(connection, AuditRows.TOO_MANY, List.of(Tuple.of(maxEvents))))
                 .compose(

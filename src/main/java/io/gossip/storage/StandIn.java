@@ -2,6 +2,7 @@ package io.gossip.storage;
 
 import io.gossip.bus.AuditEntry;
 import io.gossip.bus.Disagreement;
+import io.gossip.bus.HistoryNote;
 import io.gossip.member.Member;
 import io.gossip.member.MemberEvent;
 import io.gossip.member.StateEntry;
@@ -130,7 +131,8 @@ final class StandIn implements PeerStore {
         all.peers(),
         all.events().stream().filter(event -> !ids.contains(id(event))).toList(),
         all.state(),
-        all.disagreements());
+        all.disagreements(),
+        all.notes());
   }
 
   /** With what was deleted here and is still there. */
@@ -148,7 +150,8 @@ final class StandIn implements PeerStore {
         Stream.concat(all.peers().stream(), forgotten).toList(),
         all.events(),
         Stream.concat(all.state().stream(), deleted).toList(),
-        all.disagreements());
+        all.disagreements(),
+        all.notes());
   }
 
   private static String name(PeerRow row) {
@@ -219,6 +222,11 @@ final class StandIn implements PeerStore {
   @Override
   public Future<List<MemberEvent>> lastOfEach(long until) {
     return current.lastOfEach(until);
+  }
+
+  @Override
+  public Future<List<HistoryNote>> notes(long from, long until, int limit) {
+    return current.notes(from, until, limit);
   }
 
   @Override

@@ -2,6 +2,7 @@ package io.gossip.storage;
 
 import io.gossip.bus.Addresses;
 import io.gossip.bus.FailureCode;
+import io.gossip.bus.HistoryNote;
 import io.gossip.bus.LocalBus;
 import io.gossip.bus.Requests;
 import io.vertx.core.Future;
@@ -12,6 +13,7 @@ import io.vertx.core.eventbus.ReplyException;
 import io.vertx.core.internal.ContextInternal;
 import io.vertx.core.internal.VertxInternal;
 import io.vertx.core.json.JsonObject;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
@@ -146,7 +148,8 @@ public final class StorageVerticle extends VerticleBase {
     keeper = ready;
     Addresses addresses = new Addresses(options.getAddress());
     LocalBus bus = new LocalBus(vertx);
-    consumers =
+    consumers = new ArrayList<>(HistoryNote.listen(bus, addresses, clock, ready::noted));
+    consumers.addAll(
         List.of(
             bus.listen(addresses.members(), ready::heard),
             bus.listen(addresses.state(), ready::stateHeard),
@@ -162,7 +165,7 @@ public final class StorageVerticle extends VerticleBase {
                 body -> {
                   Requests.empty(body);
                   return Future.succeededFuture(ready.stats());
-                }));
+                })));
     vertx.setPeriodic(PRUNE_MILLIS, due -> ready.prune());
     vertx.setPeriodic(LOOK_MILLIS, due -> ready.lookAtViews());
   }

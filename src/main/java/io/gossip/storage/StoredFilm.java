@@ -3,6 +3,7 @@ package io.gossip.storage;
 import io.gossip.bus.FailureCode;
 import io.gossip.bus.Film;
 import io.gossip.bus.FilmRequest;
+import io.gossip.bus.HistoryNote;
 import io.gossip.bus.MemberJson;
 import io.gossip.member.MemberEvent;
 import io.vertx.core.Future;
@@ -44,14 +45,23 @@ final class StoredFilm {
     long start =
         truncated ? Math.max(from, found.get(found.size() - events.size() - 1).at()) : from;
     return store
-        .disagreements(start, until, Film.MAX_DISAGREEMENTS)
+        .notes(start, until, HistoryNote.MAX_LISTED)
         .compose(
-            apart ->
+            notes ->
                 store
-                    .lastOfEach(start)
-                    .map(
-                        last ->
-                            () -> Film.with(apart, json(start, until, last, events, truncated))));
+                    .disagreements(start, until, Film.MAX_DISAGREEMENTS)
+                    .compose(
+                        apart ->
+                            store
+                                .lastOfEach(start)
+                                .map(
+                                    last ->
+                                        () ->
+                                            HistoryNote.addTo(
+                                                Film.with(
+                                                    apart,
+                                                    json(start, until, last, events, truncated)),
+                                                notes))));
   }
 
   private JsonObject json(

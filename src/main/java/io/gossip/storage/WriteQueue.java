@@ -1,6 +1,7 @@
 package io.gossip.storage;
 
 import io.gossip.bus.Disagreement;
+import io.gossip.bus.HistoryNote;
 import io.gossip.member.MemberEvent;
 import io.gossip.member.StateEntry;
 import java.util.ArrayDeque;
@@ -16,8 +17,8 @@ import java.util.Optional;
 /**
  * Writes that wait for the disk, never more than a limit. A peer has one row, the newest. When the
  * limit is reached, the oldest event goes whose member has a newer one waiting; if there is none
- * near, the oldest of all. State is not counted: its own limits bound it. Nor are disagreements,
- * which have the same limit for themselves.
+ * near, the oldest of all. State is not counted: its own limits bound it. Nor are disagreements and
+ * notes, which have the same limit for themselves.
  */
 final class WriteQueue {
   /** How far one looks for an event that a newer one replaces. */
@@ -27,6 +28,7 @@ final class WriteQueue {
   private final Map<String, PeerRow> peers = new LinkedHashMap<>();
   private final Map<List<String>, StateEntry> state = new LinkedHashMap<>();
   private final Map<List<Object>, Disagreement> disagreements = new LinkedHashMap<>();
+  private final Map<HistoryNote, HistoryNote> notes = new LinkedHashMap<>();
   private final Deque<MemberEvent> events = new ArrayDeque<>();
   private final Map<String, Integer> eventsOf = new HashMap<>();
   private Optional<Identity> identity = Optional.empty();
@@ -65,6 +67,13 @@ final class WriteQueue {
     }
   }
 
+  void add(HistoryNote note) {
+    notes.put(note, note);
+    while (notes.size() > limit) {
+      notes.remove(notes.keySet().iterator().next());
+    }
+  }
+
   void add(Identity next) {
     identity = Optional.of(next);
   }
@@ -83,7 +92,12 @@ final class WriteQueue {
     }
     Batch batch =
         new Batch(
-            identity, first(most, peers), taken, first(most, state), first(most, disagreements));
+            identity,
+            first(most, peers),
+            taken,
+            first(most, state),
+            first(most, disagreements),
+            first(most, notes));
     identity = Optional.empty();
     return batch;
   }
@@ -101,7 +115,7 @@ final class WriteQueue {
   /** How many batches of so many rows it takes to store all that waits. */
   int batches(int most) {
     int longest = Math.max(events.size(), Math.max(peers.size(), state.size()));
-    longest = Math.max(longest, disagreements.size());
+    longest = Math.max(longest, Math.max(disagreements.size(), notes.size()));
     return isEmpty() ? 0 : Math.max(1, (longest + most - 1) / most);
   }
 
@@ -114,6 +128,7 @@ final class WriteQueue {
     for (Disagreement older : batch.disagreements()) {
       disagreements.putIfAbsent(List.of(older.name(), older.since()), older);
     }
+    batch.notes().forEach(older -> notes.put(older, older));
     for (PeerRow older : batch.peers()) {
       peers.merge(older.member().name(), older, (newer, again) -> newer.after(again));
     }
@@ -129,7 +144,11 @@ final class WriteQueue {
   }
 
   boolean isEmpty() {
-    return size() == 0 && state.isEmpty() && disagreements.isEmpty() && identity.isEmpty();
+    return size() == 0
+        && state.isEmpty()
+        && disagreements.isEmpty()
+        && notes.isEmpty()
+        && identity.isEmpty();
   }
 
   long collapsed() {

@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gossip.bus.AuditEntry;
 import io.gossip.bus.Disagreement;
+import io.gossip.bus.HistoryNote;
 import io.gossip.member.Bytes;
 import io.gossip.member.Evidence;
 import io.gossip.member.Member;
@@ -241,6 +242,25 @@ abstract class PeerStoreContract {
     assertEquals(List.of(late, later), await(store.disagreements(0, 100, 10)));
     await(store.prune(0, 1));
     assertEquals(List.of(later), await(store.disagreements(0, 100, 10)));
+  }
+
+  @Test
+  void notesAreStoredOnceAndPrunedByAgeAndNumber() throws Exception {
+    HistoryNote deploy = new HistoryNote(10, HistoryNote.USER_EVENT, List.of("deploy"), "v2 ü");
+    HistoryNote split = new HistoryNote(20, HistoryNote.PARTITION, List.of("a,b", "c"), "");
+    HistoryNote ended = new HistoryNote(30, HistoryNote.PARTITION_ENDED, List.of("c"), "");
+    for (List<HistoryNote> notes : List.of(List.of(deploy, split), List.of(split, ended))) {
+      await(
+          store.write(
+              new Batch(Optional.empty(), List.of(), List.of(), List.of(), List.of(), notes)));
+    }
+    assertEquals(List.of(deploy, split, ended), await(store.notes(0, 100, 10)));
+    assertEquals(List.of(split), await(store.notes(10, 20, 10)));
+    assertEquals(List.of(ended), await(store.notes(0, 100, 1)));
+    await(store.prune(20, 100));
+    assertEquals(List.of(split, ended), await(store.notes(0, 100, 10)));
+    await(store.prune(0, 1));
+    assertEquals(List.of(ended), await(store.notes(0, 100, 10)));
   }
 
   private void disagree(Disagreement... all) throws Exception {

@@ -1,0 +1,24 @@
+package io.gossip.member;
+
+import java.util.List;
+
+/**
+ * A current problem between a peer and its cluster.
+ *
+ * @param code the kind of problem
+ * @param text its line in the {@code problems} of {@code gossip.stats}
+ * @param members the members on the other side of a partition; otherwise empty
+ * @param since epoch milliseconds of the start; 0 if unknown
+ */
+public record Condition(String code, String text, List<String> members, long since) {
+  public static final String ISOLATED = "isolated";
+  public static final String NOT_JOINED = "not-joined";
+  public static final String REFUSED = "refused";
+  public static final String CONFLICT = "conflict";
+  public static final String SEED = "seed";
+  public static final String PARTITION = "partition";
+
+  public Condition {
+    members = List.copyOf(members);
+  }
+}

@@ -1,0 +1,18 @@
+package io.gossip.member;
+
+/** Reasons of member events that the history interprets. They are stored, so do not reword them. */
+public final class EventReasons {
+  /** A member of the previous run was found to have failed or left. */
+  public static final String AFTER_RESTART = "not seen since this peer restarted";
+
+  /** A member of the previous run is no longer known to the cluster. */
+  public static final String REPLACED = "replaced while this peer was down";
+
+  /** A failed member was marked as left by an operator. */
+  public static final String FORCE_LEAVE = "removed with force-leave";
+
+  /** A failed member is listed as left by another member. */
+  public static final String REPORTED_LEFT = "listed as left by another member";
+
+  private EventReasons() {}
+}
