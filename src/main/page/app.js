@@ -3,6 +3,7 @@ import { createApp, h, watch, watchEffect } from "./lib/vue.js";
 import { Rejoin } from "./actions.js";
 import { Charts } from "./charts.js";
 import { cluster, outside, self, total } from "./cluster.js";
+import { ClusterPage } from "./clusterpage.js";
 import { ActionDialog, act } from "./dialog.js";
 import { Entrance } from "./entrance.js";
 import { follow, link, linkState, pause } from "./feed.js";
@@ -108,6 +109,7 @@ const PARTS = {
   map: () => drawing("Map", filter.by !== ROUND_TRIPS, "round trips", Topology, h(GroupChoice, { withSpace: true })),
   latency: () => drawing("Latency", false, "round trips", Matrix, h(GroupChoice), SaveRoundTrips()),
   views: () => drawing("Who sees whom", false, "views of others", ViewOfViews, saveViews()),
+  cluster: () => h(ClusterPage),
   events: () => h(Events, { whole: true }),
   history: () => h(History),
   charts: () => h(Charts),

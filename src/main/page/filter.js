@@ -6,12 +6,15 @@ const SEVERITY = { failed: 0, suspect: 1, leaving: 2, alive: 3, left: 4 };
 const TAG = "tag:"; // in front of a column that shows one tag
 const names = new Intl.Collator(undefined, { numeric: true });
 
+/** A member that has failed or left keeps its last measurement, which says nothing about the present. */
+export const rttOf = (member) => member.state === "failed" || member.state === "left" ? undefined : member.rttMillis;
+
 export const COLUMNS = [
   { key: "name", label: "Name", of: (member) => member.name },
   { key: "address", label: "Address", of: addressOf },
   { key: "state", label: "State", of: (member) => SEVERITY[member.state] },
   { key: "since", label: "Since", number: true, of: (member) => -member.since },
-  { key: "rtt", label: "Round trip ms", number: true, of: (member) => member.rttMillis },
+  { key: "rtt", label: "Round trip ms", number: true, of: rttOf },
   { key: "version", label: "Version", of: (member) => member.version ?? "" },
   { key: "incarnation", label: "Incarnation", number: true, of: (member) => member.incarnation },
   { key: "tags", label: "Tags", of: (member) => tagTexts(member).join(" ") },
@@ -29,6 +32,7 @@ export const PAGES = [
   { key: "map", label: "Map" },
   { key: "latency", label: "Latency" },
   { key: "views", label: "Who sees whom" },
+  { key: "cluster", label: "Cluster" },
   { key: "events", label: "Events" },
   { key: "history", label: "History" },
   { key: "charts", label: "Metrics" },

@@ -1,7 +1,7 @@
 // Where members are: grouped by a tag, or so that near means quick.
 import { h } from "./lib/vue.js";
 import { STATES } from "./cluster.js";
-import { addressOf, filter, rows } from "./filter.js";
+import { addressOf, filter, rows, rttOf } from "./filter.js";
 import { groupKey, groupOf, grouped, ROUND_TRIPS, tagKeys } from "./groups.js";
 import { LANGUAGE } from "./language.js";
 import { MemberLink } from "./links.js";
@@ -14,7 +14,7 @@ const NAMED_UP_TO = 200;
 const DRAWN_AT_MOST = 3000;
 const RADII = [211, 144]; // pixels of the drawing by distance, in a wide and in a narrow window
 
-const titleOf = (member) => [member.name, member.state, addressOf(member), member.rttMillis == null ? "" : `${rttText(member.rttMillis)} ms from here`]
+const titleOf = (member) => [member.name, member.state, addressOf(member), rttOf(member) == null ? "" : `${rttText(member.rttMillis)} ms from here`]
   .filter(Boolean).join(" · ");
 
 const Dot = (member) => h(MemberLink, { name: member.name, class: `spot tone-${member.state}`, title: titleOf(member), "aria-label": `${member.name}, ${member.state}` },

@@ -2,7 +2,7 @@
 import { h, nextTick, ref } from "./lib/vue.js";
 import { members, self } from "./cluster.js";
 import { Export } from "./exports.js";
-import { filtered, rows } from "./filter.js";
+import { filtered, rows, rttOf } from "./filter.js";
 import { byGroup, groupKey, groupOf } from "./groups.js";
 import { LANGUAGE } from "./language.js";
 import { MemberLink } from "./links.js";
@@ -16,7 +16,7 @@ const WORDS = { "far-less": "far below the mean", less: "below the mean", even: 
 /** What this peer has measured itself is truer than what coordinates expect. */
 function measured(a, b) {
   const other = a.self ? b : b.self ? a : null;
-  return other?.rttMillis;
+  return other && rttOf(other);
 }
 
 /** Without coordinates there is no mean, and nothing to deviate from. */

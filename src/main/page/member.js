@@ -5,7 +5,7 @@ import { copied } from "./clipboard.js";
 import { cluster, members } from "./cluster.js";
 import { get, link, whileLookedAt } from "./feed.js";
 import { Export } from "./exports.js";
-import { addressOf, filter, turn } from "./filter.js";
+import { addressOf, filter, turn, rttOf } from "./filter.js";
 import { LANGUAGE } from "./language.js";
 import { elsewhere, pastOf } from "./machine.js";
 import { eventLook, Mark } from "./marks.js";
@@ -80,7 +80,7 @@ const Vote = (part) => part && Fact("Votes", [part.votes ? `since ${shortTime(pa
 const Facts = (member) => h("dl", { class: "facts" }, [
   Fact("Address", [h("code", addressOf(member)), " ", h(Copy, { text: addressOf(member), what: "address" })]),
   member.version ? Fact("Version", member.version) : null,
-  member.rttMillis == null ? null : Fact("Round trip", `${member.rttMillis < 10 ? member.rttMillis.toFixed(2) : Math.round(member.rttMillis)} ms`, "how long its answer to the last ping took"),
+  rttOf(member) == null ? null : Fact("Round trip", `${member.rttMillis < 10 ? member.rttMillis.toFixed(2) : Math.round(member.rttMillis)} ms`, "how long its answer to the last ping took"),
   Fact("Incarnation", member.incarnation.toLocaleString(LANGUAGE), "rises when it starts anew, changes its tags or objects to a suspicion; after a start by up to a thousand"),
   Fact("Protocol", member.dialect === "serf" ? "Serf" : member.dialect),
   Vote(partOf(member.name, signals.voting ?? undefined)),

@@ -5,7 +5,7 @@ import { cluster, members, self } from "./cluster.js";
 import { Counts } from "./counts.js";
 import { Everyone, SaveShared } from "./everyone.js";
 import { Export } from "./exports.js";
-import { addressOf, clearFilter, COLUMNS, filter, filtered, rows, sortBy, tagColumn, tagTexts } from "./filter.js";
+import { addressOf, clearFilter, COLUMNS, filter, filtered, rows, rttOf, sortBy, tagColumn, tagTexts } from "./filter.js";
 import { commonTags, tagKeys } from "./groups.js";
 import { LANGUAGE } from "./language.js";
 import { About, rowLink } from "./links.js";
@@ -64,7 +64,8 @@ function Others(member) {
 }
 
 /** As exact as it was measured: a peer may know whole milliseconds only. */
-function rttText({ rttMillis }) {
+function rttText(member) {
+  const rttMillis = rttOf(member);
   if (rttMillis == null) {
     return h(Dash);
   }
@@ -125,9 +126,11 @@ const Tiles = () => h("ul", { class: "tiles" }, rows.value.slice(0, TILES_AT_MOS
 
 const SAVED = ["state", "name", "host", "port", "since", "incarnation", "rttMillis", "dialect", "version", "away", "self"];
 
+const rounded = (millis) => millis == null ? undefined : Number(millis.toFixed(3));
+
 /** In a spreadsheet each tag has a column, to filter by; in JSON they stay together. */
 const saved = (kind) => rows.value.map((member) => ({
-  ...Object.fromEntries(SAVED.map((key) => [key, key === "since" || key === "away" ? isoOf(member[key]) : key === "rttMillis" && member.rttMillis != null ? Number(member.rttMillis.toFixed(3)) : member[key]])),
+  ...Object.fromEntries(SAVED.map((key) => [key, key === "since" || key === "away" ? isoOf(member[key]) : key === "rttMillis" ? rounded(rttOf(member)) : member[key]])),
   ...kind === "CSV" ? Object.fromEntries(Object.entries(member.tags ?? {}).map(([key, value]) => [`tag.${key}`, value])) : { tags: member.tags },
 }));
 

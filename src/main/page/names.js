@@ -31,12 +31,12 @@ export function partsOf(name) {
 
 export function Name({ name }) {
   const [start, end] = partsOf(name);
-  return end ? h("bdi", { class: "id cut", title: name }, [h("span", { class: "start" }, start), h("span", { class: "end" }, end)])
+  return end ? h("bdi", { class: "id cut", title: name, "data-start": start, "data-end": end }, [h("span", { class: "start" }, start), h("span", { class: "end" }, end)])
     : h("bdi", { class: "id" }, name);
 }
 Name.props = ["name"];
 
-/** Browsers copy what stands side by side as two lines: for that moment a name is one text. */
+/** Some browsers copy positioned boxes as separate lines, so the parts are inline while they are copied. */
 addEventListener("copy", () => {
   document.body.classList.add("copying");
   requestAnimationFrame(() => document.body.classList.remove("copying"));

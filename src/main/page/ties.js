@@ -2,7 +2,7 @@
 import { h, nextTick, onMounted, onUnmounted, reactive, ref, watch } from "./lib/vue.js";
 import { members, self } from "./cluster.js";
 import { get, whileLookedAt } from "./feed.js";
-import { rows } from "./filter.js";
+import { rows, rttOf } from "./filter.js";
 import { LANGUAGE } from "./language.js";
 import { rttText } from "./rtts.js";
 import { clock } from "./time.js";
@@ -16,7 +16,7 @@ const NONE = { of: "", watchers: 0, watches: [], watchedBy: [], problem: "" };
 
 export const ties = reactive({ ...NONE });
 
-const probed = (member) => !member.self && member.rttMillis != null;
+const probed = (member) => !member.self && rttOf(member) != null;
 
 /** `[from, to]` if this peer's own probes have measured the member. Its own to all would hide the map. */
 const probesOf = (member) => self.value && probed(member) ? [[self.value.name, member.name]] : [];
@@ -120,7 +120,7 @@ function probes(member) {
     const n = [...members.value.values()].filter(probed).length;
     return `It has measured ${n.toLocaleString(LANGUAGE)} of ${(members.value.size - 1).toLocaleString(LANGUAGE)} others.`;
   }
-  return member.rttMillis == null ? "This peer has not measured it yet." : `This peer's last probes of it took ${rttText(member.rttMillis)} ms.`;
+  return rttOf(member) == null ? "No round-trip time is available." : `This peer's last probes of it took ${rttText(member.rttMillis)} ms.`;
 }
 
 function told() {

@@ -77,6 +77,11 @@ public record Addresses(String prefix) {
     return prefix + ".consumers";
   }
 
+  /** Request: the Raft group, shared data and event bus addresses of a clustered Vert.x. */
+  public String cluster() {
+    return prefix + ".cluster";
+  }
+
   /** Request, served in a clustered Vert.x: be the one that does a task. */
   public String lead() {
     return prefix + ".lead";

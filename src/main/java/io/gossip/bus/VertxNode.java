@@ -20,6 +20,9 @@ public record VertxNode(String run, String host, int port, @Nullable JsonObject 
   /** The state key in which the Raft leader announces the voters. */
   public static final String VOTERS_KEY = "vertx.voters";
 
+  /** The field of {@link #KEY} in which a node advertises its feature level, if it is above 0. */
+  public static final String FEATURE_LEVEL = "featureLevel";
+
   /** The default of {@code rejoinMinMillis} on clustered nodes, which often start together. */
   public static final long REJOIN_MIN_MILLIS = 100;
 

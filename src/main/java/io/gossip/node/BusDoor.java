@@ -35,15 +35,22 @@ final class BusDoor {
   private final GossipNode node;
   private final StoreStats store;
   private final RecoveryRequests recovery;
+  private final ClusterRequests cluster;
   private final List<MessageConsumer<?>> served = new ArrayList<>();
 
   BusDoor(
-      Vertx vertx, LocalBus bus, Addresses addresses, GossipNode node, RecoveryRequests recovery) {
+      Vertx vertx,
+      LocalBus bus,
+      Addresses addresses,
+      GossipNode node,
+      RecoveryRequests recovery,
+      ClusterRequests cluster) {
     this.vertx = vertx;
     this.bus = bus;
     this.addresses = addresses;
     this.node = node;
     this.recovery = recovery;
+    this.cluster = cluster;
     this.store = new StoreStats(bus, addresses);
   }
 
@@ -84,6 +91,7 @@ final class BusDoor {
         addresses.whyOthers(),
         body -> node.whyOthers(Requests.member(body)).map(OthersAnswer::toJson));
     serve(addresses.consumers(), this::consumers);
+    serve(addresses.cluster(), cluster::serve);
     serve(addresses.recover(), recovery::serve);
     new TalkDoor(bus, node.commands()).open(addresses, this::serve);
     new StateDoor(bus, addresses, node.state()).open(this::serve);

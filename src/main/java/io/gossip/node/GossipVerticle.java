@@ -9,8 +9,10 @@ import io.vertx.core.VerticleBase;
 import io.vertx.core.Vertx;
 import io.vertx.core.datagram.DatagramSocket;
 import io.vertx.core.datagram.DatagramSocketOptions;
+import io.vertx.core.json.JsonObject;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -29,6 +31,7 @@ public final class GossipVerticle extends VerticleBase {
   private GossipNode node;
   private BusDoor door;
   private RecoveryRequests recovery;
+  private ClusterRequests cluster;
 
   /** Takes its options from the deployment's configuration. */
   public GossipVerticle() {
@@ -77,7 +80,9 @@ public final class GossipVerticle extends VerticleBase {
     listener.answerThrough(node);
     recovery = new RecoveryRequests(context, addresses, node);
     node.listen(recovery);
-    door = new BusDoor(vertx, bus, addresses, node, recovery);
+    cluster = new ClusterRequests(context, node);
+    node.listen(cluster);
+    door = new BusDoor(vertx, bus, addresses, node, recovery, cluster);
     return AtEnd.unlessReached(context, open(bus, addresses));
   }
 
@@ -106,6 +111,14 @@ public final class GossipVerticle extends VerticleBase {
    */
   public void recoveryHandler(Supplier<Future<Recovery>> handler) {
     recovery.handler(handler);
+  }
+
+  /**
+   * Sets the code that reports this node's shared data for {@code gossip.cluster}, given a name
+   * filter. The cluster manager calls this after deployment.
+   */
+  public void sharedDataHandler(Function<String, Future<JsonObject>> handler) {
+    cluster.handler(handler);
   }
 
   /** The port listened on, UDP and TCP alike; 0 before the start. */

@@ -1,6 +1,7 @@
 package io.gossip.testing;
 
 import io.gossip.bus.Addresses;
+import io.gossip.bus.ClusterStatus;
 import io.gossip.bus.ConsumersAnswer;
 import io.gossip.bus.EventHeard;
 import io.gossip.bus.EventRequest;
@@ -115,6 +116,12 @@ final class FakePeer {
     serve(addresses.everywhere(), this::everywhere);
     serve(addresses.stats(), body -> nothing(body, this::stats));
     serve(addresses.agreement(), body -> nothing(body, FakePeer::agreement));
+    serve(
+        addresses.cluster(),
+        body -> {
+          ClusterStatus.filter(body);
+          return ClusterStatus.empty();
+        });
     serve(addresses.drift(), body -> nothing(body, this::drift));
     serve(addresses.watches(), this::watches);
     serve(addresses.whyOthers(), this::whyOthers);

@@ -54,6 +54,10 @@ final class PeerRequests {
     return bus.request(addresses.consumers(), body);
   }
 
+  Future<JsonObject> cluster(String filter) {
+    return bus.request(addresses.cluster(), new JsonObject().put("filter", filter));
+  }
+
   /** The list as it stood at some time; NOT_STARTED without a store. */
   Future<JsonObject> history(long at) {
     return bus.request(addresses.history(), new JsonObject().put("at", at));

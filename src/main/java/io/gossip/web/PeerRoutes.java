@@ -41,6 +41,9 @@ final class PeerRoutes {
     router.get(api + "/stats").handler(rc -> answer(rc, stats()));
     router.get(api + "/drift").handler(rc -> answer(rc, peer.drift()));
     router.get(api + "/consumers").handler(rc -> answer(rc, peer.consumers(address(rc))));
+    router
+        .get(api + "/cluster")
+        .handler(rc -> shared.answer(rc, () -> peer.cluster(rc.request().getParam("filter", ""))));
     router.get(api + "/rtt").handler(rc -> answer(rc, rtt(rc)));
     router.get(api + "/rtts").handler(rc -> answer(rc, rtts.get(tag(rc))));
     router.get(api + "/state").handler(rc -> answer(rc, state(rc)));

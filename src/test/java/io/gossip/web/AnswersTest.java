@@ -73,6 +73,7 @@ class AnswersTest {
           "/api/v1/rtts",
           "/api/v1/samples",
           "/api/v1/consumers",
+          "/api/v1/cluster",
           "/api/v1/state",
           "/api/v1/session",
           "/api/v1/events",

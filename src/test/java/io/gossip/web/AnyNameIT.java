@@ -82,6 +82,20 @@ class AnyNameIT extends NineOnThePage {
   }
 
   @Test
+  void aLongNameIsSelectedInOneLine() {
+    comes(FakePeer.member(LONG, 20, MemberState.ALIVE, 60));
+    for (String page : List.of("", "?page=members&view=tiles", "?page=map", "?page=events")) {
+      Object selected =
+          look.at(page)
+              .find("main .id[title='" + LONG + "']")
+              .first()
+              .evaluate(
+                  "name => { getSelection().selectAllChildren(name); return `${getSelection()}`; }");
+      assertEquals(LONG, selected, page);
+    }
+  }
+
+  @Test
   void longTagsAndNamesStayWithinThePageAndItsDialogs() {
     Member known = FakePeer.member(LONG, 20, MemberState.DEAD, 60);
     Member member =

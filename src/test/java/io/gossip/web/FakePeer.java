@@ -1,6 +1,7 @@
 package io.gossip.web;
 
 import io.gossip.bus.Addresses;
+import io.gossip.bus.ClusterStatus;
 import io.gossip.bus.FailureCode;
 import io.gossip.bus.JoinResult;
 import io.gossip.bus.LocalBus;
@@ -70,6 +71,8 @@ final class FakePeer {
     consumers.add(bus.serve(addresses.watches(), body -> said("watches", body)));
     consumers.add(bus.serve(addresses.whyOthers(), body -> said("why-others", body)));
     consumers.add(bus.serve(addresses.consumers(), body -> said("consumers", body)));
+    consumers.add(
+        bus.serve(addresses.cluster(), body -> Future.succeededFuture(ClusterStatus.empty())));
     consumers.add(bus.serve(addresses.stateSet(), body -> said("state-set", body)));
     consumers.add(bus.serve(addresses.stateDelete(), body -> said("state-delete", body)));
     consumers.add(bus.serve(addresses.stateGet(), body -> said("state-get", body)));

@@ -53,6 +53,20 @@ class NeverFalseIT extends NineOnThePage {
   }
 
   @Test
+  void aFailedMemberHasNoRoundTripTime() {
+    peer.happens(MemberEventType.FAILED, FakePeer.member("api-2", 2, MemberState.DEAD, 5), "");
+    look.at("");
+    assertThat(look.find("tr.row[data-member='api-4'] .is-rtt")).hasText("0.84");
+    assertThat(look.find("tr.row[data-member='api-2'] .is-rtt")).hasText("–");
+    look.at("?page=map");
+    assertThat(look.find("[data-member='api-2'] a"))
+        .hasAttribute("title", "api-2 · failed · 10.0.4.2:7946");
+    look.at("?member=api-2");
+    assertThat(look.find(".fact", "Address")).hasCount(1);
+    assertThat(look.find(".fact", " ms")).hasCount(0);
+  }
+
+  @Test
   void aStreamThatIsStillOpeningIsNoLostServer() {
     List<Route> held = new ArrayList<>();
     look.page.route(Pattern.compile(".*/api/v1/events\\?run=.*"), held::add);

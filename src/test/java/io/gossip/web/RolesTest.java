@@ -29,7 +29,16 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(60)
 class RolesTest {
   private static final List<String> READS =
-      List.of("members", "events", "stats", "state", "samples", "film", "openapi.json", "rtts");
+      List.of(
+          "members",
+          "events",
+          "stats",
+          "state",
+          "samples",
+          "film",
+          "openapi.json",
+          "rtts",
+          "cluster");
 
   private static final List<String> FOR_ADMINS =
       List.of("keys/install", "keys/use", "keys/remove", "force-leave", "recover");

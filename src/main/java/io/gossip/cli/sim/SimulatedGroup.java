@@ -1,6 +1,7 @@
 package io.gossip.cli.sim;
 
 import io.gossip.bus.Addresses;
+import io.gossip.bus.ClusterStatus;
 import io.gossip.bus.FailureCode;
 import io.gossip.bus.LocalBus;
 import io.gossip.bus.MemberJson;
@@ -134,6 +135,8 @@ public final class SimulatedGroup extends VerticleBase {
             body ->
                 Future.failedFuture(FailureCode.NOT_FOUND.failure("nobody measures round trips"))));
     consumers.add(bus.serve(addresses.agreement(), body -> Future.succeededFuture(agreement())));
+    consumers.add(
+        bus.serve(addresses.cluster(), body -> Future.succeededFuture(ClusterStatus.empty())));
     consumers.add(bus.serve(addresses.drift(), body -> Future.succeededFuture(drift())));
     consumers.add(bus.serve(addresses.watches(), this::watches));
     consumers.add(

@@ -1,12 +1,13 @@
 package io.gossip.integration.cluster;
 
+import io.gossip.bus.VertxNode;
 import io.gossip.integration.cluster.raft.Consensus;
 import io.gossip.member.Bytes;
 import io.vertx.core.json.JsonObject;
 
 /** Advertises the feature level inside a node's description, so that both arrive together. */
 final class FeatureLevel {
-  private static final String FIELD = "featureLevel";
+  private static final String FIELD = VertxNode.FEATURE_LEVEL;
 
   private FeatureLevel() {}
 

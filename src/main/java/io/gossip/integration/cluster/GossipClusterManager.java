@@ -181,6 +181,9 @@ public final class GossipClusterManager implements ClusterManager {
                 joined.nodes().listener(listener);
               }
               agree(joined);
+              joined
+                  .peer()
+                  .sharedDataHandler(filter -> SharedDataStatus.of(joined, agreement, filter));
               return joined;
             })
         .<Void>mapEmpty()

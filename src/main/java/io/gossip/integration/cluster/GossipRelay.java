@@ -55,6 +55,7 @@ final class GossipRelay extends VerticleBase {
         of.drift(),
         of.watches(),
         of.consumers(),
+        of.cluster(),
         of.storageStats(),
         of.history(),
         of.film(),

@@ -17,10 +17,12 @@ import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import io.vertx.core.VertxOptions;
 import io.vertx.core.file.FileSystemOptions;
+import io.vertx.core.json.JsonObject;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -146,6 +148,11 @@ final class InnerPeer {
   /** Runs the handler on the peer's event loop for each {@code gossip.recover} request. */
   void recoveryHandler(Supplier<Future<Recovery>> handler) {
     peer.recoveryHandler(() -> call(handler));
+  }
+
+  /** Runs the handler on the peer's event loop for each status request, with its filter. */
+  void sharedDataHandler(Function<String, JsonObject> handler) {
+    peer.sharedDataHandler(filter -> call(() -> Future.succeededFuture(handler.apply(filter))));
   }
 
   GossipClusterOptions options() {

@@ -3,6 +3,7 @@ package io.gossip.integration.cluster;
 import io.gossip.bus.ClusterMessage;
 import io.gossip.bus.MessageHeard;
 import io.gossip.bus.RecoverMessage;
+import io.gossip.bus.StatusMessage;
 import io.gossip.bus.VertxNode;
 import io.gossip.integration.cluster.raft.Consensus;
 import io.gossip.integration.cluster.raft.Group;
@@ -86,6 +87,10 @@ final class RaftHost implements Host, NodeListener {
     return told.isEmpty() || leaving ? consensus : consensus();
   }
 
+  long maxDataBytes() {
+    return settings.limits().maxDataBytes();
+  }
+
   /** Hands over this node's replica, and accepts no new one afterwards. */
   CompletableFuture<Void> leave(long limitMillis) {
     leaving = true;
@@ -131,7 +136,8 @@ final class RaftHost implements Host, NodeListener {
   public void delivered(MessageHeard message) {
     if (peer == null
         || !ClusterMessage.is(message.payload())
-        || RecoverMessage.is(message.payload())) {
+        || RecoverMessage.is(message.payload())
+        || StatusMessage.is(message.payload())) {
       return;
     }
     if (leaving && consensus == null) {

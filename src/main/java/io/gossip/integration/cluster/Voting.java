@@ -26,12 +26,11 @@ final class Voting {
     }
     List<String> missing = missing(group, host);
     QuorumLoss loss = loss(consensus, host);
-    boolean hasLeader = loss == null && host.nodes().contains(group.leader());
     Tenure tenure = consensus.tenure();
     JsonObject voting =
         new JsonObject()
-            .put("leader", hasLeader ? VertxNode.member(group.leader()) : "")
-            .put("leaderSince", hasLeader ? tenure.leads() : 0)
+            .put("leader", VertxNode.member(consensus.leader()))
+            .put("leaderSince", consensus.leaderSince())
             .put("term", group.term())
             .put("voters", new JsonArray(members(group.voterNodes())))
             .put("votersSince", new JsonArray(List.copyOf(tenure.votes().values())))

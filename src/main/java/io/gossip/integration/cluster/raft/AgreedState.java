@@ -7,6 +7,7 @@ import io.gossip.member.Bytes;
 import io.gossip.member.Newest;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Deque;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
@@ -16,6 +17,7 @@ import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -110,6 +112,19 @@ final class AgreedState {
   /** Who has which lock. */
   List<Waiting> held() {
     return locks.values().stream().map(Deque::getFirst).toList();
+  }
+
+  /** The number of requests that wait for a held lock. */
+  int waiting(String lock) {
+    return Objects.requireNonNull(locks.get(lock)).size() - 1;
+  }
+
+  Stream<Inventory.MapSize> mapSizes() {
+    return maps.sizes();
+  }
+
+  Map<String, Long> counters() {
+    return Collections.unmodifiableMap(counters);
   }
 
   /** The size of all map entries. */

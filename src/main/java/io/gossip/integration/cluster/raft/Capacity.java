@@ -13,7 +13,7 @@ import io.gossip.member.Bytes;
  * count: the result of a map write never has a positive number.
  */
 final class Capacity {
-  private static final String REFUSALS = "__vertx.gossip.refusedWrites";
+  static final String REFUSALS = "__vertx.gossip.refusedWrites";
 
   private Capacity() {}
 

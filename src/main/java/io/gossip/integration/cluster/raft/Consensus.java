@@ -41,6 +41,10 @@ public final class Consensus {
   private final LeaderTasks leaderTasks;
   private @Nullable GroupView known;
   private @Nullable GroupView announced;
+
+  /** The latest view whose leader is known to have stepped down. */
+  private @Nullable GroupView resigned;
+
   private Tenure tenure = Tenure.NONE;
   private @Nullable Replica replica;
   private @Nullable Endpoint missedLeader;
@@ -166,6 +170,9 @@ public final class Consensus {
       learn(view);
       if (in.more() && view.equals(known)) {
         tenure = Tenure.read(in);
+        if (in.trailingFlag()) {
+          resigned = view;
+        }
       }
     }
   }
@@ -283,11 +290,29 @@ public final class Consensus {
       announced = view;
       known = view;
       tenure = tenure.with(view, host.time());
-      ByteWriter out = new ByteWriter();
-      view.write(out);
-      tenure.write(out);
-      host.announce(out.done());
+      publish(view);
       router.retry(newTerm);
+    }
+  }
+
+  private void publish(GroupView view) {
+    ByteWriter out = new ByteWriter();
+    view.write(out);
+    tenure.write(out);
+    host.announce(out.trailingFlag(view.equals(resigned)).done());
+  }
+
+  /** Without a successor, nodes that have no replica would not learn that the leader is gone. */
+  private void announceResignation() {
+    GroupView view = announced;
+    if (view != null
+        && view.term() > 0
+        && view.leader().equals(host.self())
+        && !leads()
+        && view.equals(known)
+        && !view.equals(resigned)) {
+      resigned = view;
+      publish(view);
     }
   }
 
@@ -328,6 +353,7 @@ public final class Consensus {
     if (replica != null) {
       tick(replica);
     }
+    announceResignation();
     GroupView view = effectiveView();
     if (view != null) {
       quorum.update(view);
@@ -420,6 +446,45 @@ public final class Consensus {
     return quorum.present(view)
         && voters >= Membership.odd(Math.min(settings.voters(), staying.size()))
         && (holdsCopy ? replica != null && replica.caughtUp() : standbyReady || olderLeader);
+  }
+
+  /** The node that currently leads as far as this node can tell; empty if there is none. */
+  public String leader() {
+    GroupView view = known;
+    if (view == null || problem() != null) {
+      return "";
+    }
+    GroupView local = replica == null ? null : replica.view();
+    if (local != null && local.term() >= view.term()) {
+      view = local;
+    }
+    String leader = view.leader();
+    boolean steppedDown =
+        leader.equals(host.self())
+            ? !leads()
+            : resigned != null
+                && resigned.group().equals(view.group())
+                && resigned.term() == view.term();
+    // The view of term 0 only names the voter that is expected to win the first election.
+    return view.term() > 0 && !steppedDown && host.nodes().contains(leader) ? leader : "";
+  }
+
+  /** When the current leader took over, in epoch milliseconds; 0 if that is unknown. */
+  public long leaderSince() {
+    return !tenure.leader().isEmpty() && tenure.leader().equals(leader()) ? tenure.leads() : 0;
+  }
+
+  /** The voters, then the learners. */
+  public List<ReplicaStatus> replicas() {
+    GroupView view = effectiveView();
+    Replica leader = leads() ? replica : null;
+    return view == null ? List.of() : new ReplicaSurvey(host, roster, leader).of(view);
+  }
+
+  /** The contents of this node's most advanced copy; {@code null} if it has none. */
+  public @Nullable Inventory inventory() {
+    DataCopy copy = copy();
+    return copy == null ? null : new Inventory(copy.state());
   }
 
   /** Since when the leader and the voters have had their roles. */

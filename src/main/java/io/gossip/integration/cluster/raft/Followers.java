@@ -14,6 +14,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -79,6 +80,14 @@ final class Followers {
 
   boolean silent(Endpoint member) {
     return host.now() - of(member).respondedAt > SILENT_MILLIS;
+  }
+
+  /** How far the replica is behind the index; empty while its position is unknown. */
+  OptionalLong lag(Endpoint member, long index) {
+    Follower follower = of(member);
+    return follower.matchIndex == 0 && !follower.empty
+        ? OptionalLong.empty()
+        : OptionalLong.of(Math.max(0, index - follower.matchIndex));
   }
 
   /** Whether the replica is making progress but has not reached the index yet. */

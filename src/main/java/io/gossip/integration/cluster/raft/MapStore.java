@@ -3,6 +3,7 @@ package io.gossip.integration.cluster.raft;
 import io.gossip.member.Bytes;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.NavigableSet;
@@ -10,6 +11,7 @@ import java.util.Objects;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The entries of all maps, with their expiry times and total size. */
@@ -30,6 +32,7 @@ final class MapStore {
           Comparator.comparingLong(Entry::expiresAt)
               .thenComparing(Entry::map)
               .thenComparing(Entry::key, MapStore::compare));
+  private final Map<String, Long> bytesByMap = new HashMap<>();
   private long bytes;
 
   private static int compare(Bytes a, Bytes b) {
@@ -48,6 +51,13 @@ final class MapStore {
     return bytes;
   }
 
+  Stream<Inventory.MapSize> sizes() {
+    return bytesByMap.entrySet().stream()
+        .map(
+            each ->
+                new Inventory.MapSize(each.getKey(), map(each.getKey()).size(), each.getValue()));
+  }
+
   /** The entries of one map, for reading. */
   NavigableMap<Bytes, Entry> map(String name) {
     return maps.getOrDefault(name, EMPTY);
@@ -64,7 +74,7 @@ final class MapStore {
     // All entries of a map share one instance of its name.
     Entry entry = new Entry(Objects.requireNonNull(maps.ceilingKey(name)), key, value, expiresAt);
     map.put(key, entry);
-    bytes += size(key, value);
+    account(entry.map, size(key, value));
     if (expiresAt != Long.MAX_VALUE) {
       expiring.add(entry);
     }
@@ -82,9 +92,14 @@ final class MapStore {
 
   private void removed(@Nullable Entry entry) {
     if (entry != null) {
-      bytes -= size(entry.key, entry.value);
+      account(entry.map, -size(entry.key, entry.value));
       expiring.remove(entry);
     }
+  }
+
+  private void account(String name, long change) {
+    bytes += change;
+    bytesByMap.merge(name, change, (before, added) -> before + added == 0 ? null : before + added);
   }
 
   void clear(String name) {

@@ -211,6 +211,11 @@ final class Replica {
     return self.number() == 0 ? appliedIndex > 0 : clock.synced();
   }
 
+  /** The index of the latest committed operation or membership change. */
+  long commitIndex() {
+    return Math.max(appliedIndex, raft.getCommittedMembers().getLogIndex());
+  }
+
   /** The size of the writes that are not committed yet. */
   long pendingBytes() {
     return pendingBytes;

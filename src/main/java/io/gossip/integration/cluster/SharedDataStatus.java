@@ -1,0 +1,122 @@
+package io.gossip.integration.cluster;
+
+import static io.gossip.bus.ClusterStatus.list;
+import static io.gossip.bus.ClusterStatus.named;
+
+import io.gossip.bus.VertxNode;
+import io.gossip.integration.cluster.raft.Consensus;
+import io.gossip.integration.cluster.raft.GroupView;
+import io.gossip.integration.cluster.raft.Inventory;
+import io.gossip.integration.cluster.raft.ReplicaStatus;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import org.jspecify.annotations.Nullable;
+
+/** This node's own knowledge of the {@code sharedData} field of {@code gossip.cluster}. */
+final class SharedDataStatus {
+  private static final Comparator<Inventory.MapSize> LARGEST_FIRST =
+      Comparator.comparingLong(Inventory.MapSize::bytes)
+          .reversed()
+          .thenComparing(Inventory.MapSize::name);
+
+  private SharedDataStatus() {}
+
+  /** Must be called on the peer's event loop. */
+  static JsonObject of(ClusterNode node, @Nullable Agreement agreement, String filter) {
+    String self = VertxNode.member(node.id());
+    JsonObject status = new JsonObject().put("backend", backend(agreement)).put("reportedBy", self);
+    Consensus consensus = agreement instanceof RaftAgreement ? node.raft().inUse() : null;
+    GroupView view = consensus == null ? null : consensus.effectiveView();
+    if (consensus == null || view == null) {
+      return status;
+    }
+    status.put("raft", raft(consensus, view));
+    Inventory inventory = consensus.inventory();
+    if (inventory != null) {
+      status.put(
+          "data",
+          data(inventory, filter)
+              .put("source", self)
+              .put("stale", !consensus.leader().equals(node.id()))
+              .put("maxBytes", node.raft().maxDataBytes()));
+    }
+    return status;
+  }
+
+  private static String backend(@Nullable Agreement agreement) {
+    if (agreement == null) {
+      return "none";
+    }
+    if (agreement instanceof RaftAgreement) {
+      return "raft";
+    }
+    return agreement instanceof PostgresAgreement ? "postgresql" : "custom";
+  }
+
+  private static JsonObject raft(Consensus consensus, GroupView view) {
+    String leader = consensus.leader();
+    List<ReplicaStatus> replicas = consensus.replicas();
+    long quorum = replicas.stream().filter(ReplicaStatus::voter).count() / 2 + 1;
+    long voting = replicas.stream().filter(ReplicaStatus::votes).count();
+    String state = leader.isEmpty() ? "electing" : "available";
+    JsonObject raft =
+        new JsonObject()
+            .put("state", consensus.problem() == null ? state : "lost")
+            .put("leader", VertxNode.member(leader))
+            .put("term", view.term())
+            .put("quorum", quorum)
+            .put("failuresTolerated", Math.max(0, voting - quorum))
+            .put(
+                "replicas",
+                new JsonArray(replicas.stream().map(SharedDataStatus::replica).toList()));
+    if (consensus.leaderSince() > 0) {
+      raft.put("leaderSince", consensus.leaderSince());
+    }
+    return raft;
+  }
+
+  private static JsonObject replica(ReplicaStatus replica) {
+    JsonObject json =
+        new JsonObject()
+            .put("name", VertxNode.member(replica.node()))
+            .put("voter", replica.voter())
+            .put("state", replica.state().name().toLowerCase(Locale.ROOT).replace('_', '-'));
+    replica.lag().ifPresent(lag -> json.put("lag", lag));
+    return json;
+  }
+
+  private static JsonObject data(Inventory inventory, String filter) {
+    return new JsonObject()
+        .put("bytes", inventory.bytes())
+        .put("refusedWrites", inventory.refusedWrites())
+        .put(
+            "maps",
+            list(
+                inventory.maps(),
+                Inventory.MapSize::name,
+                filter,
+                LARGEST_FIRST,
+                map -> named(map.name()).put("entries", map.entries()).put("bytes", map.bytes())))
+        .put(
+            "counters",
+            list(
+                inventory.counters(),
+                Inventory.Counter::name,
+                filter,
+                // A string, because JavaScript rounds integers above 2^53.
+                counter -> named(counter.name()).put("value", Long.toString(counter.value()))))
+        .put(
+            "locks", list(inventory.locks(), Inventory.Lock::name, filter, SharedDataStatus::lock));
+  }
+
+  private static JsonObject lock(Inventory.Lock lock) {
+    return named(lock.name())
+        .put("member", VertxNode.member(lock.node()))
+        .put("fence", lock.fence())
+        .put("since", lock.since())
+        .put("waiting", lock.waiting());
+  }
+}

@@ -1,0 +1,235 @@
+package io.gossip.node;
+
+import io.gossip.bus.ClusterStatus;
+import io.gossip.bus.ConsumersAnswer;
+import io.gossip.bus.MessageHeard;
+import io.gossip.bus.StatusMessage;
+import io.gossip.bus.VertxNode;
+import io.gossip.member.MemberEvent;
+import io.gossip.member.MemberEventType;
+import io.gossip.member.StateEntry;
+import io.vertx.core.Context;
+import io.vertx.core.Future;
+import io.vertx.core.Promise;
+import io.vertx.core.json.DecodeException;
+import io.vertx.core.json.JsonObject;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.UUID;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Serves {@code gossip.cluster}. Only the Raft leader knows the lag and the latest data, so other
+ * nodes ask the leader, and members without a cluster manager ask a node. Used on the node's
+ * context only.
+ */
+final class ClusterRequests implements NodeListener {
+  private static final Logger LOG = LoggerFactory.getLogger(GossipNode.class);
+  private static final long DIRECT_MILLIS = 1_000;
+
+  /** The receiver may have to try the leader and then another replica. */
+  private static final long FORWARDED_MILLIS = 2_500;
+
+  private static final int NODES_TO_TRY = 2;
+
+  private final Context context;
+  private final GossipNode node;
+  private final Set<String> present = new HashSet<>();
+  private final Set<String> announcers = new HashSet<>();
+
+  /** Vert.x nodes that understand status requests. Those of feature level 0 do not. */
+  private final Set<String> capable = new TreeSet<>();
+
+  private final Map<String, Promise<JsonObject>> pending = new HashMap<>();
+  private volatile @Nullable Function<String, Future<JsonObject>> handler;
+
+  ClusterRequests(Context context, GossipNode node) {
+    this.context = context;
+    this.node = node;
+  }
+
+  void handler(Function<String, Future<JsonObject>> handler) {
+    this.handler = handler;
+  }
+
+  Future<JsonObject> serve(Object body) {
+    String filter = ClusterStatus.filter(body);
+    Future<JsonObject> sharedData =
+        node.call(peer -> handler == null ? fromAnyNode(filter) : resolve(filter));
+    return eventBus(filter)
+        .compose(
+            status -> sharedData.map(shared -> status.put("sharedData", shared)).otherwise(status));
+  }
+
+  /** Decoding all registrations takes too long for the event loop. */
+  private Future<JsonObject> eventBus(String filter) {
+    return node.members()
+        .compose(
+            list ->
+                node.state()
+                    .list()
+                    .compose(
+                        state ->
+                            context.executeBlocking(
+                                () ->
+                                    ClusterStatus.eventBus(
+                                        ConsumersAnswer.of(
+                                            Optional.empty(), list.members(), state.entries()),
+                                        filter))));
+  }
+
+  /** Prefers nodes that have led the Raft group: they are known to have MicroRaft. */
+  private Future<JsonObject> fromAnyNode(String filter) {
+    List<String> candidates =
+        capable.stream()
+            .filter(present::contains)
+            .sorted(Comparator.comparing(name -> !announcers.contains(name)))
+            .limit(NODES_TO_TRY)
+            .toList();
+    Future<JsonObject> result = Future.failedFuture("no Vert.x node is reachable");
+    for (String candidate : candidates) {
+      result = result.recover(cause -> ask(candidate, filter, true));
+    }
+    return result;
+  }
+
+  private Future<JsonObject> local(String filter) {
+    Function<String, Future<JsonObject>> local = handler;
+    Promise<JsonObject> done = Promise.promise();
+    if (local == null) {
+      done.fail("this member is not a Vert.x node");
+    } else {
+      local.apply(filter).onComplete(result -> context.runOnContext(now -> done.handle(result)));
+    }
+    return done.future();
+  }
+
+  private Future<JsonObject> resolve(String filter) {
+    return local(filter)
+        .compose(
+            own -> {
+              JsonObject raft = own.getJsonObject("raft");
+              if (raft == null) {
+                return Future.succeededFuture(own);
+              }
+              String leader = raft.getString("leader");
+              Future<JsonObject> ofLeader =
+                  canAsk(leader) ? ask(leader, filter, false) : Future.succeededFuture(own);
+              return ofLeader.otherwise(own).compose(status -> withData(status, raft, filter));
+            });
+  }
+
+  /** A node without a copy shows that of a reachable replica. */
+  private Future<JsonObject> withData(JsonObject status, JsonObject raft, String filter) {
+    Optional<String> replica =
+        raft.getJsonArray("replicas").stream()
+            .map(each -> ((JsonObject) each).getString("name"))
+            .filter(name -> canAsk(name) && !name.equals(raft.getString("leader")))
+            .findFirst();
+    if (status.containsKey("data") || replica.isEmpty()) {
+      return Future.succeededFuture(status);
+    }
+    return ask(replica.get(), filter, false)
+        .map(
+            other ->
+                other.getValue("data") instanceof JsonObject data
+                    ? status.put("data", data.put("stale", true))
+                    : status)
+        .otherwise(status);
+  }
+
+  private boolean canAsk(String member) {
+    return !member.equals(node.name()) && present.contains(member) && capable.contains(member);
+  }
+
+  private Future<JsonObject> ask(String member, String filter, boolean forward) {
+    String id = UUID.randomUUID().toString();
+    Promise<JsonObject> reply = Promise.promise();
+    pending.put(id, reply);
+    var timer =
+        context.owner().timer(forward ? FORWARDED_MILLIS : DIRECT_MILLIS, TimeUnit.MILLISECONDS);
+    timer.onSuccess(due -> reply.tryFail(member + " did not reply"));
+    send(member, new JsonObject().put("request", id).put("filter", filter).put("forward", forward))
+        .onFailure(reply::tryFail);
+    return reply
+        .future()
+        .andThen(
+            result -> {
+              pending.remove(id);
+              timer.cancel();
+            });
+  }
+
+  private Future<?> send(String member, JsonObject body) {
+    return node.commands().message(StatusMessage.encode(body), member);
+  }
+
+  @Override
+  public void delivered(MessageHeard message) {
+    if (!StatusMessage.is(message.payload())) {
+      return;
+    }
+    try {
+      JsonObject body = StatusMessage.decode(message.payload());
+      // Listeners must not call back into the peer while it delivers.
+      context.runOnContext(now -> received(message.from(), body));
+    } catch (DecodeException e) {
+      LOG.debug("Ignoring an invalid status message from {}", message.from());
+    }
+  }
+
+  private void received(String from, JsonObject body) {
+    if (body.getValue("request") instanceof String id
+        && body.getValue("filter") instanceof String filter) {
+      (Boolean.TRUE.equals(body.getValue("forward")) ? resolve(filter) : local(filter))
+          .onSuccess(status -> send(from, new JsonObject().put("reply", id).put("status", status)));
+    } else if (body.getValue("reply") instanceof String id
+        && body.getValue("status") instanceof JsonObject status) {
+      Promise<JsonObject> reply = pending.get(id);
+      if (reply != null) {
+        reply.tryComplete(status);
+      }
+    }
+  }
+
+  @Override
+  public void changed(MemberEvent event) {
+    boolean reachable = event.type() != MemberEventType.REAP && event.member().state().present();
+    include(present, event.member().name(), reachable);
+  }
+
+  @Override
+  public void stateChanged(StateEntry entry) {
+    switch (entry.key()) {
+      case VertxNode.KEY -> include(capable, entry.peer(), !entry.gone() && hasLevel(entry));
+      case VertxNode.VOTERS_KEY -> include(announcers, entry.peer(), !entry.gone());
+      default -> {}
+    }
+  }
+
+  private static boolean hasLevel(StateEntry description) {
+    try {
+      return new JsonObject(description.value().text()).containsKey(VertxNode.FEATURE_LEVEL);
+    } catch (DecodeException e) {
+      return false;
+    }
+  }
+
+  private static void include(Set<String> set, String member, boolean included) {
+    if (included) {
+      set.add(member);
+    } else {
+      set.remove(member);
+    }
+  }
+}

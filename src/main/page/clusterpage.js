@@ -1,0 +1,221 @@
+// The Cluster page: the Raft group, shared data and event bus addresses of a clustered Vert.x.
+import { h, onMounted, ref, shallowRef, watch } from "./lib/vue.js";
+import { get, whileLookedAt } from "./feed.js";
+import { LANGUAGE } from "./language.js";
+import { About, MemberLink, Names } from "./links.js";
+import { NotKept } from "./machine.js";
+import { Mark } from "./marks.js";
+import { Ago, clock, Dash, shortTime, timeOfDay } from "./time.js";
+import { quorumLoss } from "./voting.js";
+
+const REFRESH_MILLIS = 2000;
+const MAX_FILTER_LENGTH = 200;
+const NEARLY_FULL = 0.9;
+
+/** The label of each replica state, and the member state whose mark and colour it uses. */
+const REPLICA_STATES = {
+  online: ["Online", "alive"],
+  "catching-up": ["Catching up", "leaving"],
+  leaving: ["Leaving", "leaving"],
+  unresponsive: ["Not responding", "suspect"],
+  unreachable: ["Unreachable", "failed"],
+};
+
+const number = (value) => value.toLocaleString(LANGUAGE);
+const count = (value, noun) => `${number(value)} ${noun}${value === 1 ? "" : "s"}`;
+
+function size(bytes) {
+  const power = Math.min(3, Math.floor(Math.log2(Math.max(1, bytes)) / 10));
+  return `${(bytes / 1024 ** power).toLocaleString(LANGUAGE, { maximumFractionDigits: 1 })} ${["B", "KiB", "MiB", "GiB"][power]}`;
+}
+
+const percent = (share) => share > 0 && share < 0.001 ? "<0.1%" : share.toLocaleString(LANGUAGE, { style: "percent", maximumFractionDigits: 1 });
+const Share = (share) => h("span", { class: "usage", "aria-hidden": "true" }, h("span", { style: { width: `${Math.min(100, 100 * share)}%` } }));
+const Member = (name) => h(MemberLink, { name });
+const Code = (text) => h("code", text);
+const Notice = (kind, title, ...content) => h("p", { class: ["notice", `is-${kind}`], role: "status", key: title }, [h("strong", `${title}. `), ...content]);
+const namesIn = (replicas, state) => replicas.filter((replica) => replica.state === state).map(({ name }) => name);
+
+const Figure = (key, label, value, detail, tone) => h("div", { class: ["figure", `is-${key}`, tone && `tone-${tone}`], key }, [
+  h("dt", label),
+  h("dd", [h("span", { class: "value" }, [value]), h("span", { class: "detail" }, detail)]),
+]);
+
+function Figures({ raft, data }) {
+  const voters = raft.replicas.filter(({ voter }) => voter);
+  const reachable = voters.filter(({ state }) => state !== "unreachable" && state !== "unresponsive").length;
+  const lost = raft.state === "lost" ? "failed" : "";
+  const used = data && data.bytes / data.maxBytes;
+  return h("dl", { class: "figures" }, [
+    Figure("leader", "Raft leader", raft.leader ? Member(raft.leader) : "None",
+      `Term ${number(raft.term)}${raft.leaderSince ? `, since ${shortTime(raft.leaderSince)}` : ""}`, lost || (raft.leader ? "" : "suspect")),
+    Figure("voters", "Voters reachable", `${reachable} of ${voters.length}`, `Quorum: ${raft.quorum}`, lost || (reachable < voters.length ? "suspect" : "")),
+    Figure("tolerance", "Failure tolerance", number(raft.failuresTolerated),
+      lost ? "Quorum lost" : raft.failuresTolerated ? `${count(raft.failuresTolerated, "more voter")} can fail` : "No voter can fail", lost || (raft.failuresTolerated ? "" : "suspect")),
+    data ? Figure("size", data.stale ? "Map data (stale)" : "Map data", size(data.bytes), [
+      `${percent(used)} of ${size(data.maxBytes)}`, data.refusedWrites ? `, ${count(data.refusedWrites, "write")} refused` : "", Share(used),
+    ], used >= NEARLY_FULL ? "suspect" : "") : null,
+  ]);
+}
+
+const QuorumLost = (missing) => Notice("lost", "Quorum lost", "Maps, locks and counters are unavailable until a majority of the voters is reachable. Unreachable: ",
+  h(Names, { names: missing }), ". If they are permanently down, use Recover on the Overview page or run ", Code("gossip recover"), ".");
+
+function RaftNotices({ raft, data }) {
+  const leaving = namesIn(raft.replicas, "leaving");
+  return [
+    raft.state === "lost" ? QuorumLost(namesIn(raft.replicas.filter(({ voter }) => voter), "unreachable")) : null,
+    raft.state === "electing" ? Notice("electing", "No Raft leader", "Calls to maps, locks and counters wait until the voters have elected a leader.") : null,
+    leaving.length && raft.state !== "lost" ? Notice("info", "Handover in progress", h(Names, { names: leaving }),
+      ` ${leaving.length === 1 ? "is" : "are"} shutting down. Wait for the handover to finish before stopping other nodes.`) : null,
+    !data ? Notice("stale", "No figures available", "No reachable node reported its copy of the maps, locks and counters.")
+      : data.stale ? Notice("stale", "Figures may be out of date", "They come from the copy on ", Member(data.source),
+        raft.leader ? ", because the leader did not respond or runs an older version." : " and may not include the latest writes.") : null,
+  ];
+}
+
+/** Explains why there is no Raft group to show. */
+function BackendNotice(sharedData) {
+  switch (sharedData?.backend) {
+    case "raft":
+      return Notice("info", "Shared data is not in use", "The Raft group is created when a node first uses a cluster-wide map, lock or counter.");
+    case "postgresql":
+      return Notice("info", "Shared data is stored in PostgreSQL", "There is no Raft group, and availability depends on the database. To inspect the data, query the tables ",
+        Code("gossip_map"), ", ", Code("gossip_counter"), " and ", Code("gossip_lock"), ".");
+    case "custom":
+      return Notice("info", "Shared data uses a custom backend", "The application's ", Code("Agreement"), " stores the maps, locks and counters. They are not listed here.");
+    case "none":
+      return Notice("info", "Shared data is not available", Member(sharedData.reportedBy), " has no backend for maps, locks and counters. Add the dependency ",
+        Code("io.microraft:microraft"), " or set an ", Code("Agreement"), ".");
+    default:
+      return [
+        quorumLoss() ? QuorumLost(quorumLoss().missing) : null,
+        Notice("stale", "Shared data status unknown", "The Vert.x nodes did not respond or run an older version."),
+      ];
+  }
+}
+
+/** A titled table of `{ total, matching, items }`. Each column is `[heading, cell, isNumber]`; the first one names the row. */
+function Part(key, title, { total, matching = total, items }, columns, empty, stale) {
+  const shown = items.length < matching ? `first ${number(items.length)} of ${number(matching)}` : number(matching);
+  const cells = (item) => columns.map(([heading, cell, isNumber], i) => h(i ? "td" : "th", { scope: i ? null : "row", "data-label": heading, class: { number: isNumber } }, [cell(item)]));
+  return h("div", { class: ["panel", `is-${key}`], key }, [
+    h("div", { class: "toolbar" }, [
+      h("h3", title),
+      h("span", { class: "found" }, matching < total ? `${shown} matching, ${number(total)} in total` : shown),
+      stale ? h("span", { class: "badge stale" }, "stale") : null,
+    ]),
+    items.length ? h("div", { class: "scroll", tabindex: 0, role: "region", "aria-label": title }, h("table", { class: "plain-table" }, [
+      h("thead", h("tr", columns.map(([heading, , isNumber]) => h("th", { scope: "col", class: { number: isNumber } }, heading)))),
+      h("tbody", items.map((item) => h("tr", cells(item)))),
+    ])) : h("p", { class: "empty" }, total ? "No name matches the filter." : empty),
+  ]);
+}
+
+const nameCell = ({ name }) => name ? h("bdi", name) : h("em", "(empty name)");
+
+function ReplicaState({ state }) {
+  const [label, tone] = REPLICA_STATES[state] ?? [state, "left"];
+  return h("span", { class: ["state", `tone-${tone}`] }, [h(Mark, { shape: tone }), label]);
+}
+
+const Replicas = ({ replicas, leader }) => Part("replicas", "Raft group", { total: replicas.length, items: replicas }, [
+  ["Node", ({ name }) => Member(name)],
+  ["Role", ({ name, voter, state }) => name === leader && state !== "unreachable" ? "Leader" : voter ? "Voter" : "Learner"],
+  ["Status", ReplicaState],
+  ["Lag (entries)", ({ lag }) => lag == null ? h(Dash) : number(lag), true],
+]);
+
+const Data = ({ maps, counters, locks, maxBytes, stale }) => [
+  Part("maps", "Maps", maps, [
+    ["Name", nameCell],
+    ["Entries", ({ entries }) => number(entries), true],
+    ["Size", ({ bytes }) => h("span", { title: count(bytes, "byte") }, size(bytes)), true],
+    ["Of limit", ({ bytes }) => percent(bytes / maxBytes), true],
+  ], "No map has entries.", stale),
+  Part("counters", "Counters", counters, [["Name", nameCell], ["Value", ({ value }) => number(BigInt(value)), true]], "No counter has been written.", stale),
+  Part("locks", "Locks", locks, [
+    ["Name", nameCell],
+    ["Holder", ({ member }) => Member(member)],
+    ["Held for", ({ since }) => h(Ago, { at: since }), true],
+    ["Waiting", ({ waiting }) => number(waiting), true],
+    ["Fencing token", ({ fence }) => String(fence), true],
+  ], "No lock is held.", stale),
+];
+
+const Consumers = ({ nodes, nodeCount }) => h("span", [
+  nodes.map(({ name, consumers }, i) => [i ? ", " : "", Member(name), consumers > 1 ? `\u00a0(${number(consumers)})` : ""]),
+  nodeCount > nodes.length ? ` and ${number(nodeCount - nodes.length)} more` : "",
+]);
+
+const Addresses = (addresses) => Part("addresses", "Event bus addresses", addresses, [
+  ["Address", nameCell],
+  ["Nodes", Consumers],
+  ["Consumers", ({ consumers }) => number(consumers), true],
+], "No cluster-wide consumer is registered.");
+
+const Nodes = (nodes) => Part("nodes", "Vert.x nodes", nodes, [
+  ["Node", ({ name }) => Member(name)],
+  ["Event bus", ({ host, port }) => Code(`${host.includes(":") ? `[${host}]` : host}:${port}`)],
+  ["Addresses", ({ addresses }) => number(addresses), true],
+], "No node is reachable.");
+
+function Status({ nodes, addresses, sharedData }) {
+  if (!nodes.total && !sharedData) {
+    return h("p", { class: "empty" }, ["No reachable member is a clustered Vert.x node. This page shows the Raft group, maps, locks, counters and event bus addresses of applications that use the ",
+      h("a", { href: "docs/clustering.html" }, "cluster manager"), "."]);
+  }
+  const { raft, data } = sharedData ?? {};
+  return [
+    raft ? [RaftNotices(sharedData), Figures(sharedData)] : BackendNotice(sharedData),
+    h("div", { class: "cluster-parts" }, [raft ? Replicas(raft) : null, Nodes(nodes), data ? Data(data) : null, Addresses(addresses)]),
+  ];
+}
+
+export const ClusterPage = {
+  setup() {
+    const text = ref("");
+    const latest = shallowRef({ status: null, at: 0, problem: "" });
+    let loading = false;
+
+    /** One request at a time. If the filter has changed meanwhile, the next one follows at once. */
+    async function load() {
+      if (loading || clock.past != null) {
+        return;
+      }
+      loading = true;
+      const wanted = text.value.trim();
+      try {
+        latest.value = { status: await get(`cluster?${new URLSearchParams({ filter: wanted })}`), at: Date.now() + clock.offset, problem: "" };
+      } catch (failure) {
+        latest.value = { ...latest.value, problem: failure.message };
+      }
+      loading = false;
+      if (wanted !== text.value.trim()) {
+        load();
+      }
+    }
+
+    onMounted(load);
+    watch([text, () => clock.past == null], load);
+    whileLookedAt(load, REFRESH_MILLIS);
+    return () => {
+      const { status, at, problem } = latest.value;
+      const live = clock.past == null;
+      return h("section", { class: "panel cluster-page", "aria-label": "Cluster" }, [
+        h("div", { class: "toolbar" }, [
+          h("h2", "Cluster"),
+          h(About),
+          live && status?.nodes.total ? h("input", {
+            type: "search", class: "search", placeholder: "Filter by name", "aria-label": "Filter maps, counters, locks and addresses by name",
+            maxlength: MAX_FILTER_LENGTH, value: text.value, onInput: (event) => { text.value = event.target.value; },
+          }) : null,
+        ]),
+        !live ? h(NotKept, { what: "Raft status or shared data" }) : [
+          problem ? Notice("stale", "Cannot load the cluster status", problem, status ? ` The figures below are from ${timeOfDay(at)}.` : "") : null,
+          status ? Status(status) : problem ? null : h("p", { class: "empty" }, "Loading…"),
+        ],
+      ]);
+    };
+  },
+};

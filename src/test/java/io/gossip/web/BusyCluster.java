@@ -1,0 +1,136 @@
+package io.gossip.web;
+
+import static io.gossip.web.QuorumCluster.await;
+
+import io.gossip.bus.Addresses;
+import io.gossip.bus.LocalBus;
+import io.gossip.integration.cluster.GossipClusterManager;
+import io.gossip.integration.cluster.GossipClusterOptions;
+import io.gossip.integration.cluster.Managers;
+import io.gossip.node.GossipVerticle;
+import io.gossip.node.Waiting;
+import io.vertx.core.Context;
+import io.vertx.core.Future;
+import io.vertx.core.Vertx;
+import io.vertx.core.VertxOptions;
+import io.vertx.core.eventbus.EventBusOptions;
+import io.vertx.core.json.JsonObject;
+import io.vertx.core.shareddata.AsyncMap;
+import io.vertx.core.shareddata.SharedData;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+
+/** Clustered nodes with maps, counters, a lock and consumers, and a plain agent. */
+final class BusyCluster {
+  static final String SECRET = "s3cret";
+  static final String MARKUP = "<img src=x onerror=alert(1)>";
+
+  /** A node, and the context of its peer. */
+  record Node(String name, Vertx vertx, GossipClusterManager manager, Context peerContext) {}
+
+  final Vertx agent = Vertx.vertx();
+  final List<Node> nodes = new ArrayList<>();
+  long maxDataBytes = 8 << 20;
+  private final Managers managers = new Managers();
+  private final CompletableFuture<Void> resumed = new CompletableFuture<>();
+
+  /** Starts three voters, then a node without a copy, then the agent. */
+  void start() throws Exception {
+    for (int i = 0; i < 3; i++) {
+      startNode(manager -> {});
+    }
+    SharedData data = nodes.get(0).vertx().sharedData();
+    AsyncMap<String, String> sessions = await(data.getAsyncMap("sessions"));
+    for (int i = 0; i < 12; i++) {
+      await(sessions.put(SECRET + "-key-" + i, SECRET.repeat(10_000)));
+    }
+    await(data.getAsyncMap(MARKUP).compose(map -> map.put(SECRET, SECRET)));
+    await(data.getCounter("orders").compose(counter -> counter.addAndGet(Long.MAX_VALUE)));
+    await(nodes.get(2).vertx().sharedData().getLock("billing"));
+    awaitStatus(nodes.get(0).vertx(), status -> figure(status, "raft", "failuresTolerated") == 1);
+    startNode(manager -> {});
+    for (Node node : List.of(nodes.get(0), nodes.get(0), nodes.get(3))) {
+      await(node.vertx().eventBus().consumer("orders.new", order -> {}).completion());
+    }
+    startAgent();
+  }
+
+  Node startNode(Consumer<GossipClusterManager> setup) throws Exception {
+    GossipClusterOptions options =
+        options().setHandoverMillis(120_000).setMaxDataBytes(maxDataBytes);
+    CompletableFuture<Context> peerContext = new CompletableFuture<>();
+    GossipClusterManager manager =
+        new GossipClusterManager(options)
+            .before(context -> Future.succeededFuture(peerContext.complete(context)));
+    setup.accept(manager);
+    Vertx vertx =
+        await(
+            Vertx.builder()
+                .with(
+                    new VertxOptions()
+                        .setEventBusOptions(new EventBusOptions().setHost("127.0.0.1")))
+                .withClusterManager(manager)
+                .buildClustered());
+    Node node = new Node(options.getGossip().getName(), vertx, manager, peerContext.join());
+    nodes.add(node);
+    return node;
+  }
+
+  void startAgent() throws Exception {
+    await(agent.deployVerticle(new GossipVerticle(options().getGossip().setName("agent"))));
+  }
+
+  /** A stalled node is not declared failed during a test. A crashed one is, at once. */
+  private GossipClusterOptions options() {
+    GossipClusterOptions options = managers.options();
+    options.getGossip().setSuspicionMult(100);
+    return options;
+  }
+
+  Node node(String name) {
+    return nodes.stream().filter(node -> node.name().equals(name)).findFirst().orElseThrow();
+  }
+
+  /** Blocks the node's peer until {@link #resume}. */
+  void stall(Node node) {
+    CompletableFuture<Void> stalled = new CompletableFuture<>();
+    node.peerContext()
+        .runOnContext(
+            now -> {
+              stalled.complete(null);
+              resumed.join();
+            });
+    stalled.join();
+  }
+
+  void resume() {
+    resumed.complete(null);
+  }
+
+  void crash(List<Node> some) throws Exception {
+    await(Future.all(some.stream().map(node -> node.manager().peer().close()).toList()));
+  }
+
+  /** Waits for a response of {@code gossip.cluster} whose {@code sharedData} fits. */
+  static JsonObject awaitStatus(Vertx member, Predicate<JsonObject> condition) throws Exception {
+    return Waiting.until(
+        member,
+        60,
+        () -> new LocalBus(member).request(Addresses.DEFAULT.cluster(), new JsonObject()),
+        status -> condition.test(status.getJsonObject("sharedData", new JsonObject())));
+  }
+
+  static long figure(JsonObject sharedData, String part, String field) {
+    return sharedData.getJsonObject(part, new JsonObject()).getLong(field, -1L);
+  }
+
+  void close() throws Exception {
+    resume();
+    await(
+        Future.join(nodes.stream().map(node -> node.vertx().close()).toList())
+            .eventually(agent::close));
+  }
+}

@@ -1,0 +1,112 @@
+package io.gossip.web;
+
+import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
+import static io.gossip.web.BusyCluster.awaitStatus;
+import static io.gossip.web.BusyCluster.figure;
+import static io.gossip.web.QuorumCluster.await;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+
+import io.gossip.web.BusyCluster.Node;
+import io.vertx.core.Future;
+import io.vertx.core.http.HttpVersion;
+import java.util.List;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+/** The Cluster page of real nodes. */
+@Timeout(240)
+class ClusterPageIT extends InTheBrowser {
+  private final BusyCluster cluster = new BusyCluster();
+
+  @AfterEach
+  void close() throws Exception {
+    cluster.close();
+  }
+
+  @Test
+  void showsAHealthyClusterAHandoverAndALostQuorum() throws Exception {
+    cluster.start();
+    HostApplication application = new HostApplication(cluster.agent);
+    application.start(new WebOptions(), HttpVersion.HTTP_1_1, router -> {});
+    try (Dashboard dashboard =
+        new Dashboard(chromium, "http://127.0.0.1:" + application.port() + "/gossip")) {
+      dashboard.at("").find(".pages a", "Cluster").click();
+      assertHealthy(dashboard);
+      String leader = dashboard.find(".is-leader .value").textContent();
+      Node leaving = cluster.node(leader.equals("node-1") ? "node-2" : "node-1");
+      assertHandover(dashboard, leaving);
+      assertQuorumLoss(dashboard, leaving);
+    }
+  }
+
+  private static void assertHealthy(Dashboard dashboard) {
+    assertThat(dashboard.find(".is-voters .value")).hasText("3 of 3");
+    assertThat(dashboard.find(".is-tolerance .value")).hasText("1");
+    assertThat(dashboard.find(".is-size")).containsText("8.6% of 8 MiB");
+    assertThat(dashboard.find(".is-replicas tbody tr", "Leader")).hasCount(1);
+    assertThat(dashboard.find(".is-replicas tbody .number")).hasText(new String[] {"0", "0", "0"});
+    assertThat(dashboard.find(".is-maps tbody th"))
+        .hasText(new String[] {"sessions", BusyCluster.MARKUP});
+    assertThat(dashboard.find(".is-counters tbody td")).hasText("9,223,372,036,854,775,807");
+    assertThat(dashboard.find(".is-locks tbody tr", "billing")).containsText("node-3");
+    assertThat(dashboard.find(".is-addresses tbody tr")).containsText("node-1 (2), node-4");
+    assertThat(dashboard.find(".cluster-page :is(.notice, .stale, img)")).hasCount(0);
+    assertFalse(dashboard.page.content().contains(BusyCluster.SECRET));
+    dashboard.isAccessible();
+    dashboard.shots("cluster-healthy");
+
+    dashboard.find(".cluster-page .search").fill("SESS");
+    assertThat(dashboard.find(".is-maps .found")).hasText("1 matching, 2 in total");
+    assertThat(dashboard.find(".is-addresses")).containsText("No name matches the filter.");
+    dashboard.find(".cluster-page .search").fill("");
+  }
+
+  /** The successor is stalled, so the handover lasts until it resumes. */
+  private void assertHandover(Dashboard dashboard, Node leaving) throws Exception {
+    cluster.stall(cluster.node("node-4"));
+    Future<Void> closed = leaving.vertx().close();
+    assertThat(dashboard.find(".notice", "Handover in progress")).containsText(leaving.name());
+    assertThat(dashboard.find(".is-replicas tbody tr", leaving.name())).containsText("Leaving");
+    assertThat(dashboard.find(".is-replicas tbody tr", "node-4"))
+        .containsText("LearnerNot responding");
+    assertThat(dashboard.find(".is-replicas tbody tr", "node-4").locator(".number"))
+        .not()
+        .hasText("0");
+    dashboard.isAccessible();
+    dashboard.shots("cluster-handover");
+
+    cluster.resume();
+    await(closed);
+    assertThat(dashboard.find(".is-replicas tbody tr", "node-4")).containsText("VoterOnline");
+    assertThat(dashboard.find(".cluster-page .notice")).hasCount(0);
+  }
+
+  private void assertQuorumLoss(Dashboard dashboard, Node left) throws Exception {
+    Node survivor = cluster.node("node-3");
+    awaitStatus(survivor.vertx(), shared -> figure(shared, "raft", "failuresTolerated") == 1);
+    cluster.crash(
+        cluster.nodes.stream().filter(node -> !List.of(left, survivor).contains(node)).toList());
+    assertThat(dashboard.find(".cluster-page .notice", "Quorum lost")).containsText("node-4");
+    assertThat(dashboard.find(".is-leader .value")).hasText("None");
+    assertThat(dashboard.find(".is-voters .value")).hasText("1 of 3");
+    assertThat(dashboard.find(".notice", "may be out of date")).containsText("copy on node-3");
+    assertThat(dashboard.find(".is-maps .badge")).hasText("stale");
+    assertThat(dashboard.find(".is-maps tbody tr", "sessions").locator("td").first()).hasText("12");
+    dashboard.isAccessible();
+    dashboard.shots("cluster-quorum-lost");
+  }
+
+  @Test
+  void explainsWhyThereIsNoRaftGroup() throws Exception {
+    cluster.startAgent();
+    try (Dashboard dashboard = new Dashboard(chromium, Site.on(cluster.agent, "gossip"))) {
+      dashboard.at("?page=cluster");
+      assertThat(dashboard.find(".cluster-page"))
+          .containsText("No reachable member is a clustered");
+      cluster.startNode(manager -> {});
+      assertThat(dashboard.find(".cluster-page .notice")).containsText("Shared data is not in use");
+      assertThat(dashboard.find(".is-nodes tbody th")).hasText("node-2");
+    }
+  }
+}
