@@ -25,7 +25,7 @@ missing_packages() {
   found promtool || echo prometheus
   found ip || echo iproute2
   found nft || echo nftables
-  for program in curl nginx pgbouncer prometheus-alertmanager sqlite3 wget; do
+  for program in curl nginx openssl pgbouncer prometheus-alertmanager sqlite3 wget; do
     found "$program" || echo "$program"
   done
   compgen -G "$root/usr/lib/postgresql/*/bin/initdb" >/dev/null || echo postgresql

@@ -25,7 +25,7 @@ const WORDS = {
   login: ["logged in", "log in"],
   logout: ["logged out", "log out"],
 };
-const ENDS = { refused: "and was refused", failed: "but it failed", unknown: "and did not wait for the outcome" };
+const ENDS = { partial: "but it succeeded only in part", refused: "and was refused", failed: "but it failed", unknown: "and did not wait for the outcome" };
 const ONLY_SEEN = ["login", "logout", "keys", "keys/list", "query", "everywhere"];
 
 const whoOf = ({ user, from, action }) => action === "raft.recover" ? ["Member ", [from]] : user === "local" ? ["Somebody on this machine"] : user === "owner" ? ["The user who runs this peer"]

@@ -12,7 +12,7 @@ import io.vertx.core.json.JsonObject;
  * @param via address of the proxy that has named the client; empty if none did
  * @param action path below {@code /api/v1/}
  * @param about the member, addresses, event, query or key that it names; empty if none
- * @param outcome {@code done}, {@code refused}, {@code failed} or {@code unknown}
+ * @param outcome {@code done}, {@code partial}, {@code refused}, {@code failed} or {@code unknown}
  * @param status of the answer; 0 if the client did not wait for it
  */
 public record AuditEntry(

@@ -16,7 +16,9 @@ import java.nio.charset.Charset;
 import java.nio.charset.CoderResult;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.AccessDeniedException;
+import java.nio.file.FileSystemException;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFileAttributeView;
@@ -115,8 +117,8 @@ public final class TextFile {
   }
 
   /**
-   * Replaces a file as above and keeps who may read it. A file that is new is its owner's alone.
-   * What a link names is replaced, and the link stays.
+   * Replaces a file as above and keeps its owner, group and mode. A file that is new is its owner's
+   * alone. What a link names is replaced, and the link stays.
    */
   public static void renew(Path file, String text) throws IOException {
     Path target = file.toAbsolutePath();
@@ -130,33 +132,49 @@ public final class TextFile {
       if (!there) {
         throw e;
       }
-      Files.writeString(
-          target, text, WRITE, TRUNCATE_EXISTING, SYNC); // The file is ours, its folder is not.
+      overwrite(target, text); // The file is ours, its folder is not.
       return;
     }
     try {
-      if (there) {
-        takeOver(target, fresh);
+      if (!there || copyAccess(target, fresh)) {
+        replace(target, fresh, text);
+      } else {
+        overwrite(target, text);
       }
-      replace(target, fresh, text);
-    } catch (IOException e) {
+    } finally {
       Files.deleteIfExists(fresh);
-      throw e;
     }
   }
 
-  /** Whoever else may read the old file may read the new one. */
-  private static void takeOver(Path old, Path fresh) throws IOException {
+  private static void overwrite(Path file, String text) throws IOException {
+    Files.writeString(file, text, WRITE, TRUNCATE_EXISTING, SYNC);
+  }
+
+  /** Copies owner, group and mode. Returns false if this user may not assign the first two. */
+  private static boolean copyAccess(Path old, Path fresh) throws IOException {
     PosixFileAttributeView from = Files.getFileAttributeView(old, PosixFileAttributeView.class);
-    PosixFileAttributeView to = Files.getFileAttributeView(fresh, PosixFileAttributeView.class);
+    // Root may be writing in another user's directory, where the file could become a link.
+    PosixFileAttributeView to =
+        Files.getFileAttributeView(fresh, PosixFileAttributeView.class, LinkOption.NOFOLLOW_LINKS);
     if (from == null || to == null) {
-      return; // Not on this system.
+      return true; // Not on this system.
     }
     PosixFileAttributes before = from.readAttributes();
-    if (!before.group().equals(to.readAttributes().group())) {
-      to.setGroup(before.group());
+    PosixFileAttributes created = to.readAttributes();
+    try {
+      if (!before.group().equals(created.group())) {
+        to.setGroup(before.group());
+      }
+      if (!before.permissions().equals(created.permissions())) {
+        to.setPermissions(before.permissions());
+      }
+      if (!before.owner().equals(created.owner())) {
+        to.setOwner(before.owner());
+      }
+      return true;
+    } catch (FileSystemException e) {
+      return false;
     }
-    to.setPermissions(before.permissions());
   }
 
   /** Where a folder can be opened at all: not on Windows, which keeps names by itself. */

@@ -4,9 +4,12 @@ import io.gossip.bus.TextFile;
 import io.gossip.cli.common.Answer;
 import io.gossip.cli.common.CommandFailed;
 import io.gossip.cli.common.Payload;
+import io.gossip.cli.common.SettingText;
 import io.gossip.cli.common.Tty;
 import io.gossip.cli.common.WrongUsage;
+import io.gossip.member.Printable;
 import io.gossip.web.PasswordHash;
+import io.gossip.web.Passwords;
 import io.vertx.core.json.JsonObject;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -20,8 +23,8 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "password",
     description = {
-      "Print the line NAME:HASH, or NAME:HASH:ROLE, for the file that --web-users names.",
-      "The password is asked for, or read from stdin; no list of processes shows it."
+      "Add a user or change a password in the users file (--web-users of the agent).",
+      "Prompts for the password or reads it from standard input. Without --users, prints the line NAME:HASH or NAME:HASH:ROLE and changes no file."
     },
     mixinStandardHelpOptions = true)
 final class PasswordCommand implements Callable<Integer> {
@@ -30,14 +33,21 @@ final class PasswordCommand implements Callable<Integer> {
 
   @Mixin private Answer answer;
 
-  @Parameters(index = "0", paramLabel = "NAME", description = "Who logs in, without a colon.")
+  @Parameters(index = "0", paramLabel = "NAME", description = "User name, without a colon.")
   private String name;
 
   @Option(
       names = "--role",
       paramLabel = "ROLE",
-      description = "What they may do: reader, operator or admin (default: all, as admin).")
+      description =
+          "Role: reader, operator or admin (default: the current role, or admin for a new user).")
   private @Nullable String role;
+
+  @Option(
+      names = "--users",
+      paramLabel = "FILE",
+      description = "Users file to update or create. Its owner and permissions are preserved.")
+  private @Nullable String users;
 
   @Override
   public Integer call() throws Exception {
@@ -52,6 +62,14 @@ final class PasswordCommand implements Callable<Integer> {
       throw new CommandFailed("the password must have at least " + SHORTEST + " characters");
     }
     String hash = PasswordHash.of(password);
+    if (users != null) {
+      String assigned =
+          TokenCommand.edit(SettingText.file(users), file -> Passwords.set(file, name, hash, role));
+      answer.print(
+          new JsonObject().put("name", name).put("role", assigned),
+          "Password of " + Printable.of(name) + " set (role " + assigned + ")");
+      return 0;
+    }
     JsonObject json = new JsonObject().put("name", name).put("hash", hash);
     answer.print(
         role == null ? json : json.put("role", role),
@@ -80,7 +98,7 @@ final class PasswordCommand implements Callable<Integer> {
     }
     String password = Tty.secret("Password: ");
     if (!password.equals(Tty.secret("Again: "))) {
-      throw new CommandFailed("the two were not the same");
+      throw new CommandFailed("the passwords do not match");
     }
     return password;
   }

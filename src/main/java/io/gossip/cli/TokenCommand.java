@@ -1,5 +1,6 @@
 package io.gossip.cli;
 
+import io.gossip.bus.TextFile;
 import io.gossip.cli.common.Answer;
 import io.gossip.cli.common.CommandFailed;
 import io.gossip.cli.common.SettingText;
@@ -24,8 +25,8 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "token",
     description = {
-      "Make, list and revoke the tokens of programs in the file that --web-users names.",
-      "Agents read that file at each request: no restart is needed."
+      "Create, list and revoke API tokens in the users file (--web-users of the agent).",
+      "Changes take effect without a restart. The file keeps its owner and permissions."
     },
     mixinStandardHelpOptions = true,
     subcommands = {TokenCommand.Add.class, TokenCommand.ListAll.class, TokenCommand.Revoke.class})
@@ -38,7 +39,7 @@ final class TokenCommand {
         names = "--users",
         paramLabel = "FILE",
         defaultValue = "${env:GOSSIP_WEB_USERS}",
-        description = "The file of users (default: $GOSSIP_WEB_USERS, or users).")
+        description = "Users file (default: $GOSSIP_WEB_USERS, or users).")
     private @Nullable String file;
 
     Path path() {
@@ -47,52 +48,54 @@ final class TokenCommand {
   }
 
   /** Work on the file, whose failures are the user's to mend. */
-  private interface Work<T> {
+  interface Work<T> {
     T on(Path users) throws IOException;
   }
 
-  private static <T> T with(Users users, Work<T> work) throws CommandFailed {
+  static <T> T edit(Path users, Work<T> work) throws CommandFailed {
     try {
-      return work.on(users.path());
+      return work.on(users);
     } catch (IllegalArgumentException e) {
       throw new CommandFailed(Printable.of(String.valueOf(e.getMessage())), e);
     } catch (IOException e) {
-      throw new CommandFailed("cannot write " + users.path() + ": " + e, e);
+      throw new CommandFailed("cannot write " + users + ": " + TextFile.reason(users, e), e);
     }
   }
 
   @Command(
       name = "add",
-      description = "Print a new token; the file keeps its hash, and nothing keeps the token.",
+      description =
+          "Create a token and print it. Only its hash is stored, so it cannot be shown again.",
       mixinStandardHelpOptions = true)
   static final class Add implements Callable<Integer> {
     @Mixin private Users users;
     @Mixin private Answer answer;
 
-    @Parameters(index = "0", paramLabel = "NAME", description = "The program, without a colon.")
+    @Parameters(index = "0", paramLabel = "NAME", description = "Token name, without a colon.")
     private String name;
 
     @Option(
         names = "--role",
         paramLabel = "ROLE",
         defaultValue = "reader",
-        description = "What it may do: reader, operator or admin (default: ${DEFAULT-VALUE}).")
+        description = "Role: reader, operator or admin (default: ${DEFAULT-VALUE}).")
     private String role;
 
     @Option(
         names = "--days",
         paramLabel = "N",
         defaultValue = "0",
-        description = "It is taken for N days (default: until it is revoked).")
+        description = "Expire the token after N days (default: never).")
     private int days;
 
     @Override
     public Integer call() throws Exception {
       if (days < 0 || days > LONGEST_DAYS) {
-        throw new WrongUsage("--days must lie between 0 and " + LONGEST_DAYS + ", was " + days);
+        throw new WrongUsage("--days must be between 0 and " + LONGEST_DAYS + ", was " + days);
       }
       PasswordCommand.checkRole(role);
-      String token = with(users, file -> ApiToken.add(file, name, role, days, Clock.systemUTC()));
+      String token =
+          edit(users.path(), file -> ApiToken.add(file, name, role, days, Clock.systemUTC()));
       answer.print(new JsonObject().put("name", name).put("role", role).put("token", token), token);
       return 0;
     }
@@ -100,7 +103,7 @@ final class TokenCommand {
 
   @Command(
       name = "list",
-      description = "Show whose tokens there are, what they may do and since when.",
+      description = "List the tokens with their roles, creation dates and expiry dates.",
       mixinStandardHelpOptions = true)
   static final class ListAll implements Callable<Integer> {
     @Mixin private Users users;
@@ -108,7 +111,7 @@ final class TokenCommand {
 
     @Override
     public Integer call() throws Exception {
-      List<ApiToken> tokens = with(users, ApiToken::list);
+      List<ApiToken> tokens = edit(users.path(), ApiToken::list);
       JsonArray all = new JsonArray();
       TextRows rows = new TextRows().add("NAME", "ROLE", "MADE", "UNTIL");
       for (ApiToken token : tokens) {
@@ -126,25 +129,25 @@ final class TokenCommand {
 
   @Command(
       name = "revoke",
-      description = "Take a token out of the file: it is refused from then on.",
+      description = "Revoke a token by removing it from the users file.",
       mixinStandardHelpOptions = true)
   static final class Revoke implements Callable<Integer> {
     @Mixin private Users users;
     @Mixin private Answer answer;
 
-    @Parameters(index = "0", paramLabel = "NAME", description = "The program.")
+    @Parameters(index = "0", paramLabel = "NAME", description = "Token name.")
     private String name;
 
     @Override
     public Integer call() throws Exception {
-      with(
-          users,
+      edit(
+          users.path(),
           file -> {
             ApiToken.revoke(file, name);
             return name;
           });
       answer.print(
-          new JsonObject().put("revoked", name), "the token of " + name + " is taken no more");
+          new JsonObject().put("revoked", name), "Token " + Printable.of(name) + " revoked");
       return 0;
     }
   }

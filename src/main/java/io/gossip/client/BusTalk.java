@@ -52,7 +52,7 @@ final class BusTalk {
     Handler<QueryAnswers.Response> once =
         response -> {
           if (handedOn.add(response.from())) {
-            each.handle(response);
+            Handing.on(response, each);
           }
         };
     MessageConsumer<JsonObject> consumer =

@@ -1,6 +1,7 @@
 package io.gossip.node;
 
 import io.gossip.bus.JsonText;
+import io.gossip.bus.SecretFile;
 import io.gossip.bus.TextFile;
 import io.gossip.wire.Keyring;
 import io.vertx.core.Future;
@@ -45,6 +46,7 @@ final class KeyringFile {
   private NodeKeys keys(GossipOptions options) {
     if (files.existsBlocking(path)) {
       Keyring keyring = read();
+      SecretFile.restrictIfPublic(Path.of(path), LOG::warn);
       if (options.getEncrypt() != null && !keyring.toBase64().contains(canonical(options))) {
         throw Rule.broken(
             "encrypt",

@@ -25,7 +25,12 @@ final class Listeners implements NodeListener {
   /** One that throws keeps no other from hearing it. */
   private void each(Consumer<NodeListener> event) {
     for (NodeListener listener : all) {
-      faults.guard("listener", () -> event.accept(listener));
+      try {
+        event.accept(listener);
+      } catch (Exception | AssertionError | LinkageError e) {
+        // Application code can throw these too, and Kotlin does not declare checked exceptions.
+        faults.report("listener", e);
+      }
     }
   }
 

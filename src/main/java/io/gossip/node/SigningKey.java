@@ -1,5 +1,6 @@
 package io.gossip.node;
 
+import io.gossip.bus.SecretFile;
 import io.gossip.bus.TextFile;
 import io.gossip.member.Bytes;
 import io.gossip.message.Signer;
@@ -8,6 +9,8 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Base64;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * The key pair that a peer signs with, as text: base64 of 64 bytes. It is made once and kept with
@@ -15,6 +18,8 @@ import java.util.Base64;
  * loops.
  */
 final class SigningKey {
+  private static final Logger LOG = LoggerFactory.getLogger(GossipNode.class);
+
   /** The first key pair of RFC 8032, section 7.1, which signs nothing that is sent. */
   private static final Bytes KNOWN =
       Bytes.ofHex(
@@ -56,7 +61,10 @@ final class SigningKey {
   static String ofFile(String name) {
     Path file = Path.of(name).toAbsolutePath();
     if (Files.exists(file)) {
-      return TextFile.read(file);
+      String key = TextFile.read(file);
+      signer(key); // An unrelated file keeps its permissions.
+      SecretFile.restrictIfPublic(file, LOG::warn);
+      return key;
     }
     String key = generate();
     try {

@@ -1,5 +1,6 @@
 package io.gossip.storage;
 
+import io.gossip.bus.SecretFile;
 import io.gossip.bus.TextFile;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -151,7 +152,9 @@ final class LineFile {
   }
 
   private void replaceAll(Iterable<String> parts) throws IOException {
-    TextFile.replace(path, path.resolveSibling(path.getFileName() + ".new"), parts);
+    Path fresh = path.resolveSibling(path.getFileName() + ".new");
+    SecretFile.create(fresh);
+    TextFile.replace(path, fresh, parts);
   }
 
   /**

@@ -1,5 +1,6 @@
 package io.gossip.storage;
 
+import io.gossip.bus.SecretFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -133,6 +134,7 @@ final class SqliteFile {
               + ", starts with an empty one";
       LOG.warn(said);
     }
+    SecretFile.create(file); // SQLite gives its logs the mode of the database.
     if (!migrated()) {
       Migrations.apply(writer());
     }

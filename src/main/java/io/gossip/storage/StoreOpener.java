@@ -7,6 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -17,6 +18,7 @@ final class StoreOpener {
 
   private final Vertx vertx;
   private final StorageOptions options;
+  private final AtomicBoolean restricted = new AtomicBoolean();
 
   /**
    * An open store.
@@ -74,6 +76,9 @@ final class StoreOpener {
         () -> {
           try {
             kind.checkOurs(); // before anything is written beside it
+            if (restricted.compareAndSet(false, true)) { // Retries must not repeat the warnings.
+              StorePermissions.restrict(file);
+            }
             Files.createDirectories(file.getParent());
             return owned(kind, FileOwner.of(file));
           } catch (NoClassDefFoundError missing) {

@@ -70,7 +70,7 @@ final class ActionRoutes {
 
   private static void answer(
       Route route, long limit, BiFunction<RoutingContext, JsonObject, Future<JsonObject>> command) {
-    route.handler(RequestBodies.upTo(limit)).handler(rc -> PeerRoutes.answer(rc, run(rc, command)));
+    route.handler(RequestBodies.upTo(limit)).handler(rc -> PeerRoutes.answer(rc, act(rc, command)));
   }
 
   private static JsonObject body(RoutingContext rc) {
@@ -85,6 +85,12 @@ final class ActionRoutes {
     } catch (IllegalArgumentException e) {
       throw FailureCode.BAD_REQUEST.failure("the body must be a JSON object: " + e.getMessage());
     }
+  }
+
+  /** Runs a command of the peer, and notes its outcome for the audit log. */
+  static Future<JsonObject> act(
+      RoutingContext rc, BiFunction<RoutingContext, JsonObject, Future<JsonObject>> command) {
+    return run(rc, command).andThen(result -> Audit.result(rc, result));
   }
 
   static Future<JsonObject> run(

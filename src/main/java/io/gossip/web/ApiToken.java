@@ -1,6 +1,5 @@
 package io.gossip.web;
 
-import io.gossip.bus.TextFile;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -92,28 +91,19 @@ public record ApiToken(String name, String role, LocalDate made, @Nullable Local
    */
   public static String add(Path users, String name, String role, int days, Clock clock)
       throws IOException {
-    if (!UsersFile.NAME.matcher(name).matches()) {
+    UsersFile.checkName(name);
+    Role known = Role.parse(role);
+    UsersFile file = new UsersFile(users);
+    if (Files.exists(users) && file.read().containsKey(name)) {
       throw new IllegalArgumentException(
-          "the name must have 1 to 128 characters and no colon, was \"" + name + "\"");
-    }
-    Role known =
-        Role.of(role)
-            .orElseThrow(
-                () ->
-                    new IllegalArgumentException(
-                        "the role must be one of " + Role.names() + ", was " + role));
-    boolean there = Files.exists(users);
-    if (there && new UsersFile(users).read().containsKey(name)) {
-      throw new IllegalArgumentException(users + " has " + name + " already; revoke it first");
+          users + " already has an entry named " + name + "; revoke it or choose another name");
     }
     byte[] random = new byte[BYTES];
     new SecureRandom().nextBytes(random);
     String token = PREFIX + Base64.getUrlEncoder().withoutPadding().encodeToString(random);
     LocalDate today = LocalDate.now(clock.withZone(ZoneOffset.UTC));
     Hash hash = new Hash(today, days == 0 ? null : today.plusDays(days), sum(token));
-    List<String> lines = there ? lines(users) : new ArrayList<>();
-    lines.add(name + ":" + hash.text() + ":" + known.text());
-    write(users, lines);
+    file.put(name, new UsersFile.Entry(hash.text(), known));
     return token;
   }
 
@@ -136,12 +126,13 @@ public record ApiToken(String name, String role, LocalDate made, @Nullable Local
    * @throws IllegalArgumentException if the file has no token of that name
    */
   public static void revoke(Path users, String name) throws IOException {
-    if (list(users).stream().noneMatch(token -> token.name().equals(name))) {
+    UsersFile file = new UsersFile(users);
+    // An invalid line elsewhere in the file must not prevent a revocation.
+    UsersFile.Entry entry = file.contents().users().get(name);
+    if (entry == null || Hash.of(entry.hash()).isEmpty()) {
       throw new IllegalArgumentException(users + " has no token named " + name);
     }
-    List<String> lines = lines(users);
-    lines.removeIf(line -> UsersFile.name(line).equals(name));
-    write(users, lines);
+    file.remove(name);
   }
 
   /** What the file keeps of a token, in base64. */
@@ -156,13 +147,5 @@ public record ApiToken(String name, String role, LocalDate made, @Nullable Local
 
   private static byte[] utf8(String text) {
     return text.getBytes(StandardCharsets.UTF_8);
-  }
-
-  private static List<String> lines(Path users) {
-    return new ArrayList<>(TextFile.read(users).lines().toList());
-  }
-
-  private static void write(Path users, List<String> lines) throws IOException {
-    TextFile.renew(users, String.join("\n", lines) + "\n");
   }
 }

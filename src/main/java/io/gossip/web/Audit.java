@@ -1,14 +1,18 @@
 package io.gossip.web;
 
 import io.gossip.bus.AuditEntry;
+import io.gossip.bus.JsonText;
 import io.gossip.bus.OptionRule;
+import io.gossip.bus.TextFile;
+import io.vertx.core.AsyncResult;
+import io.vertx.core.Future;
+import io.vertx.core.Promise;
+import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.HttpServerRequest;
-import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import io.vertx.ext.web.RoutingContext;
 import io.vertx.ext.web.handler.PlatformHandler;
-import java.util.Map;
 import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -25,24 +29,18 @@ final class Audit implements PlatformHandler {
   private static final String WHO = "gossip.audit.who";
   private static final String GUARDED = "gossip.audit.guarded";
   private static final String ABOUT = "gossip.audit.about";
+  private static final String OUTCOME = "gossip.audit.outcome";
   private static final String NOBODY = "-";
   private static final int LONGEST = 128;
+
+  /** How long the entry of a refused request waits for the body that names its target. */
+  private static final long BODY_WAIT_MILLIS = 1_000;
 
   /** No upper case and no digits: a key or a token in the path by mistake does not fit. */
   private static final Pattern ACTION =
       Pattern.compile("/api(?:/v1)?/([a-z-]{1,16})(/[a-z]{1,8})?(/.*)?");
 
   private static final Pattern PLAIN = Pattern.compile("[\\w.:@/\\[\\],%+-]+");
-
-  /** The field of the body that says whom or what an action is about. */
-  private static final Map<String, String> SUBJECTS =
-      Map.of(
-          "join", "addresses",
-          "force-leave", "name",
-          "event", "name",
-          "query", "name",
-          "state/set", "key",
-          "state/delete", "key");
 
   private final Source source;
   private final Consumer<AuditEntry> trail;
@@ -61,9 +59,15 @@ final class Audit implements PlatformHandler {
       long at = System.currentTimeMillis();
       MountedRequest mounted = MountedRequest.of(rc);
       if (mounted == null) {
-        rc.addEndHandler(done -> write(rc, at, action));
+        Future<Buffer> body =
+            AuditFacts.hasTarget(action)
+                ? unclaimedBody(rc.request())
+                : Future.succeededFuture(Buffer.buffer());
+        rc.addEndHandler(done -> ended(rc, at, action, body));
       } else {
-        mounted.ended().onComplete(done -> write(rc, at, action));
+        mounted
+            .ended()
+            .onComplete(done -> ended(rc, at, action, Future.succeededFuture(mounted.body())));
       }
     }
     rc.next();
@@ -81,15 +85,33 @@ final class Audit implements PlatformHandler {
 
   /** Notes what the action is about, if its body names it. */
   static void about(RoutingContext rc, JsonObject body) {
-    String field = SUBJECTS.get(action(rc));
-    Object value = field == null ? null : body.getValue(field);
-    if (value instanceof String || value instanceof JsonArray) {
-      rc.put(ABOUT, value instanceof JsonArray list ? String.join(",", texts(list)) : value);
-    }
+    rc.put(ABOUT, AuditFacts.target(action(rc), body));
   }
 
-  private static Iterable<String> texts(JsonArray list) {
-    return list.stream().map(String::valueOf).toList();
+  /** Notes the outcome of an action where the HTTP status does not show it. */
+  static void result(RoutingContext rc, AsyncResult<JsonObject> result) {
+    rc.put(OUTCOME, AuditFacts.outcome(action(rc), result));
+  }
+
+  /**
+   * The body of a request that is refused before a route reads it. A route that reads the body
+   * replaces these handlers.
+   */
+  private static Future<Buffer> unclaimedBody(HttpServerRequest request) {
+    Buffer body = Buffer.buffer();
+    if (request.isEnded()) {
+      return Future.succeededFuture(body);
+    }
+    Promise<Buffer> complete = Promise.promise();
+    request
+        .handler(
+            chunk -> {
+              if (body.length() <= ActionRoutes.MAX_STATE_BYTES) {
+                body.appendBuffer(chunk);
+              }
+            })
+        .endHandler(end -> complete.tryComplete(body));
+    return complete.future();
   }
 
   /** What is asked for; empty if that changes nothing and is no secret. */
@@ -109,11 +131,30 @@ final class Audit implements PlatformHandler {
     return reads && !action.equals("keys") ? "" : action;
   }
 
-  private void write(RoutingContext rc, long at, String action) {
+  private void ended(RoutingContext rc, long at, String action, Future<Buffer> body) {
     int status = rc.response().headWritten() ? rc.response().getStatusCode() : 0;
     if (status == 405 || (status == 404 && rc.get(GUARDED) == null)) {
       return; // There is no such action.
     }
+    if (!outcome(status).equals(AuditEntry.REFUSED) || rc.get(ABOUT) != null) {
+      write(rc, at, action, status);
+      return;
+    }
+    Promise<Void> ready = Promise.promise();
+    ready.future().onComplete(withOrWithoutTarget -> write(rc, at, action, status));
+    long timer = rc.vertx().setTimer(BODY_WAIT_MILLIS, late -> ready.tryComplete());
+    body.map(sent -> JsonText.object(TextFile.decode(sent.getBytes())))
+        .onComplete(
+            json -> {
+              rc.vertx().cancelTimer(timer);
+              if (json.succeeded()) {
+                about(rc, json.result());
+              }
+              ready.tryComplete();
+            });
+  }
+
+  private void write(RoutingContext rc, long at, String action, int status) {
     String from = source.address(rc.request());
     String via = Source.remoteAddress(rc.request());
     trail.accept(
@@ -124,7 +165,7 @@ final class Audit implements PlatformHandler {
             from.equals(via) ? "" : via,
             action,
             shown(rc.get(ABOUT)),
-            outcome(status),
+            rc.get(OUTCOME, outcome(status)),
             status));
   }
 

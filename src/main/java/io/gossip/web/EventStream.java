@@ -103,6 +103,15 @@ final class EventStream {
     }
   }
 
+  /** Cuts off the client, which then reconnects. Does not throw. */
+  void abort() {
+    try {
+      response.reset();
+    } catch (RuntimeException e) {
+      // The response is already unusable; the idle timeout closes its connection.
+    }
+  }
+
   /** Names this stream's own place, so that a client can tell whether it has missed anything. */
   private String now(String problem) {
     JsonObject now = at().put("at", System.currentTimeMillis());

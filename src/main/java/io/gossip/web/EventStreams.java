@@ -10,10 +10,14 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** All live streams, and what all of them are told from time to time. */
 final class EventStreams {
+  private static final Logger LOG = LoggerFactory.getLogger(EventStreams.class);
   private static final long TICK_MILLIS = 5000;
   private static final String PARTITION = "partition";
 
@@ -95,12 +99,12 @@ final class EventStreams {
   /** Ends all streams and accepts no more. */
   void close() {
     stopped = true;
-    new ArrayList<>(streams.keySet()).forEach(EventStream::end);
+    each(EventStream::end);
   }
 
   /** Events were added: each stream that keeps up gets them. */
   void pump() {
-    new ArrayList<>(streams.keySet()).forEach(EventStream::pump);
+    each(EventStream::pump);
   }
 
   /** To all, and to whoever comes while it lasts: nothing else would tell them. */
@@ -123,13 +127,13 @@ final class EventStreams {
 
   /** To all clients that keep up. */
   void pass(String event, JsonObject body) {
-    new ArrayList<>(streams.keySet()).forEach(stream -> stream.pass(event, body));
+    each(stream -> stream.pass(event, body));
   }
 
   private void tick(PeerWatch watch) {
     streams.keySet().removeIf(EventStream::finished);
     if (!streams.isEmpty()) {
-      new ArrayList<>(streams.keySet()).forEach(EventStream::askWhetherStill);
+      each(EventStream::askWhetherStill);
       tell(watch.problem());
       String told = watch.problem();
       watch.check().onComplete(checked -> tellNews(told, watch.problem()));
@@ -144,6 +148,19 @@ final class EventStreams {
   }
 
   private void tell(String problem) {
-    new ArrayList<>(streams.keySet()).forEach(stream -> stream.tick(problem));
+    each(stream -> stream.tick(problem));
+  }
+
+  /** A stream that throws is dropped, and the others are still served. */
+  private void each(Consumer<EventStream> step) {
+    for (EventStream stream : new ArrayList<>(streams.keySet())) {
+      try {
+        step.accept(stream);
+      } catch (RuntimeException e) {
+        streams.remove(stream);
+        LOG.warn("Closing an event stream that failed", e);
+        stream.abort();
+      }
+    }
   }
 }

@@ -207,6 +207,11 @@ final class Login {
         : () -> users.still(caller.name(), caller.hash()).map(Optional::isPresent);
   }
 
+  /** What is currently wrong with the users file. */
+  Future<Optional<String>> problem() {
+    return users.problem();
+  }
+
   /** Whether somebody can log in here by a name and a password. */
   boolean withPasswords() {
     return passwords;

@@ -24,13 +24,13 @@ final class QueryRoute implements Handler<RoutingContext> {
     if (ServerSent.wanted(rc)) {
       stream(rc);
     } else {
-      PeerRoutes.answer(rc, ActionRoutes.run(rc, (asked, body) -> peer.query(body)));
+      PeerRoutes.answer(rc, ActionRoutes.act(rc, (asked, body) -> peer.query(body)));
     }
   }
 
   private void stream(RoutingContext rc) {
     Future<JsonObject> ended =
-        ActionRoutes.run(
+        ActionRoutes.act(
             rc,
             (asked, body) ->
                 peer.query(body, ack -> tell(rc, "ack", ack), said -> tell(rc, "response", said)));
@@ -58,7 +58,7 @@ final class QueryRoute implements Handler<RoutingContext> {
   }
 
   private static void end(RoutingContext rc, String event, JsonObject body) {
-    if (!rc.response().closed()) {
+    if (!rc.response().closed() && !rc.response().ended()) {
       begin(rc.response()).end(ServerSent.event(event, body));
     }
   }

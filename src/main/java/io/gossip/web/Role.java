@@ -23,6 +23,19 @@ enum Role {
     return Arrays.stream(values()).filter(role -> role.text().equals(text)).findFirst();
   }
 
+  /**
+   * Parses a role.
+   *
+   * @throws IllegalArgumentException listing the valid roles
+   */
+  static Role parse(String text) {
+    return of(text)
+        .orElseThrow(
+            () ->
+                new IllegalArgumentException(
+                    "the role must be one of " + names() + ", was " + text));
+  }
+
   /** All of them, for a message. */
   static String names() {
     return Arrays.stream(values()).map(Role::text).collect(Collectors.joining(", "));

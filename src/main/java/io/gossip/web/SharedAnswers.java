@@ -7,6 +7,8 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
@@ -29,8 +31,21 @@ final class SharedAnswers {
         .compose(begin -> making.get())
         .compose(json -> written(rc, json, first))
         .onComplete(
-            answer -> waiting.remove(asked).forEach(answer::send),
-            problem -> waiting.remove(asked).forEach(one -> Problem.send(one, problem)));
+            answer -> respond(asked, answer::send),
+            problem -> respond(asked, one -> Problem.send(one, problem)));
+  }
+
+  /** An application's handler may have ended a response, for example after a timeout. */
+  private void respond(String asked, Consumer<RoutingContext> send) {
+    for (RoutingContext reader : Objects.requireNonNull(waiting.remove(asked))) {
+      try {
+        if (!reader.response().ended()) {
+          send.accept(reader);
+        }
+      } catch (RuntimeException e) {
+        reader.fail(e);
+      }
+    }
   }
 
   private static Future<JsonAnswer> written(

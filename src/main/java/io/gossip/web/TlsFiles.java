@@ -1,5 +1,6 @@
 package io.gossip.web;
 
+import io.gossip.bus.TextFile;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.ClientAuth;
@@ -13,12 +14,11 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.GeneralSecurityException;
-import java.security.PrivateKey;
-import java.security.Signature;
+import java.security.UnrecoverableKeyException;
 import java.security.cert.X509Certificate;
+import java.security.interfaces.EdECPrivateKey;
 import java.util.List;
-import java.util.Objects;
+import java.util.Optional;
 import javax.net.ssl.KeyManager;
 import javax.net.ssl.X509KeyManager;
 import org.jspecify.annotations.Nullable;
@@ -60,34 +60,44 @@ final class TlsFiles {
                 ? "tlsPasswordFile"
                 : options.getTlsClientAuthorities() != null ? "tlsClientAuthorities" : "";
     if (!alone.isEmpty()) {
-      throw new IllegalArgumentException(alone + " needs tlsCertificate, which is not set");
+      throw new IllegalArgumentException(alone + " requires tlsCertificate, which is not set");
     }
   }
 
   /**
-   * What they say now; equal to an earlier answer if none has changed. Blocks.
+   * The content of the files.
+   *
+   * @param options equal to an earlier result if no file has changed
+   * @param chain the validity of the server's certificate, followed by that of its issuers
+   */
+  record Loaded(ServerSSLOptions options, List<CertificateValidity> chain) {}
+
+  /**
+   * Reads the files. Blocks.
    *
    * @throws IllegalArgumentException naming the option, the file and what is wrong
    */
-  ServerSSLOptions read(Vertx vertx) {
+  Loaded read(Vertx vertx) {
     ServerSSLOptions tls = new ServerSSLOptions();
     // HTTP/1.1 alone: the checks of Host and Origin are made for its headers.
     tls.setUseAlpn(false);
     KeyCertOptions own = ownKey();
-    check(vertx, own);
+    List<X509Certificate> chain =
+        own instanceof PemKeyCertOptions pem ? checkPem(vertx, pem) : checkKeyStore(vertx, own);
     tls.setKeyCertOptions(own);
     String authorities = options.getTlsClientAuthorities();
     if (authorities != null) {
-      PemTrustOptions trusted =
-          new PemTrustOptions().addCertValue(content("tlsClientAuthorities", authorities));
+      Buffer content = content("tlsClientAuthorities", authorities);
+      PemTrustOptions trusted = new PemTrustOptions().addCertValue(content);
       try {
         trusted.getTrustManagerFactory(vertx);
       } catch (Exception e) {
-        throw broken("tlsClientAuthorities", authorities, "hold certificates as PEM", e);
+        PemIdentity.certificates(source("tlsClientAuthorities", authorities, content));
+        throw invalid("tlsClientAuthorities", authorities, "must contain PEM certificates", e);
       }
       tls.setTrustOptions(trusted).setClientAuth(ClientAuth.REQUIRED);
     }
-    return tls;
+    return new Loaded(tls, chain.stream().map(CertificateValidity::of).toList());
   }
 
   private KeyCertOptions ownKey() {
@@ -109,75 +119,103 @@ final class TlsFiles {
     String file = options.getTlsPasswordFile();
     if (file == null) {
       throw new IllegalArgumentException(
-          "tlsPasswordFile is needed: tlsCertificate names a key store, "
-              + options.getTlsCertificate());
+          "tlsPasswordFile is required: "
+              + options.getTlsCertificate()
+              + " is not a PEM file, so it is read as a PKCS#12 or JKS key store");
     }
     return content("tlsPasswordFile", file).toString().lines().findFirst().orElse("");
   }
 
-  /** A server whose key is another one's starts well and then fails for each client. */
-  private void check(Vertx vertx, KeyCertOptions own) {
-    String file = options.getTlsCertificate();
-    String key = Objects.requireNonNullElse(options.getTlsKey(), file);
+  /** Vert.x decides what can be served. {@link PemIdentity} explains what it cannot. */
+  private List<X509Certificate> checkPem(Vertx vertx, PemKeyCertOptions pem) {
+    Exception failure = null;
     try {
-      for (KeyManager manager : own.getKeyManagerFactory(vertx).getKeyManagers()) {
-        if (manager instanceof X509KeyManager keys && fits(keys)) {
-          return;
-        }
+      Optional<PemIdentity> identity = identity(vertx, pem).filter(TlsFiles::matches);
+      if (identity.isPresent()) {
+        return identity.get().chain();
       }
     } catch (Exception e) {
-      throw broken("tlsCertificate", file, "hold a certificate, and " + key + " its key", e);
+      failure = e;
     }
-    throw broken("tlsCertificate", file, "fit the private key in " + key, null);
+    String file = options.getTlsCertificate();
+    PemIdentity.Source chain = source("tlsCertificate", file, pem.getCertValue());
+    PemIdentity.Source key =
+        options.getTlsKey() == null
+            ? chain
+            : source("tlsKey", options.getTlsKey(), pem.getKeyValue());
+    if (PemIdentity.read(chain, key).key() instanceof EdECPrivateKey edwards) {
+      throw PemIdentity.unsupported(key, edwards.getParams().getName());
+    }
+    throw invalid(
+        "tlsCertificate",
+        file,
+        "cannot be loaded; provide one certificate chain and one RSA or EC key",
+        failure);
   }
 
-  private static boolean fits(X509KeyManager keys) throws GeneralSecurityException {
-    for (String type : KEY_TYPES) {
-      String[] aliases = keys.getServerAliases(type, null);
-      if (aliases != null) {
-        return pair(keys.getPrivateKey(aliases[0]), keys.getCertificateChain(aliases[0])[0]);
+  private List<X509Certificate> checkKeyStore(Vertx vertx, KeyCertOptions store) {
+    String file = options.getTlsCertificate();
+    Optional<PemIdentity> identity;
+    try {
+      identity = identity(vertx, store);
+    } catch (Exception e) {
+      boolean password =
+          e instanceof UnrecoverableKeyException
+              || e.getCause() instanceof UnrecoverableKeyException;
+      throw invalid(
+          "tlsCertificate",
+          file,
+          password
+              ? "cannot be opened with the password in " + options.getTlsPasswordFile()
+              : "is neither PEM nor a valid PKCS#12 or JKS key store",
+          e);
+    }
+    if (identity.isEmpty()) {
+      throw invalid("tlsCertificate", file, "contains no RSA, EC or EdDSA private key", null);
+    }
+    if (!matches(identity.get())) {
+      throw invalid("tlsCertificate", file, "has a key that does not match its certificate", null);
+    }
+    return identity.get().chain();
+  }
+
+  private static Optional<PemIdentity> identity(Vertx vertx, KeyCertOptions own) throws Exception {
+    for (KeyManager manager : own.getKeyManagerFactory(vertx).getKeyManagers()) {
+      for (String type : KEY_TYPES) {
+        if (manager instanceof X509KeyManager keys && keys.getServerAliases(type, null) != null) {
+          String alias = keys.getServerAliases(type, null)[0];
+          return Optional.of(
+              new PemIdentity(keys.getPrivateKey(alias), List.of(keys.getCertificateChain(alias))));
+        }
       }
     }
-    return false;
+    return Optional.empty();
   }
 
-  private static boolean pair(PrivateKey key, X509Certificate certificate)
-      throws GeneralSecurityException {
-    String algorithm =
-        switch (key.getAlgorithm()) {
-          case "EC" -> "SHA256withECDSA";
-          case "RSA" -> "SHA256withRSA";
-          default -> key.getAlgorithm();
-        };
-    if (!key.getAlgorithm().equals(certificate.getPublicKey().getAlgorithm())) {
-      return false;
-    }
-    byte[] text = "do they belong together?".getBytes(StandardCharsets.UTF_8);
-    Signature signature = Signature.getInstance(algorithm);
-    signature.initSign(key);
-    signature.update(text);
-    byte[] signed = signature.sign();
-    signature.initVerify(certificate.getPublicKey());
-    signature.update(text);
-    return signature.verify(signed);
+  /** A server with the wrong key starts, and then fails every handshake. */
+  private static boolean matches(PemIdentity identity) {
+    return PemIdentity.matches(identity.key(), identity.chain().get(0));
+  }
+
+  private static PemIdentity.Source source(String option, String file, Buffer content) {
+    return new PemIdentity.Source(option, file, content.toString(StandardCharsets.ISO_8859_1));
   }
 
   private static Buffer content(String option, String file) {
+    Path path = Path.of(file);
     try {
-      Path path = Path.of(file);
       if (Files.size(path) > MAX_BYTES) {
-        throw broken(option, file, "have at most " + MAX_BYTES + " bytes", null);
+        throw invalid(option, file, "is larger than the limit of " + MAX_BYTES + " bytes", null);
       }
       return Buffer.buffer(Files.readAllBytes(path));
     } catch (IOException e) {
-      throw broken(option, file, "be a file that can be read", e);
+      throw invalid(option, file, "cannot be read: " + TextFile.reason(path, e), e);
     }
   }
 
   /** No content is shown: it may be a key. */
-  private static IllegalArgumentException broken(
-      String option, String file, String rule, @Nullable Exception cause) {
-    String kind = cause == null ? "" : " (" + cause.getClass().getSimpleName() + ")";
-    return new IllegalArgumentException(option + " must " + rule + ", was " + file + kind, cause);
+  private static IllegalArgumentException invalid(
+      String option, String file, String problem, @Nullable Exception cause) {
+    return new IllegalArgumentException(option + ": " + file + " " + problem, cause);
   }
 }

@@ -3,7 +3,9 @@ package io.gossip.web;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpServer;
-import io.vertx.core.net.ServerSSLOptions;
+import java.time.Clock;
+import java.time.Instant;
+import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -18,11 +20,14 @@ final class TlsReload {
   private final Vertx vertx;
   private final TlsFiles files;
   private final HttpServer server;
-  private ServerSSLOptions served;
+  private final Clock clock;
+  private TlsFiles.Loaded served;
   private String problem = "";
+  private Optional<String> warned = Optional.empty();
   private boolean looking;
 
-  TlsReload(Vertx vertx, TlsFiles files, HttpServer server, ServerSSLOptions served) {
+  TlsReload(Vertx vertx, TlsFiles files, HttpServer server, TlsFiles.Loaded served, Clock clock) {
+    this.clock = clock;
     this.vertx = vertx;
     this.files = files;
     this.server = server;
@@ -31,7 +36,26 @@ final class TlsReload {
 
   /** Looks at the files now and then; the timer ends with the verticle. */
   void start(long everyMillis) {
+    warnAboutValidity();
     vertx.setPeriodic(everyMillis, timer -> look());
+  }
+
+  /** When the first certificate of the served chain expires. */
+  Instant expiry() {
+    return CertificateValidity.expiry(served.chain());
+  }
+
+  /** Why clients reject the served chain now, or will do so soon. */
+  Optional<String> validityProblem() {
+    return CertificateValidity.problem(served.chain(), clock.instant());
+  }
+
+  private void warnAboutValidity() {
+    Optional<String> current = validityProblem();
+    if (!current.equals(warned)) {
+      current.ifPresent(LOG::warn);
+      warned = current;
+    }
   }
 
   private void look() {
@@ -42,6 +66,7 @@ final class TlsReload {
     vertx
         .executeBlocking(() -> files.read(vertx), false)
         .compose(this::serve)
+        .andThen(checked -> warnAboutValidity())
         .onComplete(
             done -> {
               looking = false;
@@ -53,23 +78,28 @@ final class TlsReload {
             });
   }
 
-  private Future<?> serve(ServerSSLOptions read) {
+  private Future<?> serve(TlsFiles.Loaded read) {
     if (read.equals(served)) {
       return Future.succeededFuture();
     }
+    Instant now = clock.instant();
+    CertificateValidity replacement = read.chain().get(0);
+    if (served.chain().get(0).validAt(now) && !replacement.validAt(now)) {
+      return Future.failedFuture(replacement.problem(now).orElseThrow());
+    }
     return server
-        .updateSSLOptions(read)
+        .updateSSLOptions(read.options())
         .onSuccess(
             done -> {
               served = read;
-              LOG.info("the certificate of the dashboard was read again");
+              LOG.info("Reloaded the TLS certificate, which is valid until {}", expiry());
             });
   }
 
   /** Once for each problem, not every few seconds. */
   private void failed(String message) {
     if (!message.equals(problem)) {
-      LOG.warn("the dashboard keeps its last certificate: {}", message);
+      LOG.warn("Cannot reload the TLS certificate, keeping the previous one: {}", message);
     }
     problem = message;
   }

@@ -1,5 +1,6 @@
 package io.gossip.web;
 
+import io.gossip.bus.SecretFile;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.WorkerExecutor;
@@ -10,6 +11,7 @@ import io.vertx.ext.auth.authentication.UsernamePasswordCredentials;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -29,11 +31,14 @@ final class Users implements AuthenticationProvider {
 
   private static final Logger LOG = LoggerFactory.getLogger(Users.class);
   private static final int MAX_PASSWORD = 1_024;
+  private static final String NO_LOGINS = "Logins and API tokens are unavailable: ";
 
   private final Vertx vertx;
   private final @Nullable UsersFile file;
   private final WorkerExecutor worker;
   private int waiting;
+  private Set<String> repeated = Set.of();
+  private Optional<String> reported = Optional.empty();
 
   /**
    * Shares its thread with nobody; {@link #close} ends it.
@@ -48,11 +53,66 @@ final class Users implements AuthenticationProvider {
 
   /** How many there are; fails if the file cannot be used; blocks. */
   int check() {
-    return read().size();
+    if (file == null) {
+      return 0;
+    }
+    int count = file.read().size();
+    if (count == 0) {
+      throw new IllegalArgumentException(empty(file));
+    }
+    SecretFile.restrictIfPublic(file.path(), LOG::warn);
+    return count;
   }
 
+  private static String empty(UsersFile file) {
+    return "users: the file " + file.path() + " must contain at least one user or token";
+  }
+
+  /** Invalid lines are skipped, so that a mistake in one entry does not lock out the others. */
   private Map<String, UsersFile.Entry> read() {
-    return file == null ? Map.of() : file.read();
+    if (file == null) {
+      return Map.of();
+    }
+    UsersFile.Contents contents = file.contents();
+    if (contents.users().isEmpty() && !contents.errors().isEmpty()) {
+      throw new IllegalArgumentException(contents.errors().get(0));
+    }
+    return contents.users();
+  }
+
+  /** What is currently wrong with the file. Each change is logged once. */
+  Future<Optional<String>> problem() {
+    return vertx.executeBlocking(this::inspect, false);
+  }
+
+  private synchronized Optional<String> inspect() {
+    if (file == null) {
+      return Optional.empty();
+    }
+    Optional<String> problem;
+    try {
+      UsersFile.Contents contents = file.contents();
+      if (!contents.repeated().equals(repeated) && !contents.repeated().isEmpty()) {
+        LOG.warn(
+            "The users file {} has several lines for {}. The last line applies; delete the others",
+            file.path(),
+            String.join(", ", contents.repeated()));
+      }
+      repeated = contents.repeated();
+      Optional<String> error = contents.errors().stream().findFirst();
+      problem =
+          contents.users().isEmpty()
+              ? Optional.of(NO_LOGINS + error.orElse(empty(file)))
+              : error.map(cause -> "Some users cannot log in, and a restart would fail: " + cause);
+    } catch (IllegalArgumentException e) {
+      problem = Optional.of(NO_LOGINS + e.getMessage());
+    }
+    if (!problem.equals(reported)) {
+      problem.ifPresentOrElse(
+          LOG::warn, () -> LOG.info("The users file {} is valid again", file.path()));
+      reported = problem;
+    }
+    return problem;
   }
 
   /** Whether another password can be taken in now. */
@@ -122,7 +182,7 @@ final class Users implements AuthenticationProvider {
   }
 
   private static <T> Future<T> unusable(Throwable problem) {
-    LOG.warn("nobody can log in: {}", problem.getMessage());
+    LOG.debug("Cannot authenticate a request", problem); // inspect() logs the cause once.
     return Future.failedFuture(LoginFailure.unusable());
   }
 

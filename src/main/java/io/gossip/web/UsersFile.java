@@ -5,11 +5,16 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.BasicFileAttributes;
+import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -43,7 +48,16 @@ final class UsersFile {
     }
   }
 
-  private record Read(Stamp stamp, Map<String, Entry> users) {}
+  /**
+   * The parsed file.
+   *
+   * @param users the valid entries by name, in file order
+   * @param errors one message for each invalid line
+   * @param repeated names that have more than one line
+   */
+  record Contents(Map<String, Entry> users, List<String> errors, Set<String> repeated) {}
+
+  private record Read(Stamp stamp, Contents contents) {}
 
   UsersFile(Path path) {
     this.path = path;
@@ -56,34 +70,91 @@ final class UsersFile {
    * @throws IllegalArgumentException naming the option, the file, the line and the rule
    */
   Map<String, Entry> read() {
+    Contents contents = contents();
+    if (!contents.errors().isEmpty()) {
+      throw new IllegalArgumentException(contents.errors().get(0));
+    }
+    return contents.users();
+  }
+
+  /** Like {@link #read}, but reports invalid lines in the result. */
+  Contents contents() {
     try {
       Stamp stamp = Stamp.of(path);
       Read before = last;
       if (before != null && before.stamp().equals(stamp)) {
-        return before.users();
+        return before.contents();
       }
       long now = System.currentTimeMillis();
-      Map<String, Entry> users = Collections.unmodifiableMap(parse());
-      last = now - stamp.modified() >= SETTLED_MILLIS ? new Read(stamp, users) : null;
-      return users;
+      Contents contents = parse();
+      last = now - stamp.modified() >= SETTLED_MILLIS ? new Read(stamp, contents) : null;
+      return contents;
     } catch (IOException e) {
       throw unreadable(e);
     }
   }
 
-  private Map<String, Entry> parse() throws IOException {
+  Path path() {
+    return path;
+  }
+
+  private Contents parse() throws IOException {
     Map<String, Entry> users = new LinkedHashMap<>();
+    List<String> errors = new ArrayList<>();
+    Set<String> seen = new HashSet<>();
+    Set<String> repeated = new TreeSet<>();
+    Set<String> disabled = new HashSet<>();
     List<String> lines = lines();
     for (int i = 0; i < lines.size(); i++) {
       String line = lines.get(i).strip();
       if (!line.isEmpty() && !line.startsWith("#")) {
-        add(users, line, i + 1);
+        try {
+          add(users, line, i + 1);
+          if (!seen.add(name(line))) {
+            repeated.add(name(line));
+          }
+        } catch (IllegalArgumentException e) {
+          errors.add(e.getMessage());
+          disabled.add(name(line)); // The line may have been meant to replace a password or role.
+        }
       }
     }
-    if (users.isEmpty()) {
-      throw broken("name at least one user");
+    users.keySet().removeAll(disabled);
+    return new Contents(Collections.unmodifiableMap(users), errors, repeated);
+  }
+
+  /**
+   * Replaces all lines of a name with one line, at the position of the first. Creates the file if
+   * necessary.
+   */
+  void put(String name, Entry entry) throws IOException {
+    List<String> lines = Files.exists(path) ? new ArrayList<>(lines()) : new ArrayList<>();
+    int first = lines.stream().map(UsersFile::name).toList().indexOf(name);
+    lines.removeIf(line -> name(line).equals(name));
+    lines.add(
+        first < 0 ? lines.size() : first, name + ":" + entry.hash() + ":" + entry.role().text());
+    write(lines);
+  }
+
+  /** Removes all lines of a name. */
+  void remove(String name) throws IOException {
+    write(lines().stream().filter(line -> !name(line).equals(name)).toList());
+  }
+
+  private void write(List<String> lines) throws IOException {
+    TextFile.renew(path, lines.stream().map(line -> line + "\n").collect(Collectors.joining()));
+  }
+
+  /**
+   * Checks the name of a user or token.
+   *
+   * @throws IllegalArgumentException naming the rule
+   */
+  static void checkName(String name) {
+    if (!NAME.matcher(name).matches()) {
+      throw new IllegalArgumentException(
+          "the name must have 1 to 128 characters and no colon, was \"" + name + "\"");
     }
-    return users;
   }
 
   /** The name that a line is about; empty if it is about nobody. */
@@ -101,23 +172,25 @@ final class UsersFile {
         || !NAME.matcher(parts[0]).matches()
         || !wellFormed(parts[1])) {
       throw broken(
-          "be lines NAME:HASH:ROLE as gossip password prints them, line " + number + " is not");
+          "contain lines of the form NAME:HASH:ROLE, but line "
+              + number
+              + " is invalid; create entries with gossip password or gossip token");
     }
+    // A later line replaces an earlier one. Appending a new password must not create an admin.
+    Entry earlier = users.get(parts[0]);
     Role role =
         parts.length == 2
-            ? Role.ADMIN
+            ? (earlier == null ? Role.ADMIN : earlier.role())
             : Role.of(parts[2])
                 .orElseThrow(
                     () ->
                         broken(
-                            "have a role after the hash, one of "
+                            "use one of the roles "
                                 + Role.names()
-                                + ", line "
+                                + ", but line "
                                 + number
-                                + " has another"));
-    if (users.put(parts[0], new Entry(parts[1], role)) != null) {
-      throw broken("name each user once, line " + number + " names " + parts[0] + " again");
-    }
+                                + " has an unknown role"));
+    users.put(parts[0], new Entry(parts[1], role));
   }
 
   private static boolean wellFormed(String hash) {
@@ -143,7 +216,7 @@ final class UsersFile {
 
   private IllegalArgumentException unreadable(IOException problem) {
     return new IllegalArgumentException(
-        "users must name a file that can be read, was " + path + ": " + problem, problem);
+        "users: cannot read " + path + ": " + TextFile.reason(path, problem), problem);
   }
 
   private IllegalArgumentException broken(String rule) {

@@ -27,6 +27,7 @@ final class WebRoutes {
   private final EventLog log;
   private final EventStreams streams;
   private final PeerWatch watch;
+  private final WebProblems problems;
   private final Router router;
 
   private WebRoutes(Vertx vertx, WebOptions options, @Nullable Login login) {
@@ -41,6 +42,7 @@ final class WebRoutes {
     this.streams = new EventStreams(vertx, log, options.getMaxStreams());
     this.watch =
         new PeerWatch(GossipClient.create(vertx, options.getAddress()), log, streams::pump);
+    this.problems = new WebProblems(login);
     this.router = Router.router(vertx);
   }
 
@@ -68,6 +70,10 @@ final class WebRoutes {
 
   Router router() {
     return router;
+  }
+
+  WebProblems problems() {
+    return problems;
   }
 
   Optional<String> ownerToken() {
@@ -113,6 +119,9 @@ final class WebRoutes {
           streams.note("conflict", conflict);
         });
     watch.start();
+    if (login != null) {
+      vertx.setPeriodic(WebProblems.CHECK_MILLIS, timer -> problems.check());
+    }
   }
 
   private void addRoutes(boolean mounted, Consumer<String> audit) {

@@ -8,6 +8,7 @@ import io.vertx.core.http.HttpServerOptions;
 import io.vertx.core.net.ServerSSLOptions;
 import io.vertx.core.net.SocketAddress;
 import io.vertx.ext.web.Route;
+import java.time.Clock;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -139,18 +140,18 @@ public final class WebVerticle extends VerticleBase {
   }
 
   /** What HTTPS is served with; empty for HTTP. */
-  private Future<Optional<ServerSSLOptions>> tls(WebOptions options) {
+  private Future<Optional<TlsFiles.Loaded>> tls(WebOptions options) {
     return TlsFiles.wanted(options)
         ? vertx.executeBlocking(() -> Optional.of(new TlsFiles(options).read(vertx)), false)
         : Future.succeededFuture(Optional.empty());
   }
 
-  private HttpServer server(Optional<ServerSSLOptions> tls) {
+  private HttpServer server(Optional<TlsFiles.Loaded> tls) {
     HttpServerOptions http = new HttpServerOptions().setIdleTimeout(IDLE_SECONDS);
     if (tls.isEmpty()) {
       return vertx.createHttpServer(http);
     }
-    ServerSSLOptions files = tls.get();
+    ServerSSLOptions files = tls.get().options();
     http.setSsl(true)
         .setUseAlpn(files.isUseAlpn())
         .setKeyCertOptions(files.getKeyCertOptions())
@@ -160,11 +161,14 @@ public final class WebVerticle extends VerticleBase {
   }
 
   /** Begins to look whether the files have changed. */
-  private void follow(WebOptions options, ServerSSLOptions served) {
-    new TlsReload(vertx, new TlsFiles(options), server, served).start(certificateLookMillis);
+  private void follow(WebOptions options, TlsFiles.Loaded served) {
+    TlsReload certificate =
+        new TlsReload(vertx, new TlsFiles(options), server, served, Clock.systemUTC());
+    certificate.start(certificateLookMillis);
+    routes.problems().watch(certificate);
   }
 
-  private Future<Void> serve(WebOptions options, Optional<ServerSSLOptions> tls) {
+  private Future<Void> serve(WebOptions options, Optional<TlsFiles.Loaded> tls) {
     return WebRoutes.open(vertx, options, false, sessions, audit)
         .compose(
             opened -> {
@@ -177,7 +181,7 @@ public final class WebVerticle extends VerticleBase {
   }
 
   private Future<Void> listen(
-      WebOptions options, Optional<ServerSSLOptions> tls, SocketAddress address) {
+      WebOptions options, Optional<TlsFiles.Loaded> tls, SocketAddress address) {
     return bind(tls, address, BIND_RETRIES)
         .onSuccess(listening -> listens(options, listening.actualPort()))
         .onSuccess(listening -> tls.ifPresent(served -> follow(options, served)))
@@ -186,7 +190,7 @@ public final class WebVerticle extends VerticleBase {
 
   /** Retries briefly: NIO releases a port shortly after its server reports that it has closed. */
   private Future<HttpServer> bind(
-      Optional<ServerSSLOptions> tls, SocketAddress address, int retries) {
+      Optional<TlsFiles.Loaded> tls, SocketAddress address, int retries) {
     server = server(tls);
     return server
         .requestHandler(routes.router())

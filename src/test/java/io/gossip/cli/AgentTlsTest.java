@@ -111,11 +111,12 @@ class AgentTlsTest {
     String key = client.key().toString();
     Console done = Console.run("why", "--web", web, "--web-ca", key, "a");
     assertEquals(2, done.exit());
-    assertTrue(done.err().contains("--web-ca must name a file with certificates"), done.err());
+    assertTrue(
+        done.err().contains("--web-ca: " + key + " contains no PEM certificate"), done.err());
     done = Console.run("why", "--web", web, "--web-key", key, "a");
-    assertTrue(done.err().contains("--web-key needs --web-cert"), done.err());
+    assertTrue(done.err().contains("--web-key requires --web-cert"), done.err());
     done = Console.run("why", "--web", web, "--web-cert", client.certificate().toString(), "a");
-    assertTrue(done.err().contains("--web-cert must name a file with one private key"), done.err());
+    assertTrue(done.err().contains("contains no PEM private key"), done.err());
   }
 
   private static Console trusted(String command, String argument) {

@@ -11,8 +11,10 @@ import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Arrays;
 import java.util.Base64;
+import java.util.List;
 import javax.crypto.SecretKeyFactory;
 import javax.crypto.spec.PBEKeySpec;
 import org.junit.jupiter.api.Test;
@@ -27,6 +29,26 @@ class PasswordCommandTest {
     JsonObject json = new JsonObject(run("correct horse", "password", "--json", "ada").out());
     assertEquals("ada", json.getString("name"));
     assertNotEquals(done.out().strip(), "ada:" + json.getString("hash"));
+  }
+
+  @Test
+  void replacesAPasswordInTheUsersFileAndKeepsTheRole(@TempDir Path folder) throws Exception {
+    Path file = folder.resolve("users");
+    String users = file.toString();
+    run("correct horse", "password", "ada", "--role", "reader", "--users", users);
+    assertEquals("rw-------", PosixFilePermissions.toString(Files.getPosixFilePermissions(file)));
+    Console.run("token", "add", "ci", "--users", users);
+    String token = Files.readAllLines(file).get(1);
+
+    Console changed = run("battery staple", "password", "ada", "--users", users);
+    assertEquals("Password of ada set (role reader)\n", changed.out(), changed.err());
+    List<String> lines = Files.readAllLines(file);
+    String[] ada = lines.get(0).split(":", -1);
+    assertTrue(fits("battery staple", ada[1]));
+    assertEquals(List.of("ada:" + ada[1] + ":reader", token), lines);
+
+    assertEquals(1, run("battery staple", "password", "ci", "--users", users).exit());
+    assertEquals(lines, Files.readAllLines(file));
   }
 
   /** As the manual says: the line goes into a file, and the password is typed. */
@@ -48,7 +70,7 @@ class PasswordCommandTest {
     try (PseudoTerminal terminal = PseudoTerminal.of("password", "ada")) {
       terminal.await("Password: ").type("correct horse\n").await("Again: ").type("correct house\n");
       assertEquals(1, terminal.exit(), terminal.seen());
-      assertTrue(terminal.seen().contains("the two were not the same"), terminal.seen());
+      assertTrue(terminal.seen().contains("the passwords do not match"), terminal.seen());
     }
   }
 

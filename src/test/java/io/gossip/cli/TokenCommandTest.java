@@ -43,7 +43,7 @@ class TokenCommandTest {
     assertEquals("ci", list.getJsonArray("tokens").getJsonObject(0).getString("name"));
     assertEquals("operator", list.getJsonArray("tokens").getJsonObject(1).getString("role"));
     assertTrue(run("list").out().matches("(?s)NAME +ROLE +MADE +UNTIL\\R.*"), run("list").out());
-    assertEquals("the token of ci is taken no more\n", run("revoke", "ci").out());
+    assertEquals("Token ci revoked\n", run("revoke", "ci").out());
     assertFalse(run("list").out().contains("ci"));
   }
 
@@ -63,10 +63,13 @@ class TokenCommandTest {
         "gossip token add: --role must be one of reader, operator, admin, was root\n",
         run("add", "ci", "--role", "root").err());
     assertEquals(
-        "gossip token add: --days must lie between 0 and 36500, was -1\n",
+        "gossip token add: --days must be between 0 and 36500, was -1\n",
         run("add", "ci", "--days", "-1").err());
     run("add", "ci");
-    assertTrue(run("add", "ci").err().endsWith("/users has ci already; revoke it first\n"));
+    assertTrue(
+        run("add", "ci")
+            .err()
+            .endsWith("/users already has an entry named ci; revoke it or choose another name\n"));
     assertTrue(run("revoke", "bob").err().endsWith("/users has no token named bob\n"));
   }
 

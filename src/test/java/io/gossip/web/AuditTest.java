@@ -3,10 +3,18 @@ package io.gossip.web;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.gossip.bus.Addresses;
+import io.gossip.bus.FailureCode;
+import io.gossip.bus.JoinResult;
+import io.gossip.bus.KeysAnswer;
+import io.gossip.bus.LocalBus;
+import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Clock;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
@@ -20,13 +28,15 @@ import org.junit.jupiter.api.io.TempDir;
 class AuditTest {
   private static final String JSON = "application/json";
   private static final String KEY = "cXTRk0y1mZC2n7h8yq0b1Q==";
+  private static final String FINGERPRINT = "sha256:e2ca30e0";
 
   @TempDir private Path folder;
   private final Vertx vertx = Vertx.vertx();
   private final BlockingQueue<String> lines = new LinkedBlockingQueue<>();
 
+  private final FakePeer peer = new FakePeer(vertx, "gossip", "r");
+
   private Site site(WebOptions options) throws Exception {
-    new FakePeer(vertx, "gossip", "r");
     WebVerticle verticle = new WebVerticle(options.setPort(0));
     verticle.audit = lines::add;
     return new Site(vertx, verticle);
@@ -53,10 +63,53 @@ class AuditTest {
     site.post("/api/leave", "{}", "content-type", JSON, "host", "evil.example");
     line("user=- from=127.0.0.1 action=leave about=- outcome=refused status=421");
     site.postJson("/api/v1/force-leave", "{\"name\":\"b\"}");
-    line("user=local from=127.0.0.1 action=force-leave about=- outcome=refused status=401");
+    line("user=local from=127.0.0.1 action=force-leave about=b outcome=refused status=401");
     site.post("/api/v1/force-leave", "{\"name\":\"b\"}", site.asOwner("content-type", JSON));
     line("user=owner from=127.0.0.1 action=force-leave about=b outcome=done status=200");
     assertTrue(lines.isEmpty(), lines.toString());
+  }
+
+  @Test
+  void outcomeIsWhatTheClusterDidNotTheHttpStatus() throws Exception {
+    Site site = site(new WebOptions());
+    List<String> outcomes = List.of("failed", "partial", "done");
+    for (int obeyed = 0; obeyed <= 2; obeyed++) {
+      peer.answers("keys", new KeysAnswer(2, obeyed, Map.of(), Map.of()).toJson());
+      site.post(
+          "/api/v1/keys/remove", "{\"key\":\"" + KEY + "\"}", site.asOwner("content-type", JSON));
+      line(
+          "user=owner from=127.0.0.1 action=keys/remove about=%s outcome=%s status=200"
+              .formatted(FINGERPRINT, outcomes.get(obeyed)));
+    }
+  }
+
+  @Test
+  void joinThatReachesNoAddressHasFailedAndATimeoutIsUnknown() throws Exception {
+    Addresses addresses = new Addresses("other");
+    LocalBus bus = new LocalBus(vertx);
+    JoinResult none = JoinResult.of(List.of(new JoinResult.Result("b:1", "connection refused")));
+    bus.serve(addresses.join(), body -> Future.succeededFuture(none.toJson()));
+    bus.serve(addresses.leave(), body -> Future.failedFuture(FailureCode.NO_ANSWER.failure("")));
+    Site site = site(new WebOptions().setAddress("other"));
+    site.postJson("/api/v1/join", "{\"addresses\":[\"b:1\"]}");
+    line("user=local from=127.0.0.1 action=join about=b:1 outcome=failed status=200");
+    site.postJson("/api/v1/leave", "{}");
+    line("user=local from=127.0.0.1 action=leave about=- outcome=unknown status=504");
+  }
+
+  @Test
+  void refusalNamesItsTargetButNoValue() throws Exception {
+    Path users = folder.resolve("users");
+    String token = ApiToken.add(users, "ci", "reader", 0, Clock.systemUTC());
+    Site site = site(new WebOptions().setActions("on").setUsers(users.toString()));
+    String[] reader = {"content-type", JSON, "authorization", "Bearer " + token};
+    String body = "{\"value\":\"" + "secret".repeat(5_000) + "\",\"key\":\"mode\"}";
+    site.post("/api/v1/state/set", body, reader);
+    line("user=ci from=127.0.0.1 action=state/set about=mode outcome=refused status=403");
+    site.postJson("/api/v1/state/delete", "{\"key\":\"mode\"}");
+    line("user=- from=127.0.0.1 action=state/delete about=mode outcome=refused status=401");
+    site.post("/api/v1/state/set", "not JSON", reader);
+    line("user=ci from=127.0.0.1 action=state/set about=- outcome=refused status=403");
   }
 
   @Test
@@ -91,7 +144,10 @@ class AuditTest {
     Site site = site(new WebOptions());
     String[] owner = site.asOwner("content-type", JSON);
     site.post("/api/v1/keys/install", "{\"key\":\"" + KEY + "\"}", owner);
-    line("user=owner from=127.0.0.1 action=keys/install about=- outcome=done status=200");
+    line(
+        "user=owner from=127.0.0.1 action=keys/install about="
+            + FINGERPRINT
+            + " outcome=done status=200");
     site.get("/api/v1/keys", owner);
     line("user=owner from=127.0.0.1 action=keys about=- outcome=done status=200");
     site.post("/api/v1/keys/" + KEY, "{}", owner);

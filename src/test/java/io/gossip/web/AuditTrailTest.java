@@ -79,7 +79,10 @@ class AuditTrailTest {
     site.post("/api/v1/keys/install", "{\"key\":\"" + KEY + "\"}", owner);
     site.post("/api/v1/leave", "{}", "content-type", JSON, "origin", "https://evil.example");
     List<String> all =
-        List.of("owner force-leave b done", "owner keys/install - done", "- leave - refused");
+        List.of(
+            "owner force-leave b done",
+            "owner keys/install sha256:e2ca30e0 done",
+            "- leave - refused");
     assertEquals(all, told(site.get("/api/v1/audit")));
     peer.stop();
     vertx.undeploy(store).await(20, TimeUnit.SECONDS);

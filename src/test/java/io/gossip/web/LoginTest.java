@@ -293,7 +293,7 @@ class LoginTest {
   void onWithoutUsersDoesNotStart() {
     assertRefused(
         "users must name a file of those who may log in when actions is on, was null", null);
-    assertRefused("users must name a file that can be read, was ", folder.resolve("none"));
+    assertRefused("users: cannot read ", folder.resolve("none"));
   }
 
   @Test

@@ -6,7 +6,9 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.gossip.bus.Addresses;
 import io.gossip.bus.Schemas;
+import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonObject;
 import java.nio.charset.StandardCharsets;
@@ -171,6 +173,21 @@ class RolesTest {
     ApiToken.revoke(file, "ci");
     assertProblem(401, refused, site.get("/api/v1/members", bearer));
     assertEquals(List.of("leave"), peer.commands());
+  }
+
+  @Test
+  void revokingOneReaderEndsOnlyItsStream() throws Exception {
+    String token = ApiToken.add(file, "tmp", "reader", 0, Clock.systemUTC());
+    Site site = new Site(vertx, options());
+    LiveStream revoked = site.stream("/api/v1/events", "authorization", "Bearer " + token);
+    LiveStream other = site.stream("/api/v1/events", as("rea"));
+    Future<Void> ended = revoked.response().end();
+    ApiToken.revoke(file, "tmp");
+    ended.await(20, TimeUnit.SECONDS);
+    LiveStream later = site.stream("/api/v1/events", as("ope"));
+    vertx.eventBus().publish(new Addresses("roles").foreign(), new JsonObject().put("count", 1));
+    assertEquals(1, other.next("foreign").data().getInteger("count"));
+    assertEquals(1, later.next("foreign").data().getInteger("count"));
   }
 
   @Test

@@ -23,6 +23,11 @@ public record TestCertificate(Path store, Path password, Path certificate, Path 
 
   /** Makes one; the files are called by the name. */
   public static TestCertificate in(Path folder, String name) throws Exception {
+    return in(folder, name, "+0d");
+  }
+
+  /** Makes one that is valid for 90 days from a start such as {@code -100d}. */
+  public static TestCertificate in(Path folder, String name, String start) throws Exception {
     Path store = folder.resolve(name + ".p12");
     Process keytool =
         new ProcessBuilder(
@@ -34,6 +39,8 @@ public record TestCertificate(Path store, Path password, Path certificate, Path 
                 "EC",
                 "-dname",
                 "CN=" + name,
+                "-startdate",
+                start,
                 "-ext",
                 "san=ip:127.0.0.1,dns:localhost",
                 "-storetype",

@@ -168,20 +168,21 @@ class TlsTest {
   @Test
   void aFileThatCannotServeFailsTheStartByItsOption() {
     String certificate = first.certificate().toString();
+    refused("tlsCertificate: - cannot be read", new WebOptions().setTlsCertificate("-"));
     refused(
-        "tlsCertificate must be a file that can be read", new WebOptions().setTlsCertificate("-"));
+        "tlsCertificate: " + certificate + " contains no PEM private key",
+        new WebOptions().setTlsCertificate(certificate));
     refused(
-        "tlsCertificate must hold a certificate", new WebOptions().setTlsCertificate(certificate));
+        "tlsKey: - cannot be read", new WebOptions().setTlsCertificate(certificate).setTlsKey("-"));
     refused(
-        "tlsKey must be a file", new WebOptions().setTlsCertificate(certificate).setTlsKey("-"));
-    refused(
-        "tlsCertificate must fit the private key in " + second.key(),
+        "tlsCertificate: " + certificate + " does not match the private key in " + second.key(),
         options(first).setTlsKey(second.key().toString()));
     refused(
-        "tlsPasswordFile is needed", new WebOptions().setTlsCertificate(first.store().toString()));
-    refused("tlsKey needs tlsCertificate", new WebOptions().setTlsKey("k"));
+        "tlsPasswordFile is required",
+        new WebOptions().setTlsCertificate(first.store().toString()));
+    refused("tlsKey requires tlsCertificate", new WebOptions().setTlsKey("k"));
     refused(
-        "tlsClientAuthorities must hold certificates",
+        "tlsClientAuthorities: " + first.key() + " contains no PEM certificate",
         options(first).setTlsClientAuthorities(first.key().toString()));
   }
 

@@ -13,6 +13,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
+import java.time.Clock;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -47,11 +48,34 @@ class UsersFileTest {
             "a".repeat(200) + ":" + HASH)) {
       String message = refusal("grace:" + HASH, line);
       assertTrue(message.startsWith("users: the file "), message);
-      assertTrue(message.endsWith("as gossip password prints them, line 2 is not"), message);
+      assertTrue(message.contains("NAME:HASH:ROLE, but line 2 is invalid"), message);
       assertFalse(message.contains("secret"), message);
     }
-    assertTrue(refusal("ada:" + HASH, "ada:" + HASH).endsWith("line 2 names ada again"));
-    assertTrue(refusal("# nobody").endsWith("must name at least one user"));
+  }
+
+  @Test
+  void appendedLineReplacesThePasswordAndKeepsTheRole() throws Exception {
+    String changed = PasswordHash.of("changed", 10_000);
+    Path file =
+        Files.write(folder.resolve("users"), List.of("ada:" + HASH + ":reader", "ada:" + changed));
+    assertEquals(
+        Map.of("ada", new UsersFile.Entry(changed, Role.READER)), new UsersFile(file).read());
+  }
+
+  @Test
+  void invalidLineDisablesOnlyItsOwnUser() throws Exception {
+    Path file =
+        Files.write(folder.resolve("users"), List.of("ada:" + HASH, "bob:" + HASH, "ada:typo"));
+    assertEquals(Set.of("bob"), new UsersFile(file).contents().users().keySet());
+  }
+
+  @Test
+  void tokenCanBeAddedAfterTheLastOneWasRevoked() throws Exception {
+    Path file = folder.resolve("users");
+    ApiToken.add(file, "ci", "reader", 0, Clock.systemUTC());
+    ApiToken.revoke(file, "ci");
+    ApiToken.add(file, "ci", "admin", 0, Clock.systemUTC());
+    assertEquals(List.of("admin"), ApiToken.list(file).stream().map(ApiToken::role).toList());
   }
 
   @Test
@@ -82,8 +106,8 @@ class UsersFileTest {
     assertEquals(Role.ADMIN, users.get("x").role());
     assertTrue(
         refusal("ada:" + HASH + ":root")
-            .endsWith("one of reader, operator, admin, line 1 has another"));
-    assertTrue(refusal("ada:" + HASH + ":admin:x").endsWith("line 1 is not"));
+            .endsWith("reader, operator, admin, but line 1 has an unknown role"));
+    assertTrue(refusal("ada:" + HASH + ":admin:x").contains("line 1 is invalid"));
   }
 
   @Test
@@ -105,7 +129,7 @@ class UsersFileTest {
     Path none = folder.resolve("none");
     String message =
         assertThrows(IllegalArgumentException.class, () -> new UsersFile(none).read()).getMessage();
-    assertTrue(message.startsWith("users must name a file that can be read, was " + none), message);
+    assertTrue(message.startsWith("users: cannot read " + none), message);
     assertTrue(refusal("#".repeat(1 << 21)).endsWith("must have at most 1048576 bytes"));
   }
 

@@ -1,23 +1,18 @@
 package io.gossip.cli.common;
 
-import java.io.ByteArrayInputStream;
+import io.gossip.bus.TextFile;
+import io.gossip.web.PemIdentity;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.security.GeneralSecurityException;
-import java.security.KeyFactory;
 import java.security.KeyStore;
-import java.security.PrivateKey;
 import java.security.cert.Certificate;
-import java.security.cert.CertificateFactory;
-import java.security.spec.InvalidKeySpecException;
-import java.security.spec.PKCS8EncodedKeySpec;
-import java.util.ArrayList;
-import java.util.Base64;
+import java.security.cert.CertificateExpiredException;
+import java.security.cert.CertificateNotYetValidException;
+import java.security.cert.X509Certificate;
 import java.util.List;
-import java.util.Optional;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import javax.net.ssl.KeyManager;
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
@@ -28,9 +23,6 @@ import org.jspecify.annotations.Nullable;
 
 /** How the commands speak TLS with an agent. The host's name is always checked. */
 final class WebTls {
-  private static final Pattern BLOCK =
-      Pattern.compile("-----BEGIN ([A-Z0-9 ]+)-----([^-]*)-----END \\1-----");
-
   private static final char[] NO_PASSWORD = new char[0];
 
   private final SSLSocketFactory sockets;
@@ -49,7 +41,7 @@ final class WebTls {
    */
   static WebTls of(@Nullable String authority, @Nullable String certificate, @Nullable String key) {
     if (certificate == null && key != null) {
-      throw new WrongUsage("--web-key needs --web-cert");
+      throw new WrongUsage("--web-key requires --web-cert");
     }
     try {
       SSLContext context = SSLContext.getInstance("TLS");
@@ -58,8 +50,11 @@ final class WebTls {
           authority == null ? null : trusted(authority),
           null);
       return new WebTls(context.getSocketFactory());
+    } catch (IllegalArgumentException e) {
+      throw new WrongUsage(String.valueOf(e.getMessage()));
     } catch (GeneralSecurityException | IOException e) {
-      throw new WrongUsage("--web-ca, --web-cert and --web-key cannot be used: " + e.getMessage());
+      throw new WrongUsage(
+          "cannot set up TLS from --web-ca, --web-cert and --web-key: " + e.getMessage());
     }
   }
 
@@ -69,7 +64,7 @@ final class WebTls {
 
   private static TrustManager[] trusted(String file) throws GeneralSecurityException, IOException {
     KeyStore store = empty();
-    List<Certificate> authorities = certificates("--web-ca", file);
+    List<X509Certificate> authorities = PemIdentity.certificates(source("--web-ca", file));
     for (int i = 0; i < authorities.size(); i++) {
       store.setCertificateEntry("ca" + i, authorities.get(i));
     }
@@ -82,9 +77,9 @@ final class WebTls {
   private static KeyManager[] own(String certificate, @Nullable String key)
       throws GeneralSecurityException, IOException {
     KeyStore store = empty();
-    Certificate[] chain = certificates("--web-cert", certificate).toArray(new Certificate[0]);
-    PrivateKey ours = key == null ? key("--web-cert", certificate) : key("--web-key", key);
-    store.setKeyEntry("own", ours, NO_PASSWORD, chain);
+    PemIdentity.Source chain = source("--web-cert", certificate);
+    PemIdentity own = PemIdentity.read(chain, key == null ? chain : source("--web-key", key));
+    store.setKeyEntry("own", own.key(), NO_PASSWORD, own.chain().toArray(new Certificate[0]));
     KeyManagerFactory factory =
         KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());
     factory.init(store, NO_PASSWORD);
@@ -97,58 +92,26 @@ final class WebTls {
     return store;
   }
 
-  private static List<Certificate> certificates(String flag, String file)
-      throws GeneralSecurityException {
-    CertificateFactory factory = CertificateFactory.getInstance("X.509");
-    List<Certificate> found = new ArrayList<>();
-    for (byte[] each : blocks(flag, file, "CERTIFICATE")) {
-      found.add(factory.generateCertificate(new ByteArrayInputStream(each)));
+  private static PemIdentity.Source source(String flag, String file) {
+    Path path = SettingText.file(file);
+    try {
+      return new PemIdentity.Source(
+          flag, file, Files.readString(path, StandardCharsets.ISO_8859_1));
+    } catch (IOException e) {
+      throw new WrongUsage(flag + ": " + file + " cannot be read: " + TextFile.reason(path, e));
     }
-    if (found.isEmpty()) {
-      throw new WrongUsage(flag + " must name a file with certificates as PEM, was " + file);
-    }
-    return found;
   }
 
-  private static PrivateKey key(String flag, String file) throws GeneralSecurityException {
-    List<byte[]> keys = blocks(flag, file, "PRIVATE KEY");
-    for (String algorithm : List.of("RSA", "EC", "EdDSA")) {
-      Optional<PrivateKey> key = keys.size() == 1 ? key(algorithm, keys.get(0)) : Optional.empty();
-      if (key.isPresent()) {
-        return key.get();
+  /** Why a handshake failed. The JDK mentions validity dates only in a nested cause. */
+  static String reason(Throwable failure) {
+    for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
+      if (cause instanceof CertificateExpiredException) {
+        return "its certificate has expired, " + cause.getMessage();
+      }
+      if (cause instanceof CertificateNotYetValidException) {
+        return "its certificate is not yet valid, " + cause.getMessage();
       }
     }
-    throw new WrongUsage(
-        flag
-            + " must name a file with one private key as PKCS#8 without a password, was "
-            + file
-            + " (openssl pkcs8 -topk8 -nocrypt makes one)");
-  }
-
-  /** Empty if it is a key of another kind. */
-  private static Optional<PrivateKey> key(String algorithm, byte[] encoded)
-      throws GeneralSecurityException {
-    try {
-      return Optional.of(
-          KeyFactory.getInstance(algorithm).generatePrivate(new PKCS8EncodedKeySpec(encoded)));
-    } catch (InvalidKeySpecException e) {
-      return Optional.empty();
-    }
-  }
-
-  /** The blocks of this name; others, and the text between them, are passed over. */
-  private static List<byte[]> blocks(String flag, String file, String name) {
-    List<byte[]> found = new ArrayList<>();
-    try {
-      String text = Files.readString(SettingText.file(file), StandardCharsets.ISO_8859_1);
-      for (Matcher each = BLOCK.matcher(text); each.find(); ) {
-        if (each.group(1).equals(name)) {
-          found.add(Base64.getMimeDecoder().decode(each.group(2)));
-        }
-      }
-      return found;
-    } catch (IOException | IllegalArgumentException e) {
-      throw new WrongUsage(flag + " must name a file that can be read, was " + file);
-    }
+    return String.valueOf(failure.getMessage());
   }
 }
