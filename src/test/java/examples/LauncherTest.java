@@ -120,6 +120,6 @@ class LauncherTest {
     JsonObject odd = new JsonObject().put("name", "solo").put("port", 70_000);
     Exception refused =
         assertThrows(Exception.class, () -> launch("io.gossip.node.GossipVerticle", odd));
-    assertTrue(refused.getMessage().contains("port must lie between"), refused.getMessage());
+    assertTrue(refused.getMessage().contains("port must be between"), refused.getMessage());
   }
 }

@@ -56,7 +56,7 @@ public final class AgentBench implements AutoCloseable {
       OptionalLong joined = observer.agreedAt(1, number + 1, began + JOIN.toNanos());
       ProcessCost cost = new ProcessCost(child.pid());
       if (joined.isEmpty()) {
-        throw new IllegalStateException(name + " has not joined in " + JOIN.toSeconds() + " s");
+        throw new IllegalStateException(name + " did not join within " + JOIN.toSeconds() + " s");
       }
       report.field(name + "_joined_ms").addMillis(joined.getAsLong() - began);
       report.field(name + "_cpu_until_joined_ms").add((double) cost.cpuMillis());
@@ -106,7 +106,7 @@ public final class AgentBench implements AutoCloseable {
       try {
         observer.close();
       } catch (Exception e) { // Vert.x throws the cause as it is, checked or not.
-        progress.accept("not closed in good order: " + e);
+        progress.accept("shutdown failed: " + e);
       }
     }
   }
@@ -150,7 +150,7 @@ public final class AgentBench implements AutoCloseable {
       way.warmUp();
     }
     for (int i = 1; i <= agents; i++) {
-      progress.accept("start " + i + " of " + agents + " of each");
+      progress.accept("start " + i + " of " + agents + " for each variant");
       for (Way way : ways) {
         way.start(i, report);
       }
@@ -158,7 +158,7 @@ public final class AgentBench implements AutoCloseable {
     for (Way way : ways) {
       way.observer.close();
     }
-    progress.accept("measuring begins in " + settle.toSeconds() + " s");
+    progress.accept("measurement starts in " + settle.toSeconds() + " s");
     BenchGroup.settle(settle);
     for (Way way : ways) {
       way.begin();

@@ -50,7 +50,8 @@ public final class AgentsIdleBench {
       seed = seed == null ? agent.address() : seed;
       costs.add(new ProcessCost(agent.pid()));
     }
-    progress.accept(agents + " agents run; measuring begins in " + settle.toSeconds() + " s");
+    progress.accept(
+        agents + " agents are running; measurement starts in " + settle.toSeconds() + " s");
     children.mustRunFor(settle);
     return measure(costs);
   }

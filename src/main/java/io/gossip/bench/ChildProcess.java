@@ -44,7 +44,7 @@ final class ChildProcess {
     try {
       address.get(patience.toMillis(), TimeUnit.MILLISECONDS);
     } catch (ExecutionException | TimeoutException e) {
-      throw new IllegalStateException("a child did not start: " + lastLine, e);
+      throw new IllegalStateException("a child process failed to start: " + lastLine, e);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw new IllegalStateException("interrupted", e);
@@ -84,7 +84,7 @@ final class ChildProcess {
             .redirectOutput(ProcessBuilder.Redirect.DISCARD)
             .start();
     if (!kill.waitFor(SIGNAL_SECONDS, TimeUnit.SECONDS) || kill.exitValue() != 0) {
-      throw new IOException("SIG" + name + " could not be sent to the child " + process.pid());
+      throw new IOException("cannot send SIG" + name + " to child process " + process.pid());
     }
   }
 

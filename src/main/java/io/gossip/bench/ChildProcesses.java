@@ -81,7 +81,7 @@ public final class ChildProcesses implements AutoCloseable {
     }
     try {
       CompletableFuture.anyOf(ends).get(time.toMillis(), TimeUnit.MILLISECONDS);
-      throw new IllegalStateException("a child ended while it was measured");
+      throw new IllegalStateException("a child process exited during the measurement");
     } catch (TimeoutException e) {
       // All run still, as they should.
     } catch (ExecutionException e) {

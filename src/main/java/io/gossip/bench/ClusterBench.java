@@ -72,7 +72,7 @@ public final class ClusterBench {
         problem = said.startsWith(PROBLEM) ? said.substring(PROBLEM.length()) : problem;
       }
       if (found == null) {
-        throw new IOException("the nodes with " + manager + " did not come to an end: " + problem);
+        throw new IOException("the benchmark with " + manager + " did not finish: " + problem);
       }
       return new JsonObject(found);
     } finally {

@@ -62,6 +62,10 @@ public interface ClusterKind {
       there.append(", ").append(kind.name());
     }
     throw new IllegalArgumentException(
-        "--managers must be of those on the class path, " + there + ", was \"" + name + "\"");
+        "--managers must list only cluster managers on the class path, "
+            + there
+            + ", was \""
+            + name
+            + "\"");
   }
 }

@@ -20,6 +20,10 @@ public final class PeerKinds {
       there.append(", ").append(kind.name());
     }
     throw new IllegalArgumentException(
-        "--peer must be one of those on the class path, " + there + ", was \"" + name + "\"");
+        "--peer must be one of the implementations on the class path, "
+            + there
+            + ", was \""
+            + name
+            + "\"");
   }
 }

@@ -35,7 +35,7 @@ final class ProcessCost {
   long rssKb() throws IOException {
     Matcher rss = RSS.matcher(Files.readString(proc("status")));
     if (!rss.find()) {
-      throw new IOException("no VmRSS of process " + pid);
+      throw new IOException("cannot read VmRSS of process " + pid);
     }
     return Long.parseLong(rss.group(1));
   }
@@ -54,7 +54,7 @@ final class ProcessCost {
       used += Long.parseLong(line.group(1));
     }
     if (used == 0) {
-      throw new IOException("jcmd shows no heap of process " + pid);
+      throw new IOException("jcmd reported no heap size for process " + pid);
     }
     return used;
   }
@@ -62,7 +62,7 @@ final class ProcessCost {
   private String jcmd(String command) throws IOException {
     Path jcmd = Path.of(System.getProperty("java.home"), "bin", "jcmd");
     if (!Files.isExecutable(jcmd)) {
-      throw new IOException("the heap cannot be measured: no jcmd, this Java is not a JDK");
+      throw new IOException("cannot measure the heap: jcmd was not found; use a JDK");
     }
     Process process =
         new ProcessBuilder(jcmd.toString(), Long.toString(pid), command)

@@ -72,7 +72,9 @@ final class SerfAgents implements AutoCloseable {
         .findFirst()
         .map(Path::toString)
         .orElseThrow(
-            () -> new IllegalStateException("Serf is missing; install it: apt-get install serf"));
+            () ->
+                new IllegalStateException(
+                    "Serf was not found; install it with apt-get install serf"));
   }
 
   static int freePort() throws IOException {

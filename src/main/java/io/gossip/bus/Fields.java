@@ -24,7 +24,10 @@ final class Fields {
     Set<String> unknown = new TreeSet<>(fields.json.fieldNames());
     unknown.removeAll(Set.of(known));
     if (!unknown.isEmpty()) {
-      throw bad(unknown.iterator().next() + " is no field of this request; it has " + said(known));
+      throw bad(
+          unknown.iterator().next()
+              + " is not a field of this request; valid fields: "
+              + said(known));
     }
     return fields;
   }
@@ -41,7 +44,7 @@ final class Fields {
     if (value instanceof JsonObject json) {
       return json;
     }
-    throw bad("a JSON object is needed, was " + shown(value));
+    throw bad("expected a JSON object, was " + shown(value));
   }
 
   /** A refusal; whatever was sent, the message stays short. */
@@ -63,7 +66,7 @@ final class Fields {
   }
 
   String text(String field) {
-    return need(String.class, field, "a text");
+    return need(String.class, field, "a string");
   }
 
   long number(String field) {
@@ -107,7 +110,7 @@ final class Fields {
     Map<String, String> texts = new TreeMap<>();
     for (Map.Entry<String, Object> entry : object(field)) {
       if (!(entry.getValue() instanceof String value)) {
-        throw wrong(field + "." + entry.getKey(), "a text", entry.getValue());
+        throw wrong(field + "." + entry.getKey(), "a string", entry.getValue());
       }
       texts.put(entry.getKey(), value);
     }
@@ -154,7 +157,7 @@ final class Fields {
     }
     long value = number(field);
     if (value < min || value > max) {
-      String range = max == Long.MAX_VALUE ? min + " or more" : "between " + min + " and " + max;
+      String range = max == Long.MAX_VALUE ? "at least " + min : "between " + min + " and " + max;
       throw wrong(field, range, value);
     }
     return value;

@@ -61,10 +61,10 @@ public final class JsonText {
   /** A value for a message: short ones as they are, others by their kind. */
   public static String described(Object value) {
     if (value instanceof String text) {
-      return text.length() > LONGEST_SHOWN ? "a long text" : "the text \"" + text + "\"";
+      return text.length() > LONGEST_SHOWN ? "a long string" : "the string \"" + text + "\"";
     }
     return value instanceof JsonArray
-        ? "a list"
+        ? "an array"
         : value instanceof JsonObject ? "an object" : String.valueOf(value);
   }
 
@@ -86,7 +86,7 @@ public final class JsonText {
     Object value = read(text);
     if (overflows(value)) {
       throw new IllegalArgumentException(
-          "a number with a fraction or an exponent must lie between -1.79e308 and 1.79e308");
+          "a number with a fraction or an exponent must be between -1.79e308 and 1.79e308");
     }
     if (type.isInstance(value)) {
       return type.cast(value);
@@ -110,17 +110,17 @@ public final class JsonText {
 
   private static String problem(DecodeException failure) {
     if (!(failure.getCause() instanceof JsonProcessingException cause)) {
-      return "something follows the end of the JSON";
+      return "unexpected content after the JSON value";
     }
     String message = SOURCE.matcher(cause.getOriginalMessage()).replaceFirst("");
     Matcher twice = TWICE.matcher(message);
     if (twice.matches()) {
-      message = "\"" + twice.group(1) + "\" stands twice";
+      message = "duplicate field \"" + twice.group(1) + "\"";
     }
     // Jackson names its own switches, which nobody can set here.
-    message = message.replaceFirst(": enable `.*", " is no value of JSON");
+    message = message.replaceFirst(": enable `.*", " is not a valid JSON value");
     message = message.replaceFirst(", from `StreamReadConstraints[^`]*`", "");
-    message = TOKEN.matcher(message).replaceFirst("a text without quotes; ");
+    message = TOKEN.matcher(message).replaceFirst("unquoted string; ");
     JsonLocation place = cause.getLocation();
     return place == null
         ? message

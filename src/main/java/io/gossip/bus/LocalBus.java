@@ -107,10 +107,11 @@ public final class LocalBus {
   private static ReplyException explained(String address, Throwable problem) {
     if (problem instanceof ReplyException failure) {
       if (failure.failureType() == ReplyFailure.NO_HANDLERS) {
-        return FailureCode.NOT_STARTED.failure("nobody serves " + address + " in this Vert.x");
+        return FailureCode.NOT_STARTED.failure(
+            "no handler is registered for " + address + " in this Vert.x instance");
       }
       if (failure.failureType() == ReplyFailure.TIMEOUT) {
-        return FailureCode.NO_ANSWER.failure("no answer from " + address + " in time");
+        return FailureCode.NO_ANSWER.failure("timed out waiting for a reply from " + address);
       }
     }
     return FailureCode.of(problem);

@@ -46,7 +46,7 @@ public final class OptionRule {
       if (!known.containsKey(key)) {
         // Its value is not shown: a misspelt field may hold a key.
         throw new IllegalArgumentException(
-            key + " is no option" + DidYouMean.hint(key, known.keySet()));
+            key + " is not a known option" + DidYouMean.hint(key, known.keySet()));
       }
       String type = value == null ? "" : mismatch(known.get(key), value);
       if (!type.isEmpty()) {
@@ -73,7 +73,7 @@ public final class OptionRule {
     for (String key : given.fieldNames()) {
       Object value = given.getValue(key);
       if (value != null && !same(value, understood.getValue(key))) {
-        throw broken(key, "be an option and have its type", value);
+        throw broken(key, "be a known option with a value of the correct type", value);
       }
     }
   }
@@ -99,7 +99,7 @@ public final class OptionRule {
   /** A number within two bounds, both allowed. */
   public static int range(String field, int value, int min, int max) {
     if (value < min || value > max) {
-      throw broken(field, "lie between " + min + " and " + max, value);
+      throw broken(field, "be between " + min + " and " + max, value);
     }
     return value;
   }
@@ -135,7 +135,7 @@ public final class OptionRule {
     try {
       int bytes = Base64.getDecoder().decode(text).length;
       if (bytes == 16 || bytes == 24 || bytes == 32) {
-        return "(a text of " + text.length() + " characters)";
+        return "(a string of " + text.length() + " characters)";
       }
     } catch (IllegalArgumentException e) {
       // No base64, and so no key.
@@ -158,7 +158,7 @@ public final class OptionRule {
   /** What a value of this type is, if this one is none; empty if it fits. */
   private static String mismatch(Type type, Object value) {
     if (type == String.class) {
-      return value instanceof String ? "" : "a text";
+      return value instanceof String ? "" : "a string";
     }
     if (type == boolean.class || type == Boolean.class) {
       return value instanceof Boolean ? "" : "true or false";
@@ -170,12 +170,12 @@ public final class OptionRule {
       return whole(value, Long.MAX_VALUE) ? "" : "a whole number";
     }
     if (type.getTypeName().equals("java.util.List<java.lang.String>")) {
-      return value instanceof JsonArray list && texts(list.stream()) ? "" : "a list of texts";
+      return value instanceof JsonArray list && texts(list.stream()) ? "" : "an array of strings";
     }
     if (type.getTypeName().equals("java.util.Map<java.lang.String, java.lang.String>")) {
       return value instanceof JsonObject map && texts(map.stream().map(Map.Entry::getValue))
           ? ""
-          : "an object of texts";
+          : "an object with string values";
     }
     return "";
   }

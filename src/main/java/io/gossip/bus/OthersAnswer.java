@@ -26,19 +26,19 @@ public record OthersAnswer(String name, Map<String, Testimony> answers, List<Str
     List<String> told = new ArrayList<>();
     answers.forEach((from, testimony) -> told.add(sentence(from, testimony)));
     if (!silent.isEmpty()) {
-      told.add(AttemptWords.names(silent) + " did not answer.");
+      told.add(AttemptWords.names(silent) + " did not respond.");
     }
-    return told.isEmpty() ? List.of("There is no other member to ask.") : told;
+    return told.isEmpty() ? List.of("There are no other members to query.") : told;
   }
 
   private static String sentence(String from, Testimony testimony) {
     String sees =
         switch (testimony.state()) {
-          case ALIVE -> " sees it alive";
-          case SUSPECT -> " suspects it";
-          case LEAVING -> " sees it leaving";
-          case LEFT -> " knows that it left";
-          case DEAD -> " holds it for failed";
+          case ALIVE -> " has seen it as alive";
+          case SUSPECT -> " has seen it as suspect";
+          case LEAVING -> " has seen it as leaving";
+          case LEFT -> " has seen it as left";
+          case DEAD -> " has seen it as failed";
         };
     String attempts = AttemptWords.of(testimony.evidence().attempts());
     return from
@@ -47,7 +47,7 @@ public record OthersAnswer(String name, Map<String, Testimony> answers, List<Str
         + Story.moment(testimony.since())
         + " UTC by its own clock"
         + (testimony.reason().isEmpty() ? "" : ": " + testimony.reason())
-        + (attempts.isEmpty() ? "." : ". It tried: " + attempts + ".");
+        + (attempts.isEmpty() ? "." : ". Probes: " + attempts + ".");
   }
 
   /** As {@code schema/why-others.json} has it. */

@@ -48,7 +48,7 @@ public final class Requests {
     JsonArray addresses = Fields.ofRequest(body, "addresses").array("addresses");
     if (addresses.isEmpty() || addresses.size() > MAX_ADDRESSES) {
       throw Fields.bad(
-          "addresses must name 1 to " + MAX_ADDRESSES + " addresses, named " + addresses.size());
+          "addresses must contain 1 to " + MAX_ADDRESSES + " entries, had " + addresses.size());
     }
     List<HostAndPort> parsed = new ArrayList<>();
     for (int i = 0; i < addresses.size(); i++) {
@@ -61,7 +61,7 @@ public final class Requests {
   public static Map<String, String> tags(Object body) {
     Map<String, String> tags = Fields.ofRequest(body, "tags").texts("tags");
     if (tags.containsKey("")) {
-      throw Fields.bad("tags must not have an empty name, was " + Fields.shown(tags));
+      throw Fields.bad("tags must not contain an empty name, was " + Fields.shown(tags));
     }
     return tags;
   }

@@ -66,21 +66,18 @@ public final class StateRequests {
 
   private static Bytes value(JsonObject body) {
     if (body == null || !body.containsKey("value")) {
-      throw Fields.bad("value must be any JSON value, was left out");
+      throw Fields.bad("value is required and can be any JSON value");
     }
     Bytes value;
     try {
       value = StateJson.bytes(body.getValue("value"));
     } catch (EncodeException e) {
-      throw Fields.bad("value must be any JSON value: " + e.getMessage());
+      throw Fields.bad("value must be valid JSON: " + e.getMessage());
     }
     int depth = StateJson.depth(value);
     if (depth > StateJson.MAX_DEPTH) {
       throw Fields.bad(
-          "value must have at most "
-              + StateJson.MAX_DEPTH
-              + " levels of arrays and objects, has "
-              + depth);
+          "value must be nested at most " + StateJson.MAX_DEPTH + " levels deep, was " + depth);
     }
     return value;
   }
@@ -90,11 +87,13 @@ public final class StateRequests {
     String key = key(fields);
     if (key.startsWith(StateEntry.RESERVED)) {
       throw Fields.wrong(
-          "key", "another: " + StateEntry.RESERVED + " begins keys of the peer", key);
+          "key", "outside the prefix " + StateEntry.RESERVED + " (reserved for the peer)", key);
     }
     if (StateEntry.ofCluster(key)) {
       throw Fields.wrong(
-          "key", "another: " + StateEntry.CLUSTER + " begins keys of the cluster manager", key);
+          "key",
+          "outside the prefix " + StateEntry.CLUSTER + " (reserved for the cluster manager)",
+          key);
     }
     return key;
   }

@@ -78,7 +78,7 @@ public final class TalkRequests {
     KeysRequest.Operation operation = KeysRequest.Operation.valueOf(op.toUpperCase(Locale.ROOT));
     if (operation == KeysRequest.Operation.LIST) {
       if (fields.has("key")) {
-        throw Fields.bad("key must be left out of a listing");
+        throw Fields.bad("key must be omitted when op is list");
       }
       return new KeysRequest(operation, Bytes.EMPTY);
     }
@@ -115,11 +115,12 @@ public final class TalkRequests {
   public static MessageRequest message(Object body) {
     Fields fields = Fields.ofRequest(body, "payload", "to", "channel");
     if (fields.has("to") && fields.has("channel")) {
-      throw Fields.bad("channel must be left out when to is given");
+      throw Fields.bad("channel must be omitted when to is set");
     }
     Bytes payload = fields.base64("payload");
     if (ClusterMessage.is(payload)) {
-      throw Fields.bad("payload must not begin as messages of cluster managers do");
+      throw Fields.bad(
+          "payload must not start with the prefix reserved for cluster manager messages");
     }
     return new MessageRequest(
         payload,
@@ -138,7 +139,7 @@ public final class TalkRequests {
             }
           } catch (PatternSyntaxException e) {
             throw Fields.wrong(
-                "tags." + tag, "a regular expression of Go: " + e.getDescription(), expression);
+                "tags." + tag, "a valid Go regular expression: " + e.getDescription(), expression);
           }
         });
     return byTag;
@@ -146,13 +147,14 @@ public final class TalkRequests {
 
   private static List<String> nodes(JsonArray names) {
     if (names.isEmpty() || names.size() > MAX_NODES) {
-      throw Fields.bad("nodes must name 1 to " + MAX_NODES + " members, named " + names.size());
+      throw Fields.bad(
+          "nodes must contain 1 to " + MAX_NODES + " member names, had " + names.size());
     }
     List<String> nodes = new ArrayList<>();
     for (int i = 0; i < names.size(); i++) {
       String field = "nodes[" + i + "]";
       if (!(names.getValue(i) instanceof String name)) {
-        throw Fields.wrong(field, "a text", names.getValue(i));
+        throw Fields.wrong(field, "a string", names.getValue(i));
       }
       nodes.add(Requests.name(field, name));
     }

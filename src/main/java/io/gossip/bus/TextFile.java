@@ -46,7 +46,7 @@ public final class TextFile {
     try (InputStream in = Files.newInputStream(file)) {
       byte[] bytes = in.readNBytes(MAX_BYTES + 1);
       if (bytes.length > MAX_BYTES) {
-        throw new IllegalArgumentException("has more than " + MAX_BYTES + " bytes");
+        throw new IllegalArgumentException("is larger than " + MAX_BYTES + " bytes");
       }
       return decode(bytes);
     } catch (IOException e) {
@@ -70,7 +70,7 @@ public final class TextFile {
     if (result.isError()) {
       throw new IllegalArgumentException(
           String.format(
-              "is no UTF-8: %s is the byte 0x%02X; save it as UTF-8",
+              "is not valid UTF-8: %s has the byte 0x%02X; save the file as UTF-8",
               place(text), bytes[in.position()]));
     }
     return !text.isEmpty() && text.charAt(0) == MARK ? text.substring(1) : text;
@@ -189,13 +189,13 @@ public final class TextFile {
   /** Why a file cannot be read or written, without names of Java's classes. */
   public static String reason(Path file, IOException problem) {
     if (problem instanceof NoSuchFileException) {
-      return "there is no such file";
+      return "no such file";
     }
     if (problem instanceof AccessDeniedException) {
       return "permission denied";
     }
     if (Files.isDirectory(file)) {
-      return "it is a folder";
+      return "it is a directory";
     }
     String message = problem.getMessage();
     return message == null ? problem.toString() : message;

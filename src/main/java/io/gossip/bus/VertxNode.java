@@ -28,7 +28,7 @@ public record VertxNode(String run, String host, int port, @Nullable JsonObject 
 
   public VertxNode {
     if (port < 1 || port > 65_535) {
-      throw new IllegalArgumentException("port must lie between 1 and 65535, was " + port);
+      throw new IllegalArgumentException("port must be between 1 and 65535, was " + port);
     }
   }
 

@@ -72,7 +72,7 @@ public record Vote(
   /** Who votes, who leads, and since when. */
   String sentence(String member) {
     List<String> others = voters.stream().filter(name -> !name.equals(member)).toList();
-    return "It has voted about maps, locks and counters since "
+    return "It has been a Raft voter for maps, locks and counters since "
         + Story.moment(since)
         + " UTC"
         + (others.isEmpty() ? "" : ", with " + AttemptWords.names(others))
@@ -87,7 +87,7 @@ public record Vote(
       return "there is no leader";
     }
     return (leader.equals(member) ? "it" : leader)
-        + " has led since "
+        + " has been the leader since "
         + Story.moment(leaderSince)
         + " UTC, term "
         + term;
@@ -95,9 +95,9 @@ public record Vote(
 
   private String absence(String member) {
     if (2 * missing.size() >= voters.size()) {
-      return " Nobody can decide now: " + AttemptWords.names(missing) + " cannot be asked.";
+      return " The quorum is lost: " + AttemptWords.names(missing) + " cannot be reached.";
     }
-    return missing.contains(member) ? " The others decide without it." : "";
+    return missing.contains(member) ? " The other voters have a quorum without it." : "";
   }
 
   private static List<String> names(Fields fields, String field) {

@@ -308,7 +308,7 @@ final class BusGossipClient implements GossipClient {
 
   /** An argument that must be there; its name stands in the exception otherwise. */
   static <T> T given(String name, T argument) {
-    return Objects.requireNonNull(argument, () -> name + " must be given");
+    return Objects.requireNonNull(argument, () -> name + " must not be null");
   }
 
   private Future<JsonObject> ask(String address) {

@@ -63,7 +63,9 @@ public interface GossipClient {
                     .filter(Member::self)
                     .findFirst()
                     .orElseThrow(
-                        () -> FailureCode.NOT_STARTED.failure("the peer does not list itself")));
+                        () ->
+                            FailureCode.NOT_STARTED.failure(
+                                "the peer is not in its own member list")));
   }
 
   /** All members that are there, kept up to date. */
@@ -76,8 +78,8 @@ public interface GossipClient {
    * "web")}.
    */
   default LiveGroup group(String tag, String value) {
-    Objects.requireNonNull(tag, "tag must be given");
-    Objects.requireNonNull(value, "value must be given");
+    Objects.requireNonNull(tag, "tag must not be null");
+    Objects.requireNonNull(value, "value must not be null");
     return new LiveGroup(this, member -> value.equals(member.tags().get(tag)));
   }
 
@@ -89,7 +91,8 @@ public interface GossipClient {
    * @param task its name, 1 to 240 bytes
    */
   default Leadership leader(String task) {
-    throw new UnsupportedOperationException("this client leads nothing, nor " + task);
+    throw new UnsupportedOperationException(
+        "this client does not support leader election; cannot lead " + task);
   }
 
   /** Hears each change of the peer's view from now on. See {@link #follow} to miss none. */
@@ -334,10 +337,10 @@ public interface GossipClient {
   Future<WatchesAnswer> watches(String member);
 
   private static Bytes bytes(Buffer payload) {
-    return Bytes.wrap(Objects.requireNonNull(payload, "payload must be given").getBytes());
+    return Bytes.wrap(Objects.requireNonNull(payload, "payload must not be null").getBytes());
   }
 
   private static Bytes bytes(JsonObject payload) {
-    return bytes(Objects.requireNonNull(payload, "payload must be given").toBuffer());
+    return bytes(Objects.requireNonNull(payload, "payload must not be null").toBuffer());
   }
 }

@@ -118,7 +118,7 @@ final class ObservedRemoveSet {
     counters.fieldNames().forEach(peer -> known.put(peer, counters.getLong(peer)));
     ObservedRemoveSet set = new ObservedRemoveSet(elements, known);
     if (!set.plausible(now)) {
-      throw new IllegalArgumentException("no honest clock counts so: " + set);
+      throw new IllegalArgumentException("implausible counters in set: " + set);
     }
     return set;
   }

@@ -112,7 +112,7 @@ public final class Register {
     }
     Write write = new Write(json.getValue("value"), time(peer, json), seen);
     if (!write.plausible(now)) {
-      throw new IllegalArgumentException("no honest clock says so: " + write);
+      throw new IllegalArgumentException("implausible timestamp in register write: " + write);
     }
     return write;
   }

@@ -115,7 +115,7 @@ public record Evidence(
           return way;
         }
       }
-      throw new IllegalArgumentException("no such way: " + text);
+      throw new IllegalArgumentException("unknown probe method: " + text);
     }
   }
 
@@ -153,7 +153,7 @@ public record Evidence(
           return outcome;
         }
       }
-      throw new IllegalArgumentException("no such outcome: " + text);
+      throw new IllegalArgumentException("unknown probe outcome: " + text);
     }
   }
 }

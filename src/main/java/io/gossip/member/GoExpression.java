@@ -117,7 +117,7 @@ public final class GoExpression {
       at++; // lazy or not, it matches the same values
     }
     if (at < in.length() && ("*+?".indexOf(in.charAt(at)) >= 0 || looking(REPEAT) != null)) {
-      throw refusal("repeated twice");
+      throw refusal("nested repetition operator");
     }
     // Java tries to go on after an empty round, and then to do without it.
     int ways = once.empty() ? once.ways() + 1 : once.ways();
@@ -141,7 +141,7 @@ public final class GoExpression {
     int least = count(counts.group(1));
     boolean bounded = counts.group(3) != null && !counts.group(3).isEmpty();
     if (once.empty() || (bounded && count(counts.group(3)) < least)) {
-      throw refusal("repetition of nothing");
+      throw refusal("invalid repetition");
     }
     at += counts.group().length();
     return least == 0;
@@ -149,7 +149,7 @@ public final class GoExpression {
 
   private int count(String digits) {
     if (digits.length() > 4 || Integer.parseInt(digits) > MAX_REPEAT) {
-      throw refusal("too many repetitions");
+      throw refusal("repeat count too large");
     }
     return Integer.parseInt(digits);
   }
@@ -186,7 +186,7 @@ public final class GoExpression {
       out.append("(?:");
     }
     if (++depth > MAX_DEPTH) {
-      throw refusal("too deep");
+      throw refusal("groups nested too deeply");
     }
     Shape inside = alternatives();
     if (!copied(')')) {
@@ -245,14 +245,14 @@ public final class GoExpression {
   private String posixName(String name) {
     String known = name.equals("word") ? "IsWord" : POSIX_NAMES.get(name);
     if (known == null) {
-      throw refusal("unknown class");
+      throw refusal("unknown character class");
     }
     return known;
   }
 
   private Shape escape(boolean inClass) {
     if (at == in.length()) {
-      throw refusal("ends in \\");
+      throw refusal("trailing backslash");
     }
     char c = in.charAt(at);
     if (c == 'x' || c == 'p' || c == 'P') {
@@ -270,7 +270,7 @@ public final class GoExpression {
     }
     boolean punctuation = c < 128 && !Character.isLetterOrDigit(c);
     if (!punctuation && "aftnrvdDwWsS".indexOf(c) < 0) {
-      throw refusal("unknown escape");
+      throw refusal("unknown escape sequence");
     }
     return switch (c) {
       case 'v' -> emit("\\x0B", Shape.CHARACTER);
@@ -282,7 +282,7 @@ public final class GoExpression {
 
   private Shape codedCharacter(@Nullable MatchResult code, boolean hex) {
     if (code == null) {
-      throw refusal("unknown escape");
+      throw refusal("unknown escape sequence");
     }
     at += code.group().length();
     if (hex) {
@@ -328,7 +328,7 @@ public final class GoExpression {
 
   private Shape shape(boolean empty, int ways) {
     if (ways > MAX_EMPTY_WAYS) {
-      throw refusal("empty in too many ways");
+      throw refusal("too many ways to match the empty string");
     }
     return new Shape(empty, ways);
   }

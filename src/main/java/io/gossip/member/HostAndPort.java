@@ -42,7 +42,7 @@ public record HostAndPort(String host, int port) {
     int scheme = trimmed.indexOf("://");
     if (scheme >= 0) {
       throw new IllegalArgumentException(
-          "leave out " + trimmed.substring(0, scheme + 3) + " in \"" + shown(text) + "\"");
+          "remove " + trimmed.substring(0, scheme + 3) + " from \"" + shown(text) + "\"");
     }
     int bracket = trimmed.lastIndexOf(']');
     int colon = trimmed.lastIndexOf(':');
@@ -53,11 +53,11 @@ public record HostAndPort(String host, int port) {
       host = host.substring(1, host.length() - 1);
       if (host.indexOf(':') < 0) {
         throw new IllegalArgumentException(
-            "no IPv6 address in the brackets of \"" + shown(text) + "\"");
+            "invalid IPv6 address in brackets in \"" + shown(text) + "\"");
       }
     }
     if (host.isEmpty()) {
-      throw new IllegalArgumentException("no host in \"" + shown(text) + "\"");
+      throw new IllegalArgumentException("missing host in \"" + shown(text) + "\"");
     }
     requireHost(host, text);
     return new HostAndPort(host, hasPort ? port(text, trimmed.substring(colon + 1)) : defaultPort);
@@ -70,7 +70,7 @@ public record HostAndPort(String host, int port) {
   public static HostAndPort parseMember(String text, int defaultPort) {
     int slash = text.indexOf("://") < 0 ? text.indexOf('/') : -1;
     if (slash == 0 || (slash > 0 && slash == text.trim().length() - 1)) {
-      throw new IllegalArgumentException("no NAME/HOST:PORT in \"" + shown(text) + "\"");
+      throw new IllegalArgumentException("expected NAME/HOST:PORT, was \"" + shown(text) + "\"");
     }
     return parse(text.substring(slash + 1), defaultPort);
   }
@@ -88,7 +88,7 @@ public record HostAndPort(String host, int port) {
 
   public HostAndPort {
     if (port < 0 || port > MAX_PORT) {
-      throw new IllegalArgumentException("no port between 0 and 65535 given for " + host);
+      throw new IllegalArgumentException("a port between 0 and 65535 is required for " + host);
     }
   }
 
@@ -111,14 +111,13 @@ public record HostAndPort(String host, int port) {
   private static void requireHost(String host, String text) {
     if (host.indexOf(':') >= 0) {
       if (!ipv6(host)) {
-        throw new IllegalArgumentException("no host or IPv6 address in \"" + shown(text) + "\"");
+        throw new IllegalArgumentException(
+            "invalid host name or IPv6 address in \"" + shown(text) + "\"");
       }
     } else if (!ipv4(host)) {
       if (NUMBERS.matcher(host).matches()) {
         throw new IllegalArgumentException(
-            "a number is no host, an IPv4 address has four of 0 to 255, in \""
-                + shown(text)
-                + "\"");
+            "an IPv4 address must have four numbers from 0 to 255, was \"" + shown(text) + "\"");
       }
       requireName(host, text);
     }
@@ -132,14 +131,16 @@ public record HostAndPort(String host, int port) {
         boolean last = i == host.length() && begin == i && i > 0;
         if ((i == begin && !last) || i - begin > MAX_LABEL || host.length() > MAX_HOST) {
           throw new IllegalArgumentException(
-              "a host's name has parts of 1 to 63 characters between dots, was \""
+              "each label of a host name must have 1 to 63 characters, was \""
                   + shown(text)
                   + "\"");
         }
         begin = i + 1;
       } else if (!Character.isLetterOrDigit(c) && c != '_' && (c != '-' || i == begin)) {
         throw new IllegalArgumentException(
-            "a host's name has letters, digits, dots, - and _ only, was \"" + shown(text) + "\"");
+            "a host name must contain only letters, digits, dots, - and _, was \""
+                + shown(text)
+                + "\"");
       }
     }
   }
@@ -177,7 +178,8 @@ public record HostAndPort(String host, int port) {
   private static int port(String text, String digits) {
     int port = PORT.matcher(digits).matches() ? Integer.parseInt(digits) : -1;
     if (port < 0 || port > MAX_PORT) {
-      throw new IllegalArgumentException("no port between 0 and 65535 in \"" + shown(text) + "\"");
+      throw new IllegalArgumentException(
+          "expected a port between 0 and 65535 in \"" + shown(text) + "\"");
     }
     return port;
   }

@@ -25,7 +25,7 @@ public final class LimitExceeded extends IllegalArgumentException {
    * @param unit as in "keys"
    */
   public LimitExceeded(String what, int size, int limit, String unit) {
-    super(what + " must take at most " + limit + " " + unit + ", took " + size);
+    super(what + " must not exceed " + limit + " " + unit + ", was " + size);
     this.size = size;
     this.limit = limit;
   }

@@ -32,7 +32,7 @@ public final class MemberAddress {
    */
   public MemberAddress(Bytes ip, int port) {
     if (port < 0 || port > 65_535) {
-      throw new IllegalArgumentException("port must lie between 0 and 65535, was " + port);
+      throw new IllegalArgumentException("port must be between 0 and 65535, was " + port);
     }
     boolean small = ip.length() == IPV4_BYTES;
     this.ipv4 = small ? ip.at(0) << 24 | ip.at(1) << 16 | ip.at(2) << 8 | ip.at(3) : 0;

@@ -33,6 +33,6 @@ public enum MemberEventType {
         return type;
       }
     }
-    throw new IllegalArgumentException("no such event type: " + text);
+    throw new IllegalArgumentException("unknown event type: " + text);
   }
 }

@@ -62,7 +62,7 @@ final class AddressMirror {
             most ->
                 "this peer advertises "
                     + advertised
-                    + ", "
+                    + ", but "
                     + (most.getValue().size() == 1
                         ? most.getValue().get(0) + " sees"
                         : most.getValue().size() + " members see")

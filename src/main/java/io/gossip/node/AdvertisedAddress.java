@@ -40,11 +40,13 @@ final class AdvertisedAddress {
     }
     Optional<Candidate> best = best(candidates(), bound instanceof Inet4Address, routed());
     if (best.isEmpty()) {
-      LOG.warn("no address but loopback found: others on this host only can reach this peer");
+      LOG.warn(
+          "No address other than loopback was found, so only members on this host can"
+              + " reach this peer; set advertiseHost to advertise another address");
       return InetAddress.getLoopbackAddress();
     }
     LOG.debug(
-        "advertises {} of interface {}",
+        "Advertising {} of interface {}",
         best.get().address().getHostAddress(),
         best.get().networkInterface());
     return best.get().address();

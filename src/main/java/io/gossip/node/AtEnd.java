@@ -31,7 +31,7 @@ final class AtEnd {
     CloseFuture deployment = ((ContextInternal) context).closeFuture();
     Closeable hook = ended -> ending.get().onComplete(ended);
     if (!deployment.add(hook)) {
-      throw new IllegalStateException("closed before it started");
+      throw new IllegalStateException("the peer was closed before it started");
     }
     return new AtEnd(deployment, hook);
   }

@@ -69,10 +69,10 @@ final class BusDoor {
     if (map.putIfAbsent(addresses.prefix(), node.run()) != null) {
       return Future.failedFuture(
           new IllegalStateException(
-              "another peer serves "
+              "another peer already uses the event bus address "
                   + addresses.prefix()
-                  + " in this Vert.x; set address to run several peers, or deploy GossipVerticle"
-                  + " only once (one instance)"));
+                  + " in this Vert.x instance; set address to run several peers, or deploy"
+                  + " GossipVerticle only once (one instance)"));
     }
     serve(addresses.list(), this::list);
     serve(addresses.join(), this::join);

@@ -95,7 +95,7 @@ final class BusListener implements NodeListener {
     if (!nobody && unusableLog.due(clock.getAsLong())) {
       long more = unusableLog.takeSkipped();
       LOG.warn(
-          "the application has no answer to the query {}: {} ({} more)",
+          "The application failed to respond to query {}: {} ({} similar messages" + " suppressed)",
           query.name(),
           problem.getMessage(),
           more);

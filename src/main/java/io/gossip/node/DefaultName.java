@@ -53,7 +53,10 @@ public final class DefaultName {
       return system.get();
     } catch (UnknownHostException e) {
       throw new IllegalStateException(
-          "name must be set: this host's own name cannot be found (" + e.getMessage() + ")", e);
+          "name must be set because the local host name cannot be determined ("
+              + e.getMessage()
+              + ")",
+          e);
     }
   }
 

@@ -31,7 +31,7 @@ final class Faults {
   void report(String step, Throwable error) {
     counters.add("errors." + step);
     if (logged.size() < MOST_KINDS && logged.add(step + error.getClass().getName())) {
-      LOG.error("{} failed; later failures of this kind are only counted", step, error);
+      LOG.error("{} failed; further failures of this kind are counted but not logged", step, error);
     }
   }
 }

@@ -54,10 +54,13 @@ final class ForeignSources {
     String own = ownLabel.isEmpty() ? "none" : '"' + ownLabel + '"';
     switch (reason) {
       case LABEL ->
-          note("label", from, "it does not carry the label of this peer, which is " + own);
-      case WRONG_KEY -> note("key", from, "no key of this peer opens what it encrypts");
-      case NO_KEY -> note("key", from, "it encrypts, and this peer has no key");
-      case NOT_ENCRYPTED -> note("plaintext", from, "it speaks in the clear, this peer encrypts");
+          note("label", from, "its label does not match the label of this peer, which is " + own);
+      case WRONG_KEY ->
+          note("key", from, "its traffic cannot be decrypted with any key of this peer");
+      case NO_KEY -> note("key", from, "its traffic is encrypted, but this peer has no key");
+      case NOT_ENCRYPTED ->
+          note(
+              "plaintext", from, "its traffic is not encrypted, but this peer requires encryption");
       default -> {}
     }
   }

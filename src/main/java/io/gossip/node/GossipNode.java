@@ -112,7 +112,7 @@ public final class GossipNode {
     this.userState = userState;
     if (userState != UserState.NONE && options.toDialect() != Dialect.MEMBERLIST) {
       throw new IllegalArgumentException(
-          "dialect must be memberlist with a user state, was " + options.getDialect());
+          "dialect must be memberlist when a user state is set, was " + options.getDialect());
     }
   }
 
@@ -132,7 +132,7 @@ public final class GossipNode {
    */
   public GossipNode listen(NodeListener listener) {
     if (stage != Stage.NEW) {
-      throw new IllegalStateException("listeners are added before the start");
+      throw new IllegalStateException("listeners must be added before the node is started");
     }
     listeners.add(listener);
     return this;
@@ -154,7 +154,7 @@ public final class GossipNode {
   /** The same with a memory that is asked once the ports are bound. */
   Future<Void> start(Memory memory) {
     if (stage != Stage.NEW) {
-      return Future.failedFuture(new IllegalStateException("a node starts only once"));
+      return Future.failedFuture(new IllegalStateException("a node can be started only once"));
     }
     stage = Stage.STARTING;
     context = vertx.getOrCreateContext();
@@ -202,7 +202,8 @@ public final class GossipNode {
               }
               stage = Stage.RUNNING;
               int known = found.remembered().peers().size();
-              LOG.info("{} listens on {}, {} other members known", name(), address(), known);
+              LOG.info(
+                  "{} is listening on {}, with {} other members known", name(), address(), known);
               return Future.<Void>succeededFuture();
             });
   }
@@ -211,12 +212,12 @@ public final class GossipNode {
     Map<String, Bytes> listed = new HashMap<>();
     options.getMemberKeys().forEach((name, key) -> listed.put(name, Rule.publicKey(name, key)));
     peer.signing(signer, listed);
-    LOG.info("signs with the key pair whose public key is {}", publicKey());
+    LOG.info("Signing enabled with public key {}", publicKey());
   }
 
   private void needStarting() {
     if (stage != Stage.STARTING) {
-      throw new IllegalStateException("closed while it started");
+      throw new IllegalStateException("the peer was closed during startup");
     }
   }
 
@@ -435,9 +436,9 @@ public final class GossipNode {
     fate =
         "the name "
             + name()
-            + " belongs to "
+            + " is already used by the live member at "
             + rival
-            + ", which is alive: this peer has stopped; start it with another name (option name)";
+            + ", so this peer has stopped; restart it with a different name (option name)";
     LOG.error(fate);
     context.runOnContext(
         later -> {

@@ -249,7 +249,7 @@ public final class GossipOptions extends ProtocolOptions<GossipOptions> {
   public GossipOptions setLabel(String value) {
     int length = value.getBytes(StandardCharsets.UTF_8).length;
     if (length > 255) {
-      throw Rule.broken("label", "take at most 255 bytes", length + " bytes");
+      throw Rule.broken("label", "be at most 255 bytes long", length + " bytes");
     }
     label = value;
     return this;
@@ -423,7 +423,7 @@ public final class GossipOptions extends ProtocolOptions<GossipOptions> {
   public void checkTogether() {
     int size = NodeStart.tagCodec(toDialect()).encode(tags).length();
     if (size > MAX_TAG_BYTES) {
-      throw Rule.broken("tags", "take at most " + MAX_TAG_BYTES + " bytes", size + " bytes");
+      throw Rule.broken("tags", "not exceed " + MAX_TAG_BYTES + " bytes", size + " bytes");
     }
   }
 

@@ -72,7 +72,10 @@ final class GroupTalk {
       parts.counters().add("queries.too-long-answers");
       if (tooLongLog.due(now())) {
         long more = tooLongLog.takeSkipped();
-        LOG.warn("an answer to a query was not sent: {} ({} more)", e.getMessage(), more);
+        LOG.warn(
+            "Cannot send a query response: {} ({} similar messages suppressed)",
+            e.getMessage(),
+            more);
       }
     }
   }
@@ -109,7 +112,9 @@ final class GroupTalk {
     double seconds =
         serf.rttSeconds(a, other)
             .orElseThrow(
-                () -> new UnknownMember(a + " or " + other, "has not told its coordinate yet"));
+                () ->
+                    new UnknownMember(
+                        a + " or " + other, "has not reported its network coordinate yet"));
     return seconds * 1_000;
   }
 
@@ -131,7 +136,7 @@ final class GroupTalk {
 
   private void known(String member) {
     if (!peer.knows(member)) {
-      throw new UnknownMember(member, "is no member");
+      throw new UnknownMember(member, "is not a member");
     }
   }
 

@@ -48,7 +48,11 @@ final class JoinAll {
   /** One host after the other until none is left. */
   private Future<Void> line() {
     while (next < hosts.size() && System.nanoTime() - began > patienceNanos) {
-      ended(next, "not tried: the " + next + " before it took too long; name fewer at a time");
+      ended(
+          next,
+          "not attempted: the previous "
+              + next
+              + " addresses took too long; join fewer addresses at a time");
       next++;
     }
     if (next == hosts.size()) {

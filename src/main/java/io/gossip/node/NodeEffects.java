@@ -106,7 +106,7 @@ final class NodeEffects implements PeerEffects {
         .onFailure(
             problem -> {
               parts.counters().add("seeds.unresolved");
-              LOG.debug("cannot look up {}: {}", seed, problem.toString());
+              LOG.debug("Cannot resolve seed {}: {}", seed, problem.toString());
             })
         .otherwise(List.of())
         .onSuccess(addresses -> parts.inputs().resolved(seed, addresses));
@@ -226,11 +226,13 @@ final class NodeEffects implements PeerEffects {
     partitionSince = news.healed() ? 0 : news.since();
     if (news.healed()) {
       LOG.info(
-          "a partition has healed: {} here, {} there", names(news.here()), names(news.there()));
+          "Network partition healed: {} on this side, {} on the other side",
+          names(news.here()),
+          names(news.there()));
     } else {
       LOG.warn(
-          "a partition is {}: {} here, {} there",
-          corrected ? "known better now" : "suspected",
+          "Network partition {}: {} on this side, {} on the other side",
+          corrected ? "updated" : "suspected",
           names(news.here()),
           names(news.there()));
     }
@@ -256,7 +258,12 @@ final class NodeEffects implements PeerEffects {
     parts.counters().add("conflicts");
     if (conflictLog.due(parts.clock().now())) {
       long more = conflictLog.takeSkipped();
-      LOG.warn("the name {} of {} is claimed by {} too ({} more)", name, known, claimed, more);
+      LOG.warn(
+          "Name conflict: {} at {} is also claimed by {} ({} similar messages suppressed)",
+          name,
+          known,
+          claimed,
+          more);
     }
     parts.listener().conflicted(name, known, claimed);
   }

@@ -91,7 +91,7 @@ final class NodeStart {
 
   private void needOpen() {
     if (closed) {
-      throw new IllegalStateException("closed while it started");
+      throw new IllegalStateException("the peer was closed during startup");
     }
   }
 
@@ -141,7 +141,9 @@ final class NodeStart {
     }
     String file = options.getSigningKey();
     if (file == null && found.signingKey().isEmpty()) {
-      LOG.warn("signs nothing: its store cannot keep a key");
+      LOG.warn(
+          "Signing disabled: the store cannot persist the key; set signingKey to keep"
+              + " it in a file");
       return Future.succeededFuture(Optional.empty());
     }
     return context.executeBlocking(
@@ -168,7 +170,9 @@ final class NodeStart {
                   && options.getSigningKey() == null
                   && found.equals(Optional.of(Remembered.NOTHING))) {
                 throw Rule.broken(
-                    "signed", "have a store that keeps the key, or signingKey, a file", "without");
+                    "signed",
+                    "be used with a store that can persist the key, or with a signingKey file",
+                    "true");
               }
               if (name.isPresent()) {
                 return Future.succeededFuture(known.called(name.get()));

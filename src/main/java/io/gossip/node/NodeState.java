@@ -69,7 +69,7 @@ public final class NodeState {
    */
   public Future<List<String>> confirmed(StateVersion version, long millis) {
     if (millis < 1) {
-      throw new IllegalArgumentException("millis must be 1 or more, was " + millis);
+      throw new IllegalArgumentException("millis must be at least 1, was " + millis);
     }
     return node.call(peer -> peer.state().confirmed(version, millis));
   }

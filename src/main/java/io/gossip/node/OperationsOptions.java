@@ -111,7 +111,7 @@ public class OperationsOptions<T extends OperationsOptions<T>> extends StateOpti
    */
   public T setDnsServer(String value) {
     if (value != null && !HostAndPort.parse(Rule.hostAndPort("dnsServer", value), 53).literal()) {
-      throw Rule.broken("dnsServer", "be an IP address, perhaps with a port", value);
+      throw Rule.broken("dnsServer", "be an IP address with an optional port", value);
     }
     dnsServer = value;
     return self();

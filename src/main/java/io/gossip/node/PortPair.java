@@ -85,7 +85,7 @@ record PortPair(NetServer server, PacketSocket socket, int port) {
                 + wanted
                 + " ("
                 + protocol
-                + "), see the options host and port (0 takes a free one): "
+                + "); check the host and port options (port 0 selects a free port): "
                 + problem.getMessage());
     named.initCause(problem);
     return named;

@@ -20,7 +20,7 @@ final class Rule {
   static <N extends Number> N range(String field, N value, long min, long max) {
     if (value != null && (value.longValue() < min || value.longValue() > max)) {
       String rule =
-          max == Long.MAX_VALUE ? "be at least " + min : "lie between " + min + " and " + max;
+          max == Long.MAX_VALUE ? "be at least " + min : "be between " + min + " and " + max;
       throw broken(field, rule, value);
     }
     return value;
@@ -43,7 +43,7 @@ final class Rule {
     if (value != null) {
       int length = value.getBytes(StandardCharsets.UTF_8).length;
       if (length < 1 || length > max) {
-        throw broken(field, "take 1 to " + max + " bytes", '"' + value + '"');
+        throw broken(field, "be 1 to " + max + " bytes long", '"' + value + '"');
       }
     }
     return value;
@@ -60,8 +60,8 @@ final class Rule {
       } catch (IllegalArgumentException e) {
         throw broken(
             field,
-            "be base64 of 16, 24 or 32 bytes",
-            "a text of " + value.length() + " characters");
+            "be 16, 24 or 32 bytes in base64",
+            "a string of " + value.length() + " characters");
       }
       return value.strip();
     }
@@ -78,7 +78,7 @@ final class Rule {
     } catch (IllegalArgumentException e) {
       // said below
     }
-    throw broken(field, "be base64 of a public key of 32 bytes", '"' + value + '"');
+    throw broken(field, "be a 32-byte public key in base64", '"' + value + '"');
   }
 
   /** A host name or IP address alone. */
@@ -98,7 +98,7 @@ final class Rule {
   /** A host, or {@code null}, that is not "all addresses", which mean each host to itself. */
   static String reachable(String field, String value) {
     if (value != null && ANY.matcher(host(field, value)).matches()) {
-      throw broken(field, "be an address that others can reach", value);
+      throw broken(field, "be an address that other members can reach", value);
     }
     return value;
   }

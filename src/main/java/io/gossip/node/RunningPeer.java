@@ -37,7 +37,7 @@ import java.util.random.RandomGenerator;
 /** A started peer and what can be asked of it. Used on the node's context only. */
 final class RunningPeer {
   /** What those are told who ask it to speak after it has left. */
-  static final String LEFT = "this peer has left its group: rejoin first";
+  static final String LEFT = "this peer has left the cluster; rejoin first";
 
   /** A join waits for the group's state for so long. */
   private static final long STATE_MILLIS = 1_000;
@@ -125,7 +125,7 @@ final class RunningPeer {
   /** Who watches a member and whom it watches. */
   WatchesAnswer watches(String member) {
     Ties ties =
-        peer.watches().of(member).orElseThrow(() -> new UnknownMember(member, "is no member"));
+        peer.watches().of(member).orElseThrow(() -> new UnknownMember(member, "is not a member"));
     return new WatchesAnswer(
         member, ties.watchers(), ties.watches(), ties.watchedBy(), ties.open());
   }
@@ -165,7 +165,7 @@ final class RunningPeer {
             found ->
                 found.succeeded()
                     ? joinAll(found.result()).compose(this::withState)
-                    : Future.succeededFuture("cannot look up " + host.host()));
+                    : Future.succeededFuture("cannot resolve " + host.host()));
   }
 
   /** Whoever has joined holds the state of the group, unless that takes long. */

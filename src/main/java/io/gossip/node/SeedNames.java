@@ -105,7 +105,7 @@ final class SeedNames {
         .onFailure(
             problem -> {
               if (firstFailure(seed)) {
-                LOG.warn("cannot look up {}: {}", seed, problem.toString());
+                LOG.warn("Cannot resolve seed {}: {}", seed, problem.toString());
               }
             });
   }
@@ -160,7 +160,7 @@ final class SeedNames {
         .compose(
             records ->
                 records.isEmpty()
-                    ? Future.failedFuture(new UnknownHostException(name + " names no host"))
+                    ? Future.failedFuture(new UnknownHostException(name + " does not name a host"))
                     : gathered(
                         records.stream()
                             .map(record -> at(withoutDot(record.target()), record.port()))

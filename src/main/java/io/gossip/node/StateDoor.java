@@ -83,9 +83,8 @@ final class StateDoor {
                         () ->
                             FailureCode.NOT_FOUND.failure(
                                 (request.peer().isEmpty() ? "this peer" : request.peer())
-                                    + " has no key "
-                                    + request.key()
-                                    + " that is shown here")));
+                                    + " has no visible key "
+                                    + request.key())));
   }
 
   private Future<JsonObject> list(Object body) {

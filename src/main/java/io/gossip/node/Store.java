@@ -76,8 +76,7 @@ final class Store implements Memory {
         vertx.setPeriodic(
             SAID_EVERY_MILLIS,
             still ->
-                LOG.warn(
-                    "waits for its store, which has not answered {} yet", addresses.storageOpen()));
+                LOG.warn("Waiting for the store: no reply from {} yet", addresses.storageOpen()));
     return bus.request(addresses.storageOpen(), request, TIMEOUT_MILLIS)
         .onComplete(answered -> vertx.cancelTimer(waiting))
         .map(StorageOpened::ofJson);
@@ -85,7 +84,7 @@ final class Store implements Memory {
 
   private static Remembered remembered(StorageOpened opened) {
     if (!opened.problem().isEmpty()) {
-      LOG.warn("the store is in trouble: {}", opened.problem());
+      LOG.warn("Storage problem: {}", opened.problem());
     }
     return new Remembered(
         opened.name(), opened.incarnation(), opened.peers(), opened.state(), opened.signingKey());
@@ -103,11 +102,11 @@ final class Store implements Memory {
         return Future.failedFuture(problem);
       }
       if (code == FailureCode.NOT_STARTED.code()) {
-        LOG.debug("no store: nothing is remembered from an earlier run");
+        LOG.debug("No store is deployed; starting without saved state");
         return Future.succeededFuture(Optional.of(Remembered.NOTHING));
       }
     }
-    LOG.warn("starts without its store, nothing is remembered: {}", problem.getMessage());
+    LOG.warn("Cannot open the store; starting without saved state: {}", problem.getMessage());
     return Future.succeededFuture(
         Optional.of(new Remembered("", unstored(System.currentTimeMillis()), List.of())));
   }

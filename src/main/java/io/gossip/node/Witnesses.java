@@ -50,7 +50,7 @@ final class Witnesses {
   /** Ends when all have answered, or when their time is over. */
   Future<OthersAnswer> ask(String member) {
     if (!peer.knows(member)) {
-      throw new UnknownMember(member, "is no member");
+      throw new UnknownMember(member, "is not a member");
     }
     Map<String, MemberAddress> asked = choose(member);
     Map<String, Testimony> answers = new LinkedHashMap<>();

@@ -78,7 +78,7 @@ final class Messages {
     }
     MemberRecord member = door.member(now, to);
     if (member == null || !member.state().present()) {
-      throw new UnknownMember(to, "is no member that is present");
+      throw new UnknownMember(to, "is not a live member");
     }
     if (to.equals(door.self())) {
       world.deliver(member.address(), to, "", payload);

@@ -78,7 +78,8 @@ final class PacketCall {
   private void send(MemberAddress peer, Buffer packet) {
     if (attempt++ == options.attempts()) {
       result.tryFail(
-          new ProbeFailure(Trouble.SILENT, "no answer in " + options.timeoutMillis() + " ms"));
+          new ProbeFailure(
+              Trouble.SILENT, "no response within " + options.timeoutMillis() + " ms"));
       return;
     }
     sentNanos = System.nanoTime();

@@ -77,7 +77,7 @@ final class PageExchange {
   /** The same request with the same number, so that a late answer to an earlier one counts too. */
   private void send() {
     if (attempt++ == options.attempts()) {
-      fail(Trouble.SILENT, "no answer in " + options.timeoutMillis() + " ms");
+      fail(Trouble.SILENT, "no response within " + options.timeoutMillis() + " ms");
       return;
     }
     byte[] request = ListQuestion.packet(codec, asked, cursor);
@@ -104,9 +104,10 @@ final class PageExchange {
     ListPage page = ack.announcement().field(ListPage.class);
     if (page == null) {
       fail(
-          Trouble.UNREADABLE, "it is there, but does not answer with its members; ask it over TCP");
+          Trouble.UNREADABLE,
+          "the member responded but does not send its member list over UDP; use TCP");
     } else if (page.next() != 0 && page.next() <= cursor) {
-      fail(Trouble.UNREADABLE, "the answer leaves no room for its members");
+      fail(Trouble.UNREADABLE, "the response has no space for member entries");
     } else {
       take(page);
     }

@@ -45,7 +45,7 @@ public final class PlainCall {
     try {
       found = InetAddress.getAllByName(peer.host());
     } catch (UnknownHostException e) {
-      throw new ProbeFailure(Trouble.UNREACHABLE, "cannot look up " + peer.host());
+      throw new ProbeFailure(Trouble.UNREACHABLE, "cannot resolve " + peer.host());
     }
     ProbeFailure failure = null;
     for (InetAddress address : Arrays.copyOf(found, Math.min(found.length, MOST_ADDRESSES))) {
@@ -64,8 +64,7 @@ public final class PlainCall {
     long askedAt = System.currentTimeMillis();
     GossipMessage answer = ask(peer, new PushPull(false, List.of(), Bytes.EMPTY));
     if (!(answer instanceof PushPull exchange)) {
-      throw new ProbeFailure(
-          Trouble.UNREADABLE, "it answered with something else than its members");
+      throw new ProbeFailure(Trouble.UNREADABLE, "unexpected response instead of the member list");
     }
     List<Member> members =
         exchange.nodes().stream()
@@ -83,11 +82,13 @@ public final class PlainCall {
       socket.getOutputStream().write(codec.sealRequest(question));
       return answer(socket, codec.replyReader(), end);
     } catch (SocketTimeoutException e) {
-      throw new ProbeFailure(Trouble.SILENT, "no answer in " + options.timeoutMillis() + " ms");
+      throw new ProbeFailure(
+          Trouble.SILENT, "no response within " + options.timeoutMillis() + " ms");
     } catch (IOException e) {
-      throw new ProbeFailure(Trouble.CLOSED, "connection broken");
+      throw new ProbeFailure(Trouble.CLOSED, "connection lost");
     } catch (DecodeException e) {
-      throw new ProbeFailure(Trouble.of(e.reason()), "unreadable answer: " + e.getMessage());
+      throw new ProbeFailure(
+          Trouble.of(e.reason()), "cannot decode the response: " + e.getMessage());
     }
   }
 
@@ -111,12 +112,12 @@ public final class PlainCall {
       socket.setSoTimeout(left(end));
       int length = in.read(chunk);
       if (length < 0) {
-        throw new ProbeFailure(Trouble.CLOSED, "closed without an answer");
+        throw new ProbeFailure(Trouble.CLOSED, "connection closed without a response");
       }
       answer = reader.feed(Arrays.copyOf(chunk, length));
     }
     if (answer.get() instanceof ErrorReply error) {
-      throw new ProbeFailure(Trouble.REFUSED, "it answered: " + error.error());
+      throw new ProbeFailure(Trouble.REFUSED, "error response: " + error.error());
     }
     return answer.get();
   }

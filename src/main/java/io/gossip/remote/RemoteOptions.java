@@ -16,10 +16,10 @@ public record RemoteOptions(long timeoutMillis, int attempts, WireOptions wire) 
   public RemoteOptions {
     if (timeoutMillis < 1 || timeoutMillis > 600_000) {
       throw new IllegalArgumentException(
-          "timeoutMillis must lie between 1 and 600000, was " + timeoutMillis);
+          "timeoutMillis must be between 1 and 600000, was " + timeoutMillis);
     }
     if (attempts < 1 || attempts > 100) {
-      throw new IllegalArgumentException("attempts must lie between 1 and 100, was " + attempts);
+      throw new IllegalArgumentException("attempts must be between 1 and 100, was " + attempts);
     }
   }
 

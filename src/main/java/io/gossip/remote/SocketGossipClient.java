@@ -38,7 +38,7 @@ final class SocketGossipClient implements RemoteGossipClient {
         .executeBlocking(() -> Arrays.asList(InetAddress.getAllByName(peer.host())), false)
         .recover(
             unknown ->
-                Future.failedFuture(VertxException.noStackTrace("cannot look up " + peer.host())))
+                Future.failedFuture(VertxException.noStackTrace("cannot resolve " + peer.host())))
         .compose(
             found ->
                 inTurn(

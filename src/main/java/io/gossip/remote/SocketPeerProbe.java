@@ -168,7 +168,7 @@ final class SocketPeerProbe implements PeerProbe {
     return answer instanceof Ack ack
         ? Future.succeededFuture(echo(ack, millis))
         : Future.failedFuture(
-            new ProbeFailure(Trouble.UNREADABLE, "it answered with something else than an ack"));
+            new ProbeFailure(Trouble.UNREADABLE, "unexpected response instead of an ack"));
   }
 
   private static Echo echo(Ack ack, double millis) {

@@ -34,9 +34,16 @@ public record Spoken(
 
   @Override
   public String toString() {
-    String own = "protocol " + current + " of " + min + " to " + max;
+    String own = "protocol " + current + " (supports " + min + " to " + max + ")";
     return delegateMax == 0
         ? own
-        : own + ", Serf's " + delegateCurrent + " of " + delegateMin + " to " + delegateMax;
+        : own
+            + ", Serf protocol "
+            + delegateCurrent
+            + " (supports "
+            + delegateMin
+            + " to "
+            + delegateMax
+            + ")";
   }
 }

@@ -40,7 +40,7 @@ final class StreamCall {
     long deadline =
         vertx.setTimer(
             options.timeoutMillis(),
-            late -> fail(Trouble.SILENT, "no answer in " + options.timeoutMillis() + " ms"));
+            late -> fail(Trouble.SILENT, "no response within " + options.timeoutMillis() + " ms"));
     client
         .connect(peer.port(), peer.host())
         .onComplete(
@@ -63,13 +63,13 @@ final class StreamCall {
   /** Asks over a connection, which may be closed by now. */
   Future<GossipMessage> ask(NetSocket socket, GossipMessage question) {
     askedNanos = System.nanoTime();
-    socket.exceptionHandler(broken -> fail(Trouble.CLOSED, "connection broken"));
-    socket.closeHandler(closed -> fail(Trouble.CLOSED, "closed without an answer"));
+    socket.exceptionHandler(broken -> fail(Trouble.CLOSED, "connection lost"));
+    socket.closeHandler(closed -> fail(Trouble.CLOSED, "connection closed without a response"));
     socket.handler(this::read);
     // Who had closed before the handlers were set is told by the write alone.
     socket
         .write(Buffer.buffer(new StreamCodec(options.wire()).sealRequest(question)))
-        .onFailure(closed -> fail(Trouble.CLOSED, "closed without an answer"));
+        .onFailure(closed -> fail(Trouble.CLOSED, "connection closed without a response"));
     return result.future();
   }
 
@@ -77,13 +77,13 @@ final class StreamCall {
     try {
       reader.feed(chunk.getBytes()).ifPresent(this::answered);
     } catch (DecodeException e) {
-      fail(Trouble.of(e.reason()), "unreadable answer: " + e.getMessage());
+      fail(Trouble.of(e.reason()), "cannot decode the response: " + e.getMessage());
     }
   }
 
   private void answered(GossipMessage answer) {
     if (answer instanceof ErrorReply error) {
-      fail(Trouble.REFUSED, "it answered: " + error.error());
+      fail(Trouble.REFUSED, "error response: " + error.error());
     } else {
       result.tryComplete(answer);
     }

@@ -43,8 +43,7 @@ final class StreamExchange {
                 .flatMap(Optional::stream)
                 .toList())
         : Future.failedFuture(
-            new ProbeFailure(
-                Trouble.UNREADABLE, "it answered with something else than its members"));
+            new ProbeFailure(Trouble.UNREADABLE, "unexpected response instead of the member list"));
   }
 
   private static Optional<RemoteNode> node(NodeState node, long askedAt) {

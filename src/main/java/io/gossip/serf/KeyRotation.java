@@ -51,7 +51,7 @@ final class KeyRotation {
 
     private void count(String from, Bytes payload) {
       if (!(ground.codec().decode(payload).orElse(null) instanceof KeyResponse answer)) {
-        errors.put(from, "answered something else");
+        errors.put(from, "unexpected response");
         return;
       }
       if (answer.result()) {

@@ -22,12 +22,11 @@ public record Question(
   public Question {
     filters = List.copyOf(filters);
     if (relayFactor < 0 || relayFactor > 5) {
-      throw new IllegalArgumentException(
-          "relayFactor must lie between 0 and 5, was " + relayFactor);
+      throw new IllegalArgumentException("relayFactor must be between 0 and 5, was " + relayFactor);
     }
     if (timeoutMillis < 0 || timeoutMillis > 3_600_000) {
       throw new IllegalArgumentException(
-          "timeoutMillis must lie between 0 and 3600000, was " + timeoutMillis);
+          "timeoutMillis must be between 0 and 3600000, was " + timeoutMillis);
     }
   }
 }

@@ -23,11 +23,11 @@ public record SerfConfig(int eventBytes, int queryBytes, long gossipMillis, bool
   public SerfConfig {
     if (eventBytes < 1 || eventBytes > MAX_BYTES) {
       throw new IllegalArgumentException(
-          "eventBytes must lie between 1 and " + MAX_BYTES + ", was " + eventBytes);
+          "eventBytes must be between 1 and " + MAX_BYTES + ", was " + eventBytes);
     }
     if (queryBytes < 1 || queryBytes > MAX_BYTES) {
       throw new IllegalArgumentException(
-          "queryBytes must lie between 1 and " + MAX_BYTES + ", was " + queryBytes);
+          "queryBytes must be between 1 and " + MAX_BYTES + ", was " + queryBytes);
     }
   }
 

@@ -128,7 +128,7 @@ final class UserEvents {
     if (ground.door().seeking()) {
       if (waiting.size() >= MAX_WAITING) {
         throw new LimitExceeded(
-            "what waits until a seed has answered", waiting.size() + 1, MAX_WAITING, "events");
+            "events queued until a seed responds", waiting.size() + 1, MAX_WAITING, "events");
       }
       UserEvent early = new UserEvent(clock.time(), name, payload, coalesce);
       waiting.add(early);

@@ -229,7 +229,8 @@ public final class Vivaldi {
 
   private static double[] minus(List<Double> a, List<Double> b) {
     if (a.size() != b.size()) {
-      throw new IllegalArgumentException(a.size() + " dimensions against " + b.size());
+      throw new IllegalArgumentException(
+          "coordinate dimensions differ: " + a.size() + " and " + b.size());
     }
     double[] difference = new double[a.size()];
     for (int i = 0; i < difference.length; i++) {

@@ -108,7 +108,7 @@ final class OwnState {
    */
   OfOwner setAll(long now, Map<String, Bytes> newValues, long ttlMillis, String channel) {
     if (newValues.isEmpty()) {
-      throw new IllegalArgumentException("a change must have at least one key, had none");
+      throw new IllegalArgumentException("a change must contain at least one key");
     }
     newValues.forEach((key, value) -> check(key, value, channel));
     checkRoom(newValues);
@@ -168,8 +168,8 @@ final class OwnState {
     }
     if (key.equals(Channels.KEY) && !(Channels.valid(value) && channel.isEmpty())) {
       throw new IllegalArgumentException(
-          "the key channels must be an array of names of 1 to 64 letters, digits or _.:-, for all"
-              + " to see, was "
+          "the key channels must not be restricted to a channel, and must be an array"
+              + " of names of 1 to 64 letters, digits or _.:-, was "
               + value.text());
     }
     if (StateEntry.ofCluster(key) && value.length() > MAX_VALUE_BYTES) {

@@ -40,7 +40,7 @@ public record StateConfig(
   private static void inRange(String name, long value, long min, long max) {
     if (value < min || value > max) {
       throw new IllegalArgumentException(
-          name + " must lie between " + min + " and " + max + ", was " + value);
+          name + " must be between " + min + " and " + max + ", was " + value);
     }
   }
 }

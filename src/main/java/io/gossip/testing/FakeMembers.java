@@ -60,7 +60,7 @@ final class FakeMembers {
   Member get(String name) {
     Member member = members.get(name);
     if (member == null) {
-      throw new UnknownMember(name, "is no member");
+      throw new UnknownMember(name, "is not a member");
     }
     return member;
   }
@@ -69,7 +69,7 @@ final class FakeMembers {
   Member join(String name, Map<String, String> tags, String reason) {
     Member known = members.get(name);
     if (known != null && known.state().present()) {
-      throw new IllegalStateException(name + " is a member already");
+      throw new IllegalStateException(name + " is already a member");
     }
     long incarnation = known == null ? 1 : known.incarnation() + 1;
     Member member = member(name, tags, incarnation);
@@ -112,7 +112,8 @@ final class FakeMembers {
   Member state(String name, MemberEventType type, MemberState state, String reason) {
     Member old = get(name);
     if (!old.state().present()) {
-      throw new IllegalStateException(name + " is not present, it is " + old.state().text());
+      throw new IllegalStateException(
+          name + " is not a live member; its state is " + old.state().text());
     }
     boolean refuted = old.state() == MemberState.SUSPECT && state == MemberState.ALIVE;
     long incarnation = old.incarnation() + (refuted ? 1 : 0);
@@ -131,7 +132,8 @@ final class FakeMembers {
   void forget(String name) {
     Member old = get(name);
     if (old.state().present()) {
-      throw new IllegalStateException(name + " is present: it must leave or fail first");
+      throw new IllegalStateException(
+          name + " is still a live member; it must leave or fail first");
     }
     members.remove(name);
     publish(MemberEventType.REAP, old, "");

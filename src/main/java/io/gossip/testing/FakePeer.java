@@ -224,7 +224,7 @@ final class FakePeer {
     int bytes = ANSWER_HEAD + Bytes.ofText(member).length() + answer.length();
     if (bytes > MAX_QUERY_BYTES) {
       String why = new LimitExceeded("query response", bytes, MAX_QUERY_BYTES).getMessage();
-      LOG.warn("an answer of {} to a query was not sent: {}", member, why);
+      LOG.warn("Cannot send the query response of {}: {}", member, why);
     }
     return bytes <= MAX_QUERY_BYTES;
   }
@@ -246,7 +246,7 @@ final class FakePeer {
   /** A peer that has left its group says nothing to it. */
   private JsonObject here(Supplier<JsonObject> action) {
     if (!members.self().state().present()) {
-      throw FailureCode.NOT_STARTED.failure("this peer has left its group: rejoin first");
+      throw FailureCode.NOT_STARTED.failure("this peer has left the cluster; rejoin first");
     }
     return action.get();
   }
@@ -400,7 +400,7 @@ final class FakePeer {
     RttRequest request = TalkRequests.rtt(body);
     String a = members.get(request.a()).name();
     String b = members.get(request.b().isEmpty() ? self : request.b()).name();
-    throw new UnknownMember(a + " or " + b, "has not told its coordinate yet");
+    throw new UnknownMember(a + " or " + b, "has not reported its network coordinate yet");
   }
 
   /** No member of a fake cluster encrypts, so there is no key to be removed either. */
@@ -428,8 +428,8 @@ final class FakePeer {
                 .allMatch(name -> name instanceof String text && CHANNEL.matcher(text).matches());
     if (request.key().equals(CHANNELS) && !(names && request.channel().isEmpty())) {
       throw new IllegalArgumentException(
-          "the key channels must be an array of names of 1 to 64 letters, digits or _.:-, for all"
-              + " to see, was "
+          "the key channels must not be restricted to a channel, and must be an array"
+              + " of names of 1 to 64 letters, digits or _.:-, was "
               + request.value().text());
     }
   }
@@ -454,7 +454,7 @@ final class FakePeer {
           }
           boolean there = members.present().stream().anyMatch(m -> m.name().equals(request.to()));
           if (!request.to().isEmpty() && !there) {
-            throw new UnknownMember(request.to(), "is no member that is present");
+            throw new UnknownMember(request.to(), "is not a live member");
           }
           sent.add(
               new FakeGossip.SentMessage(
@@ -569,8 +569,7 @@ final class FakePeer {
             () ->
                 FailureCode.NOT_FOUND.failure(
                     (request.peer().isEmpty() ? "this peer" : owner)
-                        + " has no key "
-                        + request.key()
-                        + " that is shown here"));
+                        + " has no visible key "
+                        + request.key()));
   }
 }

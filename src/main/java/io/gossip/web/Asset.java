@@ -81,7 +81,7 @@ final class Asset implements Handler<RoutingContext> {
       byte[] hash = MessageDigest.getInstance("SHA-256").digest(content);
       return HexFormat.of().formatHex(hash, 0, 12);
     } catch (NoSuchAlgorithmException e) {
-      throw new AssertionError("every JDK has SHA-256", e);
+      throw new AssertionError("SHA-256 is not available in this JVM", e);
     }
   }
 }

@@ -49,7 +49,7 @@ final class Bundle {
       return;
     }
     if (!begun.add(file)) {
-      throw new IllegalStateException("modules of the page import each other: " + begun);
+      throw new IllegalStateException("circular import between dashboard modules: " + begun);
     }
     String source = sources.apply(file);
     Matcher imports = IMPORT.matcher(source);
@@ -93,7 +93,8 @@ final class Bundle {
   private static void refuseOthers(String file, String body) {
     Matcher other = OTHER.matcher(body);
     if (other.find()) {
-      throw new IllegalStateException(file + " of the page cannot be bundled: " + other.group());
+      throw new IllegalStateException(
+          "cannot bundle the dashboard module " + file + ": " + other.group());
     }
   }
 }

@@ -72,6 +72,7 @@ final class DocRoutes {
     Problem.send(
         rc,
         NOT_FOUND,
-        "no such page of the manual, or it was left out of this build: " + rc.request().path());
+        "manual page not found, or the manual is not included in this build: "
+            + rc.request().path());
   }
 }

@@ -31,7 +31,7 @@ final class Gzip {
     try (GZIPOutputStream out = new Levelled(bytes, level)) {
       out.write(content);
     } catch (IOException e) {
-      throw new AssertionError("memory takes all", e);
+      throw new AssertionError("cannot compress in memory", e);
     }
     return bytes.toByteArray();
   }

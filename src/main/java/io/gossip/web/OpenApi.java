@@ -76,7 +76,8 @@ final class OpenApi {
   private static JsonObject read(String resource) throws IOException {
     try (InputStream in = OpenApi.class.getResourceAsStream(resource)) {
       if (in == null) {
-        throw new IllegalStateException("vertx-gossip is not whole: no " + resource);
+        throw new IllegalStateException(
+            "the vertx-gossip build is incomplete: missing resource " + resource);
       }
       return Buffer.buffer(in.readAllBytes()).toJsonObject();
     }

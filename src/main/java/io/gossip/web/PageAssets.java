@@ -67,7 +67,8 @@ final class PageAssets {
   private static byte[] bytes(String resource) throws IOException {
     try (InputStream in = PageAssets.class.getResourceAsStream(resource)) {
       if (in == null) {
-        throw new IllegalStateException("vertx-gossip was not built whole: no " + resource);
+        throw new IllegalStateException(
+            "the vertx-gossip build is incomplete: missing resource " + resource);
       }
       return in.readAllBytes();
     }

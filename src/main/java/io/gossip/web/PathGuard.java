@@ -18,7 +18,7 @@ final class PathGuard implements SecurityPolicyHandler {
     if (path == null || isText(path)) {
       rc.next();
     } else {
-      Problem.send(rc, BAD_REQUEST, "The path must be UTF-8, each byte as %XX, was " + path + ".");
+      Problem.send(rc, BAD_REQUEST, "The path must be percent-encoded UTF-8, was " + path + ".");
     }
   }
 

@@ -141,7 +141,7 @@ final class PeerRequests {
   private static void checkQuery(JsonObject body) {
     for (String address : List.of("replyAddress", "ackAddress")) {
       if (body.containsKey(address)) {
-        throw FailureCode.BAD_REQUEST.failure(address + " is not taken over HTTP");
+        throw FailureCode.BAD_REQUEST.failure(address + " is not accepted over HTTP");
       }
     }
     if (body.getValue("timeoutMillis") instanceof Number millis

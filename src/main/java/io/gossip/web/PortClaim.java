@@ -49,11 +49,11 @@ final class PortClaim {
                     + " for the peer "
                     + peer
                     + ": deploy it once, with one instance"
-                : "another dashboard listens on "
-                    + claim.address
-                    + " in this Vert.x, that of the peer "
+                : "the dashboard of the peer "
                     + peer
-                    + "; set port"));
+                    + " already listens on "
+                    + claim.address
+                    + " in this Vert.x instance; set a different port"));
   }
 
   /**
@@ -101,8 +101,8 @@ final class PortClaim {
                 + address
                 + " ("
                 + problem.getMessage()
-                + "); set port, or host. To share an application's port, mount GossipDashboard in"
-                + " its Router");
+                + "); set a different port or host. To share an application's port, mount"
+                + " GossipDashboard in its Router");
     named.initCause(problem);
     return named;
   }

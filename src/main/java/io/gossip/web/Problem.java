@@ -68,10 +68,10 @@ final class Problem {
     Throwable cause = request.decoderResult().cause();
     if (cause instanceof TooLongHttpLineException) {
       int most = HttpServerOptions.DEFAULT_MAX_INITIAL_LINE_LENGTH;
-      write(response, 414, "The request line may have at most " + most + " bytes.", "");
+      write(response, 414, "The request line must not exceed " + most + " bytes.", "");
     } else if (cause instanceof TooLongHttpHeaderException) {
       int most = HttpServerOptions.DEFAULT_MAX_HEADER_SIZE;
-      write(response, 431, "Headers and cookies may have at most " + most + " bytes.", "");
+      write(response, 431, "Headers and cookies must not exceed " + most + " bytes.", "");
     } else {
       write(response, 400, "The request is not valid HTTP.", "");
     }
@@ -135,7 +135,7 @@ final class Problem {
       return message;
     }
     // A peer that answers says itself why it cannot.
-    return (message.startsWith("nobody ")
+    return (message.startsWith("no handler ")
             ? "The peer is not started: " + message
             : message.substring(0, 1).toUpperCase(Locale.ROOT) + message.substring(1))
         + ".";
@@ -164,9 +164,9 @@ final class Problem {
   private static String said(RoutingContext rc, int status) {
     String asked = rc.request().method() + " " + rc.request().path();
     return switch (status) {
-      case 404 -> "There is no " + asked + ".";
+      case 404 -> asked + " was not found.";
       case 405 -> asked + " is not allowed.";
-      case 413 -> "The body may have at most " + limit(rc.request().path()) + " bytes.";
+      case 413 -> "The body must not exceed " + limit(rc.request().path()) + " bytes.";
       default -> asked + " failed.";
     };
   }

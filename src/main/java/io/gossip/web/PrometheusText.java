@@ -54,11 +54,11 @@ final class PrometheusText {
       Collector collector = () -> histogram;
       registry.getPrometheusRegistry().register(collector);
     }
-    count(registry, "gossip.logins", "Logins over HTTP", counts.logins());
+    count(registry, "gossip.logins", "HTTP login attempts", counts.logins());
     count(
         registry,
         "gossip.actions",
-        "Actions over HTTP, and readings of the keys",
+        "HTTP actions, including requests to read the keys",
         counts.actions());
     return registry.scrape();
   }

@@ -40,7 +40,7 @@ final class Proxies {
     int bits = whole ? longest : parts[1].matches("\\d{1,3}") ? Integer.parseInt(parts[1]) : -1;
     if (address == null || bits < 0 || bits > longest) {
       throw OptionRule.broken(
-          "trustedProxies", "have IP addresses or networks such as 10.0.0.0/8", text);
+          "trustedProxies", "contain only IP addresses or networks such as 10.0.0.0/8", text);
     }
     return new Network(address.length, new BigInteger(1, address), bits);
   }

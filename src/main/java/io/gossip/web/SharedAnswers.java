@@ -51,7 +51,7 @@ final class SharedAnswers {
   private static Future<JsonAnswer> written(
       RoutingContext rc, JsonObject json, List<RoutingContext> readers) {
     return readers.stream().allMatch(reader -> reader.response().closed())
-        ? Future.failedFuture("nobody waits for it any more")
+        ? Future.failedFuture("all clients disconnected before the response was ready")
         : JsonAnswer.of(rc.vertx(), json);
   }
 }

@@ -22,9 +22,9 @@ final class VertxWeb {
       Class.forName(ONE_OF_ITS_CLASSES, false, loader);
     } catch (ClassNotFoundException e) {
       throw new IllegalStateException(
-          "WebVerticle needs io.vertx:vertx-web:"
+          "WebVerticle requires io.vertx:vertx-web:"
               + versionOfVertx()
-              + " (on the module path also --add-modules io.vertx.web)",
+              + " (on the module path, also use --add-modules io.vertx.web)",
           e);
     }
   }

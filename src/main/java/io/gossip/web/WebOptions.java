@@ -176,7 +176,8 @@ public final class WebOptions {
    */
   public WebOptions setUserHeader(String value) {
     if (value != null && !value.matches("[A-Za-z][A-Za-z0-9-]{0,63}")) {
-      throw OptionRule.broken("userHeader", "be the name of a header: letters, digits, -", value);
+      throw OptionRule.broken(
+          "userHeader", "be a header name of letters, digits and hyphens", value);
     }
     userHeader = value;
     return this;
@@ -196,7 +197,7 @@ public final class WebOptions {
     allowedHosts = value == null ? List.of() : List.copyOf(value);
     for (String host : allowedHosts) {
       if (!host.matches("[\\w.-]{1,253}")) {
-        throw OptionRule.broken("allowedHosts", "have names of hosts without a port", host);
+        throw OptionRule.broken("allowedHosts", "contain only host names without a port", host);
       }
     }
     return this;

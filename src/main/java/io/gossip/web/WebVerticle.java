@@ -212,9 +212,9 @@ public final class WebVerticle extends VerticleBase {
     url = scheme + new HostAndPort(anywhere ? "localhost" : host, actualPort);
     if (options.getActions().equals("loopback")) {
       LOG.info(
-          "dashboard {}: whoever is on this machine may change something, and so may strangers"
-              + " behind a proxy on it that does not name them. Behind any proxy set actions to on"
-              + " or off",
+          "Dashboard {} grants write access to all local clients, including remote"
+              + " clients of a local proxy that does not forward their address. Behind a"
+              + " proxy, set actions to on or off",
           url);
     }
   }

@@ -58,7 +58,7 @@ public final class Ed25519 implements Signer {
   public static Ed25519 of(Bytes both) {
     if (both.length() != 2 * KEY) {
       throw new IllegalArgumentException(
-          "a signing key must have " + 2 * KEY + " bytes, had " + both.length());
+          "a signing key must be " + 2 * KEY + " bytes long, was " + both.length());
     }
     Bytes key = both.slice(KEY, KEY);
     try {
@@ -71,7 +71,8 @@ public final class Ed25519 implements Signer {
     } catch (GeneralSecurityException e) {
       throw missing(e);
     }
-    throw new IllegalArgumentException("the two halves of a signing key must belong together");
+    throw new IllegalArgumentException(
+        "the public and private parts of the signing key do not match");
   }
 
   private static byte[] joined(Bytes head, Bytes tail) {
@@ -81,7 +82,7 @@ public final class Ed25519 implements Signer {
   }
 
   private static IllegalStateException missing(GeneralSecurityException e) {
-    return new IllegalStateException("this Java has no Ed25519", e);
+    return new IllegalStateException("Ed25519 is not available in this JVM", e);
   }
 
   @Override

@@ -156,7 +156,7 @@ final class MessageWriter implements GossipMessage.Receiver {
 
   @Override
   public void onPushPull(PushPull exchange) {
-    throw new IllegalArgumentException("a push/pull travels on a stream, never in a packet");
+    throw new IllegalArgumentException("a push/pull must be sent over a stream, not in a packet");
   }
 
   private void accusation(

@@ -99,11 +99,12 @@ public final class PacketCodec {
 
   private static void check(List<Encoded> parts) {
     if (parts.isEmpty() || parts.size() > WireLimits.PARTS) {
-      throw new IllegalArgumentException("a packet has 1 to 255 parts, not " + parts.size());
+      throw new IllegalArgumentException("a packet must have 1 to 255 parts, had " + parts.size());
     }
     for (Encoded part : parts) {
       if (part.size() == 0 || part.size() >= WireLimits.PACKET) {
-        throw new IllegalArgumentException("a part has 1 to 65535 bytes, not " + part.size());
+        throw new IllegalArgumentException(
+            "a packet part must be 1 to 65535 bytes long, was " + part.size());
       }
     }
   }

@@ -24,7 +24,7 @@ public final class PlainTags implements TagCodec {
     String meta = tags.get(META);
     if (meta == null || tags.size() > 1) {
       throw new IllegalArgumentException(
-          "tags must be none but meta in the memberlist dialect, was " + tags);
+          "tags must contain only meta in the memberlist dialect, was " + tags);
     }
     try {
       return Bytes.wrap(Base64.getDecoder().decode(meta));

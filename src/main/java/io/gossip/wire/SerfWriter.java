@@ -99,7 +99,8 @@ final class SerfWriter implements SerfMessage.Receiver {
       out.text("Expr").text(tag.expression()).text("Tag").text(tag.tag());
     } else if (filter instanceof QueryFilter.Unknown unknown) {
       if (unknown.raw().isEmpty()) {
-        throw new IllegalArgumentException("an empty filter crashes old peers");
+        throw new IllegalArgumentException(
+            "a filter must not be empty, because it would crash older members");
       }
       return unknown.raw();
     }
@@ -195,7 +196,8 @@ final class SerfWriter implements SerfMessage.Receiver {
 
   private void nils(int count) {
     if (count < 0) {
-      throw new IllegalArgumentException("slots must ascend and lie within the ring");
+      throw new IllegalArgumentException(
+          "slots must be in ascending order and within the ring buffer");
     }
     for (int i = 0; i < count; i++) {
       out.nil();

@@ -31,7 +31,7 @@ public record WireOptions(
     int size = Bytes.ofText(label).length();
     if (size > LABEL_LIMIT) {
       throw new IllegalArgumentException(
-          "label must take at most " + LABEL_LIMIT + " bytes, took " + size);
+          "label must be at most " + LABEL_LIMIT + " bytes long, was " + size);
     }
   }
 

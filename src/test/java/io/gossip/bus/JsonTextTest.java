@@ -24,15 +24,15 @@ class JsonTextTest {
       delimiter = '|',
       quoteCharacter = '`',
       value = {
-        "{`n\"a\": 1,`n\"a\": 2} | line 3, column 4: \"a\" stands twice",
-        "{\"b\": {\"a\": 1, \"a\": 2}} | line 1, column 19: \"a\" stands twice",
+        "{`n\"a\": 1,`n\"a\": 2} | line 3, column 4: duplicate field \"a\"",
+        "{\"b\": {\"a\": 1, \"a\": 2}} | line 1, column 19: duplicate field \"a\"",
         "{\"a\": 1`n\"b\": 2} | line 2, column 1: Unexpected character",
         "{\"a\": | line 1, column 6: Unexpected end-of-input",
-        "{\"a\": NaN} | line 1, column 10: Non-standard token 'NaN' is no value of JSON",
-        "{\"a\": [{\"b\": -1e999}]} | a number with a fraction or an exponent must lie between",
-        "{} {} | something follows the end of the JSON",
-        "[] | must be a JSON object, was a list",
-        "\"a\" | must be a JSON object, was the text \"a\"",
+        "{\"a\": NaN} | line 1, column 10: Non-standard token 'NaN' is not a valid JSON value",
+        "{\"a\": [{\"b\": -1e999}]} | a number with a fraction or an exponent must be between",
+        "{} {} | unexpected content after the JSON value",
+        "[] | must be a JSON object, was an array",
+        "\"a\" | must be a JSON object, was the string \"a\"",
         " `` | is empty",
       })
   void whatIsWrongIsNamedWithItsPlace(String json, String message) {

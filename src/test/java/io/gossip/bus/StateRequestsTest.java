@@ -47,8 +47,7 @@ class StateRequestsTest {
     assertEquals(100, StateJson.depth(StateRequests.set(body).value()));
     ReplyException refusal =
         assertThrows(ReplyException.class, () -> StateRequests.set(body.put("value", nested(101))));
-    assertEquals(
-        "value must have at most 100 levels of arrays and objects, has 101", refusal.getMessage());
+    assertEquals("value must be nested at most 100 levels deep, was 101", refusal.getMessage());
     assertEquals(1, StateJson.depth(Bytes.ofText("[\"[[\\\"[\"]")));
 
     String deep = "[".repeat(999) + "]".repeat(999);

@@ -31,17 +31,18 @@ class TextFileTest {
   void anOldCodePageIsRefusedWithThePlace() {
     byte[] bytes = ("{\n" + TEXT).getBytes(StandardCharsets.ISO_8859_1);
     assertEquals(
-        "is no UTF-8: line 2, column 13 is the byte 0xFC; save it as UTF-8",
+        "is not valid UTF-8: line 2, column 13 has the byte 0xFC; save the file as UTF-8",
         assertThrows(IllegalArgumentException.class, () -> TextFile.decode(bytes)).getMessage());
   }
 
   @Test
   void aFileThatCannotBeReadIsNamedWithTheReason(@TempDir Path folder) throws Exception {
-    assertEquals("cannot read " + folder + ": it is a folder", message(folder));
+    assertEquals("cannot read " + folder + ": it is a directory", message(folder));
     Path none = folder.resolve("none");
-    assertEquals("cannot read " + none + ": there is no such file", message(none));
+    assertEquals("cannot read " + none + ": no such file", message(none));
     Path old = Files.write(folder.resolve("old"), new byte[] {'a', (byte) 0xfc});
-    assertTrue(message(old).startsWith(old + " is no UTF-8: line 1, column 2"), message(old));
+    assertTrue(
+        message(old).startsWith(old + " is not valid UTF-8: line 1, column 2"), message(old));
   }
 
   @Test
@@ -50,7 +51,7 @@ class TextFileTest {
     try (RandomAccessFile file = new RandomAccessFile(huge.toFile(), "rw")) {
       file.setLength(3L << 30); // no array holds so much
     }
-    assertEquals(huge + " has more than 4194304 bytes", message(huge));
+    assertEquals(huge + " is larger than 4194304 bytes", message(huge));
   }
 
   @Test

@@ -219,21 +219,22 @@ class WhyTest {
     JsonObject stats = new JsonObject().put("voting", voting);
     Why why = listed("n").withVote(stats);
     assertEquals(
-        "It has voted about maps, locks and counters since 2023-11-14 22:13:19.000 UTC, with a and"
-            + " c; a has led since 2023-11-14 22:13:20.000 UTC, term 4.",
+        "It has been a Raft voter for maps, locks and counters since 2023-11-14 22:13:19.000 UTC, with a and"
+            + " c; a has been the leader since 2023-11-14 22:13:20.000 UTC, term 4.",
         why.sentences().get(1));
     assertEquals(3, why.sentences().size());
     Schemas.assertValid("why", why.toJson());
     assertEquals(why, Why.ofJson(why.toJson()));
     voting.put("missing", new JsonArray().add("n"));
-    assertTrue(listed("n").withVote(stats).sentences().get(1).endsWith(" decide without it."));
+    assertTrue(
+        listed("n").withVote(stats).sentences().get(1).endsWith(" have a quorum without it."));
     voting.put("missing", new JsonArray().add("a").add("c"));
     assertTrue(
         listed("n")
             .withVote(stats)
             .sentences()
             .get(1)
-            .endsWith(" Nobody can decide now: a and c cannot be asked."));
+            .endsWith(" The quorum is lost: a and c cannot be reached."));
     assertEquals(listed("b"), listed("b").withVote(stats));
     assertEquals(listed("n"), listed("n").withVote(new JsonObject()));
   }

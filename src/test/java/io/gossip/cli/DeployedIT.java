@@ -37,7 +37,8 @@ class DeployedIT {
   private static final Path DEPLOY = Path.of("deploy");
   private static final String NETWORK = "198.18.84."; // for tests alone (RFC 2544)
   private static final Duration PATIENCE = Duration.ofSeconds(90);
-  private static final Pattern KNOWN = Pattern.compile("listens on .*, (\\d+) other members known");
+  private static final Pattern KNOWN =
+      Pattern.compile("is listening on .*, with (\\d+) other members known");
   private static final int TERMINATED = 128 + 15;
 
   @TempDir private Path folder;

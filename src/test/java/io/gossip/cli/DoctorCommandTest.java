@@ -44,7 +44,7 @@ class DoctorCommandTest {
   void aPeerInGoodHealthPassesEveryCheck() throws Exception {
     GossipVerticle peer = peers.start("a");
     Map<String, String> found = examine(0, peer.actualPort());
-    assertTrue(out.contains("a in a group of 1, dialect serf, protocol 2 of 1 to 5"), out);
+    assertTrue(out.contains("a in a group of 1, dialect serf, protocol 2 (supports 1 to 5)"), out);
     for (String check :
         List.of(
             "tcp",

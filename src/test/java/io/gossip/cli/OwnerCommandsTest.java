@@ -37,7 +37,7 @@ class OwnerCommandsTest {
       peer.start().await(PATIENCE_SECONDS, TimeUnit.SECONDS);
       String web = peer.dashboard().orElseThrow();
       Console done = Console.run("force-leave", "--web", web, "b");
-      assertEquals("gossip force-leave: b is no member\n", done.err());
+      assertEquals("gossip force-leave: b is not a member\n", done.err());
       String numbers = read(web + "/metrics");
       assertTrue(numbers.contains("gossip_actions_total{outcome=\"failed\"} 1"), numbers);
       assertFalse(numbers.contains("gossip_actions_total{outcome=\"refused\"}"), numbers);

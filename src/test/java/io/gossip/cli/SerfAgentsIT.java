@@ -83,7 +83,8 @@ class SerfAgentsIT {
       assertEquals(1, joined.exit());
       assertTrue(joined.out().contains(one.address() + " not joined: "), joined.out());
       assertEquals(Map.of("one", "alive"), states(members(one, key)));
-      one.await(Pattern.compile("another group at 127.0.0.1: no key of this peer"), DEATH);
+      one.await(
+          Pattern.compile("another group at 127.0.0.1: its traffic cannot be decrypted"), DEATH);
       Console asked = members(one, keygen());
       assertEquals(1, asked.exit());
       assertEquals(1, asked.err().lines().count(), asked.err());

@@ -119,10 +119,10 @@ class SerfCommandsTest {
     assertEquals(
         """
         a is failed.
-        b holds it for failed since 2026-01-01 00:00:00.000 UTC by its own clock: no answer. \
-        It tried: a ping had no answer within 480 ms.
-        c sees it alive since 2026-01-01 00:00:00.000 UTC by its own clock.
-        d and e did not answer.
+        b has seen it as failed since 2026-01-01 00:00:00.000 UTC by its own clock: no answer. \
+        Probes: a ping had no answer within 480 ms.
+        c has seen it as alive since 2026-01-01 00:00:00.000 UTC by its own clock.
+        d and e did not respond.
         """,
         done.out(),
         done.err());

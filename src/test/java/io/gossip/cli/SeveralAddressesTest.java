@@ -41,7 +41,8 @@ class SeveralAddressesTest {
     try {
       String said = new String(process.getErrorStream().readAllBytes(), StandardCharsets.UTF_8);
       assertEquals(1, process.waitFor());
-      assertTrue(said.contains("127.0.0.1:" + port + " over TCP: unreadable answer"), said);
+      assertTrue(
+          said.contains("127.0.0.1:" + port + " over TCP: cannot decode the response"), said);
     } finally {
       process.destroyForcibly();
       process.waitFor(10, TimeUnit.SECONDS);

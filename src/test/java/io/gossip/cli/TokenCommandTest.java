@@ -108,7 +108,7 @@ class TokenCommandTest {
           "gossip rtt: This needs a login. (--user NAME and GOSSIP_PASSWORD, or --token-file)\n",
           Console.run("rtt", "a", "b", "--web", web).err());
       assertEquals(
-          "gossip rtt: The peer is not started: nobody serves gossip.rtt in this Vert.x.\n",
+          "gossip rtt: The peer is not started: no handler is registered for gossip.rtt in this Vert.x instance.\n",
           Console.run("rtt", "a", "b", "--web", web, "--token-file", token.toString()).err());
     } finally {
       vertx.close().await(20, TimeUnit.SECONDS);

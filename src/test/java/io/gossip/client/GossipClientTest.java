@@ -97,7 +97,7 @@ class GossipClientTest {
     calls.forEach(
         (argument, call) ->
             assertEquals(
-                argument + " must be given",
+                argument + " must not be null",
                 assertThrows(NullPointerException.class, call).getMessage()));
   }
 

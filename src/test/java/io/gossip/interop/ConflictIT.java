@@ -132,7 +132,10 @@ class ConflictIT {
               .map(String::valueOf)
               .otherwise(Throwable::getMessage)
               .await(10, TimeUnit.SECONDS);
-      assertTrue(problem.contains("the name host-1 belongs to " + agent.address()), problem);
+      assertTrue(
+          problem.contains(
+              "the name host-1 is already used by the live member at " + agent.address()),
+          problem);
       assertTrue(agent.running());
       SerfLogs.assertQuiet(pool);
     }

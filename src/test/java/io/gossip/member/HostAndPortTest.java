@@ -91,7 +91,7 @@ class HostAndPortTest {
         assertThrows(
                 IllegalArgumentException.class, () -> HostAndPort.parse("http://127.0.0.1:80", -1))
             .getMessage();
-    assertEquals("leave out http:// in \"http://127.0.0.1:80\"", message);
+    assertEquals("remove http:// from \"http://127.0.0.1:80\"", message);
   }
 
   @Test

@@ -54,7 +54,7 @@ class AddressMirrorTest {
                     .put("names", new JsonArray().add("one"))),
         stats.getJsonObject("mirror").getJsonArray("seen"));
     assertEquals(
-        "this peer advertises 127.0.0.2:" + two.actualPort() + ", one sees it at " + seen,
+        "this peer advertises 127.0.0.2:" + two.actualPort() + ", but one sees it at " + seen,
         stats.getJsonArray("problems").getString(0));
     JsonObject others = Waiting.until(peers.vertx(), 5, () -> one.node().stats(), any -> true);
     assertEquals(new JsonArray(), others.getJsonObject("mirror").getJsonArray("seen"));
@@ -73,7 +73,7 @@ class AddressMirrorTest {
     assertEquals(2, seen.size(), seen.encode());
     assertEquals(OUTER.toString(), seen.getJsonObject(0).getString("address"));
     assertEquals(
-        Optional.of("this peer advertises 10.0.0.1:7946, 2 members see it at 192.0.2.1:4711"),
+        Optional.of("this peer advertises 10.0.0.1:7946, but 2 members see it at 192.0.2.1:4711"),
         mirror.problem(OWN));
     for (String name : List.of("a", "b", "c")) {
       mirror.heard(name, null);
@@ -89,7 +89,7 @@ class AddressMirrorTest {
     mirror.changed(event("r", 1, MemberEventType.UPDATE, plain("a", MemberState.ALIVE, 1)));
     mirror.changed(event("r", 2, MemberEventType.FAILED, plain("b", MemberState.DEAD, 1)));
     assertEquals(
-        Optional.of("this peer advertises 10.0.0.1:7946, a sees it at 192.0.2.1:4711"),
+        Optional.of("this peer advertises 10.0.0.1:7946, but a sees it at 192.0.2.1:4711"),
         mirror.problem(OWN));
   }
 

@@ -99,7 +99,8 @@ class DnsSeedsTest {
     assertThrows(Exception.class, () -> found("_nothing._tcp.test"));
     dns.host("_empty._tcp.test", "127.0.0.2"); // the name is there, without a record of a service
     Exception empty = assertThrows(Exception.class, () -> found("_empty._tcp.test"));
-    assertTrue(empty.getMessage().contains("_empty._tcp.test names no host"), empty.toString());
+    assertTrue(
+        empty.getMessage().contains("_empty._tcp.test does not name a host"), empty.toString());
   }
 
   @Test

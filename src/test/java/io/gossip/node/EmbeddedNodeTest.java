@@ -139,7 +139,7 @@ class EmbeddedNodeTest {
     for (Supplier<Future<?>> command : commands) {
       IllegalStateException left =
           assertThrows(IllegalStateException.class, () -> await(command.get()));
-      assertEquals("this peer has left its group: rejoin first", left.getMessage());
+      assertEquals("this peer has left the cluster; rejoin first", left.getMessage());
     }
     await(b.rejoin());
     awaitMember(member -> member.state() == MemberState.ALIVE);

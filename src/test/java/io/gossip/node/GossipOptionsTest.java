@@ -120,8 +120,8 @@ class GossipOptionsTest {
         broken("profile", "man", "lan, wan, local", "man"),
         broken("dialect", "klingon", "serf, memberlist", "klingon"),
         broken("label", "l".repeat(256), "at most 255 bytes", "256 bytes"),
-        broken("encrypt", "c2VjcmV0", "16, 24 or 32 bytes", "a text of 8 characters"),
-        broken("encrypt", "?", "base64", "a text of 1 characters"),
+        broken("encrypt", "c2VjcmV0", "16, 24 or 32 bytes", "a string of 8 characters"),
+        broken("encrypt", "?", "base64", "a string of 1 characters"),
         broken("keyring", "", "1 to 4096 bytes", "\"\""),
         broken("signingKey", "", "1 to 4096 bytes", "\"\""),
         broken("canaryIntervalMillis", 999, "0 or at least 1000", "999"),
@@ -147,16 +147,16 @@ class GossipOptionsTest {
         broken("leaveTimeoutMillis", 60_001, "between 1 and 60000", "60001"),
         broken("gossipPacketsPerSecond", 0, "between 1 and 1000000", "0"),
         broken("maxMembers", 0, "between 1 and 1000000", "0"),
-        broken("port", "7946", "a whole number", "the text \"7946\""),
+        broken("port", "7946", "a whole number", "the string \"7946\""),
         broken("port", 1.5, "a whole number", "1.5"),
         broken("port", 4_294_975_242L, "a whole number up to 2147483647", "4294975242"),
         broken("maxMembers", 3_000_000_000L, "a whole number up to 2147483647", "3000000000"),
         broken("host", "a:7946", "a host name or IP address without a port", "a:7946"),
         broken("host", "7946", "a host name or IP address", "7946"),
-        broken("advertiseHost", "0.0.0.0", "an address that others can reach", "0.0.0.0"),
-        broken("advertiseHost", "::", "an address that others can reach", "::"),
-        broken("seeds", List.of("http://a:1"), "leave out http://", "http://a:1"),
-        broken("encrypt", List.of(KEY), "a text", "a list"));
+        broken("advertiseHost", "0.0.0.0", "an address that other members can reach", "0.0.0.0"),
+        broken("advertiseHost", "::", "an address that other members can reach", "::"),
+        broken("seeds", List.of("http://a:1"), "remove http://", "http://a:1"),
+        broken("encrypt", List.of(KEY), "a string", "an array"));
   }
 
   @Test
@@ -164,7 +164,7 @@ class GossipOptionsTest {
     JsonObject json = new JsonObject().put("memberKeys", new JsonObject().put("m", "c2VjcmV0"));
     var thrown = assertThrows(IllegalArgumentException.class, () -> new GossipOptions(json));
     assertEquals(
-        "memberKeys.m must be base64 of a public key of 32 bytes, was \"c2VjcmV0\"",
+        "memberKeys.m must be a 32-byte public key in base64, was \"c2VjcmV0\"",
         thrown.getMessage());
   }
 
@@ -173,7 +173,7 @@ class GossipOptionsTest {
     for (String field : List.of("encrypted", "Encrypt", "encrypt_")) {
       JsonObject json = new JsonObject().put(field, KEY);
       var thrown = assertThrows(IllegalArgumentException.class, () -> new GossipOptions(json));
-      assertEquals(field + " is no option; did you mean encrypt?", thrown.getMessage());
+      assertEquals(field + " is not a known option; did you mean encrypt?", thrown.getMessage());
     }
   }
 
@@ -211,7 +211,7 @@ class GossipOptionsTest {
     fits.checkTogether();
     GossipOptions options = new GossipOptions().setTags(Map.of("annotations", "x".repeat(520)));
     var thrown = assertThrows(IllegalArgumentException.class, options::checkTogether);
-    assertEquals("tags must take at most 512 bytes, was 537 bytes", thrown.getMessage());
+    assertEquals("tags must not exceed 512 bytes, was 537 bytes", thrown.getMessage());
     String meta = Base64.getEncoder().encodeToString(new byte[513]);
     GossipOptions plain =
         new GossipOptions().setDialect("memberlist").setTags(Map.of("meta", meta));

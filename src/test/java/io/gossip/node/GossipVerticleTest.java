@@ -248,7 +248,7 @@ class GossipVerticleTest {
     new DatagramSocket(port, loopback).close();
     ReplyException failure = failure(new Addresses("a").list(), new JsonObject());
     assertEquals(FailureCode.NOT_STARTED.code(), failure.failureCode());
-    assertTrue(failure.getMessage().contains("nobody serves"), failure.getMessage());
+    assertTrue(failure.getMessage().contains("no handler is registered for"), failure.getMessage());
   }
 
   @Test

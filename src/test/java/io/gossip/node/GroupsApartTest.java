@@ -108,8 +108,8 @@ class GroupsApartTest {
   void anotherKeyIsToldOnBothSidesAndNeverMerged() throws Exception {
     kept(
         "key",
-        "no key",
-        "no key",
+        "cannot be decrypted",
+        "cannot be decrypted",
         options -> options.setEncrypt(options.getName().equals("a") ? KEY : OTHER_KEY));
   }
 
@@ -171,14 +171,16 @@ class GroupsApartTest {
     GossipOptions options =
         LoopbackPeers.quick("a").setDialect("memberlist").setTags(Map.of("k", "v"));
     Exception refused = assertThrows(Exception.class, () -> peers.start(options));
-    assertTrue(refused.getMessage().startsWith("tags must be none but meta"), refused.getMessage());
+    assertTrue(
+        refused.getMessage().startsWith("tags must contain only meta"), refused.getMessage());
     peers.start(LoopbackPeers.quick("b").setDialect("memberlist"));
     ReplyException failure =
         assertThrows(
             ReplyException.class,
             () -> peers.client("b").tags(Map.of("k", "v")).await(5, TimeUnit.SECONDS));
     assertEquals(400, failure.failureCode());
-    assertTrue(failure.getMessage().startsWith("tags must be none but meta"), failure.getMessage());
+    assertTrue(
+        failure.getMessage().startsWith("tags must contain only meta"), failure.getMessage());
   }
 
   @Test
@@ -228,7 +230,9 @@ class GroupsApartTest {
             ReplyException.class,
             () -> peers.client("second").members().await(5, TimeUnit.SECONDS));
     assertEquals(503, failure.failureCode());
-    assertTrue(failure.getMessage().contains("the name b belongs to"), failure.getMessage());
+    assertTrue(
+        failure.getMessage().contains("the name b is already used by the live member at"),
+        failure.getMessage());
     for (String name : List.of("a", "b", "c")) {
       peers.awaitView(name, 10, Map.of("a", ALIVE, "b", ALIVE, "c", ALIVE));
     }

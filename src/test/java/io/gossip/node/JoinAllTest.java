@@ -46,7 +46,7 @@ class JoinAllTest {
     JoinResult result = new JoinAll(HOSTS, -1, host -> Future.succeededFuture("")).start().result();
     assertEquals(0, result.joined());
     assertEquals(
-        "not tried: the 999 before it took too long; name fewer at a time",
+        "not attempted: the previous 999 addresses took too long; join fewer addresses at a time",
         result.results().get(999).error());
   }
 }

@@ -124,7 +124,10 @@ class LifecycleTest {
             IllegalStateException.class,
             () -> vertx.deployVerticle(new GossipVerticle(second)).await(20, TimeUnit.SECONDS));
     assertTrue(
-        refused.getMessage().startsWith("another peer serves a in this Vert.x; set address"),
+        refused
+            .getMessage()
+            .startsWith(
+                "another peer already uses the event bus address a in this Vert.x instance; set address"),
         refused.getMessage());
     assertEquals("a", only("a"));
     vertx.undeploy(first.deploymentID()).await(20, TimeUnit.SECONDS);
@@ -179,7 +182,7 @@ class LifecycleTest {
     BindException taken =
         assertThrows(
             BindException.class, () -> vertx.deployVerticle(peer).await(20, TimeUnit.SECONDS));
-    for (String part : List.of("127.0.0.1:" + port, protocol, "options host and port")) {
+    for (String part : List.of("127.0.0.1:" + port, protocol, "host and port options")) {
       assertTrue(taken.getMessage().contains(part), taken.getMessage());
     }
   }

@@ -152,18 +152,19 @@ class SharedStateTest {
   void refusalsNameWhatIsWrong() throws Exception {
     peers.start("a");
     assertEquals(
-        "the state of this peer must take at most 65536 bytes, took 70003",
+        "the state of this peer must not exceed 65536 bytes, was 70003",
         refusal(FailureCode.TOO_LARGE, state("a").set("k", "x".repeat(70_000))));
     assertEquals("this peer has no key k", refusal(FailureCode.NOT_FOUND, state("a").delete("k")));
     assertEquals(
-        "z has no key k that is shown here",
-        refusal(FailureCode.NOT_FOUND, state("a").get("z", "k")));
+        "z has no visible key k", refusal(FailureCode.NOT_FOUND, state("a").get("z", "k")));
     assertTrue(
         refusal(FailureCode.BAD_REQUEST, state("a").set("channels", "ledger"))
-            .startsWith("the key channels must be an array of names"));
+            .startsWith(
+                "the key channels must not be restricted to a channel, and must be an array of names"));
     assertTrue(
         refusal(FailureCode.BAD_REQUEST, state("a").set("vertx.node", 1))
-            .startsWith("key must be another: vertx. begins keys of the cluster manager"));
+            .startsWith(
+                "key must be outside the prefix vertx. (reserved for the cluster manager)"));
     await(peers.client("a").leave());
     refusal(FailureCode.NOT_STARTED, state("a").set("k", 1));
   }

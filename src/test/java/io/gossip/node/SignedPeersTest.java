@@ -197,7 +197,7 @@ class SignedPeersTest {
             IllegalArgumentException.class,
             () -> peers.start(LoopbackPeers.quick("a").setSigned(true)));
     assertEquals(
-        "signed must have a store that keeps the key, or signingKey, a file, was without",
+        "signed must be used with a store that can persist the key, or with a signingKey file, was true",
         problem.getMessage());
   }
 }

@@ -228,7 +228,7 @@ class TalkTest {
     Schemas.assertValid("rtt-answer", await(bus.request(new Addresses("a").rtt(), ends)));
     ReplyException failure = failure(peers.client("a").rttMillis("x"));
     assertEquals(FailureCode.NOT_FOUND.code(), failure.failureCode());
-    assertEquals("x is no member", failure.getMessage());
+    assertEquals("x is not a member", failure.getMessage());
   }
 
   @Test

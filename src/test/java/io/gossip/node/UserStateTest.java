@@ -102,7 +102,8 @@ class UserStateTest {
           vertx.deployVerticle(new GossipVerticle(LoopbackPeers.quick("a"), new Said(Bytes.EMPTY)));
       Throwable refused =
           assertThrows(IllegalArgumentException.class, () -> deployed.await(10, TimeUnit.SECONDS));
-      assertEquals("dialect must be memberlist with a user state, was serf", refused.getMessage());
+      assertEquals(
+          "dialect must be memberlist when a user state is set, was serf", refused.getMessage());
     } finally {
       assertFalse(vertx.close().failed());
     }

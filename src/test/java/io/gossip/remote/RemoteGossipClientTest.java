@@ -123,7 +123,7 @@ class RemoteGossipClientTest {
           ack(stranger, packet, Announcement.NONE);
         });
     String problem = problem(client.listOverUdp(at(listen(stranger))));
-    assertTrue(problem.contains("ask it over TCP"), problem);
+    assertTrue(problem.contains("over UDP; use TCP"), problem);
     assertEquals(List.of(1_400), sizes);
   }
 
@@ -137,17 +137,17 @@ class RemoteGossipClientTest {
                 packet,
                 Announcement.of(new Announcement.ListPage("run", 1, 9, 5, List.of()))));
     String problem = problem(client.listOverUdp(at(listen(liar))));
-    assertTrue(problem.contains("leaves no room"), problem);
+    assertTrue(problem.contains("has no space for member entries"), problem);
   }
 
   @Test
   void silenceEndsAfterTheTimeout() throws Exception {
     RemoteGossipClient hasty = RemoteGossipClient.create(peers.vertx(), RemoteOptions.plain(200));
     String udp = problem(hasty.listOverUdp(at(listen(socket()))));
-    assertTrue(udp.endsWith("over UDP: no answer in 200 ms"), udp);
+    assertTrue(udp.endsWith("over UDP: no response within 200 ms"), udp);
     try (var silent = new ServerSocket(0, 5, InetAddress.getByName("127.0.0.1"))) {
       String tcp = problem(hasty.listOverTcp(at(silent.getLocalPort())));
-      assertTrue(tcp.endsWith("over TCP: no answer in 200 ms"), tcp);
+      assertTrue(tcp.endsWith("over TCP: no response within 200 ms"), tcp);
     }
   }
 

@@ -42,7 +42,7 @@ class ClusterBudgetTest {
     LimitExceeded cluster =
         assertThrows(LimitExceeded.class, () -> setAll(Map.of("vertx.more", LARGE)));
     assertEquals(
-        "the state of this peer's cluster manager must take at most 1048576 bytes, took 1080187",
+        "the state of this peer's cluster manager must not exceed 1048576 bytes, was 1080187",
         cluster.getMessage());
     LimitExceeded application =
         assertThrows(LimitExceeded.class, () -> setAll(Map.of("more", LARGE)));

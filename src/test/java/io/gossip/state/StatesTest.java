@@ -172,15 +172,14 @@ class StatesTest {
     LimitExceeded bytes =
         assertThrows(LimitExceeded.class, () -> group.set("a", "l", "y".repeat(6_000)));
     assertEquals(
-        "the state of this peer must take at most 65536 bytes, took 66002", bytes.getMessage());
+        "the state of this peer must not exceed 65536 bytes, was 66002", bytes.getMessage());
     a.delete(group.now, "k");
     for (int i = 0; i < 1_000; i++) {
       group.set("a", "key-" + i, "1");
     }
     group.set("a", "key-0", "2");
     LimitExceeded keys = assertThrows(LimitExceeded.class, () -> group.set("a", "m", "1"));
-    assertEquals(
-        "the state of this peer must take at most 1000 keys, took 1001", keys.getMessage());
+    assertEquals("the state of this peer must not exceed 1000 keys, was 1001", keys.getMessage());
     assertEquals(1_000, a.list(group.now).size());
   }
 

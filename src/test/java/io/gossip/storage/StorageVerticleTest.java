@@ -248,7 +248,7 @@ class StorageVerticleTest {
     Exception refused =
         assertThrows(
             Exception.class, () -> await(rig.vertx.deployVerticle(new StorageVerticle(), wrong)));
-    assertTrue(refused.getMessage().contains("historyDays must lie between"));
+    assertTrue(refused.getMessage().contains("historyDays must be between"));
   }
 
   /** The clock was ahead during the first run; the dashboard refuses a film whose times fall. */

@@ -306,7 +306,7 @@ class FakeGossipTest {
 
   /** Without the exact size of a query, in which there are random numbers. */
   private static String responses(GossipClient client, QueryRequest query) throws Exception {
-    return outcome(client.query(query).map(QueryAnswers::responses)).replaceAll("took .*", "");
+    return outcome(client.query(query).map(QueryAnswers::responses)).replaceAll(", was .*", "");
   }
 
   private static String next(BlockingQueue<String> heard) throws InterruptedException {

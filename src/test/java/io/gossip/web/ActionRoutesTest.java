@@ -88,9 +88,9 @@ class ActionRoutesTest {
   @Test
   void aQueryOverHttpCannotSendToTheBusNorOutlastTheConnection() throws Exception {
     Site.Answer bus = site.postJson("/api/v1/query", "{\"name\":\"q\",\"replyAddress\":\"x\"}");
-    assertProblem(400, "replyAddress is not taken over HTTP", bus);
+    assertProblem(400, "replyAddress is not accepted over HTTP", bus);
     Site.Answer acks = site.postJson("/api/v1/query", "{\"name\":\"q\",\"ackAddress\":\"x\"}");
-    assertProblem(400, "ackAddress is not taken over HTTP", acks);
+    assertProblem(400, "ackAddress is not accepted over HTTP", acks);
     Site.Answer stream =
         site.post(
             "/api/v1/query",
@@ -99,7 +99,7 @@ class ActionRoutesTest {
             "application/json",
             "accept",
             "text/event-stream");
-    assertProblem(400, "replyAddress is not taken over HTTP", stream);
+    assertProblem(400, "replyAddress is not accepted over HTTP", stream);
     Site.Answer slow = site.postJson("/api/v1/query", "{\"name\":\"q\",\"timeoutMillis\":50001}");
     assertProblem(400, "timeoutMillis must be at most 50000 over HTTP, was 50001", slow);
     assertTrue(peer.commands().isEmpty());
@@ -155,14 +155,14 @@ class ActionRoutesTest {
     Site.Answer answer =
         site.postJson("/api/v1/tags", "{\"tags\":{\"zone\":\"a\"},\"tags\":{\"role\":\"b\"}}");
     assertEquals(400, answer.status());
-    assertTrue(answer.body().contains("\\\"tags\\\" stands twice"), answer.body());
+    assertTrue(answer.body().contains("duplicate field \\\"tags\\\""), answer.body());
     assertTrue(peer.commands().isEmpty());
   }
 
   @Test
   void aBodyBeyondTheLimitIsAProblem() throws Exception {
     Site.Answer answer = site.postJson("/api/v1/tags", "x".repeat(70_000));
-    assertProblem(413, "The body may have at most 65536 bytes.", answer);
+    assertProblem(413, "The body must not exceed 65536 bytes.", answer);
   }
 
   @Test

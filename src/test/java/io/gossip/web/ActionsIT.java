@@ -261,7 +261,7 @@ class ActionsIT extends Operator {
     press("Continue");
     press("Send it");
     assertThat(dialog().locator(".result")).containsText("It was not done");
-    assertThat(dialog().locator(".result")).containsText("must take at most 1024 bytes");
+    assertThat(dialog().locator(".result")).containsText("must not exceed 1024 bytes");
     press("Back");
     assertThat(field("Name")).hasValue("large");
     look.page.keyboard().press("Escape");

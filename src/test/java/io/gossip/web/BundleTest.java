@@ -34,10 +34,15 @@ class BundleTest {
 
   @Test
   void whatIsNotOurFormIsRefused() {
-    assertRefused("cannot be bundled: export default 1;", "export default 1;\n");
-    assertRefused("cannot be bundled: import \"./c.js\";", "import \"./c.js\";\n");
-    assertRefused("cannot be bundled: export let a = 1;", "export let a = 1;\n");
-    assertRefused("import each other: [app.js, c.js]", "import { x } from \"./app.js\";\n");
+    assertRefused(
+        "cannot bundle the dashboard module c.js: export default 1;", "export default 1;\n");
+    assertRefused(
+        "cannot bundle the dashboard module c.js: import \"./c.js\";", "import \"./c.js\";\n");
+    assertRefused(
+        "cannot bundle the dashboard module c.js: export let a = 1;", "export let a = 1;\n");
+    assertRefused(
+        "circular import between dashboard modules: [app.js, c.js]",
+        "import { x } from \"./app.js\";\n");
   }
 
   private static void assertRefused(String problem, String module) {

@@ -57,10 +57,10 @@ class MethodsTest {
   @Test
   void aRequestThatReachesNoRouteIsToldWhy() throws Exception {
     assertProblem(
-        414, "The request line may have at most 4096 bytes.", site.get("/" + "n".repeat(4_096)));
+        414, "The request line must not exceed 4096 bytes.", site.get("/" + "n".repeat(4_096)));
     assertProblem(
         431,
-        "Headers and cookies may have at most 8192 bytes.",
+        "Headers and cookies must not exceed 8192 bytes.",
         site.ask(HttpMethod.GET, "/", null, "cookie", "c=" + "x".repeat(8_192)));
     assertProblem(
         400,

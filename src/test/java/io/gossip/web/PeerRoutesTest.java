@@ -115,8 +115,8 @@ class PeerRoutesTest {
 
   @Test
   void unknownPathsAndMethodsAreProblems() throws Exception {
-    assertProblem(404, "There is no GET /api/v1/nothing.", site.get("/api/v1/nothing"));
-    assertProblem(404, "There is no GET /nothing.", site.get("/nothing"));
+    assertProblem(404, "GET /api/v1/nothing was not found.", site.get("/api/v1/nothing"));
+    assertProblem(404, "GET /nothing was not found.", site.get("/nothing"));
     assertProblem(
         405,
         "DELETE /api/v1/members is not allowed.",

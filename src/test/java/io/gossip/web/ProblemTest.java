@@ -10,11 +10,13 @@ class ProblemTest {
   @Test
   void aPeerThatHasLeftIsNotCalledOneThatIsNotStarted() {
     assertEquals(
-        "This peer has left its group: rejoin first.",
+        "This peer has left the cluster; rejoin first.",
         Problem.text(
-            FailureCode.NOT_STARTED.failure("this peer has left its group: rejoin first")));
+            FailureCode.NOT_STARTED.failure("this peer has left the cluster; rejoin first")));
     assertEquals(
-        "The peer is not started: nobody serves gossip.list in this Vert.x.",
-        Problem.text(FailureCode.NOT_STARTED.failure("nobody serves gossip.list in this Vert.x")));
+        "The peer is not started: no handler is registered for gossip.list in this Vert.x instance.",
+        Problem.text(
+            FailureCode.NOT_STARTED.failure(
+                "no handler is registered for gossip.list in this Vert.x instance")));
   }
 }

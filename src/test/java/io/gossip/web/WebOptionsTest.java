@@ -42,27 +42,27 @@ class WebOptionsTest {
 
   @Test
   void aWrongValueIsNamedWithItsRule() {
-    assertRefused("port must lie between 0 and 65535, was 70000", "{\"port\":70000}");
+    assertRefused("port must be between 0 and 65535, was 70000", "{\"port\":70000}");
     assertRefused("actions must be one of loopback, on, off, was all", "{\"actions\":\"all\"}");
     assertRefused("host must not be empty, was ", "{\"host\":\"\"}");
     assertRefused("users must not be empty, was ", "{\"users\":\"\"}");
     assertRefused("reading must be one of open, login, was no", "{\"reading\":\"no\"}");
     assertRefused(
-        "trustedProxies must have IP addresses or networks such as 10.0.0.0/8, was proxy.example",
+        "trustedProxies must contain only IP addresses or networks such as 10.0.0.0/8, was proxy.example",
         "{\"trustedProxies\":[\"proxy.example\"]}");
     assertRefused(
-        "trustedProxies must have IP addresses or networks such as 10.0.0.0/8, was 10.0.0.0/33",
+        "trustedProxies must contain only IP addresses or networks such as 10.0.0.0/8, was 10.0.0.0/33",
         "{\"trustedProxies\":[\"10.0.0.0/33\"]}");
     assertRefused(
-        "userHeader must be the name of a header: letters, digits, -, was X User:",
+        "userHeader must be a header name of letters, digits and hyphens, was X User:",
         "{\"userHeader\":\"X User:\"}");
     assertRefused(
-        "allowedHosts must have names of hosts without a port, was https://a.example",
+        "allowedHosts must contain only host names without a port, was https://a.example",
         "{\"allowedHosts\":[\"https://a.example\"]}");
-    assertRefused("prot is no option; did you mean port?", "{\"prot\":1}");
+    assertRefused("prot is not a known option; did you mean port?", "{\"prot\":1}");
     assertRefused(
-        "port must be a whole number up to 2147483647, was the text \"1\"", "{\"port\":\"1\"}");
-    assertRefused("eventsKept must lie between 1 and 100000, was 0", "{\"eventsKept\":0}");
+        "port must be a whole number up to 2147483647, was the string \"1\"", "{\"port\":\"1\"}");
+    assertRefused("eventsKept must be between 1 and 100000, was 0", "{\"eventsKept\":0}");
   }
 
   private static void assertRefused(String message, String json) {

@@ -79,7 +79,11 @@ class WebVerticleTest {
     BindException refused =
         assertThrows(
             BindException.class, () -> vertx.deployVerticle(second).await(10, TimeUnit.SECONDS));
-    assertTrue(refused.getMessage().contains("of the peer gossip; set port"), refused.getMessage());
+    assertTrue(
+        refused
+            .getMessage()
+            .matches(".*of the peer gossip already listens on .*; set a different port"),
+        refused.getMessage());
     assertEquals(200, first.get("/").status());
     try (ServerSocket other = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
       WebVerticle third = new WebVerticle(new WebOptions().setPort(other.getLocalPort()));

@@ -73,7 +73,7 @@ public final class GossipConfigOptions {
    */
   public GossipConfigOptions setSources(String value) {
     if (value == null) {
-      throw OptionRule.broken("sources", "be a text", null);
+      throw OptionRule.broken("sources", "be a string", null);
     }
     sources = value;
     return this;

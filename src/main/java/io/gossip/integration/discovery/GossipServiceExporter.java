@@ -160,7 +160,7 @@ public final class GossipServiceExporter implements ServiceExporter, MemberFollo
             steps.add(
                 state
                     .set(key, value)
-                    .onFailure(why -> LOG.warn("{} not announced: {}", key, why.getMessage())));
+                    .onFailure(why -> LOG.warn("Cannot announce {}: {}", key, why.getMessage())));
           }
         });
     return Future.join(steps);

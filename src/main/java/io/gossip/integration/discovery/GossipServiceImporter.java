@@ -106,13 +106,16 @@ public final class GossipServiceImporter implements ServiceImporter {
         .publish(new Record(record))
         .onSuccess(done -> published.put(id, new Published(record, done.getRegistration())))
         .onFailure(
-            why -> LOG.warn("record {} not published: {}", record.getName(), why.toString()));
+            why ->
+                LOG.warn("Cannot publish service record {}: {}", record.getName(), why.toString()));
   }
 
   private Future<?> update(String id, Record record, String registration) {
     return publisher
         .update(new Record(record).setRegistration(registration))
         .onSuccess(done -> published.put(id, new Published(record, registration)))
-        .onFailure(why -> LOG.warn("record {} not updated: {}", record.getName(), why.toString()));
+        .onFailure(
+            why ->
+                LOG.warn("Cannot update service record {}: {}", record.getName(), why.toString()));
   }
 }

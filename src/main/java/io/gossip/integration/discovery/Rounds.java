@@ -41,7 +41,7 @@ final class Rounds {
     try {
       round = work.get();
     } catch (RuntimeException broken) {
-      LOG.error("records left as they are until the next change", broken);
+      LOG.error("Cannot synchronize service records; retrying on the next change", broken);
       round = Future.failedFuture(broken);
     }
     round.onComplete(any -> context.runOnContext(back -> over(done)));

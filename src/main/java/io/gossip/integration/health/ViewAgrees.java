@@ -46,7 +46,7 @@ public final class ViewAgrees implements Handler<Promise<Status>> {
    */
   public ViewAgrees(Vertx vertx, String address, int patience) {
     if (patience < 0) {
-      throw new IllegalArgumentException("patience must be 0 or more, was " + patience);
+      throw new IllegalArgumentException("patience must not be negative, was " + patience);
     }
     this.client = GossipClient.create(vertx, address);
     this.patience = patience;
@@ -63,7 +63,7 @@ public final class ViewAgrees implements Handler<Promise<Status>> {
 
   private Status status(MemberList list, JsonObject stats) {
     if (list.members().stream().noneMatch(each -> each.self() && each.state().present())) {
-      return Status.KO(reason("this peer has left its group"));
+      return Status.KO(reason("this peer has left the cluster"));
     }
     String notReady = stats.getString("notReady", "");
     if (!notReady.isEmpty()) {

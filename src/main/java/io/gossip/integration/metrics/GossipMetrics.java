@@ -53,7 +53,7 @@ public final class GossipMetrics implements MeterBinder, AutoCloseable {
   public GossipMetrics(Vertx vertx, String address, Iterable<Tag> tags, int intervalMillis) {
     if (intervalMillis < MIN_INTERVAL_MILLIS || intervalMillis > MAX_INTERVAL_MILLIS) {
       throw new IllegalArgumentException(
-          "intervalMillis must lie between %d and %d, was %d"
+          "intervalMillis must be between %d and %d, was %d"
               .formatted(MIN_INTERVAL_MILLIS, MAX_INTERVAL_MILLIS, intervalMillis));
     }
     this.vertx = vertx;

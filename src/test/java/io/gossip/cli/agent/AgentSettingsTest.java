@@ -212,7 +212,7 @@ class AgentSettingsTest {
     SettingLayers layers = new SettingLayers().file(file);
     WrongUsage wrong = assertThrows(WrongUsage.class, () -> AgentSettings.of(layers));
     assertEquals(
-        "\"tags\" in " + file + ": tags must take at most 512 bytes, was 527 bytes",
+        "\"tags\" in " + file + ": tags must not exceed 512 bytes, was 527 bytes",
         wrong.getMessage());
   }
 
@@ -311,28 +311,28 @@ class AgentSettingsTest {
         "{\"tag\":{\"a\":\"b\"}} | \"tag\" in | did you mean tags?",
         "{\"web-actions\":\"on\"} | \"web-actions\" in | did you mean webActions?",
         "{\"seeds\":[\"a:1\"]} | \"seeds\" in | move it into \"gossip\"",
-        "{\"name\":\"a\",\"name\":\"b\"} | --config | \"name\" stands twice",
-        "{\"tags\":{\"a\":\"b\"},\"tags\":{}} | --config | \"tags\" stands twice",
+        "{\"name\":\"a\",\"name\":\"b\"} | --config | duplicate field \"name\"",
+        "{\"tags\":{\"a\":\"b\"},\"tags\":{}} | --config | duplicate field \"tags\"",
         "{\"name\":\"a\" \"db\":\"none\"} | agent.json | line 1, column 13",
         "{\"gossip\":{\"probeInterval\":1000}} | \"gossip\" in | mean probeIntervalMillis?",
         "{\"gossip\":{\"suspicionMult\":\"5\"}} | \"gossip\" in | number up to 2147483647, was the"
-            + " text \"5\"",
-        "{\"gossip\":\"MDEyMzQ1Njc4OWFiY2RlZg==\"} | \"gossip\" in | was the text \"(a text of",
-        "{\"join\":[\"http://a:1\"]} | \"join\" in | leave out http://",
-        "{\"advertise\":\"7946\"} | \"advertise\" in | a number is no host",
-        "{\"advertise\":\"0.0.0.0\"} | \"advertise\" in | others can reach",
+            + " string \"5\"",
+        "{\"gossip\":\"MDEyMzQ1Njc4OWFiY2RlZg==\"} | \"gossip\" in | was the string \"(a string of",
+        "{\"join\":[\"http://a:1\"]} | \"join\" in | remove http://",
+        "{\"advertise\":\"7946\"} | \"advertise\" in | an IPv4 address must have four numbers",
+        "{\"advertise\":\"0.0.0.0\"} | \"advertise\" in | other members can reach",
         "{\"bind\":\"7947\"} | \"bind\" in | such as 0.0.0.0:7947",
-        "{\"web\":\"http://127.0.0.1:8080\"} | \"web\" in | leave out http://",
+        "{\"web\":\"http://127.0.0.1:8080\"} | \"web\" in | remove http://",
         "{\"name\":7} | \"name\" in | must be a string, was 7",
         "{\"join\":\"a:1\"} | \"join\" in | must be a list of strings",
         "{\"tags\":{\"a\":1}} | \"tags\" in | must be an object of strings",
         "{\"bind\":\"a:99999\"} | \"bind\" in | between 0 and 65535",
         "{\"profile\":\"moon\"} | \"profile\" in | lan, wan, local",
-        "{\"gossip\":{\"x\":1}} | \"gossip\" in | x is no option",
+        "{\"gossip\":{\"x\":1}} | \"gossip\" in | x is not a known option",
         "{\"gossip\":{\"gossipNodes\":0}} | \"gossip\" in | gossipNodes must lie between 1 and 64",
         "{\"web\":\"localhost\"} | \"web\" in | port",
         "{\"webActions\":\"all\"} | \"webActions\" in | one of loopback, on, off, was all",
-        "[] | --config | must be a JSON object, was a list",
+        "[] | --config | must be a JSON object, was an array",
       })
   void namesTheWrongFieldAndItsRule(String json, String source, String rule) throws IOException {
     Path file = file(json);

@@ -149,7 +149,8 @@ class GossipClusterManagerTest {
           assertThrows(
               IllegalArgumentException.class,
               () -> Vertx.clusteredVertx(new VertxOptions()).await(20, TimeUnit.SECONDS));
-      assertEquals(file + ": joinMilis is no option; did you mean joinMillis?", wrong.getMessage());
+      assertEquals(
+          file + ": joinMilis is not a known option; did you mean joinMillis?", wrong.getMessage());
     } finally {
       System.clearProperty(ConfigFile.PROPERTY);
     }

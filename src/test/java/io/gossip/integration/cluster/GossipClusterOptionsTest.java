@@ -44,21 +44,21 @@ class GossipClusterOptionsTest {
   void aWrongValueIsNamedWithItsRule() {
     Map.of(
             "{\"joinMillis\":0}",
-            "joinMillis must lie between 1 and 600000, was 0",
+            "joinMillis must be between 1 and 600000, was 0",
             "{\"confirmMillis\":60001}",
-            "confirmMillis must lie between 1 and 60000, was 60001",
+            "confirmMillis must be between 1 and 60000, was 60001",
             "{\"voters\":2}",
             "voters must be 1, 3 or 5, was 2",
             "{\"restartMillis\":9}",
-            "restartMillis must lie between 1000 and 86400000, was 9",
+            "restartMillis must be between 1000 and 86400000, was 9",
             "{\"startAlone\":1}",
             "startAlone must be true or false, was 1",
             "{\"gossip\":[]}",
-            "gossip must be an object, was a list",
+            "gossip must be an object, was an array",
             "{\"web\":8081}",
             "web must be an object, was 8081",
             "{\"seeds\":[]}",
-            "seeds is no option")
+            "seeds is not a known option")
         .forEach(
             (json, message) ->
                 assertEquals(

@@ -106,7 +106,8 @@ class VotersTest {
     assertTrue(begun <= vote.leaderSince() && vote.leaderSince() < vote.since(), stored::encode);
     Why leader = GossipClient.create(two).why("node-1").await(10, TimeUnit.SECONDS);
     assertEquals(vote.leaderSince(), leader.vote().orElseThrow().leaderSince());
-    assertTrue(leader.sentences().get(1).contains("; it has led since "), leader::toString);
+    assertTrue(
+        leader.sentences().get(1).contains("; it has been the leader since "), leader::toString);
 
     last.peer().close().await(10, TimeUnit.SECONDS); // as a killed process: nobody is told
     Waiting.until(
@@ -116,7 +117,9 @@ class VotersTest {
         text -> text.contains("\ngossip_voting_missing 1.0\n"));
     Why away = GossipClient.create(one).why("node-3").await(10, TimeUnit.SECONDS);
     assertEquals(List.of("node-3"), away.vote().orElseThrow().missing());
-    assertTrue(away.sentences().get(1).endsWith(" The others decide without it."), away::toString);
+    assertTrue(
+        away.sentences().get(1).endsWith(" The other voters have a quorum without it."),
+        away::toString);
     long past = System.currentTimeMillis();
     Why then = GossipClient.create(one).why("node-3", past).await(10, TimeUnit.SECONDS);
     assertTrue(then.vote().isEmpty(), "who voted in the past is not known");

@@ -68,7 +68,8 @@ class ViewAgreesTest {
     CheckResult down = check(checks("none", 3));
     assertFalse(down.getUp());
     assertEquals(
-        "nobody serves none.members.list in this Vert.x", down.getData().getString("reason"));
+        "no handler is registered for none.members.list in this Vert.x instance",
+        down.getData().getString("reason"));
   }
 
   @Test

@@ -171,7 +171,7 @@ class GossipMetricsTest {
   @Test
   void anIntervalOutOfRangeIsNamed() {
     assertEquals(
-        "intervalMillis must lie between 100 and 3600000, was 5",
+        "intervalMillis must be between 100 and 3600000, was 5",
         assertThrows(
                 IllegalArgumentException.class,
                 () -> new GossipMetrics(peers.vertx(), "a", List.of(), 5))

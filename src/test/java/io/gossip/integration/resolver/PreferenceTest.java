@@ -69,9 +69,9 @@ class PreferenceTest {
                 + "\"rttSlackMillis\":7,\"rttRefreshMillis\":900,\"waitMillis\":40}");
     assertEquals(json, new ResolverOptions(new ResolverOptions(json)).toJson());
     refused("{\"prefer\":\"best\"}", "prefer must be one of any, zone, rtt, was best");
-    refused("{\"waitMillis\":0}", "waitMillis must lie between 1 and 600000, was 0");
+    refused("{\"waitMillis\":0}", "waitMillis must be between 1 and 600000, was 0");
     refused("{\"prefix\":\" \"}", "prefix must not be empty");
-    refused("{\"colour\":1}", "colour is no option");
+    refused("{\"colour\":1}", "colour is not a known option");
   }
 
   private static void refused(String json, String text) {
