@@ -10,6 +10,7 @@ import io.gossip.cli.agent.MisnamedVariables;
 import io.gossip.cli.agent.WarmUpCommand;
 import io.gossip.cli.bench.BenchCommand;
 import io.gossip.cli.common.WrongUsage;
+import io.gossip.cli.debug.DebugCommand;
 import io.gossip.cli.doctor.DoctorCommand;
 import io.gossip.cli.sim.ExperimentCommand;
 import io.gossip.cli.sim.PredictCommand;
@@ -64,6 +65,7 @@ import picocli.CommandLine.UnmatchedArgumentException;
       MonitorCommand.class,
       TopCommand.class,
       DoctorCommand.class,
+      DebugCommand.class,
       KeygenCommand.class,
       PasswordCommand.class,
       TokenCommand.class,

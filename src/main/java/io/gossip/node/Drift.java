@@ -110,6 +110,7 @@ final class Drift {
     return new JsonObject()
         .put("version", text(own, "version"))
         .put("hash", text(own, "hash"))
+        .put("settings", set(own))
         .put("same", same)
         .put("differ", differ)
         .put("unknown", unknown)

@@ -34,6 +34,7 @@ public final class AgentApi {
   private static final Pattern OWNERS = Pattern.compile("(keys|force-leave|recover)\\b");
 
   private static final int UNAUTHORIZED = 401;
+  private static final int UNAVAILABLE = 503;
   private static final String ROOT = "/api/v1/";
   private static final Duration ANSWER = Duration.ofSeconds(30);
 
@@ -112,6 +113,24 @@ public final class AgentApi {
   public JsonObject post(String action, JsonObject body, Duration work)
       throws CommandFailed, InterruptedException {
     return answer(action, body.encode(), ANSWER.plus(work));
+  }
+
+  /**
+   * Reads a resource outside the API, such as {@code /metrics}. Status 503 is a result, because
+   * health checks use it.
+   */
+  public String text(String path) throws CommandFailed {
+    WebAddress agent = WebAddress.parse("--web", web).reachable();
+    try {
+      AgentHttp.Response response =
+          AgentHttp.send(agent.at(), tls(agent), agent.path() + path, headers(), "", ANSWER);
+      if (response.status() / 100 != 2 && response.status() != UNAVAILABLE) {
+        read(response); // Throws with the agent's explanation.
+      }
+      return response.body();
+    } catch (IOException e) {
+      throw nobody(e);
+    }
   }
 
   private Map<String, String> headers() {
@@ -209,7 +228,7 @@ public final class AgentApi {
           "no TLS with "
               + at
               + ": "
-              + Printable.of(String.valueOf(cause.getMessage()))
+              + Printable.of(WebTls.reason(cause))
               + " (--web-ca names the authority of its certificate, --web-cert our own)",
           cause);
     }

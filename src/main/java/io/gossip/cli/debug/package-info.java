@@ -1,0 +1,2 @@
+/** {@code gossip debug}: collects a support bundle from a running agent. */
+package io.gossip.cli.debug;
