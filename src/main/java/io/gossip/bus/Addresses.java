@@ -1,14 +1,14 @@
 package io.gossip.bus;
 
 /**
- * The bus addresses of one peer (contract §2). Peers in one Vert.x instance differ in their prefix.
+ * The event bus addresses of a peer. Each peer in a Vert.x instance has its own prefix.
  *
- * @param prefix what every address starts with, not empty
+ * @param prefix the non-empty prefix of all addresses
  */
 public record Addresses(String prefix) {
   public static final String DEFAULT_PREFIX = "gossip";
 
-  /** The addresses of a peer whose prefix was not changed. */
+  /** The addresses with the default prefix. */
   public static final Addresses DEFAULT = new Addresses(DEFAULT_PREFIX);
 
   public Addresses {
@@ -17,62 +17,62 @@ public record Addresses(String prefix) {
     }
   }
 
-  /** Published: a change of the view. */
+  /** Published: membership changes. */
   public String members() {
     return prefix + ".members";
   }
 
-  /** Request: all members. */
+  /** Request: list all members. */
   public String list() {
     return prefix + ".members.list";
   }
 
-  /** Request: join a group by addresses. */
+  /** Request: join a cluster through the given addresses. */
   public String join() {
     return prefix + ".join";
   }
 
-  /** Request: leave the group. */
+  /** Request: leave the cluster. */
   public String leave() {
     return prefix + ".leave";
   }
 
-  /** Request: announce a maintenance of this peer, or end it. */
+  /** Request: start or end a maintenance window for this peer. */
   public String away() {
     return prefix + ".away";
   }
 
-  /** Request: come back after a leave. */
+  /** Request: rejoin the cluster after leaving. */
   public String rejoin() {
     return prefix + ".rejoin";
   }
 
-  /** Request: replace the own tags. */
+  /** Request: replace this peer's tags. */
   public String tags() {
     return prefix + ".tags";
   }
 
-  /** Request: counters, gauges and histograms. */
+  /** Request: get counters, gauges and histograms. */
   public String stats() {
     return prefix + ".stats";
   }
 
-  /** Request: which members are set otherwise, and which versions run. */
+  /** Request: list configuration differences and the software versions in use. */
   public String drift() {
     return prefix + ".drift";
   }
 
-  /** Request: whether all hold the same view; costs next to nothing. */
+  /** Request: check whether all members have the same view. This check is inexpensive. */
   public String agreement() {
     return prefix + ".agreement";
   }
 
-  /** Request: who watches a member, and whom it watches. */
+  /** Request: list the monitoring connections to and from a member. */
   public String watches() {
     return prefix + ".watches";
   }
 
-  /** Request: who consumes what on the clustered event bus. */
+  /** Request: list the consumers on the clustered event bus. */
   public String consumers() {
     return prefix + ".consumers";
   }
@@ -82,72 +82,72 @@ public record Addresses(String prefix) {
     return prefix + ".cluster";
   }
 
-  /** Request, served in a clustered Vert.x: be the one that does a task. */
+  /** Request, handled by the cluster manager: acquire leadership of a task. */
   public String lead() {
     return prefix + ".lead";
   }
 
-  /** Request, served by storage: name, incarnation and remembered peers. */
+  /** Request, handled by storage: load the name, incarnation and known peers. */
   public String storageOpen() {
     return prefix + ".storage.open";
   }
 
-  /** Request, served by storage: keep this key of shared state, and answer when it is kept. */
+  /** Request, handled by storage: persist a shared state entry and reply once it is stored. */
   public String storageState() {
     return prefix + ".storage.state";
   }
 
-  /** Request, served by storage: what was written, what was dropped, and what is wrong. */
+  /** Request, handled by storage: get write statistics and current problems. */
   public String storageStats() {
     return prefix + ".storage.stats";
   }
 
-  /** Request, served by storage: the list as it stood at some time. */
+  /** Request, handled by storage: get the member list at a past time. */
   public String history() {
     return prefix + ".history";
   }
 
-  /** Request, served by storage: the list at one moment, and the events of the time after it. */
+  /** Request, handled by storage: get a recording of a member list and the subsequent events. */
   public String film() {
     return prefix + ".film";
   }
 
-  /** Request, served by storage: keep on record who did what. */
+  /** Request, handled by storage: add an audit log entry. */
   public String audit() {
     return prefix + ".audit";
   }
 
-  /** Request, served by storage: who did what in a span of time. */
+  /** Request, handled by storage: list the audit log entries of a time range. */
   public String auditList() {
     return prefix + ".audit.list";
   }
 
-  /** Request, served by storage: why a member is what it is. */
+  /** Request, handled by storage: explain a member's state. */
   public String why() {
     return prefix + ".why";
   }
 
-  /** Request: what some other members know of one. */
+  /** Request: query other members for their view of a member. */
   public String whyOthers() {
     return prefix + ".why.others";
   }
 
-  /** Published: a duplicate name. */
+  /** Published: name conflicts. */
   public String conflict() {
     return prefix + ".conflict";
   }
 
-  /** Published: a partition suspected or healed. */
+  /** Published: suspected and healed network partitions. */
   public String partition() {
     return prefix + ".partition";
   }
 
-  /** Published: traffic of another label, key or dialect. */
+  /** Published: traffic with a different label, key or dialect. */
   public String foreign() {
     return prefix + ".foreign";
   }
 
-  /** Published: a user event. */
+  /** Published: user events. */
   public String events() {
     return prefix + ".events";
   }
@@ -157,17 +157,17 @@ public record Addresses(String prefix) {
     return prefix + ".events.send";
   }
 
-  /** Request: ask the group. */
+  /** Request: send a query to the cluster. */
   public String query() {
     return prefix + ".query";
   }
 
-  /** Request, served by the application: an incoming query of this name. */
+  /** Request, handled by the application: an incoming query with the given name. */
   public String queries(String name) {
     return prefix + ".queries." + name;
   }
 
-  /** Published: an opaque message. */
+  /** Published: incoming opaque messages. */
   public String messages() {
     return prefix + ".messages";
   }
@@ -177,42 +177,42 @@ public record Addresses(String prefix) {
     return prefix + ".messages.send";
   }
 
-  /** Request: wait until all members have what this peer has written. */
+  /** Request: wait until all members have received this peer's state and tags. */
   public String everywhere() {
     return prefix + ".everywhere";
   }
 
-  /** Published: a key of somebody's state was set or is gone. */
+  /** Published: shared state entries that were set or removed. */
   public String state() {
     return prefix + ".state";
   }
 
-  /** Request: write a key of this peer's state. */
+  /** Request: set a key in this peer's state. */
   public String stateSet() {
     return prefix + ".state.set";
   }
 
-  /** Request: delete a key of this peer's state. */
+  /** Request: delete a key from this peer's state. */
   public String stateDelete() {
     return prefix + ".state.delete";
   }
 
-  /** Request: a key of somebody's state. */
+  /** Request: get a shared state entry of any member. */
   public String stateGet() {
     return prefix + ".state.get";
   }
 
-  /** Request: everybody's state. */
+  /** Request: list the shared state of all members. */
   public String stateList() {
     return prefix + ".state.list";
   }
 
-  /** Request: manage the keyring of the group. */
+  /** Request: manage the cluster's encryption keys. */
   public String keys() {
     return prefix + ".keys";
   }
 
-  /** Request: say of a failed member that it has left for good. */
+  /** Request: mark a failed member as left. */
   public String forceLeave() {
     return prefix + ".force-leave";
   }
@@ -227,7 +227,7 @@ public record Addresses(String prefix) {
     return prefix + ".recovery";
   }
 
-  /** Request: the round trip to be expected between two members. */
+  /** Request: estimate the round-trip time between two members. */
   public String rtt() {
     return prefix + ".rtt";
   }

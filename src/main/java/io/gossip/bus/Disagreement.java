@@ -3,18 +3,18 @@ package io.gossip.bus;
 import io.vertx.core.json.JsonObject;
 
 /**
- * For how long a member saw another group than the peer that tells of it.
+ * A period during which a member's view differed from the reporting peer's.
  *
- * @param name of the member
- * @param since epoch milliseconds at which that was first noticed
- * @param until epoch milliseconds at which it was last noticed
+ * @param name the member's name
+ * @param since the time of the first observation, in epoch milliseconds
+ * @param until the time of the last observation, in epoch milliseconds
  */
 public record Disagreement(String name, long since, long until) {
   public JsonObject toJson() {
     return new JsonObject().put("name", name).put("since", since).put("until", until);
   }
 
-  /** Reads what {@link #toJson()} writes. */
+  /** Decodes the output of {@link #toJson()}. */
   public static Disagreement ofJson(JsonObject json) {
     Fields fields = Fields.of(json);
     return new Disagreement(fields.text("name"), fields.number("since"), fields.number("until"));

@@ -4,12 +4,13 @@ import io.gossip.member.Bytes;
 import io.vertx.core.json.JsonObject;
 
 /**
- * A user event as {@code gossip.events} publishes it, on the peer that sent it too.
+ * A user event, published on {@code gossip.events} on every peer, including the sender.
  *
- * @param name what it is called; not unique
- * @param payload opaque
- * @param lamport when it was sent, by the group's clock of events
- * @param coalesce whether of several events of one name only the last matters
+ * @param name the event name, which need not be unique
+ * @param payload the opaque payload
+ * @param lamport the Lamport time at which the event was sent
+ * @param coalesce whether events with the same name may be coalesced, so that only the latest is
+ *     delivered
  */
 public record EventHeard(String name, Bytes payload, long lamport, boolean coalesce)
     implements Payload {

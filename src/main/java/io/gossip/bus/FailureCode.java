@@ -5,19 +5,19 @@ import io.gossip.member.UnknownMember;
 import io.vertx.core.eventbus.ReplyException;
 import io.vertx.core.eventbus.ReplyFailure;
 
-/** Why a request failed. The numbers are those of HTTP, so that the web can pass them on. */
+/** The failure codes of event bus requests. Each code is the corresponding HTTP status code. */
 public enum FailureCode {
-  /** The request is wrong; the text names the field, the value and the rule. */
+  /** The request is invalid. The message names the field, the value and the rule. */
   BAD_REQUEST(400),
   NOT_FOUND(404),
   CONFLICT(409),
-  /** The text names the size and the limit. */
+  /** A size limit was exceeded. The message includes the size and the limit. */
   TOO_LARGE(413),
-  /** More at a time than are served; the text names the limit. */
+  /** Too many concurrent requests. The message includes the limit. */
   TOO_MANY(429),
-  /** A fault of ours; the text is that of its cause. */
+  /** An internal error. The message is that of the cause. */
   INTERNAL(500),
-  /** Nobody serves this address. */
+  /** No handler is registered for the address. */
   NOT_STARTED(503),
   NO_ANSWER(504);
 
@@ -31,15 +31,16 @@ public enum FailureCode {
     return code;
   }
 
-  /** A failure of this kind, to be thrown or replied. */
+  /** Creates an exception with this code. */
   public ReplyException failure(String message) {
     return new ReplyException(ReplyFailure.RECIPIENT_FAILURE, code, message);
   }
 
   /**
-   * Any problem as a failure with one of these codes: a documented one stays, a size over a limit
-   * is TOO_LARGE, an unknown member NOT_FOUND, another illegal argument BAD_REQUEST, what the peer
-   * cannot do in its dialect CONFLICT, all else INTERNAL.
+   * Converts an exception to a failure with one of these codes. An existing code is preserved. An
+   * exceeded size limit becomes TOO_LARGE, an unknown member NOT_FOUND, any other illegal argument
+   * BAD_REQUEST, an operation that the dialect does not support CONFLICT, and anything else
+   * INTERNAL.
    */
   public static ReplyException of(Throwable problem) {
     if (problem instanceof ReplyException failure) {

@@ -12,18 +12,19 @@ import java.util.Deque;
 import java.util.List;
 
 /**
- * What can be shown again: the members as they stood at one moment and each event since. The answer
- * of {@code gossip.film} ({@code schema/film.json}); a dashboard saves and opens it as a file.
+ * A recording for replay: a member list and all subsequent events. Returned by {@code gossip.film}
+ * in the format of {@code schema/film.json}. The dashboard can save and open it as a file.
  *
- * @param name of the peer that saw it; empty if it is not known
- * @param from epoch milliseconds of the moment at which the members stood so
- * @param until epoch milliseconds
- * @param run whose events it begins with
- * @param seq of the last event before it
- * @param members at {@code from}
- * @param events after {@code from} and up to {@code until}, oldest first
- * @param truncated whether earlier events were left out for their number
- * @param disagreements who saw another group in that time, the first first; empty without a store
+ * @param name the name of the recording peer; empty if unknown
+ * @param from the start time in epoch milliseconds
+ * @param until the end time in epoch milliseconds
+ * @param run the run ID at the start of the recording
+ * @param seq the sequence number of the last event before the recording
+ * @param members the member list at {@code from}
+ * @param events the events after {@code from} and up to {@code until}, oldest first
+ * @param truncated whether earlier events were omitted because there were too many
+ * @param disagreements the members whose views differed during the range, earliest first; empty
+ *     without a store
  */
 public record Film(
     String name,
@@ -35,13 +36,13 @@ public record Film(
     List<MemberEvent> events,
     boolean truncated,
     List<Disagreement> disagreements) {
-  /** Version of the form. */
+  /** The version of the recording format. */
   public static final int VERSION = 1;
 
-  /** Events of one film at most, the newest: some 3 MB of JSON. */
+  /** The maximum number of events in a recording, about 3 MB of JSON. The newest are kept. */
   public static final int MAX_EVENTS = 5_000;
 
-  /** Disagreements of one film at most, the newest. */
+  /** The maximum number of disagreements in a recording. The newest are kept. */
   public static final int MAX_DISAGREEMENTS = 200;
 
   private static final String DISAGREEMENTS = "disagreements";
@@ -52,7 +53,7 @@ public record Film(
     disagreements = List.copyOf(disagreements);
   }
 
-  /** One that tells of no disagreement. */
+  /** Creates a recording without disagreements. */
   public Film(
       String name,
       long from,
@@ -65,7 +66,7 @@ public record Film(
     this(name, from, until, run, seq, members, events, truncated, List.of());
   }
 
-  /** Reads what {@link #toJson()} writes. */
+  /** Decodes the output of {@link #toJson()}. */
   public static Film ofJson(JsonObject json) {
     Fields fields = Fields.of(json);
     List<MemberEvent> events = new ArrayList<>();
@@ -95,7 +96,7 @@ public record Film(
     return with(disagreements, toJson(name, from, until, list, events, truncated));
   }
 
-  /** Adds them to a film's JSON, unless there is none. */
+  /** Adds the disagreements, if there are any, to the JSON of a recording. */
   public static JsonObject with(List<Disagreement> disagreements, JsonObject film) {
     JsonArray apart = new JsonArray();
     disagreements.forEach(each -> apart.add(each.toJson()));
@@ -103,9 +104,9 @@ public record Film(
   }
 
   /**
-   * The last event of each name that a list consists of, as members.
+   * Builds a member list from the last event of each member.
    *
-   * @param last one of each, in the order in which they were heard
+   * @param last one event per member, in the order received
    */
   public static List<Member> members(Collection<MemberEvent> last) {
     return last.stream()
@@ -115,11 +116,11 @@ public record Film(
   }
 
   /**
-   * Leaves out the first events until the moment of the first one that stays is another than that
-   * of the last one that goes: a film begins between two moments.
+   * Drops the oldest events so that the recording does not start between two events with the same
+   * timestamp.
    *
-   * @param newest at most {@link #MAX_EVENTS} + 1, oldest first; one more than fit if there are
-   *     more
+   * @param newest at most {@link #MAX_EVENTS} + 1 events, oldest first; the extra event indicates
+   *     that there are more
    */
   public static List<MemberEvent> cut(List<MemberEvent> newest) {
     if (newest.size() <= MAX_EVENTS) {
@@ -134,12 +135,13 @@ public record Film(
   }
 
   /**
-   * The JSON.
+   * Encodes a recording.
    *
-   * @param name of the peer that saw it; empty if it is not known
-   * @param list {@code {"run","seq","members"}} at {@code from}
-   * @param events after {@code from} and up to {@code until}, oldest first
-   * @param truncated whether earlier events were left out for their number
+   * @param name the name of the recording peer; empty if unknown
+   * @param list the member list at {@code from}, with the fields {@code run}, {@code seq} and
+   *     {@code members}
+   * @param events the events after {@code from} and up to {@code until}, oldest first
+   * @param truncated whether earlier events were omitted because there were too many
    */
   public static JsonObject toJson(
       String name,

@@ -3,13 +3,13 @@ package io.gossip.bus;
 import io.vertx.core.json.JsonObject;
 
 /**
- * Body of {@code gossip.film}: {@code {"from"?,"until"?}}.
+ * The time range of a {@code gossip.film} request. Both fields are optional in JSON.
  *
- * @param from epoch milliseconds, 0 or more; 0 for all that is remembered
- * @param until epoch milliseconds, not before {@code from}
+ * @param from the start time in epoch milliseconds; 0 for the earliest retained event
+ * @param until the end time in epoch milliseconds, not before {@code from}
  */
 public record FilmRequest(long from, long until) {
-  /** All that is remembered. */
+  /** The entire retained history. */
   public static final FilmRequest ALL = new FilmRequest(0, Long.MAX_VALUE);
 
   public JsonObject toJson() {
@@ -21,9 +21,9 @@ public record FilmRequest(long from, long until) {
   }
 
   /**
-   * Reads a body.
+   * Decodes a request body.
    *
-   * @throws io.vertx.core.eventbus.ReplyException BAD_REQUEST if a field breaks its rule
+   * @throws io.vertx.core.eventbus.ReplyException with BAD_REQUEST if a field is invalid
    */
   public static FilmRequest of(Object body) {
     Fields fields = Fields.ofRequest(body, "from", "until");

@@ -3,15 +3,15 @@ package io.gossip.bus;
 import io.vertx.core.json.JsonObject;
 
 /**
- * Traffic of another group that reached this peer and was not let in, as {@code gossip.foreign}
- * publishes it: now and then for each host and kind, with the number so far.
+ * Rejected traffic from another cluster, published periodically on {@code gossip.foreign} for each
+ * host and kind.
  *
- * @param at epoch milliseconds
- * @param kind what does not fit: {@code label}, {@code key}, {@code plaintext}, {@code dialect} or
- *     {@code version}
- * @param source IP address that it came from
- * @param count how often, since the source was first noticed
- * @param reason one line for people; names both sides where they are known
+ * @param at the time in epoch milliseconds
+ * @param kind the kind of mismatch: {@code label}, {@code key}, {@code plaintext}, {@code dialect}
+ *     or {@code version}
+ * @param source the source IP address
+ * @param count the number of occurrences since the source was first seen
+ * @param reason a one-line explanation, with the settings of both sides if they are known
  */
 public record ForeignTraffic(long at, String kind, String source, long count, String reason) {
 

@@ -6,26 +6,26 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * What became of a join.
+ * The result of a join.
  *
- * @param joined how many of the addresses answered
- * @param results one for each address of the request, in its order
+ * @param joined the number of addresses that responded
+ * @param results one result per address, in request order
  */
 public record JoinResult(int joined, List<Result> results) {
   public JoinResult {
     results = List.copyOf(results);
   }
 
-  /** Counts the results. */
+  /** Creates a join result from the results for the individual addresses. */
   public static JoinResult of(List<Result> results) {
     return new JoinResult((int) results.stream().filter(Result::ok).count(), results);
   }
 
   /**
-   * What became of one address.
+   * The result for one address.
    *
-   * @param address as it was asked for
-   * @param error why it failed; empty if it worked
+   * @param address the address as given in the request
+   * @param error the reason for the failure; empty on success
    */
   public record Result(String address, String error) {
     public boolean ok() {

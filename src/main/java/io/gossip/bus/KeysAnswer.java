@@ -5,12 +5,14 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * What came of a change or a listing of the group's keys.
+ * The result of a key operation.
  *
- * @param members that were asked, this one included
- * @param obeyed members that did it; the others said no or did not answer in time
- * @param keys in base64, each with the number of members that hold it; only of a listing
- * @param errors what members said that did not obey, by name
+ * @param members the number of members queried, including this peer
+ * @param obeyed the number of members on which the operation succeeded; the others failed or timed
+ *     out
+ * @param keys the number of members that have each base64-encoded key; set only for a list
+ *     operation
+ * @param errors error messages, by member name
  */
 public record KeysAnswer(
     int members, int obeyed, Map<String, Integer> keys, Map<String, String> errors) {
@@ -19,7 +21,10 @@ public record KeysAnswer(
     errors = Map.copyOf(errors);
   }
 
-  /** Whether every member obeyed, so that the next step of a rotation is safe. */
+  /**
+   * Returns whether the operation succeeded on every member, which makes the next step of a
+   * rotation safe.
+   */
   public boolean complete() {
     return obeyed >= members;
   }

@@ -22,9 +22,9 @@ import java.util.OptionalDouble;
 import java.util.OptionalLong;
 
 /**
- * Members, events and lists as the JSON of the contract (§1, §2). Optional keys are left out when
- * absent; the core's DEAD is written {@code failed}. What is decoded may come from a file: wrong
- * fields are a {@link FailureCode#BAD_REQUEST} that names them, unknown ones are ignored.
+ * Converts members, events and member lists to and from their event bus format. Absent optional
+ * fields are omitted, and the state DEAD is written as {@code failed}. When decoding, an invalid
+ * field causes a {@link FailureCode#BAD_REQUEST} that names it, and unknown fields are ignored.
  */
 public final class MemberJson {
   private MemberJson() {}
@@ -117,9 +117,9 @@ public final class MemberJson {
   }
 
   /**
-   * The answer to a request for the list.
+   * Encodes a member list.
    *
-   * @param seq number of the last event that the list contains
+   * @param seq the sequence number of the last event reflected in the list
    */
   public static JsonObject encodeList(String run, long seq, Collection<Member> members) {
     return new JsonObject().put("run", run).put("seq", seq).put("members", encode(members));

@@ -4,13 +4,13 @@ import io.gossip.member.Bytes;
 import io.vertx.core.json.JsonObject;
 
 /**
- * An opaque message as {@code gossip.messages} publishes it.
+ * An opaque message, published on {@code gossip.messages}.
  *
- * @param payload as it was sent
- * @param from name of the member that sent it; empty if it comes from a stranger's program, which
- *     does not say
- * @param channel that it was sent to, one of this peer's; empty if it is for everybody
- * @param via {@code host:port} that handed it to this peer, not always the sender
+ * @param payload the payload as sent
+ * @param from the sender's name; empty if the sender is not a vertx-gossip peer
+ * @param channel the channel to which it was sent, always one of this peer's; empty if there is
+ *     none
+ * @param via the {@code host:port} from which it was received, which may not be the sender's
  */
 public record MessageHeard(Bytes payload, String from, String channel, String via)
     implements Payload {

@@ -3,13 +3,13 @@ package io.gossip.bus;
 import io.vertx.core.json.JsonObject;
 
 /**
- * A name that two nodes use, as {@code gossip.conflict} publishes it.
+ * A name conflict between two members, published on {@code gossip.conflict}.
  *
- * @param at epoch milliseconds
- * @param name that is disputed
- * @param address {@code host:port} that this peer holds for it
- * @param rival {@code host:port} that claims it too
- * @param lost whether it was our name and this peer has stopped for it
+ * @param at the time in epoch milliseconds
+ * @param name the conflicting name
+ * @param address the {@code host:port} that this peer has on record for the name
+ * @param rival the {@code host:port} of the other member that claims it
+ * @param lost whether this peer lost its own name and has stopped
  */
 public record NameConflict(long at, String name, String address, String rival, boolean lost) {
 

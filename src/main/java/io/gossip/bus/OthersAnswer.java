@@ -9,11 +9,11 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * What some other members know of one: the answer of {@code gossip.why.others}.
+ * Other members' views of a member, returned by {@code gossip.why.others}.
  *
- * @param name of the member
- * @param answers by the name of who answered, in order of arrival
- * @param silent names of those who were asked and said nothing
+ * @param name the member's name
+ * @param answers the responses by responder name, in order of arrival
+ * @param silent the names of the members that did not respond
  */
 public record OthersAnswer(String name, Map<String, Testimony> answers, List<String> silent) {
   public OthersAnswer {
@@ -21,7 +21,7 @@ public record OthersAnswer(String name, Map<String, Testimony> answers, List<Str
     silent = List.copyOf(silent);
   }
 
-  /** One sentence for each that was asked; the times are by the clocks of those who answered. */
+  /** Describes the responses in sentences. Times are on the responders' clocks. */
   public List<String> sentences() {
     List<String> told = new ArrayList<>();
     answers.forEach((from, testimony) -> told.add(sentence(from, testimony)));
@@ -50,7 +50,7 @@ public record OthersAnswer(String name, Map<String, Testimony> answers, List<Str
         + (attempts.isEmpty() ? "." : ". Probes: " + attempts + ".");
   }
 
-  /** As {@code schema/why-others.json} has it. */
+  /** Encodes this reply in the format of {@code schema/why-others.json}. */
   public JsonObject toJson() {
     JsonArray told = new JsonArray();
     answers.forEach(
@@ -62,7 +62,7 @@ public record OthersAnswer(String name, Map<String, Testimony> answers, List<Str
         .put("silent", new JsonArray(silent));
   }
 
-  /** Reads what {@link #toJson()} writes. */
+  /** Decodes the output of {@link #toJson()}. */
   public static OthersAnswer ofJson(JsonObject json) {
     Fields fields = Fields.of(json);
     Map<String, Testimony> answers = new LinkedHashMap<>();

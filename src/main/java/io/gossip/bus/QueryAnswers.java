@@ -7,10 +7,10 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * What came in for a question until it ended.
+ * The results of a completed query.
  *
- * @param acks names of the members that heard it, in order of arrival
- * @param responses in order of arrival
+ * @param acks the names of the members that acknowledged it, in order of arrival
+ * @param responses the responses, in order of arrival
  */
 public record QueryAnswers(List<String> acks, List<Response> responses) {
   public QueryAnswers {
@@ -18,7 +18,7 @@ public record QueryAnswers(List<String> acks, List<Response> responses) {
     responses = List.copyOf(responses);
   }
 
-  /** One member's answer. */
+  /** A member's response. */
   public record Response(String from, Bytes payload) implements Payload {
 
     public JsonObject toJson() {
@@ -31,7 +31,7 @@ public record QueryAnswers(List<String> acks, List<Response> responses) {
     }
   }
 
-  /** A member's word that it heard the question. */
+  /** Encodes a member's acknowledgement. */
   public static JsonObject ackJson(String from) {
     return new JsonObject().put("from", from);
   }

@@ -5,17 +5,17 @@ import io.vertx.core.json.JsonObject;
 import java.util.Optional;
 
 /**
- * A query that came in, as the application gets it at {@code gossip.queries.NAME}.
+ * An incoming query, delivered to the application on {@code gossip.queries.NAME}.
  *
- * @param from name of the member that asks
- * @param deadline epoch milliseconds after which no answer counts, by the peer's clock, which does
- *     not follow when the host's is set: compare it with nothing, take {@code leftMillis}
- * @param leftMillis how long an answer still counted when the query was handed over; 0 if that was
- *     not said
+ * @param from the name of the sender
+ * @param deadline the response deadline in epoch milliseconds on the peer's clock, which ignores
+ *     changes to the system clock; prefer {@code leftMillis}
+ * @param leftMillis the time remaining until the deadline when the query was delivered; 0 if
+ *     unknown
  */
 public record QueryHeard(String name, Bytes payload, String from, long deadline, long leftMillis)
     implements Payload {
-  /** A query that does not say how long an answer counts. */
+  /** Creates a query whose remaining time is unknown. */
   public QueryHeard(String name, Bytes payload, String from, long deadline) {
     this(name, payload, from, deadline, 0);
   }
@@ -40,12 +40,15 @@ public record QueryHeard(String name, Bytes payload, String from, long deadline,
         fields.has("leftMillis") ? fields.number("leftMillis") : 0);
   }
 
-  /** The application's answer: {@code {"payload"}}. */
+  /** Encodes the application's reply as a JSON object with a {@code payload} field. */
   public static JsonObject answer(Bytes payload) {
     return new JsonObject().put("payload", Fields.base64(payload));
   }
 
-  /** The payload of an application's answer; empty if it has none and so does not answer. */
+  /**
+   * Returns the payload of the application's reply, or empty if the application declined to
+   * respond.
+   */
   public static Optional<Bytes> answered(Object body) {
     Fields fields = Fields.ofRequest(body, "payload");
     return fields.has("payload") ? Optional.of(fields.base64("payload")) : Optional.empty();

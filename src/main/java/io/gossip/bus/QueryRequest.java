@@ -7,20 +7,22 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * A question to the group, as {@code gossip.query} takes it.
+ * A query to the cluster, sent to {@code gossip.query}.
  *
- * @param name what is asked for; members serve it at {@code gossip.queries.NAME}
- * @param payload opaque
- * @param nodes only these members shall answer; empty for all
- * @param tags only members shall answer whose tags match these Go expressions, each searched
- *     anywhere in the tag's value; empty for all
- * @param acknowledge whether each member shall say that it heard the question
- * @param relayFactor members that each answer is also sent through, 0 to 5; more survive more loss
- * @param timeoutMillis how long answers are awaited, 1 to 3,600,000; 0 for Serf's default, which
- *     grows with the group
- * @param replyAddress a bus address that each answer is sent to as it comes; empty for none
- * @param ackAddress a bus address that the name of each member that heard it is sent to as its word
- *     comes; empty for none
+ * @param name the query name; members handle it on {@code gossip.queries.NAME}
+ * @param payload the opaque payload
+ * @param nodes the members that should respond; empty for all
+ * @param tags a Go regular expression per tag, which must match somewhere in the value of a
+ *     member's tag for that member to respond; empty for all
+ * @param acknowledge whether members acknowledge receipt
+ * @param relayFactor the number of members that also relay each response, 0 to 5; higher values
+ *     tolerate more packet loss
+ * @param timeoutMillis how long to wait for responses, 1 to 3,600,000; 0 for Serf's default, which
+ *     grows with the cluster size
+ * @param replyAddress an event bus address to which each response is sent on arrival; empty for
+ *     none
+ * @param ackAddress an event bus address to which each acknowledgement is sent on arrival; empty
+ *     for none
  */
 public record QueryRequest(
     String name,
@@ -32,10 +34,10 @@ public record QueryRequest(
     long timeoutMillis,
     String replyAddress,
     String ackAddress) {
-  /** Longest patience, in milliseconds. */
+  /** The maximum timeout in milliseconds. */
   public static final long MAX_TIMEOUT_MILLIS = 3_600_000;
 
-  /** Most members that an answer is relayed through. */
+  /** The maximum relay factor. */
   public static final int MAX_RELAYS = 5;
 
   public QueryRequest {
@@ -43,12 +45,12 @@ public record QueryRequest(
     tags = Map.copyOf(tags);
   }
 
-  /** Asks everybody, with acknowledgements and Serf's default patience. */
+  /** Creates a query to all members, with acknowledgements and Serf's default timeout. */
   public static QueryRequest of(String name, Bytes payload) {
     return new QueryRequest(name, payload, List.of(), Map.of(), true, 0, 0, "", "");
   }
 
-  /** Asks everybody something that needs no payload. */
+  /** Creates a query to all members, without a payload. */
   public static QueryRequest of(String name) {
     return of(name, Bytes.EMPTY);
   }

@@ -9,7 +9,7 @@ import io.vertx.core.json.Json;
 import io.vertx.core.json.JsonObject;
 import java.util.OptionalLong;
 
-/** Keys of state as the bus carries them ({@code schema/state.json}). */
+/** Converts shared state entries to and from their event bus format ({@code schema/state.json}). */
 public final class StateJson {
   private StateJson() {}
 
@@ -62,8 +62,8 @@ public final class StateJson {
   private static final int MAX_SHOWN_DEPTH = 900;
 
   /**
-   * What bytes say as JSON; what another peer wrote that is none, or that is nested too deeply to
-   * stand in an answer, is shown as the text it is.
+   * Decodes a JSON value. Bytes that are not valid JSON or are nested too deeply are returned as a
+   * string.
    */
   public static Object value(Bytes bytes) {
     if (depth(bytes) > MAX_SHOWN_DEPTH) {
@@ -97,7 +97,7 @@ public final class StateJson {
     return deepest;
   }
 
-  /** A JSON value as it travels; its length is what counts for the limits. */
+  /** Encodes a JSON value. Size limits apply to the encoded length. */
   public static Bytes bytes(Object value) {
     return Bytes.wrap(Json.encodeToBuffer(value).getBytes());
   }

@@ -10,11 +10,11 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * The answer of {@code gossip.state.list}.
+ * The reply of {@code gossip.state.list}.
  *
- * @param peers up to which version the state of each owner is known; zero while it is only
- *     remembered from an earlier run
- * @param entries by owner and key
+ * @param peers the latest known state version of each owner; zero if the state has only been
+ *     restored from an earlier run
+ * @param entries the entries, ordered by owner and key
  */
 public record StateList(Map<String, StateVersion> peers, List<StateEntry> entries) {
   public StateList {
@@ -22,12 +22,12 @@ public record StateList(Map<String, StateVersion> peers, List<StateEntry> entrie
     entries = List.copyOf(entries);
   }
 
-  /** What concerns one owner. */
+  /** Returns the entries of one owner. */
   public StateList of(String peer) {
     return of(new StateListRequest(peer, ""));
   }
 
-  /** What was asked for. */
+  /** Returns the entries that match the request. */
   public StateList of(StateListRequest asked) {
     Map<String, StateVersion> owners = new TreeMap<>(peers);
     owners.keySet().removeIf(owner -> !asked.isAbout(owner));

@@ -8,15 +8,15 @@ import io.vertx.core.json.JsonObject;
 import java.util.List;
 
 /**
- * What one peer tells another of a member.
+ * A peer's report about a member.
  *
- * @param state as the peer sees it
- * @param since epoch milliseconds by the clock of that peer
- * @param reason of the last change, for people; empty if there is none
- * @param evidence what the last change rests on, as far as there was room for it
+ * @param state the member's state in that peer's view
+ * @param since the time of the last change, in epoch milliseconds on that peer's clock
+ * @param reason a human-readable reason for the last change; may be empty
+ * @param evidence the evidence for the last change, possibly truncated
  */
 public record Testimony(MemberState state, long since, String reason, Evidence evidence) {
-  /** A state without a reason. */
+  /** Creates a report of a member's state, without a reason. */
   public static Testimony of(Member member) {
     return new Testimony(member.state(), member.since(), "", Evidence.NONE);
   }
@@ -31,7 +31,7 @@ public record Testimony(MemberState state, long since, String reason, Evidence e
         : json.put("evidence", EvidenceJson.encode(evidence));
   }
 
-  /** Reads what {@link #toJson()} writes; throws what the reader of a broken field throws. */
+  /** Decodes the output of {@link #toJson()}. Throws an exception if a field is invalid. */
   public static Testimony ofJson(JsonObject json) {
     Fields fields = Fields.of(json);
     return new Testimony(
@@ -42,7 +42,8 @@ public record Testimony(MemberState state, long since, String reason, Evidence e
   }
 
   /**
-   * As text of so many bytes at most: the first attempts go, then all evidence, then the reason.
+   * Encodes this report in at most the given number of bytes, dropping the oldest attempts, then
+   * all evidence, and then the reason as needed.
    */
   public Bytes fitting(int bytes) {
     List<Evidence.Attempt> attempts = evidence.attempts();

@@ -6,15 +6,15 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A member's part in deciding about the maps, locks and counters of a clustered Vert.x, as {@code
- * schema/why.json} describes it.
+ * A member's role as a Raft voter for cluster-wide maps, locks and counters, in the format of
+ * {@code schema/why.json}.
  *
- * @param since epoch milliseconds from which on it is a voter
- * @param leader member that leads the voters; empty if there is no leader
- * @param leaderSince epoch milliseconds from which on that one leads
- * @param term rises with each new leader
- * @param voters all of them, this one too
- * @param missing those that are away
+ * @param since the time at which it became a voter, in epoch milliseconds
+ * @param leader the Raft leader; empty if there is none
+ * @param leaderSince the time at which the leader was elected, in epoch milliseconds
+ * @param term the Raft term
+ * @param voters all voters, including this member
+ * @param missing the unavailable voters
  */
 public record Vote(
     long since,

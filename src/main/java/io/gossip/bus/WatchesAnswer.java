@@ -5,18 +5,20 @@ import io.vertx.core.json.JsonObject;
 import java.util.List;
 
 /**
- * Who holds idle streams to whom around one member; an end of one tells of a death.
+ * The monitoring connections to and from a member. When such a connection closes, the member may
+ * have crashed.
  *
- * @param name of the member
- * @param watchers how many the next ones on the ring are, by the asked peer's own setting
- * @param watches names of those it watches, the nearest on the ring first
- * @param watchedBy names of those who watch it, the nearest first
- * @param open names that the asked peer watches by a stream that stands now, sorted; empty if it
- *     was asked about another
+ * @param name the member's name
+ * @param watchers the number of members that each member monitors, as configured on the queried
+ *     peer
+ * @param watches the members that it monitors, nearest on the hash ring first
+ * @param watchedBy the members that monitor it, nearest first
+ * @param open the sorted names of the members to which the queried peer has an open monitoring
+ *     connection; empty if the request is about another member
  */
 public record WatchesAnswer(
     String name, int watchers, List<String> watches, List<String> watchedBy, List<String> open) {
-  /** As {@code schema/watches-answer.json} has it. */
+  /** Encodes this reply in the format of {@code schema/watches-answer.json}. */
   public JsonObject toJson() {
     return new JsonObject()
         .put("name", name)
@@ -26,7 +28,7 @@ public record WatchesAnswer(
         .put("open", new JsonArray(open));
   }
 
-  /** The same from an answer of the bus. */
+  /** Decodes the output of {@link #toJson()}. */
   public static WatchesAnswer ofJson(JsonObject json) {
     return new WatchesAnswer(
         json.getString("name"),

@@ -32,29 +32,29 @@ import java.util.Objects;
 import java.util.function.Function;
 
 /**
- * Speaks with the peer that runs in the same Vert.x instance. Failures are {@code ReplyException}s
- * with the codes of {@link io.gossip.bus.FailureCode}: NOT_STARTED while no peer is there. Safe to
- * use from any thread; holds nothing that must be closed.
+ * A client for a peer that runs in the same Vert.x instance. Operations fail with a {@code
+ * ReplyException} that has one of the codes in {@link io.gossip.bus.FailureCode}, such as
+ * NOT_STARTED while no peer is running. The client is thread-safe and does not need to be closed.
  */
 public interface GossipClient {
-  /** A client of the peer with the default address. */
+  /** Creates a client for the peer with the default address. */
   static GossipClient create(Vertx vertx) {
     return create(vertx, Addresses.DEFAULT_PREFIX);
   }
 
   /**
-   * A client of one of several peers.
+   * Creates a client for the peer with the given address.
    *
-   * @param address the peer's option {@code address}
+   * @param address the peer's {@code address} option
    */
   static GossipClient create(Vertx vertx, String address) {
     return new BusGossipClient(vertx, new Addresses(address));
   }
 
-  /** All members that the peer shows, itself included. */
+  /** Lists all members, including this peer. */
   Future<MemberList> members();
 
-  /** This peer itself, as it shows itself to others. */
+  /** Returns this peer's own member entry. */
   default Future<Member> self() {
     return members()
         .map(
@@ -68,14 +68,14 @@ public interface GossipClient {
                                 "the peer is not in its own member list")));
   }
 
-  /** All members that are there, kept up to date. */
+  /** Returns a continuously updated list of the live members. */
   default LiveGroup group() {
     return new LiveGroup(this, member -> true);
   }
 
   /**
-   * The members that are there and have a tag of this value, kept up to date: {@code group("role",
-   * "web")}.
+   * Returns a continuously updated list of the live members with the given tag value, for example
+   * {@code group("role", "web")}.
    */
   default LiveGroup group(String tag, String value) {
     Objects.requireNonNull(tag, "tag must not be null");
@@ -84,136 +84,149 @@ public interface GossipClient {
   }
 
   /**
-   * Stands for a task that only one process is to do: {@code client.leader("cron").onChange(...)}.
-   * In a clustered Vert.x with MicroRaft all nodes agree on that one ({@link Mandate.Agreed});
-   * without it the member with the lowest name is taken for it ({@link Mandate.Likely}).
+   * Enters the leader election for a task, for example {@code client.leader("cron").onChange(...)}.
+   * In a clustered Vert.x instance with MicroRaft, the leader is elected by consensus ({@link
+   * Mandate.Agreed}). Otherwise, the candidate with the lowest name leads ({@link Mandate.Likely}).
    *
-   * @param task its name, 1 to 240 bytes
+   * @param task the task name, 1 to 240 bytes
    */
   default Leadership leader(String task) {
     throw new UnsupportedOperationException(
         "this client does not support leader election; cannot lead " + task);
   }
 
-  /** Hears each change of the peer's view from now on. See {@link #follow} to miss none. */
+  /**
+   * Registers a handler for subsequent membership changes. To track the complete member list
+   * without gaps, use {@link #follow}.
+   */
   Registration onMembers(Handler<MemberEvent> handler);
 
   /**
-   * Reads the list once and applies the events after it, none lost and none twice; reads it again
-   * after a gap or a restart of the peer, and every second while there is no peer.
+   * Tracks the member list by reading it once and then applying each event exactly once. The list
+   * is read again after a gap or a restart of the peer, and every second while the peer is
+   * unavailable.
    */
   Registration follow(MemberFollower follower);
 
   /**
-   * Joins the group of these peers. Succeeds also when none answered: the result says which did.
+   * Joins a cluster through the given addresses. Succeeds even if none of them responds; the result
+   * reports the outcome for each address.
    *
-   * @param addresses {@code host:port} each; the port is 7946 if it is left out
+   * @param addresses addresses as {@code host:port}; the port defaults to 7946
    */
   Future<JoinResult> join(List<String> addresses);
 
-  /** Tells the group that this peer goes, and goes on running. */
+  /** Leaves the cluster gracefully. The peer keeps running. */
   Future<Void> leave();
 
   /**
-   * Announces a maintenance of this peer: its absence raises no alarm until then.
+   * Announces a maintenance window, during which this peer's absence raises no alerts.
    *
-   * @param millis for how long, up to seven days; 0 ends it
+   * @param millis the duration in milliseconds, up to seven days; 0 ends the window
    */
   Future<Void> away(long millis);
 
-  /** Comes back after {@link #leave}. */
+  /** Rejoins the cluster after {@link #leave}. */
   Future<Void> rejoin();
 
-  /** Replaces the peer's own tags; answers with those it has now. TOO_LARGE if they do not fit. */
+  /**
+   * Replaces this peer's tags and returns the new tags. Fails with TOO_LARGE if they exceed the
+   * size limit.
+   */
   Future<Map<String, String>> tags(Map<String, String> tags);
 
-  /** {@link #everywhere(long)} within five seconds. */
+  /** Calls {@link #everywhere(long)} with a timeout of five seconds. */
   default Future<List<String>> everywhere() {
     return everywhere(5_000);
   }
 
   /**
-   * Waits until every present member has the state and the tags that this peer has written until
-   * now: {@code client.tags(tags).compose(set -> client.everywhere())}. Serf agents hold no state:
-   * they have to know the tags alone.
+   * Waits until every live member has received this peer's current state and tags, for example
+   * {@code client.tags(tags).compose(set -> client.everywhere())}. Serf agents have no shared state
+   * and need only the tags.
    *
-   * @param millis to wait at most, up to 50,000
-   * @return the names of the members that have not confirmed it in time; empty if all have it
+   * @param millis the timeout in milliseconds, up to 50,000
+   * @return the names of the members that did not confirm in time; empty if all confirmed
    */
   Future<List<String>> everywhere(long millis);
 
-  /** Sends a user event without a payload to all members, this one included. */
+  /** Sends a user event without a payload to all members, including this peer. */
   default Future<EventHeard> event(String name) {
     return event(name, Bytes.EMPTY, false);
   }
 
   /**
-   * Sends a user event to all members, this one included. TOO_LARGE beyond 1,024 bytes of name and
-   * payload.
+   * Sends a user event to all members, including this peer. Fails with TOO_LARGE if the name and
+   * payload exceed 1,024 bytes.
    */
   default Future<EventHeard> event(String name, Buffer payload) {
     return event(name, bytes(payload), false);
   }
 
-  /** Sends a user event whose payload is JSON; {@link EventHeard#json} gives it back. */
+  /** Sends a user event with a JSON payload, which receivers read with {@link EventHeard#json}. */
   default Future<EventHeard> event(String name, JsonObject payload) {
     return event(name, bytes(payload), false);
   }
 
   /**
-   * Sends a user event to all members, this one included; answers with what they hear. TOO_LARGE if
-   * name and payload do not fit.
+   * Sends a user event to all members, including this peer, and returns the event as they receive
+   * it. Fails with TOO_LARGE if the name and payload exceed the size limit.
    *
-   * @param coalesce whether of several events of one name only the last matters
+   * @param coalesce whether events with the same name may be coalesced, so that only the latest is
+   *     delivered
    */
   Future<EventHeard> event(String name, Bytes payload, boolean coalesce);
 
-  /** Hears each user event from now on. */
+  /** Registers a handler for subsequent user events. */
   Registration onEvents(Handler<EventHeard> handler);
 
-  /** Asks the group, and answers when the question's time is over. TOO_LARGE if it does not fit. */
+  /**
+   * Sends a query and returns the responses when it times out. Fails with TOO_LARGE if the query
+   * exceeds the size limit.
+   */
   Future<QueryAnswers> query(QueryRequest request);
 
   /**
-   * Asks the group, and hands each response on as it comes.
+   * Sends a query and passes each response to the handler as it arrives.
    *
-   * @param request its reply address is replaced
+   * @param request the query; its reply address is replaced
    */
   Future<QueryAnswers> query(QueryRequest request, Handler<QueryAnswers.Response> each);
 
   /**
-   * Answers the queries of a name. A failed future, or one that succeeds with {@code null}, is no
-   * answer. Of several handlers of one name each query reaches one.
+   * Registers a handler for queries with the given name. No response is sent if the handler's
+   * future fails or succeeds with {@code null}. If several handlers have the same name, each query
+   * is delivered to one of them.
    */
   Registration onQuery(String name, Function<QueryHeard, Future<Bytes>> handler);
 
   /**
-   * Answers the queries of a name with JSON, as {@link #onQuery}.
+   * Registers a query handler that responds with JSON. See {@link #onQuery}.
    *
-   * @param handler gets the query, whose {@link QueryHeard#json} is its payload if it has one
+   * @param handler receives the query; {@link QueryHeard#json} returns its payload, if any
    */
   default Registration onQueryJson(String name, Function<QueryHeard, Future<JsonObject>> handler) {
     return onQuery(
         name, query -> handler.apply(query).map(json -> json == null ? null : bytes(json)));
   }
 
-  /** Gives all members a key that they can then decrypt with; base64 of 16, 24 or 32 bytes. */
+  /** Installs a decryption key on all members. The key is 16, 24 or 32 bytes, base64-encoded. */
   Future<KeysAnswer> installKey(String key);
 
-  /** Makes an installed key the one that all members encrypt with. */
+  /** Makes an installed key the primary key, which all members use for encryption. */
   Future<KeysAnswer> useKey(String key);
 
-  /** Takes a key that is not in use from all members. */
+  /** Removes a key from all members. The primary key cannot be removed. */
   Future<KeysAnswer> removeKey(String key);
 
-  /** The keys that the members hold. */
+  /** Lists the keys installed on the members. */
   Future<KeysAnswer> listKeys();
 
   /**
-   * Says that a failed member has left for good; a live one will object. NOT_FOUND if there is none
-   * of that name.
+   * Marks a failed member as left. A live member refutes this. Fails with NOT_FOUND if there is no
+   * such member.
    *
-   * @param prune whether it shall be forgotten as well
+   * @param prune whether to also remove the member from the member list
    */
   Future<Void> forceLeave(String name, boolean prune);
 
@@ -238,101 +251,109 @@ public interface GossipClient {
   }
 
   /**
-   * The round trip to be expected between two members, in milliseconds. NOT_FOUND if one has not
-   * told its coordinate.
+   * Estimates the round-trip time between two members, in milliseconds. Fails with NOT_FOUND if
+   * either has not reported its network coordinate.
    */
   Future<Double> rttMillis(String a, String b);
 
-  /** The same between a member and this peer. */
+  /** Estimates the round-trip time between a member and this peer, in milliseconds. */
   Future<Double> rttMillis(String a);
 
-  /** Sends an opaque message to all others, as {@link #message(Bytes)}. */
+  /** Sends an opaque message to all other members. See {@link #message(Bytes)}. */
   default Future<Void> message(Buffer payload) {
     return message(bytes(payload));
   }
 
-  /** Sends an opaque message to one member, as {@link #message(Bytes, String)}. */
+  /** Sends an opaque message to one member. See {@link #message(Bytes, String)}. */
   default Future<Void> message(Buffer payload, String to) {
     return message(bytes(payload), to);
   }
 
   /**
-   * Sends an opaque message to all others. Unreliable, like all gossip. TOO_LARGE if it fits no
-   * packet.
+   * Sends an opaque message to all other members. Delivery is best effort. Fails with TOO_LARGE if
+   * the message does not fit in a packet.
    */
   Future<Void> message(Bytes payload);
 
   /**
-   * Sends an opaque message of up to 1 MiB to one member; that it was sent is all that is known of
-   * it. NOT_FOUND if there is none of that name.
+   * Sends an opaque message of up to 1 MiB to one member. Delivery is not acknowledged. Fails with
+   * NOT_FOUND if there is no such member.
    */
   Future<Void> message(Bytes payload, String to);
 
   /**
-   * Sends an opaque message to the others of whom the members of a channel alone are given it:
-   * those whose state key {@code channels} names it, and they are told that it is for the channel.
-   * TOO_LARGE if it fits no packet.
+   * Sends an opaque message to the other members that list the channel in their {@code channels}
+   * state key. The delivered message includes the channel name. Fails with TOO_LARGE if the message
+   * does not fit in a packet.
    */
   Future<Void> messageToChannel(Bytes payload, String channel);
 
-  /** Hears each opaque message that comes in. */
+  /** Registers a handler for incoming opaque messages. */
   Registration onMessages(Handler<MessageHeard> handler);
 
-  /** The state that the group shares. */
+  /** Returns the client for shared state. */
   StateClient state();
 
-  /** Hears of names that two nodes use; when it was ours, the peer has stopped. */
+  /**
+   * Registers a handler for name conflicts. If this peer lost its name in the conflict, it has
+   * stopped.
+   */
   Registration onConflict(Handler<NameConflict> handler);
 
-  /** Hears that a good part of the group was lost at once, or is back. */
+  /** Registers a handler for suspected and healed network partitions. */
   Registration onPartition(Handler<PartitionNews> handler);
 
-  /** Hears of other groups' traffic that reached this peer. */
+  /** Registers a handler for reports of traffic from other clusters. */
   Registration onForeign(Handler<ForeignTraffic> handler);
 
   /**
-   * Why a member is what it is, from the store's history; without a store, or if it holds no event
-   * of it, only its present. NOT_FOUND if nobody of that name is known.
+   * Explains a member's state from the stored history. If there is no store or no stored event for
+   * the member, only the current state is described. Fails with NOT_FOUND if there is no such
+   * member.
    */
   Future<Why> why(String member);
 
   /**
-   * What up to five other members know of one, by their own words: who has accused or watches it is
-   * asked first. Takes up to 1.5 s if somebody is silent. NOT_FOUND if it is no member.
+   * Queries up to five other members for their view of a member, starting with those that suspected
+   * or monitor it. Waits up to 1.5 s for responses. Fails with NOT_FOUND if there is no such
+   * member.
    */
   Future<OthersAnswer> whyOthers(String member);
 
   /**
-   * Why a member was what it was.
+   * Explains a member's state at a past time.
    *
-   * @param at epoch milliseconds
+   * @param at the time in epoch milliseconds
    */
   Future<Why> why(String member, long at);
 
   /**
-   * What is remembered of a span of time, at most the newest {@link Film#MAX_EVENTS} events.
-   * NOT_STARTED without a store: ask {@code GET film} for what a web verticle has seen.
+   * Returns a recording of a time range, limited to the latest {@link Film#MAX_EVENTS} events.
+   * Fails with NOT_STARTED if there is no store; in that case, {@code GET film} returns the events
+   * that the web verticle has seen.
    */
   Future<Film> film(FilmRequest span);
 
   /**
-   * Whether the peer is in touch with its group and all hold the same view, as {@code
-   * schema/agreement.json} describes it. Costs next to nothing.
+   * Reports whether the peer is connected to the cluster and all members have the same view, in the
+   * format of {@code schema/agreement.json}. This check is inexpensive.
    */
   Future<JsonObject> agreement();
 
-  /** Counters, gauges and histograms, as {@code schema/stats.json} describes them. */
+  /**
+   * Returns the peer's counters, gauges and histograms, in the format of {@code schema/stats.json}.
+   */
   Future<JsonObject> stats();
 
   /**
-   * Which members are set otherwise than this peer, and which versions run, as {@code
-   * schema/drift.json} describes it.
+   * Lists the members whose configuration differs from this peer's and the software versions in
+   * use, in the format of {@code schema/drift.json}.
    */
   Future<JsonObject> drift();
 
   /**
-   * Who watches a member by an idle stream, and whom it watches. NOT_FOUND if there is none of that
-   * name.
+   * Lists the monitoring connections to and from a member. Fails with NOT_FOUND if there is no such
+   * member.
    */
   Future<WatchesAnswer> watches(String member);
 

@@ -11,7 +11,7 @@ import io.vertx.core.Promise;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Keeps a follower at the members and the state of one peer. Everything happens on one context. */
+/** Feeds a peer's members and shared state to a follower. All calls run on one context. */
 public final class GroupFeed implements Registration, MemberFollower {
   private final Context context;
   private final GossipClient client;
@@ -26,7 +26,7 @@ public final class GroupFeed implements Registration, MemberFollower {
   private boolean listing;
   private boolean closed;
 
-  /** Begins at once; the follower is called on this context. */
+  /** Starts the feed immediately. The follower is called on the given context. */
   public GroupFeed(Context context, GossipClient client, GroupFollower follower) {
     this.context = context;
     this.client = client;
@@ -34,7 +34,9 @@ public final class GroupFeed implements Registration, MemberFollower {
     context.runOnContext(started -> start());
   }
 
-  /** Succeeds once the follower has been told everything for the first time. */
+  /**
+   * Returns a future that succeeds once the follower has received the initial members and state.
+   */
   public Future<Void> filled() {
     return filled.future();
   }

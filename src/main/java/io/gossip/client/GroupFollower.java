@@ -5,23 +5,28 @@ import io.gossip.member.StateEntry;
 import java.util.Collection;
 import java.util.List;
 
-/** Is told how members and their shared state go on; all calls come on one context, in order. */
+/**
+ * Receives changes to members and their shared state. All calls are made in order on one context.
+ */
 public interface GroupFollower {
-  /** All members anew: at first, and when events were missed or the peer started again. */
+  /**
+   * Called with the complete member list: initially, after missed events, and after the peer
+   * restarts.
+   */
   void members(Collection<Member> all);
 
-  /** A member is new or has changed. */
+  /** Called when a member is added or changes. */
   void member(Member member);
 
-  /** The peer no longer shows a member. */
+  /** Called when a member is removed from the member list. */
   void forget(String name);
 
-  /** All keys anew, after each {@link #members}; never if the peer shares no state. */
+  /** Called with all entries after each {@link #members} call, unless shared state is disabled. */
   void state(List<StateEntry> entries);
 
-  /** A key was set or is gone. */
+  /** Called when an entry is set or removed. */
   void state(StateEntry entry);
 
-  /** The peer does not answer; it is asked again every second. */
+  /** Called when the peer does not respond. The feed retries every second. */
   default void lost(Throwable why) {}
 }

@@ -1,12 +1,12 @@
 package io.gossip.client;
 
 /**
- * When something was written, by a hybrid logical clock (Kulkarni et al. 2014): later than all that
- * its writer had seen, and close to the writer's wall clock.
+ * A hybrid logical clock timestamp (Kulkarni et al. 2014). It is later than every timestamp that
+ * the writer has seen, and close to the writer's wall clock.
  *
- * @param millis epoch milliseconds, the largest that was seen
- * @param counter tells apart what has the same milliseconds
- * @param peer the writer; decides between two that are equal else
+ * @param millis the greatest time seen, in epoch milliseconds
+ * @param counter orders timestamps within the same millisecond
+ * @param peer the writer, which breaks any remaining tie
  */
 public record HybridTime(long millis, long counter, String peer) implements Comparable<HybridTime> {
   /**

@@ -17,8 +17,8 @@ import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 
 /**
- * This process stands for a task that only one is to do. Close it to let another do it. All
- * handlers are called on one event loop; one that is blocked loses the task.
+ * This process's candidacy in the leader election for a task. Close it to withdraw. All handlers
+ * run on one event loop; if that event loop is blocked, leadership is lost.
  */
 public final class Leadership implements Registration {
   private static final long AGAIN_MILLIS = 1_000;
@@ -56,12 +56,15 @@ public final class Leadership implements Registration {
     return this;
   }
 
-  /** What this process has now; empty if it is not the one. */
+  /** Returns the current mandate, or empty if this process is not the leader. */
   public Optional<Mandate> mandate() {
     return mandate;
   }
 
-  /** Tells each change: a mandate when this process is the one, empty when it no longer is. */
+  /**
+   * Registers a handler that receives a mandate when this process becomes the leader, and an empty
+   * value when it loses leadership.
+   */
   public Leadership onChange(Handler<Optional<Mandate>> handler) {
     context.runOnContext(
         now -> {
@@ -73,7 +76,7 @@ public final class Leadership implements Registration {
     return this;
   }
 
-  /** Gives the task up; done when another can have it. */
+  /** Withdraws from the election. The future completes when another candidate can take over. */
   @Override
   public Future<Void> close() {
     Promise<Void> done = Promise.promise();

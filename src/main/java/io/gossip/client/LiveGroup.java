@@ -17,9 +17,9 @@ import java.util.Optional;
 import java.util.function.Predicate;
 
 /**
- * Some members of the cluster, such as all with the tag {@code role=web}, kept up to date: those
- * that are alive or only suspected, in the order of their names. Whoever leaves or fails is out at
- * once. Safe to read from any thread; close it when it is no longer needed.
+ * A continuously updated list of alive and suspect members, sorted by name and optionally filtered
+ * by a tag such as {@code role=web}. Members that leave or fail are removed immediately. The list
+ * can be read from any thread. Close it when it is no longer needed.
  */
 public final class LiveGroup implements Registration {
   private final Predicate<Member> belongs;
@@ -53,19 +53,20 @@ public final class LiveGroup implements Registration {
             });
   }
 
-  /** Who is there now; nobody before the peer has answered for the first time. */
+  /** Returns the current members. The list is empty until the peer first responds. */
   public List<Member> members() {
     return members;
   }
 
-  /** Succeeds with the members as soon as the peer has told them for the first time. */
+  /** Returns a future that succeeds with the initial members. */
   public Future<List<Member>> ready() {
     return ready.future();
   }
 
   /**
-   * Tells who is there: now, and again whenever a member comes, goes, or changes its address or
-   * tags. All calls come one after the other on the same event loop.
+   * Registers a handler that receives the current members, and is called again whenever a member is
+   * added, is removed, or changes its address or tags. Calls are made sequentially on one event
+   * loop.
    */
   public LiveGroup onChange(Handler<List<Member>> handler) {
     Listener listener = new Listener(handler);
@@ -76,24 +77,26 @@ public final class LiveGroup implements Registration {
     return this;
   }
 
-  /** The member with the lowest name. */
+  /** Returns the member with the lowest name. */
   public Optional<Member> first() {
     return members.stream().findFirst();
   }
 
   /**
-   * Whether this peer has the lowest name of the group: a simple way to agree on who does a job
-   * that one member is to do, such as cleaning up at night.
+   * Returns whether this peer has the lowest name in the list. This is a simple way to choose one
+   * member for a job such as a nightly cleanup.
    *
-   * <p>This is an estimate by what this peer knows, not an election. During a partition each side
-   * has a first member, and for a moment after a change two members, or none, may take themselves
-   * for it. So the job must do no harm when it is done twice, or not at all for once.
+   * <p>The result is based on this peer's view, not on an election. During a network partition,
+   * each side has a first member, and immediately after a change there may be two or none. The job
+   * must tolerate running twice or being skipped.
    */
   public boolean isSelfFirst() {
     return first().map(Member::self).orElse(false);
   }
 
-  /** Ends it: {@link #members} stays as it is, and nobody is told any more. */
+  /**
+   * Stops the updates. {@link #members} keeps its last value, and handlers are no longer called.
+   */
   @Override
   public Future<Void> close() {
     return following.close();

@@ -1,22 +1,22 @@
 package io.gossip.client;
 
-/** That this process is the one which does a task. */
+/** This process's leadership of a task. */
 public sealed interface Mandate {
-  /** What only one is to do. */
+  /** Returns the task name. */
   String task();
 
   /**
-   * All nodes of a clustered Vert.x have agreed on it.
+   * Leadership established by consensus among the nodes of a Vert.x cluster.
    *
-   * @param fence higher than that of everybody who had the task before: give it to what the task
-   *     changes, so that it can refuse one who does not know yet that another has taken over
+   * @param fence the fencing token, greater than those of all previous leaders of the task; pass it
+   *     to the protected resource so that the resource can reject a stale leader
    */
   record Agreed(String task, long fence) implements Mandate {}
 
   /**
-   * This member has the lowest name of those that stand for the task, as far as it knows: nothing
-   * is agreed. While the network is broken each part has its own, and after a change there may be
-   * two or none for a moment.
+   * Leadership without consensus: in this member's view, it is the candidate with the lowest name.
+   * During a network partition, each side has its own leader, and immediately after a change there
+   * may be two or none.
    */
   record Likely(String task) implements Mandate {}
 }

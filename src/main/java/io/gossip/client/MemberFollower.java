@@ -2,17 +2,19 @@ package io.gossip.client;
 
 import io.gossip.member.MemberEvent;
 
-/** Is told how a peer's view goes on. All calls come on one context, one after the other. */
+/** Receives changes to a peer's view. All calls are made sequentially on one context. */
 public interface MemberFollower {
-  /** The view was read anew: at first, and when events were missed or the peer started again. */
+  /**
+   * Called when the view is loaded: initially, after missed events, and after the peer restarts.
+   */
   void listed(MemberView view);
 
-  /** The view now contains this event. Each event comes once, in order. */
+  /** Called after an event has been applied to the view. Each event is delivered once, in order. */
   void changed(MemberEvent event, MemberView view);
 
   /**
-   * The list could not be read (the peer is not there); it is tried again every second, and at once
-   * when it publishes something.
+   * Called when the list cannot be read because the peer is unavailable. The read is retried every
+   * second, and immediately when the peer publishes an event.
    */
   default void lost(Throwable why) {}
 }

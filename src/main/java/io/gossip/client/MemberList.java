@@ -4,11 +4,11 @@ import io.gossip.member.Member;
 import java.util.List;
 
 /**
- * All members that a peer shows, at one moment.
+ * A snapshot of a peer's member list.
  *
- * @param run random id of this start of the peer
- * @param seq number of the last event that the list contains, 0 before the first
- * @param members in no particular order, the peer itself included
+ * @param run the run ID, generated randomly each time the peer starts
+ * @param seq the sequence number of the last event reflected in the list; 0 if there is none
+ * @param members the members in no particular order, including the peer itself
  */
 public record MemberList(String run, long seq, List<Member> members) {
   public MemberList {

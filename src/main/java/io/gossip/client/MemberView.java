@@ -12,25 +12,25 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * A member list that is kept up to date by the events after it, each applied once and in order.
- * Knows no bus; belongs to one thread.
+ * A member list that is updated by applying each subsequent event once, in order. It does not use
+ * the event bus and is not thread-safe.
  */
 public final class MemberView {
   private final Map<String, Member> members = new LinkedHashMap<>();
   private String run = "";
   private long seq;
 
-  /** What an event meant to the view. */
+  /** The result of applying an event. */
   public enum Outcome {
-    /** It was the next one; the view now contains it. */
+    /** The event was next in sequence and has been applied. */
     APPLIED,
-    /** The view contained it already. */
+    /** The view already reflects the event. */
     OLD,
-    /** Events before it are missing, or the peer has started anew: the list is needed again. */
+    /** Earlier events are missing or the peer has restarted. The list must be read again. */
     GAP
   }
 
-  /** Starts over from a list. */
+  /** Replaces the view with the given list. */
   public void reset(MemberList list) {
     run = list.run();
     seq = list.seq();
@@ -38,7 +38,7 @@ public final class MemberView {
     list.members().forEach(member -> members.put(member.name(), member));
   }
 
-  /** Applies an event if it is the next one. Anything else changes nothing. */
+  /** Applies an event if it is next in sequence. Other events leave the view unchanged. */
   public Outcome apply(MemberEvent event) {
     if (!event.run().equals(run)) {
       return Outcome.GAP;
@@ -58,17 +58,17 @@ public final class MemberView {
     return Outcome.APPLIED;
   }
 
-  /** Empty before the first list. */
+  /** Returns the run ID, which is empty until a list has been loaded. */
   public String run() {
     return run;
   }
 
-  /** Number of the last event that the view contains. */
+  /** Returns the sequence number of the last event reflected in the view. */
   public long seq() {
     return seq;
   }
 
-  /** A live view, in order of arrival. */
+  /** Returns a live view of the members, in insertion order. */
   public Collection<Member> members() {
     return Collections.unmodifiableCollection(members.values());
   }
@@ -77,7 +77,7 @@ public final class MemberView {
     return Optional.ofNullable(members.get(name));
   }
 
-  /** The view as it is now. */
+  /** Returns a snapshot of the view. */
   public MemberList list() {
     return new MemberList(run, seq, List.copyOf(members.values()));
   }

@@ -9,19 +9,18 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * A value that many may write: the last writer wins, and what lost against it without having been
- * seen by its writer stays visible. A state-based CRDT: {@link #merge} is commutative, associative
- * and idempotent. Immutable and pure.
+ * An immutable last-writer-wins register that also retains the concurrent writes that lost. It is a
+ * state-based CRDT: {@link #merge} is commutative, associative and idempotent.
  */
 public final class Register {
   /** Nobody has written yet. */
   static final Register EMPTY = new Register(Map.of());
 
   /**
-   * What one peer wrote last.
+   * The latest write of one peer.
    *
-   * @param value any JSON
-   * @param seen up to when its writer had seen the writes of each peer
+   * @param value any JSON value
+   * @param seen the latest timestamp of each peer that the writer had seen
    */
   public record Write(Object value, HybridTime time, Map<String, HybridTime> seen) {
     public Write {
@@ -70,17 +69,19 @@ public final class Register {
     return new Register(merged);
   }
 
-  /** The write that won; empty if nobody has written. */
+  /** Returns the winning write, or empty if there are no writes. */
   public Optional<Write> winner() {
     return last.values().stream().max(Comparator.comparing(Write::time));
   }
 
-  /** The value that won, any JSON; empty if nobody has written, or if it is {@code null}. */
+  /**
+   * Returns the winning JSON value, or empty if there are no writes or the value is {@code null}.
+   */
   public Optional<Object> value() {
     return winner().map(Write::value);
   }
 
-  /** Writes that lost although the winner's writer had not seen them, the latest first. */
+  /** Returns the writes that were concurrent with the winner and lost, newest first. */
   public List<Write> losers() {
     List<Write> losers = new ArrayList<>();
     winner()

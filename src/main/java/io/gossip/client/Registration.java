@@ -2,9 +2,12 @@ package io.gossip.client;
 
 import io.vertx.core.Future;
 
-/** Something that goes on until it is closed. */
+/** A subscription that remains active until it is closed. */
 @FunctionalInterface
 public interface Registration {
-  /** Ends it; nothing more is delivered once the future has succeeded. Closing twice is fine. */
+  /**
+   * Closes the subscription. Nothing is delivered after the future succeeds. Closing it again has
+   * no effect.
+   */
   Future<Void> close();
 }

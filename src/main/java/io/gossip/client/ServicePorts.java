@@ -7,8 +7,8 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * The services that members announce by a tag or a state key, {@code service.api=8080}. Belongs to
- * one context.
+ * Tracks the services that members announce in a tag or state key, such as {@code
+ * service.api=8080}. Use it from a single context.
  */
 public final class ServicePorts {
   private static final int MAX_PORT = 65_535;
@@ -19,21 +19,21 @@ public final class ServicePorts {
   private final Map<String, Map<String, Integer>> inState = new HashMap<>();
 
   /**
-   * Nothing is known yet.
+   * Creates an empty instance.
    *
-   * @param prefix before a service's name in tags and keys
+   * @param prefix the prefix of service names in tags and keys
    */
   public ServicePorts(String prefix) {
     this.prefix = prefix;
   }
 
-  /** Starts over from all keys of state. */
+  /** Replaces the tracked state with the given entries. */
   public void state(Iterable<StateEntry> entries) {
     inState.clear();
     entries.forEach(this::state);
   }
 
-  /** Takes note of a key; false if it has nothing to do with services. */
+  /** Applies an entry. Returns false if the entry is not a service announcement. */
   public boolean state(StateEntry entry) {
     if (!entry.key().startsWith(prefix)) {
       return false;
@@ -49,7 +49,7 @@ public final class ServicePorts {
     return true;
   }
 
-  /** What a member serves; state, which it can change more easily, goes before tags. */
+  /** Returns a member's ports by service name. State keys take precedence over tags. */
   public Map<String, Integer> of(Member member) {
     Map<String, Integer> ports = new HashMap<>();
     for (Map.Entry<String, String> tag : member.tags().entrySet()) {

@@ -11,9 +11,9 @@ import java.util.TreeMap;
 import java.util.function.Function;
 
 /**
- * A value that many peers may write, kept as a key of each of them. The last writer wins, by a
- * hybrid logical clock; what lost without having been seen stays visible in {@link
- * Register#losers}. Use one object for each name and peer.
+ * A register that any peer can write, stored as one state key per writer. The last write wins, as
+ * ordered by a hybrid logical clock. Concurrent writes that lost are available from {@link
+ * Register#losers}. Use one instance per name and peer.
  */
 public final class SharedRegister {
   private static final String KEY = "register:";
@@ -30,28 +30,28 @@ public final class SharedRegister {
             Register.EMPTY);
   }
 
-  /** Writes over all that this peer has seen. */
+  /** Sets the value, superseding all writes that this peer has seen. */
   public Future<Void> set(Object value) {
     return shared.change(
         (self, all) -> Register.encode(all.next(self, value, System.currentTimeMillis())));
   }
 
-  /** What was written, as this peer knows it. */
+  /** Returns the register as currently known to this peer. */
   public Future<Register> get() {
     return shared.read();
   }
 
   /**
-   * Hears what is written: the register as it is now, then after each change, whoever made it.
-   * {@link Register#value} is what counts.
+   * Registers a handler that receives the current register, and is called again after each change
+   * by any peer. {@link Register#value} returns the winning value.
    */
   public Registration onChange(Handler<Register> handler) {
     return shared.onChange(Function.identity(), handler);
   }
 
   /**
-   * Peers whose write counted for nothing when the register was last read: their clocks are more
-   * than five minutes ahead, or they have written something else under this name.
+   * Returns the number of peers whose writes were ignored in the last read, because their clocks
+   * are more than five minutes ahead or their entry is not a register.
    */
   public int refused() {
     return shared.refused();

@@ -5,9 +5,8 @@ import io.vertx.core.Handler;
 import java.util.Set;
 
 /**
- * A set of texts that many peers may change, kept as a key of each of them. A remove takes away
- * what this peer had seen; an add that it did not know of survives. Use one object for each name
- * and peer.
+ * A set of strings that any peer can change, stored as one state key per writer. If an add and a
+ * remove are concurrent, the add wins. Use one instance per name and peer.
  */
 public final class SharedSet {
   private final SharedKey<ObservedRemoveSet> shared;
@@ -27,24 +26,30 @@ public final class SharedSet {
         (self, all) -> all.add(self, element, System.currentTimeMillis()).toJson());
   }
 
-  /** Removes an element as far as this peer has seen it; without effect if it is not there. */
+  /**
+   * Removes an element, undoing the adds that this peer has seen. Has no effect if the element is
+   * absent.
+   */
   public Future<Void> remove(String element) {
     return shared.change((self, all) -> all.remove(element).toJson());
   }
 
-  /** What is in the set, as this peer knows it. */
+  /** Returns the elements as currently known to this peer. */
   public Future<Set<String>> elements() {
     return shared.read().map(ObservedRemoveSet::elements);
   }
 
-  /** Hears what is in the set: as it is now, then after each change, whoever made it. */
+  /**
+   * Registers a handler that receives the current elements, and is called again after each change
+   * by any peer.
+   */
   public Registration onChange(Handler<Set<String>> handler) {
     return shared.onChange(ObservedRemoveSet::elements, handler);
   }
 
   /**
-   * Peers whose part counted for nothing when the set was last read: their clocks are more than
-   * five minutes ahead, or they have written something else under this name.
+   * Returns the number of peers whose changes were ignored in the last read, because their clocks
+   * are more than five minutes ahead or their entry is not a set.
    */
   public int refused() {
     return shared.refused();

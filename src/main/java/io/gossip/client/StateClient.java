@@ -7,46 +7,50 @@ import io.vertx.core.Handler;
 import java.util.Map;
 
 /**
- * The state that a group shares: each peer writes keys of its own, and all see them. A value is any
- * JSON (text, number, boolean, {@code JsonObject}, {@code JsonArray}, {@code null}); {@link
- * io.gossip.bus.StateJson#value} gives it back. Only peers of this project take part.
+ * A client for shared state. Each peer writes its own keys, which all peers can read. A value is
+ * any JSON value (string, number, boolean, {@code JsonObject}, {@code JsonArray} or {@code null})
+ * and is read with {@link io.gossip.bus.StateJson#value}. Only vertx-gossip peers support shared
+ * state.
  */
 public interface StateClient {
-  /** Writes a key of this peer, for all and for ever. */
+  /** Sets a key of this peer, with no expiry and no channel. */
   default Future<StateEntry> set(String key, Object value) {
     return set(key, value, 0, "");
   }
 
   /**
-   * Writes a key of this peer. TOO_LARGE beyond 64 KiB of keys and values, or beyond 1,000 keys;
-   * the text names both sizes.
+   * Sets a key of this peer. Fails with TOO_LARGE if the peer's state would exceed 64 KiB of keys
+   * and values, or 1,000 keys; the message includes the size and the limit.
    *
-   * @param ttlMillis it lives, unless it is written again; 0 for ever
-   * @param channel whose members alone are shown it; empty for all
+   * @param ttlMillis the time to live, which restarts with each write; 0 for no expiry
+   * @param channel the channel whose members can see the entry; empty for all members
    */
   Future<StateEntry> set(String key, Object value, long ttlMillis, String channel);
 
-  /** Deletes a key of this peer. NOT_FOUND if there is none. */
+  /** Deletes a key of this peer. Fails with NOT_FOUND if the key does not exist. */
   Future<Void> delete(String key);
 
-  /** A key of this peer. NOT_FOUND if there is none. */
+  /** Gets an entry of this peer. Fails with NOT_FOUND if the key does not exist. */
   Future<StateEntry> get(String key);
 
-  /** A key of a peer. NOT_FOUND if there is none, or if it is for a channel that we are not in. */
+  /**
+   * Gets an entry of the given peer. Fails with NOT_FOUND if the key does not exist or belongs to a
+   * channel to which this peer is not subscribed.
+   */
   Future<StateEntry> get(String peer, String key);
 
-  /** All keys of all peers that are shown here. */
+  /** Lists the entries of all peers that are visible to this peer. */
   Future<StateList> list();
 
-  /** A value that many peers write, of which the last wins and what it did not know is shown. */
+  /** Returns a last-writer-wins register that any peer can write. */
   SharedRegister register(String name);
 
-  /** What was written to all registers whose names begin with a prefix, by name. */
+  /** Returns all registers whose names start with the prefix, by name. */
   Future<Map<String, Register>> registers(String prefix);
 
-  /** A set that many peers change. */
+  /** Returns a set that any peer can change. */
   SharedSet sharedSet(String name);
 
-  /** Hears each key that is set or gone from now on. */
+  /** Registers a handler for entries that are subsequently set or removed. */
   Registration onChange(Handler<StateEntry> handler);
 }

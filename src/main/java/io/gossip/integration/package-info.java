@@ -1,9 +1,9 @@
 /**
- * Gossip where other parts of Vert.x look for it; one sub-package for each of them, and each with
- * an optional dependency at most. The sub-packages do not know each other.
+ * Integrations with other Vert.x modules. Each has its own subpackage, needs only optional
+ * dependencies, and is independent of the others.
  *
- * <p>May import {@code client}, {@code bus}, {@code member} and the part of Vert.x in question;
- * never {@code message}, {@code protocol}, {@code wire} or {@code node}. Only {@code cluster},
- * which runs a peer itself, knows {@code node}.
+ * <p>May import {@code client}, {@code bus}, {@code member} and the Vert.x module concerned; never
+ * {@code message}, {@code protocol}, {@code wire} or {@code node}. The exception is {@code
+ * cluster}, which runs its own peer and imports {@code node}.
  */
 package io.gossip.integration;

@@ -5,17 +5,17 @@ import java.util.Arrays;
 import java.util.HexFormat;
 
 /**
- * An immutable string of bytes with value equality, for everything that must be kept and forwarded
- * exactly as it was received: addresses, metadata, payloads.
+ * An immutable byte sequence with value equality, used for addresses, metadata and payloads that
+ * must be stored and forwarded unchanged.
  *
- * <p>The wire knows a difference between <i>nil</i> and <i>empty</i>; {@link #NIL} keeps it for
- * re-encoding, but the two are equal, as they are to memberlist's comparisons.
+ * <p>The wire format distinguishes <i>nil</i> from <i>empty</i>. {@link #NIL} preserves the
+ * distinction for re-encoding, but the two values are equal, as they are in memberlist.
  */
 public final class Bytes {
-  /** No bytes at all, written as msgpack nil. */
+  /** An empty value that is encoded as MessagePack nil. */
   public static final Bytes NIL = new Bytes(new byte[0]);
 
-  /** Zero bytes, written as an empty byte string. */
+  /** An empty value that is encoded as a zero-length byte string. */
   public static final Bytes EMPTY = new Bytes(new byte[0]);
 
   private final byte[] content;
@@ -24,30 +24,30 @@ public final class Bytes {
     this.content = content;
   }
 
-  /** A copy of these bytes. */
+  /** Copies the given bytes. */
   public static Bytes copyOf(byte[] bytes) {
     return bytes.length == 0 ? EMPTY : new Bytes(bytes.clone());
   }
 
-  /** A copy of {@code length} bytes from {@code offset}. */
+  /** Copies {@code length} bytes starting at {@code offset}. */
   public static Bytes copyOf(byte[] bytes, int offset, int length) {
     return length == 0 ? EMPTY : new Bytes(Arrays.copyOfRange(bytes, offset, offset + length));
   }
 
-  /** These very bytes, uncopied: the caller gives them away and must not write to them again. */
+  /** Wraps the array without copying it. The caller must not modify the array afterwards. */
   public static Bytes wrap(byte[] bytes) {
     return bytes.length == 0 ? EMPTY : new Bytes(bytes);
   }
 
-  /** The UTF-8 form of a text. */
+  /** Encodes a string as UTF-8. */
   public static Bytes ofText(String text) {
     return wrap(text.getBytes(StandardCharsets.UTF_8));
   }
 
   /**
-   * Bytes written as pairs of hexadecimal digits.
+   * Decodes a hexadecimal string.
    *
-   * @throws IllegalArgumentException if the text is not hexadecimal
+   * @throws IllegalArgumentException if the string is not hexadecimal
    */
   public static Bytes ofHex(String hex) {
     return wrap(HexFormat.of().parseHex(hex));
@@ -61,17 +61,17 @@ public final class Bytes {
     return content.length == 0;
   }
 
-  /** Whether this is {@link #NIL}, which only the encoder has to know. */
+  /** Returns whether this is {@link #NIL}. The distinction matters only for encoding. */
   public boolean isNil() {
     return this == NIL;
   }
 
-  /** The byte at an index, 0 to 255. */
+  /** Returns the unsigned byte at an index, 0 to 255. */
   public int at(int index) {
     return content[index] & 0xff;
   }
 
-  /** A copy of {@code length} bytes from {@code offset}. */
+  /** Returns a copy of {@code length} bytes starting at {@code offset}. */
   public Bytes slice(int offset, int length) {
     return copyOf(content, offset, length);
   }
@@ -80,12 +80,12 @@ public final class Bytes {
     return content.clone();
   }
 
-  /** Copies all bytes into a buffer that has room for them. */
+  /** Copies all bytes into the target array, which must be large enough. */
   public void copyTo(byte[] target, int offset) {
     System.arraycopy(content, 0, target, offset, content.length);
   }
 
-  /** The text of these bytes read as UTF-8; malformed parts become replacement characters. */
+  /** Decodes the bytes as UTF-8. Malformed sequences become replacement characters. */
   public String text() {
     return new String(content, StandardCharsets.UTF_8);
   }

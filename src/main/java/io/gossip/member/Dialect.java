@@ -1,10 +1,13 @@
 package io.gossip.member;
 
-/** Which pool a peer can stand in: the delegate versions and the meaning of metadata differ. */
+/**
+ * The protocol dialect of a cluster. Dialects differ in their delegate versions and in the meaning
+ * of metadata.
+ */
 public enum Dialect {
-  /** Serf's: metadata are tags, user messages are Serf messages. */
+  /** Serf: metadata holds tags, and user messages are Serf messages. */
   SERF("serf"),
-  /** Bare memberlist: metadata and user messages are opaque. */
+  /** Plain memberlist: metadata and user messages are opaque. */
   MEMBERLIST("memberlist");
 
   private final String text;
@@ -18,9 +21,9 @@ public enum Dialect {
   }
 
   /**
-   * The dialect of this text form.
+   * Returns the dialect with the given text form.
    *
-   * @throws IllegalArgumentException if no dialect has it
+   * @throws IllegalArgumentException if the text is not a known dialect
    */
   public static Dialect ofText(String text) {
     for (Dialect dialect : values()) {

@@ -6,16 +6,17 @@ import java.util.Optional;
 import java.util.OptionalDouble;
 
 /**
- * What a change of a peer's view rests on, as far as that peer knows: its own attempts in full, of
- * others only what they said.
+ * The evidence that a peer has for a change in its view: its own probe attempts and the reports of
+ * other members.
  *
- * @param by name of the member whose word it is: the accuser of a suspicion, whoever declared a
- *     death, the member itself when it came, refuted or left; empty if nobody said a thing
- * @param via who handed us that word; empty if it is our own finding
- * @param accusation the suspicion that the change begins or ends
- * @param attempts our own to reach the member, oldest first, at most {@link #MAX_ATTEMPTS}
- * @param rttMillis the member's last round trip before, in milliseconds
- * @param health our own health score (Lifeguard): 0 is well, more distrusts our own clock and net
+ * @param by the member that reported the change: the accuser, the member that declared the failure,
+ *     or the member itself for a join, refutation or leave; empty if there was no report
+ * @param via the address that relayed the report; empty if this peer detected the change itself
+ * @param accusation the suspicion that the change starts or ends
+ * @param attempts this peer's attempts to reach the member, oldest first, at most {@link
+ *     #MAX_ATTEMPTS}
+ * @param rttMillis the member's last round-trip time before the change, in milliseconds
+ * @param health this peer's Lifeguard health score; 0 is healthy
  */
 public record Evidence(
     String by,
@@ -24,10 +25,13 @@ public record Evidence(
     List<Attempt> attempts,
     OptionalDouble rttMillis,
     int health) {
-  /** Attempts that are kept of a long suspicion: the first and the last ones. */
+  /**
+   * The maximum number of attempts retained. For a long suspicion, the first and last attempts are
+   * kept.
+   */
   public static final int MAX_ATTEMPTS = 16;
 
-  /** The same with further attempts, as far as there is room for them. */
+  /** Returns a copy with the given attempts added, up to the limit. */
   public Evidence with(List<Attempt> more) {
     List<Attempt> all = new ArrayList<>(attempts);
     all.addAll(more);
@@ -35,12 +39,15 @@ public record Evidence(
     return new Evidence(by, via, accusation, all.subList(over, all.size()), rttMillis, health);
   }
 
-  /** Whether the member's host has said that nobody listens there: its process has ended. */
+  /**
+   * Returns whether the member's host refused a connection, which means that its process has
+   * exited.
+   */
   public boolean refused() {
     return attempts.stream().anyMatch(attempt -> attempt.outcome() == Outcome.REFUSED);
   }
 
-  /** Nothing is known, or nothing has to be. */
+  /** No evidence. */
   public static final Evidence NONE = of("", null);
 
   public Evidence {
@@ -48,7 +55,7 @@ public record Evidence(
   }
 
   /**
-   * The bare word of somebody.
+   * Creates evidence that consists only of a member's report.
    *
    * @param via may be {@code null}
    */
@@ -58,13 +65,13 @@ public record Evidence(
   }
 
   /**
-   * A suspicion, running or over.
+   * An ongoing or completed suspicion.
    *
-   * @param accuser who raised it first
-   * @param confirmers who said the same later, in order; those that were needed no more are left
-   *     out
-   * @param since epoch milliseconds at which we heard of it
-   * @param limitMillis how long it may last unrefuted until the member is declared dead
+   * @param accuser the member that raised it
+   * @param confirmers the members that confirmed it, in order, up to the number of confirmations
+   *     needed
+   * @param since the time at which this peer learned of it, in epoch milliseconds
+   * @param limitMillis the suspicion timeout, after which the member is declared failed
    */
   public record Accusation(String accuser, List<String> confirmers, long since, long limitMillis) {
     public Accusation {
@@ -73,25 +80,25 @@ public record Evidence(
   }
 
   /**
-   * One attempt of ours to reach the member.
+   * An attempt by this peer to reach the member.
    *
-   * @param at epoch milliseconds of its start
-   * @param through name of the member that tried in our place; else empty
-   * @param millis until the outcome: a round trip if it was answered, else how long we waited
+   * @param at the start time in epoch milliseconds
+   * @param through the member that sent an indirect ping; otherwise empty
+   * @param millis the round-trip time if the member responded, otherwise the time waited
    */
   public record Attempt(long at, Way way, String through, Outcome outcome, double millis) {}
 
-  /** How it was tried. The text forms are those of JSON. */
+  /** The method of an attempt. The text forms are used in JSON. */
   public enum Way {
-    /** A ping by UDP. */
+    /** A direct UDP ping. */
     PING("ping"),
-    /** A ping by UDP that another member sent for us. */
+    /** A UDP ping sent through another member. */
     INDIRECT("indirect"),
-    /** A ping over TCP. */
+    /** A TCP ping. */
     TCP("tcp"),
-    /** An open connection that ends with the other's process. */
+    /** A monitoring connection, which closes when the remote process exits. */
     WATCH("watch"),
-    /** A connection that was to be made. */
+    /** A connection attempt. */
     CONNECT("connect");
 
     private final String text;
@@ -105,9 +112,9 @@ public record Evidence(
     }
 
     /**
-     * The way of this text form.
+     * Returns the method with the given text form.
      *
-     * @throws IllegalArgumentException if none has it
+     * @throws IllegalArgumentException if the text is not a known method
      */
     public static Way ofText(String text) {
       for (Way way : values()) {
@@ -119,17 +126,17 @@ public record Evidence(
     }
   }
 
-  /** What came of it. The text forms are those of JSON. */
+  /** The outcome of an attempt. The text forms are used in JSON. */
   public enum Outcome {
-    /** No answer in time. */
+    /** The attempt timed out. */
     SILENT("silent"),
-    /** Whoever tried for us said that it had no answer either. */
+    /** The intermediary reported that it received no ack. */
     NACK("nack"),
-    /** The host answered that nobody listens there. */
+    /** The host refused the connection. */
     REFUSED("refused"),
-    /** A connection broke, or ended. */
+    /** The connection was closed or reset. */
     ENDED("ended"),
-    /** It answered. */
+    /** The member responded. */
     ANSWERED("answered");
 
     private final String text;
@@ -143,9 +150,9 @@ public record Evidence(
     }
 
     /**
-     * The outcome of this text form.
+     * Returns the outcome with the given text form.
      *
-     * @throws IllegalArgumentException if none has it
+     * @throws IllegalArgumentException if the text is not a known outcome
      */
     public static Outcome ofText(String text) {
       for (Outcome outcome : values()) {

@@ -7,10 +7,10 @@ import java.util.List;
 import java.util.regex.Pattern;
 
 /**
- * A host name or IP literal with a port, as users write it: {@code db.example:7946}, {@code
- * 10.0.0.1}, {@code [::1]:7946}. Only split and checked here, never looked up.
+ * A host name or IP address with a port, such as {@code db.example:7946}, {@code 10.0.0.1} or
+ * {@code [::1]:7946}. The host is validated but not resolved.
  *
- * @param host without brackets
+ * @param host the host, without brackets
  * @param port 0 to 65,535
  */
 public record HostAndPort(String host, int port) {
@@ -31,11 +31,10 @@ public record HostAndPort(String host, int port) {
   private static final int MAX_PORT = 65_535;
 
   /**
-   * Splits a text at its port.
+   * Parses a host with an optional port.
    *
-   * @param defaultPort used when the text names none; negative if a port must be named
-   * @throws IllegalArgumentException if the host can be none, or the port is missing or out of
-   *     range; the message shows the text and the rule
+   * @param defaultPort the port to use if the text has none; negative if a port is required
+   * @throws IllegalArgumentException if the host is invalid, or the port is missing or out of range
    */
   public static HostAndPort parse(String text, int defaultPort) {
     String trimmed = text.trim();
@@ -64,8 +63,8 @@ public record HostAndPort(String host, int port) {
   }
 
   /**
-   * As {@link #parse}, for a member to join: Serf and memberlist also write {@code NAME/HOST:PORT}.
-   * The name is left out, as whoever answers says its own.
+   * Parses like {@link #parse}, but also accepts the {@code NAME/HOST:PORT} form of Serf and
+   * memberlist. The name is ignored, because the member reports its own.
    */
   public static HostAndPort parseMember(String text, int defaultPort) {
     int slash = text.indexOf("://") < 0 ? text.indexOf('/') : -1;
@@ -75,7 +74,7 @@ public record HostAndPort(String host, int port) {
     return parse(text.substring(slash + 1), defaultPort);
   }
 
-  /** The addresses of a text that may hold several, apart by commas or spaces. */
+  /** Splits a list of addresses separated by commas or spaces. */
   public static List<String> split(String text) {
     List<String> parts = new ArrayList<>();
     for (String part : text.trim().split("[\\s,]+")) {
@@ -92,12 +91,12 @@ public record HostAndPort(String host, int port) {
     }
   }
 
-  /** A host as URLs and the header Host have it: an IPv6 address stands in brackets. */
+  /** Formats a host for a URL or {@code Host} header, with an IPv6 address in brackets. */
   public static String inUrl(String host) {
     return host.indexOf(':') >= 0 ? "[" + host + "]" : host;
   }
 
-  /** Whether the host is an IP address that needs no name service. */
+  /** Returns whether the host is an IP address. */
   public boolean literal() {
     return host.indexOf(':') >= 0 ? ipv6(host) : ipv4(host);
   }

@@ -1,6 +1,6 @@
 package io.gossip.member;
 
-/** Something a user wants to store or send is larger than the protocol can carry. */
+/** Thrown when data to be stored or sent exceeds a protocol limit. */
 public final class LimitExceeded extends IllegalArgumentException {
   private static final long serialVersionUID = 1L;
 
@@ -8,21 +8,23 @@ public final class LimitExceeded extends IllegalArgumentException {
   private final int limit;
 
   /**
-   * A size in bytes.
+   * Creates an exception for a limit in bytes.
    *
-   * @param what names the thing, as in "tags"
-   * @param size in bytes
-   * @param limit in bytes
+   * @param what the subject of the message, such as "tags"
+   * @param size the actual size in bytes
+   * @param limit the limit in bytes
    */
   public LimitExceeded(String what, int size, int limit) {
     this(what, size, limit, "bytes");
   }
 
   /**
-   * @param what names the thing
-   * @param size in this unit
-   * @param limit in this unit
-   * @param unit as in "keys"
+   * Creates an exception for a limit in the given unit.
+   *
+   * @param what the subject of the message
+   * @param size the actual size
+   * @param limit the limit
+   * @param unit the unit, such as "keys"
    */
   public LimitExceeded(String what, int size, int limit, String unit) {
     super(what + " must not exceed " + limit + " " + unit + ", was " + size);

@@ -5,16 +5,17 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * One member as users see it at one moment.
+ * A snapshot of a cluster member.
  *
- * @param name unique in its pool
- * @param address where others reach it
- * @param incarnation 0 to 2^32 - 1; only the member itself raises it (SWIM §4.2)
- * @param tags what it says about itself
- * @param since epoch milliseconds of the last change of state, by the observer's clock
- * @param self whether this is the observing peer itself
- * @param dialect which dialect it speaks
- * @param details what is known only sometimes
+ * @param name the name, unique in the cluster
+ * @param address the advertised address
+ * @param incarnation the incarnation number, 0 to 2^32 - 1; only the member itself increases it
+ *     (SWIM §4.2)
+ * @param tags the tags that the member publishes
+ * @param since the time of the last state change, in epoch milliseconds on the observer's clock
+ * @param self whether this member is the observing peer
+ * @param dialect the member's protocol dialect
+ * @param details optional details
  */
 public record Member(
     String name,

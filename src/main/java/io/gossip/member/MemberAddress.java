@@ -5,11 +5,11 @@ import java.net.UnknownHostException;
 import java.util.Objects;
 
 /**
- * Where a member is reached, UDP and TCP alike: raw address bytes and a port. Immutable.
+ * The immutable UDP and TCP address of a member: raw IP address bytes and a port.
  *
- * <p>The bytes are never normalised: memberlist compares them raw, so the 4-byte and the 16-byte
- * form of one IPv4 address are a conflict to it (memberlist §16.2). Only {@link #host} folds them,
- * for dialling and display.
+ * <p>The bytes are not normalized. memberlist compares them as they are, so it treats the 4-byte
+ * and 16-byte forms of an IPv4 address as a conflict (memberlist §16.2). {@link #host} normalizes
+ * them for connecting and display.
  */
 public final class MemberAddress {
   private static final int IPV4_BYTES = 4;
@@ -24,11 +24,11 @@ public final class MemberAddress {
   private final int port;
 
   /**
-   * An address of these bytes.
+   * Creates an address from raw bytes.
    *
-   * @param ip 4 or 16 bytes; any other length is kept as received but is not {@link #dialable}
-   * @param port 0 to 65,535; 0 means "the receiver's own port" in old messages
-   * @throws IllegalArgumentException if it is no port
+   * @param ip 4 or 16 bytes; other lengths are preserved but are not {@link #dialable}
+   * @param port 0 to 65,535; in old messages, 0 stands for the receiver's own port
+   * @throws IllegalArgumentException if the port is out of range
    */
   public MemberAddress(Bytes ip, int port) {
     if (port < 0 || port > 65_535) {
@@ -46,7 +46,7 @@ public final class MemberAddress {
     this.port = port;
   }
 
-  /** The bytes of the IP address, as received. */
+  /** Returns the IP address bytes as received. */
   public Bytes ip() {
     if (other != null) {
       return other;
@@ -59,24 +59,24 @@ public final class MemberAddress {
     return port;
   }
 
-  /** An address from the bytes of an {@link InetAddress}. */
+  /** Creates an address from an {@link InetAddress} and a port. */
   public static MemberAddress of(InetAddress address, int port) {
     return new MemberAddress(Bytes.wrap(address.getAddress()), port);
   }
 
   /**
-   * Reads {@code 127.0.0.1:7946} or {@code [::1]:7946}. No name is looked up.
+   * Parses an address such as {@code 127.0.0.1:7946} or {@code [::1]:7946}, without a DNS lookup.
    *
-   * @throws IllegalArgumentException if the host is no IP literal or the port no port
+   * @throws IllegalArgumentException if the host is not an IP address or the port is invalid
    */
   public static MemberAddress parse(String text) {
     return of(HostAndPort.parse(text, -1));
   }
 
   /**
-   * The address that these parts name. No name is looked up.
+   * Creates an address from a host and port, without a DNS lookup.
    *
-   * @throws IllegalArgumentException if the host is no IP literal
+   * @throws IllegalArgumentException if the host is not an IP address
    */
   public static MemberAddress of(HostAndPort parts) {
     long plain = plain(parts.host());
@@ -119,14 +119,14 @@ public final class MemberAddress {
     return dots == 3 && digits > 0 ? ip << 8 | number : -1;
   }
 
-  /** Whether packets can be sent there. */
+  /** Returns whether packets can be sent to this address. */
   public boolean dialable() {
     return (other == null || other.length() == IPV6_BYTES) && port > 0;
   }
 
   /**
-   * The same place in its shortest form: an IPv4 address that came in 16 bytes, as from programs
-   * bound to 0.0.0.0, in its four.
+   * Returns this address in its shortest form. A 16-byte IPv4 address, as sent by programs bound to
+   * 0.0.0.0, is converted to 4 bytes.
    */
   public MemberAddress folded() {
     if (other == null || other.length() != IPV6_BYTES || !mapped(other)) {
@@ -135,7 +135,7 @@ public final class MemberAddress {
     return new MemberAddress(other.slice(12, 4), port);
   }
 
-  /** Whether a packet to either reaches the same socket, whatever the form of the addresses. */
+  /** Returns whether both addresses refer to the same socket, regardless of their form. */
   public boolean samePlace(MemberAddress there) {
     return port == there.port && folded().equals(there.folded());
   }
@@ -149,7 +149,7 @@ public final class MemberAddress {
     return ip.at(10) == 0xff && ip.at(11) == 0xff;
   }
 
-  /** The IP address as text; an IPv4 address in 16 bytes is shown in its short form. */
+  /** Returns the IP address as a string. A 16-byte IPv4 address is shown in dotted form. */
   public String host() {
     if (other == null) {
       return (ipv4 >>> 24)
@@ -180,7 +180,7 @@ public final class MemberAddress {
     return (ip * 31 + port) * 0x9e3779b1;
   }
 
-  /** {@code host:port}, with an IPv6 host in brackets. */
+  /** Returns {@code host:port}, with an IPv6 host in brackets. */
   @Override
   public String toString() {
     return HostAndPort.inUrl(host()) + ":" + port;

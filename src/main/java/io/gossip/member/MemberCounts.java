@@ -2,9 +2,9 @@ package io.gossip.member;
 
 import java.util.Collection;
 
-/** How many members are in each state, the observing peer included. */
+/** The number of members in each state, including the observing peer. */
 public record MemberCounts(int alive, int suspect, int leaving, int left, int failed) {
-  /** Counts these members. */
+  /** Counts the given members by state. */
   public static MemberCounts of(Collection<Member> members) {
     return new MemberCounts(
         count(members, MemberState.ALIVE),

@@ -5,13 +5,13 @@ import java.util.OptionalDouble;
 import java.util.OptionalLong;
 
 /**
- * What is known about a member only sometimes.
+ * Optional details of a member.
  *
- * @param awayUntil epoch milliseconds until which it announced a maintenance
- * @param rttMillis last measured round trip in milliseconds
- * @param suspicion 0 (trusted) to 1 (about to be declared dead)
- * @param version of the software it runs, as it says itself
- * @param penalty collected by coming and going; it halves with time and lengthens suspicions
+ * @param awayUntil the end of its maintenance window, in epoch milliseconds
+ * @param rttMillis the last measured round-trip time in milliseconds
+ * @param suspicion the suspicion level, from 0 (not suspected) to 1 (about to be declared failed)
+ * @param version the software version that the member reports
+ * @param penalty the flapping penalty, which extends the suspicion timeout and decays exponentially
  */
 public record MemberDetails(
     OptionalLong awayUntil,
@@ -19,12 +19,12 @@ public record MemberDetails(
     OptionalDouble suspicion,
     Optional<String> version,
     OptionalDouble penalty) {
-  /** Nothing more is known. */
+  /** No details. */
   public static final MemberDetails NONE =
       new MemberDetails(
           OptionalLong.empty(), OptionalDouble.empty(), OptionalDouble.empty(), Optional.empty());
 
-  /** The details of a steady member. */
+  /** Creates details without a flapping penalty. */
   public MemberDetails(
       OptionalLong awayUntil,
       OptionalDouble rttMillis,

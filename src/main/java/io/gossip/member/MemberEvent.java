@@ -1,15 +1,15 @@
 package io.gossip.member;
 
 /**
- * A change of one peer's view, in the order in which that peer saw it.
+ * A change in a peer's view. Events are ordered as that peer observed them.
  *
- * @param run random id of this start of the observing peer
- * @param seq counts the peer's events from 1 and restarts with {@code run}
- * @param at epoch milliseconds by the observer's clock
- * @param member as it is after the change
- * @param counts after the change
- * @param reason why, in plain words; empty if there is nothing to say
- * @param evidence what it rests on
+ * @param run the run ID, generated randomly each time the observing peer starts
+ * @param seq the sequence number, which starts at 1 in each run
+ * @param at the time in epoch milliseconds on the observer's clock
+ * @param member the member after the change
+ * @param counts the member counts after the change
+ * @param reason a human-readable explanation; may be empty
+ * @param evidence the evidence for the change
  */
 public record MemberEvent(
     String run,
@@ -20,7 +20,7 @@ public record MemberEvent(
     MemberCounts counts,
     String reason,
     Evidence evidence) {
-  /** A change that needs no evidence. */
+  /** Creates an event without evidence. */
   public MemberEvent(
       String run,
       long seq,

@@ -1,15 +1,15 @@
 package io.gossip.member;
 
-/** What happened to a member. The text forms are those of the contract §1. */
+/** The type of a member event. The text forms are used in the event bus API. */
 public enum MemberEventType {
   JOIN("member-join"),
   SUSPECT("member-suspect"),
-  /** A suspicion was refuted, or a failed member is back. */
+  /** A suspicion was refuted, or a failed member recovered. */
   ALIVE("member-alive"),
   UPDATE("member-update"),
   LEAVE("member-leave"),
   FAILED("member-failed"),
-  /** Forgotten after it was gone for long. */
+  /** A failed or left member was removed from the member list. */
   REAP("member-reap");
 
   private final String text;
@@ -23,9 +23,9 @@ public enum MemberEventType {
   }
 
   /**
-   * The type of this text form.
+   * Returns the type with the given text form.
    *
-   * @throws IllegalArgumentException if no type has it
+   * @throws IllegalArgumentException if the text is not a known type
    */
   public static MemberEventType ofText(String text) {
     for (MemberEventType type : values()) {

@@ -1,16 +1,19 @@
 package io.gossip.member;
 
-/** What a peer believes about a member. The text forms are those of JSON, bus and command line. */
+/**
+ * The state of a member in a peer's view. The text forms are used in JSON, on the event bus and on
+ * the command line.
+ */
 public enum MemberState {
-  /** Answers, or is vouched for by others. */
+  /** The member responds to probes, directly or through other members. */
   ALIVE("alive"),
-  /** Did not answer a probe; has a while to refute. */
+  /** The member failed a probe and has a limited time to refute the suspicion. */
   SUSPECT("suspect"),
-  /** Has said that it will leave and has not left yet. */
+  /** The member has announced a leave that is not yet complete. */
   LEAVING("leaving"),
-  /** Went on its own word. */
+  /** The member has left gracefully. */
   LEFT("left"),
-  /** Did not refute its suspicion in time. */
+  /** The member has been declared failed. */
   DEAD("failed");
 
   private final String text;
@@ -19,20 +22,20 @@ public enum MemberState {
     this.text = text;
   }
 
-  /** The word that users see; {@link #DEAD} is shown as {@code failed}. */
+  /** Returns the text form. The text form of {@link #DEAD} is {@code failed}. */
   public String text() {
     return text;
   }
 
-  /** Whether a member in this state is counted as present. */
+  /** Returns whether a member in this state counts as a live member. */
   public boolean present() {
     return this == ALIVE || this == SUSPECT || this == LEAVING;
   }
 
   /**
-   * The state of this text form.
+   * Returns the state with the given text form.
    *
-   * @throws IllegalArgumentException if no state has it
+   * @throws IllegalArgumentException if the text is not a known state
    */
   public static MemberState ofText(String text) {
     for (MemberState state : values()) {

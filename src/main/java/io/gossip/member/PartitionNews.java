@@ -3,13 +3,13 @@ package io.gossip.member;
 import java.util.List;
 
 /**
- * A good part of a peer's group was lost at once, or is back.
+ * A suspected or healed network partition.
  *
- * @param at epoch milliseconds
- * @param healed whether it is back
- * @param since epoch milliseconds of the first loss
- * @param here names on this peer's side, itself included, sorted
- * @param there names that were lost, sorted
+ * @param at the time of the report, in epoch milliseconds
+ * @param healed whether the partition has healed
+ * @param since the time of the first failure, in epoch milliseconds
+ * @param here the sorted names of the members on this peer's side, including this peer
+ * @param there the sorted names of the members that became unreachable
  */
 public record PartitionNews(
     long at, boolean healed, long since, List<String> here, List<String> there) {

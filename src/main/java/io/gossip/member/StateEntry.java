@@ -3,14 +3,14 @@ package io.gossip.member;
 import java.util.OptionalLong;
 
 /**
- * One key of one peer's state, at one moment.
+ * A snapshot of one entry in a peer's shared state.
  *
- * @param peer its owner, the only one who writes it
- * @param value JSON in UTF-8; empty if the key is gone
- * @param since when this peer learned of it, epoch milliseconds
- * @param expiresAt epoch milliseconds of this peer's clock; empty if it lives on
- * @param channel whose members alone get it; empty if all do
- * @param stale whether it is from an earlier run and nobody has confirmed it since
+ * @param peer the owner, which is the only writer
+ * @param value UTF-8 encoded JSON; empty if the entry was removed
+ * @param since the time at which this peer received the entry, in epoch milliseconds
+ * @param expiresAt the expiry time, in epoch milliseconds on this peer's clock; empty for no expiry
+ * @param channel the channel whose members can see the entry; empty for all members
+ * @param stale whether the entry was restored from an earlier run and has not been confirmed since
  */
 public record StateEntry(
     String peer,
@@ -21,27 +21,27 @@ public record StateEntry(
     OptionalLong expiresAt,
     String channel,
     boolean stale) {
-  /** How the keys begin that a peer writes of itself: applications cannot write them. */
+  /** The prefix of keys reserved for the peer itself. Applications cannot write them. */
   public static final String RESERVED = "gossip.";
 
   /**
-   * How the keys begin that a cluster manager of Vert.x writes. They have a budget of their own, so
-   * that they never take an application's room. Applications cannot write them, the event bus is
-   * not told of them, and no store keeps them.
+   * The prefix of keys reserved for the cluster manager. They have a separate size limit and do not
+   * count against the application's. Applications cannot write them, and they are neither published
+   * on the event bus nor persisted.
    */
   public static final String CLUSTER = "vertx.";
 
-  /** Whether a key is in the space of cluster managers. */
+  /** Returns whether a key is reserved for the cluster manager. */
   public static boolean ofCluster(String key) {
     return key.startsWith(CLUSTER);
   }
 
-  /** Whether it was deleted, has expired, or went with its owner. */
+  /** Returns whether the entry was deleted, expired, or was removed with its owner. */
   public boolean gone() {
     return value.isEmpty();
   }
 
-  /** The same key without its value. */
+  /** Returns a copy of this entry without its value. */
   public StateEntry deleted() {
     return new StateEntry(
         peer, key, Bytes.EMPTY, version, since, OptionalLong.empty(), channel, false);

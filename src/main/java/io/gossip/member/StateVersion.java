@@ -1,13 +1,13 @@
 package io.gossip.member;
 
 /**
- * When an owner last wrote a key, on a scale of its own that only rises.
+ * The version of a shared state entry. Versions increase monotonically for each owner.
  *
- * @param generation of the owner's process, epoch milliseconds of its start; 0 or more
- * @param counter of what that process has written, from 1; 0 before anything
+ * @param generation the start time of the owner's process in epoch milliseconds, at least 0
+ * @param counter the write counter of that process, starting at 1; 0 before the first write
  */
 public record StateVersion(long generation, long counter) implements Comparable<StateVersion> {
-  /** Before everything. */
+  /** The version that precedes all others. */
   public static final StateVersion ZERO = new StateVersion(0, 0);
 
   @Override
@@ -21,17 +21,17 @@ public record StateVersion(long generation, long counter) implements Comparable<
     return compareTo(other) > 0;
   }
 
-  /** The later of the two. */
+  /** Returns the later of the two versions. */
   public StateVersion max(StateVersion other) {
     return after(other) ? this : other;
   }
 
-  /** What the same process writes next. */
+  /** Returns the next version in the same generation. */
   public StateVersion next() {
     return new StateVersion(generation, counter + 1);
   }
 
-  /** {@code generation.counter}. */
+  /** Returns {@code generation.counter}. */
   @Override
   public String toString() {
     return generation + "." + counter;

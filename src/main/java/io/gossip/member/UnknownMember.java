@@ -1,12 +1,17 @@
 package io.gossip.member;
 
-/** A request names a member that this peer does not know, or knows too little of. */
+/**
+ * Thrown when a request refers to an unknown member, or to information about a member that this
+ * peer does not have.
+ */
 public final class UnknownMember extends IllegalArgumentException {
   private static final long serialVersionUID = 1L;
 
   /**
-   * @param name as it was asked for
-   * @param missing what is not known, as in "is no member"
+   * Creates an exception whose message starts with the member's name.
+   *
+   * @param name the requested name
+   * @param missing the rest of the message, such as "is not a member"
    */
   public UnknownMember(String name, String missing) {
     super(name + " " + missing);

@@ -31,8 +31,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * One peer on real sockets, without the event bus. Its methods may be called from any thread;
- * everything runs on the context in which it was started, and so does the listener.
+ * A gossip peer without an event bus API. Its methods may be called from any thread. All work,
+ * including calls to listeners, runs on the context on which the node was started.
  */
 public final class GossipNode {
   private static final Logger LOG = LoggerFactory.getLogger(GossipNode.class);
@@ -69,19 +69,19 @@ public final class GossipNode {
   private OwnSettings settings;
 
   /**
-   * A node that is not started yet.
+   * Creates a node without starting it.
    *
-   * @throws IllegalArgumentException if two options do not go together
+   * @throws IllegalArgumentException if two options conflict
    */
   public GossipNode(Vertx vertx, GossipOptions options, NodeListener listener) {
     this(vertx, options, listener, UserState.NONE);
   }
 
   /**
-   * A node whose push/pulls carry the application's state.
+   * Creates a node that includes application state in push/pull exchanges.
    *
-   * @throws IllegalArgumentException if two options do not go together, or the dialect is Serf's,
-   *     which has no room for it
+   * @throws IllegalArgumentException if two options conflict or the dialect is {@code serf}, which
+   *     does not support application state
    */
   public GossipNode(
       Vertx vertx, GossipOptions options, NodeListener listener, UserState userState) {
@@ -125,10 +125,10 @@ public final class GossipNode {
   }
 
   /**
-   * Adds a listener; before the start. Each hears all events, in the same order, and for each event
-   * they are called in the order in which they were added.
+   * Adds a listener. Every listener receives all events in the same order, and listeners are called
+   * in the order in which they were added.
    *
-   * @throws IllegalStateException if the node has started: what was before would be missing
+   * @throws IllegalStateException if the node has already started
    */
   public GossipNode listen(NodeListener listener) {
     if (stage != Stage.NEW) {
@@ -138,14 +138,14 @@ public final class GossipNode {
     return this;
   }
 
-  /** Starts without anything remembered. */
+  /** Starts the node without saved state. */
   public Future<Void> start() {
     return start(Remembered.NOTHING);
   }
 
   /**
-   * Binds the ports, chooses the address to advertise and starts the peer. It has started whether
-   * or not it reaches anybody.
+   * Binds the ports, selects the advertised address and starts the peer. Succeeds even if no other
+   * member is reachable.
    */
   public Future<Void> start(Remembered remembered) {
     return start(name -> Future.succeededFuture(Optional.of(remembered)));
@@ -221,24 +221,24 @@ public final class GossipNode {
     }
   }
 
-  /** The port listened on; 0 before the start. */
+  /** Returns the listen port, or 0 before the node has started. */
   public int actualPort() {
     return started == null ? 0 : started.ports().port();
   }
 
-  /** The name of this peer; {@code null} before the start. */
+  /** Returns the name of this peer, or {@code null} before the node has started. */
   public String name() {
     return started == null ? null : started.name();
   }
 
-  /** Where others are told to reach this peer; {@code null} before the start. */
+  /** Returns the advertised address, or {@code null} before the node has started. */
   public MemberAddress address() {
     return started == null ? null : started.address();
   }
 
   /**
-   * The public key that others know this peer by, in base64; empty if it signs nothing, or before
-   * the start.
+   * Returns this peer's base64-encoded public key. The result is empty if signing is disabled or
+   * the node has not started.
    */
   public String publicKey() {
     return started == null
@@ -249,60 +249,63 @@ public final class GossipNode {
             .orElse("");
   }
 
-  /** Random id of this start. */
+  /** Returns the run ID, which is generated randomly at each start. */
   public String run() {
     return run;
   }
 
-  /** All members as this peer sees them now. */
+  /** Returns this peer's current member list. */
   public Future<MemberList> members() {
     return call(peer -> Future.succeededFuture(peer.members()));
   }
 
   /**
-   * Looks a host up afresh and joins each of its addresses. When it has joined, this node holds the
-   * state of the group.
+   * Resolves a host and joins the cluster through each of its addresses. After a successful join,
+   * this node has the cluster's state.
    *
-   * @return why none of them could be joined; empty if at least one could
+   * @return an empty string if at least one address was joined, otherwise the reason for the
+   *     failure
    */
   public Future<String> join(HostAndPort host) {
     return call(peer -> peer.join(host));
   }
 
   /**
-   * Waits until this node has joined its group and holds all the state that another member held at
-   * a moment after this call; on a join that is the member that took it in. A node without seeds is
-   * the first of its group, and in step at once. Where no seed answers this ends when one does, or
-   * with the node: give it a {@code timeout}.
+   * Waits until this node has joined the cluster and has all the state that another member had at
+   * some time after this call. During a join, that is the member it joined through. Completes
+   * immediately for a node without seeds.
+   *
+   * <p>If no seed responds, the future stays pending until one does or the node stops, so apply a
+   * {@code timeout}.
    */
   public Future<Void> inStep() {
     return call(peer -> peer.state().caughtUp(true));
   }
 
   /**
-   * Replaces the own tags and returns them. Fails with {@link io.gossip.member.LimitExceeded} if
-   * they do not fit.
+   * Replaces this peer's tags and returns them. Fails with {@link io.gossip.member.LimitExceeded}
+   * if they are too large.
    */
   public Future<Map<String, String>> setTags(Map<String, String> tags) {
     return call(peer -> Future.succeededFuture(peer.setTags(tags)));
   }
 
   /**
-   * Waits until every member that is present has the tags and the state that this node has written
-   * until now. Serf agents and others that hold no state have to know the tags alone. Who fails or
-   * leaves meanwhile does not count.
+   * Waits until every live member has received this node's current tags and state. Members without
+   * shared state, such as Serf agents, need only the tags. Members that fail or leave in the
+   * meantime are ignored.
    *
-   * @param millis to wait at most, 1 or more
-   * @return the names of the members that have not confirmed it in time; empty if all have it
+   * @param millis the timeout in milliseconds, at least 1
+   * @return the names of the members that did not confirm in time; empty if all confirmed
    */
   public Future<List<String>> everywhere(long millis) {
     return call(peer -> peer.everywhere(millis));
   }
 
   /**
-   * Announces a maintenance: this peer's absence raises no alarm until then.
+   * Announces a maintenance window, during which this peer's absence raises no alerts.
    *
-   * @param millis for how long, up to seven days; 0 ends it
+   * @param millis the duration in milliseconds, up to seven days; 0 ends the window
    */
   public Future<Void> away(long millis) {
     return call(
@@ -312,12 +315,12 @@ public final class GossipNode {
         });
   }
 
-  /** Leaves the group, waits until that has been spread, and goes on answering. */
+  /** Leaves the cluster and waits until the leave has been broadcast. The node keeps running. */
   public Future<Void> leaveGroup() {
     return call(peer -> peer.leave());
   }
 
-  /** Comes back after {@link #leaveGroup}; without effect on a peer that has not left. */
+  /** Rejoins the cluster after {@link #leaveGroup}. Has no effect if the peer has not left. */
   public Future<Void> rejoin() {
     return call(
         peer -> {
@@ -326,22 +329,24 @@ public final class GossipNode {
         });
   }
 
-  /** What it can be asked to say to its group. */
+  /** Returns the API for sending to the cluster. */
   public NodeCommands commands() {
     return commands;
   }
 
-  /** The state that it shares with its group. */
+  /** Returns the shared state API. */
   public NodeState state() {
     return state;
   }
 
-  /** Counters, gauges and histograms. */
+  /** Returns the peer's counters, gauges and histograms. */
   public Future<JsonObject> stats() {
     return call(peer -> Future.succeededFuture(peer.stats()));
   }
 
-  /** Whether all hold the same view, as {@code schema/agreement.json} describes it. */
+  /**
+   * Reports whether all members have the same view, in the format of {@code schema/agreement.json}.
+   */
   public Future<JsonObject> agreement() {
     return call(peer -> Future.succeededFuture(peer.agreement()));
   }
@@ -351,27 +356,33 @@ public final class GossipNode {
     return call(peer -> parts.packets().countLost(context));
   }
 
-  /** Which members are set otherwise than this one, as {@code schema/drift.json} has it. */
+  /**
+   * Lists the members whose configuration differs from this peer's, in the format of {@code
+   * schema/drift.json}.
+   */
   public Future<JsonObject> drift() {
     return told().compose(own -> call(peer -> Future.succeededFuture(peer.drift(own))));
   }
 
-  /** Who watches a member and whom it watches; UnknownMember if there is none of that name. */
+  /**
+   * Lists the monitoring connections to and from a member. Fails with {@code UnknownMember} if
+   * there is no such member.
+   */
   public Future<WatchesAnswer> watches(String member) {
     return call(peer -> Future.succeededFuture(peer.watches(member)));
   }
 
   /**
-   * Asks some other members what they know of one: first who accused it and who watches it. Answers
-   * that do not come within moments are left out. UnknownMember if there is none of that name.
+   * Queries other members for their view of a member, starting with those that suspected or monitor
+   * it. Late responses are omitted. Fails with {@code UnknownMember} if there is no such member.
    */
   public Future<OthersAnswer> whyOthers(String member) {
     return call(peer -> peer.whyOthers(member));
   }
 
   /**
-   * Leaves the group, answers a little longer for those who have not heard of it, and closes
-   * everything.
+   * Leaves the cluster, responds briefly to members that have not yet seen the leave, and then
+   * closes the node.
    */
   public Future<Void> leave() {
     return leaveGroup().compose(left -> linger()).transform(lingered -> close());
@@ -385,7 +396,7 @@ public final class GossipNode {
     return vertx.timer(millis, TimeUnit.MILLISECONDS).mapEmpty();
   }
 
-  /** Closes everything at once, without a word to the group. */
+  /** Closes the node immediately, without notifying the cluster. */
   public Future<Void> close() {
     if (context == null) {
       stage = Stage.CLOSED;

@@ -17,8 +17,8 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A peer on the event bus: publishes what its node sees and serves what the contract §2 says.
- * Deploy one instance for each peer; several in one Vert.x differ in the option {@code address}.
+ * Runs a gossip peer and exposes it on the event bus. Deploy one instance per peer. Peers in the
+ * same Vert.x instance need different values for the {@code address} option.
  *
  * <p>The verticle owns a {@link DatagramSocket}, which carries all probes and gossip, and a
  * periodic timer, which drives the protocol period. It publishes membership changes on {@code
@@ -33,31 +33,37 @@ public final class GossipVerticle extends VerticleBase {
   private RecoveryRequests recovery;
   private ClusterRequests cluster;
 
-  /** Takes its options from the deployment's configuration. */
+  /** Creates a verticle that reads its options from the deployment configuration. */
   public GossipVerticle() {
     this.userState = UserState.NONE;
     this.listeners = List.of();
   }
 
-  /** Takes these options, whatever the deployment's configuration says. */
+  /** Creates a verticle with the given options. The deployment configuration is ignored. */
   public GossipVerticle(GossipOptions options) {
     this(options, UserState.NONE);
   }
 
-  /** The same with the application's state in the push/pulls; the memberlist dialect only. */
+  /**
+   * Creates a verticle that includes application state in push/pull exchanges. Requires the
+   * memberlist dialect.
+   */
   public GossipVerticle(GossipOptions options, UserState userState) {
     this(options, userState, List.of());
   }
 
-  /** The same with listeners of the node itself, for whom the event bus is too late or too far. */
+  /**
+   * Creates a verticle with listeners that are called directly, without going through the event
+   * bus.
+   */
   public GossipVerticle(GossipOptions options, List<NodeListener> listeners) {
     this(options, UserState.NONE, listeners);
   }
 
   /**
-   * The same with both.
+   * Creates a verticle with both application state and listeners.
    *
-   * @param listeners hear on the node's context, in order, what is published on the event bus
+   * @param listeners receive the events published on the event bus, in order, on the node's context
    */
   public GossipVerticle(GossipOptions options, UserState userState, List<NodeListener> listeners) {
     this.options = new GossipOptions(options);
@@ -99,7 +105,7 @@ public final class GossipVerticle extends VerticleBase {
         : name -> Future.succeededFuture(Optional.of(Remembered.NOTHING));
   }
 
-  /** Leaves the group in time, then closes everything. */
+  /** Leaves the cluster within the leave timeout, then releases all resources. */
   @Override
   public Future<?> stop() {
     return node.leave().eventually(door::close);
@@ -121,17 +127,17 @@ public final class GossipVerticle extends VerticleBase {
     cluster.handler(handler);
   }
 
-  /** The port listened on, UDP and TCP alike; 0 before the start. */
+  /** Returns the UDP and TCP listen port, or 0 before the verticle has started. */
   public int actualPort() {
     return node == null ? 0 : node.actualPort();
   }
 
-  /** The name of this peer; {@code null} before the start. */
+  /** Returns the name of this peer, or {@code null} before the verticle has started. */
   public String name() {
     return node == null ? null : node.name();
   }
 
-  /** The node behind this verticle; {@code null} before the start. */
+  /** Returns the underlying node, or {@code null} before the verticle has started. */
   public GossipNode node() {
     return node;
   }

@@ -4,10 +4,10 @@ import io.gossip.member.Member;
 import java.util.List;
 
 /**
- * All members at one moment.
+ * A snapshot of the member list.
  *
- * @param run of the peer that sees them
- * @param seq number of the last event that the list contains
+ * @param run the run ID of the observing peer
+ * @param seq the sequence number of the last event reflected in the list
  */
 public record MemberList(String run, long seq, List<Member> members) {
   public MemberList {

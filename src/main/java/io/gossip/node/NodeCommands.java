@@ -11,10 +11,10 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 
 /**
- * What a node can be asked to say to its group; from any thread. A future fails with {@link
- * UnsupportedOperationException} if the node's dialect has no such thing, with {@link
- * io.gossip.member.LimitExceeded} if something is too long, and with {@link IllegalStateException}
- * if the node does not run or has left.
+ * The operations with which a node sends to the cluster. Thread-safe. Futures fail with {@link
+ * UnsupportedOperationException} if the dialect does not support the operation, with {@link
+ * io.gossip.member.LimitExceeded} if a size limit is exceeded, and with {@link
+ * IllegalStateException} if the node is not running or has left.
  */
 public final class NodeCommands {
   private final GossipNode node;
@@ -23,24 +23,24 @@ public final class NodeCommands {
     this.node = node;
   }
 
-  /** Sends a user event and returns what all members hear. */
+  /** Sends a user event and returns it as members receive it. */
   public Future<EventHeard> event(String name, Bytes payload, boolean coalesce) {
     return call(talk -> Future.succeededFuture(talk.event(name, payload, coalesce)));
   }
 
   /**
-   * Asks the group; ends when the question's time is over.
+   * Sends a query and returns the responses when it times out.
    *
-   * @param each gets each response as it comes, on the node's context
+   * @param each receives each response as it arrives, on the node's context
    */
   public Future<QueryAnswers> ask(QueryRequest request, Consumer<QueryAnswers.Response> each) {
     return ask(request, each, heard -> {});
   }
 
   /**
-   * The same.
+   * Sends a query and also reports acknowledgements as they arrive.
    *
-   * @param eachAck gets each name of a member that heard it as its word comes
+   * @param eachAck receives the name of each member that acknowledges the query
    */
   public Future<QueryAnswers> ask(
       QueryRequest request, Consumer<QueryAnswers.Response> each, Consumer<String> eachAck) {
@@ -48,53 +48,56 @@ public final class NodeCommands {
   }
 
   /**
-   * Answers a query that came in, once and until its deadline. An answer that is too long is not
-   * sent, but logged and counted.
+   * Responds to an incoming query, at most once and before its deadline. An oversized response is
+   * not sent; the error is logged and counted.
    */
   public Future<Void> answer(long token, Bytes payload) {
     return call(talk -> done(() -> talk.answer(token, payload)));
   }
 
-  /** Does not answer a query that came in. */
+  /** Declines to respond to an incoming query. */
   public Future<Void> decline(long token) {
     return call(talk -> done(() -> talk.decline(token)));
   }
 
-  /** Changes or lists the keys of all members; ends when all have had time to answer. */
+  /**
+   * Changes or lists the keys of all members. Completes once all members have had time to respond.
+   */
   public Future<KeysAnswer> keys(KeyOperation operation, Bytes key) {
     return call(talk -> talk.keys(operation, key));
   }
 
   /**
-   * Says that a failed member has left for good; a live one will object. Fails with {@link
-   * io.gossip.member.UnknownMember} if there is none of that name.
+   * Marks a failed member as left. A live member refutes this. Fails with {@link
+   * io.gossip.member.UnknownMember} if there is no such member.
    *
-   * @param prune whether it shall be forgotten as well
+   * @param prune whether to also remove the member from the member list
    */
   public Future<Void> forceLeave(String name, boolean prune) {
     return call(talk -> done(() -> talk.forceLeave(name, prune)));
   }
 
   /**
-   * The round trip to be expected between two members, in milliseconds. Fails with {@link
-   * io.gossip.member.UnknownMember} if one of them has not told its coordinate.
+   * Estimates the round-trip time between two members, in milliseconds. Fails with {@link
+   * io.gossip.member.UnknownMember} if either has not reported its network coordinate.
    *
-   * @param b empty for this peer
+   * @param b the second member; empty for this peer
    */
   public Future<Double> rttMillis(String a, String b) {
     return call(talk -> Future.succeededFuture(talk.rttMillis(a, b)));
   }
 
   /**
-   * Sends an opaque message, in both dialects; that it was sent is all that is known of it.
+   * Sends an opaque message, in either dialect. Delivery is not acknowledged.
    *
-   * @param to name of a member; empty for all others, and then it has to fit a packet
+   * @param to the recipient's name; empty to broadcast, in which case the message must fit in a
+   *     packet
    */
   public Future<Void> message(Bytes payload, String to) {
     return call(talk -> done(() -> talk.message(payload, to, "")));
   }
 
-  /** The same to the members of a channel; it has to fit a packet. */
+  /** Sends an opaque message to the members of a channel. The message must fit in a packet. */
   public Future<Void> messageToChannel(Bytes payload, String channel) {
     return call(talk -> done(() -> talk.message(payload, "", channel)));
   }

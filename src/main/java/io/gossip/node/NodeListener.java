@@ -10,40 +10,43 @@ import io.gossip.member.PartitionNews;
 import io.gossip.member.StateEntry;
 import io.gossip.serf.IncomingQuery;
 
-/** Hears what a node sees, on the node's context and in order. What it throws is only counted. */
+/**
+ * Receives a node's events, in order, on the node's context. Exceptions thrown by a listener are
+ * counted and do not affect the node.
+ */
 @FunctionalInterface
 public interface NodeListener {
-  /** A change of the view, numbered from 1. */
+  /** Called when the view changes. Events are numbered from 1. */
   void changed(MemberEvent event);
 
-  /** Another node uses the name of a member, perhaps ours, at another address. */
+  /** Called when the name of a member, possibly this peer's, is claimed from another address. */
   default void conflicted(String name, MemberAddress known, MemberAddress claimed) {}
 
   /**
-   * Most members take another node for the owner of our name, and this node stops.
+   * Called when this node loses the vote on a name conflict and stops.
    *
-   * @param own our address
+   * @param own this node's address
    */
   default void nameLost(String name, MemberAddress own, MemberAddress rival) {}
 
-  /** Traffic of another group reached this node; told now and then for each source and kind. */
+  /** Called periodically for each source and kind of traffic from another cluster. */
   default void foreign(ForeignTraffic traffic) {}
 
-  /** A good part of the group was lost at once, or is back. */
+  /** Called when a network partition is suspected or has healed. */
   default void partition(PartitionNews news) {}
 
-  /** A user event came in, or was sent here. */
+  /** Called for each user event, including those sent by this node. */
   default void event(EventHeard event) {}
 
-  /** A key of somebody's state was set, here or elsewhere, or is gone. */
+  /** Called when a shared state entry of any member is set or removed. */
   default void stateChanged(StateEntry entry) {}
 
-  /** A query came in that the application may answer. */
+  /** Called for each incoming query to which the application may respond. */
   default void asked(IncomingQuery query) {}
 
-  /** A user message came in. */
+  /** Called for each incoming user message. */
   default void delivered(MessageHeard message) {}
 
-  /** Maps, locks and counters were recovered from a lost Raft quorum. */
+  /** Called after maps, locks and counters were recovered from a lost Raft quorum. */
   default void recovered(Recovery recovery) {}
 }

@@ -10,9 +10,9 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * The state that a node shares with its group; from any thread. A future fails with {@link
- * io.gossip.member.LimitExceeded} if something is too large, and with {@link IllegalStateException}
- * if the node does not run, or shall write after it has left.
+ * A node's shared state API. Thread-safe. Futures fail with {@link io.gossip.member.LimitExceeded}
+ * if a size limit is exceeded, and with {@link IllegalStateException} if the node is not running or
+ * is asked to write after leaving the cluster.
  */
 public final class NodeState {
   private final GossipNode node;
@@ -22,11 +22,11 @@ public final class NodeState {
   }
 
   /**
-   * Writes a key of this node and tells the group.
+   * Sets a key of this node and broadcasts the change.
    *
-   * @param value JSON in UTF-8
-   * @param ttlMillis it lives; 0 for ever
-   * @param channel whose members alone are shown it; empty for all
+   * @param value UTF-8 encoded JSON
+   * @param ttlMillis the time to live; 0 for no expiry
+   * @param channel the channel whose members can see the entry; empty for all members
    */
   public Future<StateEntry> set(String key, Bytes value, long ttlMillis, String channel) {
     return node.call(
@@ -34,21 +34,21 @@ public final class NodeState {
   }
 
   /**
-   * Writes several keys of this node as one change with one version, for all and for ever: nobody
-   * ever shows a part of it. All others are asked to confirm it.
+   * Sets several keys of this node atomically, with a single version, and requests confirmation
+   * from all other members. The entries have no expiry and no channel.
    *
-   * @param values at least one, and none of them empty; JSON in UTF-8 but for keys that begin with
-   *     {@link StateEntry#CLUSTER}, which the event bus is not told of
+   * @param values one or more non-empty values; UTF-8 encoded JSON, except for keys that start with
+   *     {@link StateEntry#CLUSTER}, which are not published on the event bus
    */
   public Future<StateChange> setAll(Map<String, Bytes> values) {
     return setAll(values, 0, "");
   }
 
   /**
-   * The same.
+   * Sets several keys atomically, with a time to live and a channel.
    *
-   * @param ttlMillis they live; 0 for ever
-   * @param channel whose members alone are shown them; empty for all
+   * @param ttlMillis the time to live; 0 for no expiry
+   * @param channel the channel whose members can see the entries; empty for all members
    */
   public Future<StateChange> setAll(Map<String, Bytes> values, long ttlMillis, String channel) {
     Map<String, Bytes> written = Map.copyOf(values);
@@ -59,13 +59,13 @@ public final class NodeState {
   }
 
   /**
-   * Waits until every member that is present holds all that this node has written, up to a version.
-   * Members that hold no state, such as Serf agents, do not count; nor does who fails or leaves
-   * meanwhile, while who joins does.
+   * Waits until every live member has received this node's writes up to the given version. Members
+   * that join in the meantime are included. Members that fail or leave, and members without shared
+   * state such as Serf agents, are ignored.
    *
-   * @param version of a {@link StateChange} or a {@link StateEntry}
-   * @param millis to wait at most, 1 or more
-   * @return the names of the members that have not confirmed it in time; empty if all hold it
+   * @param version the version of a {@link StateChange} or {@link StateEntry}
+   * @param millis the timeout in milliseconds, at least 1
+   * @return the names of the members that did not confirm in time; empty if all confirmed
    */
   public Future<List<String>> confirmed(StateVersion version, long millis) {
     if (millis < 1) {
@@ -74,21 +74,21 @@ public final class NodeState {
     return node.call(peer -> peer.state().confirmed(version, millis));
   }
 
-  /** Deletes a key of this node; false if there is none. */
+  /** Deletes a key of this node. The result is false if the key does not exist. */
   public Future<Boolean> delete(String key) {
     return node.call(peer -> Future.succeededFuture(peer.state().delete(key)));
   }
 
   /**
-   * A key of a member.
+   * Gets an entry of a member.
    *
-   * @param owner empty for this node itself
+   * @param owner the member's name; empty for this node
    */
   public Future<Optional<StateEntry>> get(String owner, String key) {
     return node.call(peer -> Future.succeededFuture(peer.state().get(owner, key)));
   }
 
-  /** All keys that are shown here. */
+  /** Lists all entries that are visible to this node. */
   public Future<StateList> list() {
     return node.call(peer -> Future.succeededFuture(peer.state().list()));
   }

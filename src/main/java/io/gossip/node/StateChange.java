@@ -4,7 +4,7 @@ import io.gossip.member.StateVersion;
 import io.vertx.core.Future;
 import java.util.List;
 
-/** What a node has written to its state at once, and who has it. */
+/** An atomic write to a node's shared state. */
 public final class StateChange {
   private static final long PATIENCE_MILLIS = 5_000;
 
@@ -16,20 +16,20 @@ public final class StateChange {
     this.version = version;
   }
 
-  /** The version of all keys of this change. */
+  /** Returns the version of all keys in this change. */
   public StateVersion version() {
     return version;
   }
 
-  /** {@link #everywhere(long)} within five seconds. */
+  /** Calls {@link #everywhere(long)} with a timeout of five seconds. */
   public Future<List<String>> everywhere() {
     return everywhere(PATIENCE_MILLIS);
   }
 
   /**
-   * Waits until every present member has this change, as {@link NodeState#confirmed} says.
+   * Waits until every live member has received this change. See {@link NodeState#confirmed}.
    *
-   * @return the names of those that have not confirmed it in time; empty if all have it
+   * @return the names of the members that did not confirm in time; empty if all confirmed
    */
   public Future<List<String>> everywhere(long millis) {
     return state.confirmed(version, millis);

@@ -3,16 +3,21 @@ package io.gossip.node;
 import io.gossip.member.Bytes;
 
 /**
- * The application's own state in the push/pulls of the plain dialect, as memberlist's delegate has
- * it: each exchange carries one member's half to the other, at every join and every push/pull
- * interval. Both methods are called on the node's context and must not block; what they throw is
- * counted, logged once and changes nothing else.
+ * Application state exchanged during push/pull in the memberlist dialect, equivalent to
+ * memberlist's delegate. Members send each other their local state on every join and at every
+ * push/pull interval.
+ *
+ * <p>Both methods are called on the node's context and must not block. Exceptions are counted,
+ * logged once and otherwise ignored.
  */
 public interface UserState {
-  /** Longest half that is sent; a longer one is left out, counted and logged. 10 MiB. */
+  /**
+   * Maximum size of the local state, 10 MiB. Larger state is not sent; the error is counted and
+   * logged.
+   */
   int MAX_BYTES = 10 * 1024 * 1024;
 
-  /** Nothing is said, and what others say is dropped. */
+  /** Sends no state and discards received state. */
   UserState NONE =
       new UserState() {
         @Override
@@ -24,9 +29,9 @@ public interface UserState {
         public void remote(Bytes state) {}
       };
 
-  /** Our half; empty to say nothing. */
+  /** Returns the local state, which may be empty. */
   Bytes local();
 
-  /** Another's half, as it came and never empty. It may be old, and the same may come often. */
+  /** Receives another member's state, which is never empty. It may be stale or a duplicate. */
   void remote(Bytes state);
 }

@@ -1,8 +1,8 @@
 /**
- * The peer in the real world: sockets, timers, name service and the only clock. Drives {@code
- * peer.Peer} with what comes in, runs its effects and puts it on the event bus.
+ * Runs a peer on real sockets, timers, DNS and the system clock. Passes inputs to {@code
+ * peer.Peer}, executes its effects and exposes it on the event bus.
  *
- * <p>May import every room below, Vert.x core and slf4j; never {@code storage}, {@code web} or
+ * <p>May import all lower packages, Vert.x core and slf4j; never {@code storage}, {@code web} or
  * {@code client}.
  */
 @ModuleGen(name = "vertx-gossip-node", groupPackage = "io.gossip")

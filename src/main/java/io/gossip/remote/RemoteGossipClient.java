@@ -5,22 +5,22 @@ import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 
 /**
- * Lists the members of a group from outside, by asking one of them, without joining. Failures name
- * the peer and the reason in one line. Safe to use from any thread; holds nothing that must be
- * closed.
+ * Lists the members of a cluster by querying one member, without joining. Failure messages are one
+ * line and include the member's address and the cause. The client is thread-safe and does not need
+ * to be closed.
  */
 public interface RemoteGossipClient {
-  /** A client that asks as these options say. */
+  /** Creates a client with the given options. */
   static RemoteGossipClient create(Vertx vertx, RemoteOptions options) {
     return new SocketGossipClient(vertx, options);
   }
 
   /**
-   * Asks over UDP, page by page, with requests as large as their answers. Only peers of this
-   * project answer; of another one the failure says so.
+   * Lists the members over UDP, one page at a time. Each request is padded to the size of its
+   * response. Only vertx-gossip peers support this; for other members, the failure message says so.
    */
   Future<RemoteMembers> listOverUdp(HostAndPort peer);
 
-  /** Asks over TCP, which every peer that speaks memberlist's protocol answers. */
+  /** Lists the members over TCP, which every memberlist-compatible member supports. */
   Future<RemoteMembers> listOverTcp(HostAndPort peer);
 }

@@ -4,11 +4,11 @@ import io.gossip.member.Member;
 import java.util.List;
 
 /**
- * The members that a remote peer knows.
+ * The member list of a remote peer.
  *
- * @param run random id of that peer's start; empty if the exchange did not tell
- * @param seq number of the last event that the list contains; 0 if the exchange did not tell
- * @param members without {@code self}, which only the asked peer knows
+ * @param run that peer's run ID; empty if it was not reported
+ * @param seq the sequence number of the last event reflected in the list; 0 if it was not reported
+ * @param members the members; their {@code self} flag is not set
  */
 public record RemoteMembers(String run, long seq, List<Member> members) {
   public RemoteMembers {

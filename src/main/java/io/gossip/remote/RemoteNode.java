@@ -5,7 +5,7 @@ import io.gossip.member.Member;
 /**
  * A member in the list of a remote peer.
  *
- * @param spoken the versions that it announces
- * @param announced whether the peer took it for one of ours when it told of it
+ * @param spoken the protocol versions that the member announces
+ * @param announced whether the remote peer recognizes it as a vertx-gossip peer
  */
 public record RemoteNode(Member member, Spoken spoken, boolean announced) {}

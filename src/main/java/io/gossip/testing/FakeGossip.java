@@ -21,10 +21,9 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /**
- * Stands in for a {@code GossipVerticle} in the tests of an application: it serves the same
- * addresses of the event bus, so that {@link io.gossip.client.GossipClient} and whatever is built
- * on it work as usual, and its cluster does what the test says. Members join, fail and leave at a
- * call; there are no sockets and nothing has to be waited for.
+ * A replacement for {@code GossipVerticle} in application tests. It handles the same event bus
+ * addresses, so {@link io.gossip.client.GossipClient} and code built on it work unchanged. The test
+ * makes members join, fail and leave by calling methods, without sockets or delays.
  *
  * <pre>{@code
  * FakeGossip gossip = FakeGossip.create(vertx);
@@ -33,11 +32,11 @@ import java.util.function.Function;
  * gossip.fail("db-1");
  * }</pre>
  *
- * Safe to use from any thread. The application hears of a change by the event bus, hence on its own
- * event loop, in the order of the calls.
+ * This class is thread-safe. The application receives changes over the event bus, on its own event
+ * loop, in the order of the calls.
  */
 public final class FakeGossip {
-  /** Name of the member that stands for the application's own peer. */
+  /** The member name of the application's own peer. */
   public static final String SELF = "self";
 
   private final FakePeer peer;
@@ -46,39 +45,39 @@ public final class FakeGossip {
     this.peer = peer;
   }
 
-  /** A cluster of one, this peer itself, at the default address. */
+  /** Creates a cluster that contains only the application's peer, at the default address. */
   public static FakeGossip create(Vertx vertx) {
     return create(vertx, Addresses.DEFAULT_PREFIX);
   }
 
   /**
-   * A cluster of one.
+   * Creates a cluster that contains only the application's peer.
    *
-   * @param address as the peer's option {@code address}
+   * @param address the peer's {@code address} option
    */
   public static FakeGossip create(Vertx vertx, String address) {
     return new FakeGossip(new FakePeer(vertx, new Addresses(address), SELF));
   }
 
-  /** A member without tags joins. */
+  /** Adds a member without tags. */
   public Member join(String name) {
     return join(name, Map.of());
   }
 
   /**
-   * A member joins, or one that had left or failed is back. Of one that had failed the application
-   * hears {@code member-alive}, as from a real peer.
+   * Adds a member, or brings back one that has left or failed. As with a real peer, the return of a
+   * failed member is published as {@code member-alive}.
    */
   public Member join(String name, Map<String, String> tags) {
     return peer.locked(() -> peer.members().join(name, tags, ""));
   }
 
-  /** A member changes its tags. */
+  /** Replaces a member's tags. */
   public Member tags(String name, Map<String, String> tags) {
     return peer.locked(() -> peer.members().tags(name, tags));
   }
 
-  /** A member does not answer any more; it is still counted as present. */
+  /** Marks a member as suspect. It still counts as a live member. */
   public Member suspect(String name) {
     return peer.locked(
         () ->
@@ -86,7 +85,7 @@ public final class FakeGossip {
                 .state(name, MemberEventType.SUSPECT, MemberState.SUSPECT, "suspected by " + SELF));
   }
 
-  /** A member that was suspected has answered. */
+  /** Marks a suspect member as alive again. */
   public Member refute(String name) {
     return peer.locked(
         () ->
@@ -94,7 +93,7 @@ public final class FakeGossip {
                 .state(name, MemberEventType.ALIVE, MemberState.ALIVE, "refuted its suspicion"));
   }
 
-  /** A member has crashed. */
+  /** Marks a member as failed. */
   public Member fail(String name) {
     return peer.locked(
         () ->
@@ -106,7 +105,7 @@ public final class FakeGossip {
                     "declared dead by " + SELF + ": no answer"));
   }
 
-  /** A member leaves gracefully. */
+  /** Makes a member leave gracefully. */
   public Member leave(String name) {
     return peer.locked(
         () -> {
@@ -116,7 +115,7 @@ public final class FakeGossip {
         });
   }
 
-  /** A member that has left or failed is forgotten, with the keys that it had shared. */
+  /** Removes a member that has left or failed, together with its shared state. */
   public void forget(String name) {
     peer.locked(
         () -> {
@@ -127,8 +126,8 @@ public final class FakeGossip {
   }
 
   /**
-   * This peer starts anew, as one without a store: all others must {@link #join} again, the keys
-   * that the application has shared are gone, and events are counted anew.
+   * Simulates a restart of this peer without a store. Other members must {@link #join} again, the
+   * application's shared state is lost, and event sequence numbers restart.
    */
   public void restart() {
     peer.locked(
@@ -154,25 +153,25 @@ public final class FakeGossip {
     return peer.locked(peer::recover);
   }
 
-  /** A member sends a user event. */
+  /** Simulates a user event from another member. */
   public EventHeard event(String name, Buffer payload) {
     return peer.locked(() -> peer.event(name, Bytes.wrap(payload.getBytes()), false));
   }
 
-  /** A member sends a user event whose payload is JSON. */
+  /** Simulates a user event with a JSON payload from another member. */
   public EventHeard event(String name, JsonObject payload) {
     return event(name, payload.toBuffer());
   }
 
-  /** A member sends an opaque message to this peer. */
+  /** Simulates an opaque message from a member to this peer. */
   public MessageHeard message(String from, Buffer payload) {
     return peer.locked(() -> peer.message(from, Bytes.wrap(payload.getBytes())));
   }
 
   /**
-   * A member writes a key of shared state.
+   * Sets a key in a member's shared state.
    *
-   * @param value any JSON
+   * @param value any JSON value
    */
   public void state(String member, String key, Object value) {
     peer.locked(
@@ -181,40 +180,43 @@ public final class FakeGossip {
                 .set(peer.members().get(member).name(), key, StateJson.bytes(value), 0, ""));
   }
 
-  /** A member deletes a key of shared state; false if it has none of that name. */
+  /** Deletes a key from a member's shared state. Returns false if the key does not exist. */
   public boolean deleteState(String member, String key) {
     return peer.locked(() -> peer.state().delete(member, key));
   }
 
   /**
-   * A member will answer the application's queries of this name.
+   * Sets a member's response to the application's queries with the given name.
    *
-   * @param answer gets the query
+   * @param answer computes the response from the query
    */
   public void answer(String member, String query, Function<QueryHeard, Buffer> answer) {
     peer.locked(() -> peer.answers(peer.members().get(member).name(), query, answer));
   }
 
-  /** A member asks the application, which may not answer. */
+  /**
+   * Sends a query from a member to the application. The result is empty if the application does not
+   * respond.
+   */
   public Future<Optional<Buffer>> ask(String from, String query, Buffer payload) {
     return peer.ask(from, query, Bytes.wrap(payload.getBytes()))
         .map(answer -> answer.map(bytes -> Buffer.buffer(bytes.toArray())));
   }
 
-  /** Messages that the application has sent, in order: to one member, or to all. */
+  /** Returns the direct and broadcast messages that the application has sent, in order. */
   public List<SentMessage> sentMessages() {
     return peer.locked(peer::sentMessages);
   }
 
   /**
-   * What the application has sent.
+   * A message sent by the application.
    *
-   * @param to name of a member; empty for all
-   * @param channel whose members alone get it; empty for all
+   * @param to the recipient's name; empty for a broadcast
+   * @param channel the target channel; empty for all members
    */
   public record SentMessage(Buffer payload, String to, String channel) {}
 
-  /** The peer is gone: whoever asks it is told that it has not started. */
+  /** Stops the fake peer. Subsequent requests fail with NOT_STARTED. */
   public Future<Void> close() {
     return peer.close();
   }

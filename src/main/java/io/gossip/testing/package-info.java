@@ -1,6 +1,6 @@
 /**
- * A cluster for tests of applications: members come, fail and leave at a call, without sockets and
- * without waiting.
+ * A fake cluster for application tests, in which members join, fail and leave on demand, without
+ * sockets or delays.
  *
  * <p>May import {@code client}, {@code bus}, {@code member} and vertx-core; never {@code node}.
  */

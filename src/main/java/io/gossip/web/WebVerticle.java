@@ -16,10 +16,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Shows one peer over HTTP: {@code /api/v1}, health and the dashboard at {@code /}. Speaks with the
- * peer over the event bus only, and runs on while there is none.
+ * Serves a peer's HTTP API at {@code /api/v1}, its health checks, and the dashboard at {@code /}.
+ * The verticle communicates with the peer only over the event bus, and keeps running while the peer
+ * is unavailable.
  *
- * <p>It needs a port of its own. To use the application's port, see {@link GossipDashboard}.
+ * <p>It needs its own port. To use the application's port, see {@link GossipDashboard}.
  */
 public final class WebVerticle extends VerticleBase {
   private static final Logger LOG = LoggerFactory.getLogger(WebVerticle.class);
@@ -44,14 +45,14 @@ public final class WebVerticle extends VerticleBase {
   private volatile String url;
   private volatile int port;
 
-  /** Options come from the deployment's configuration. */
+  /** Creates a verticle that reads its options from the deployment configuration. */
   public WebVerticle() {
     this.given = null;
     this.sessions = Login.Lifetime.USUAL;
     this.certificateLookMillis = CERTIFICATE_LOOK_MILLIS;
   }
 
-  /** Options from code; the deployment's configuration is ignored. */
+  /** Creates a verticle with the given options. The deployment configuration is ignored. */
   public WebVerticle(WebOptions options) {
     this(options, Login.Lifetime.USUAL);
   }
@@ -97,9 +98,9 @@ public final class WebVerticle extends VerticleBase {
   }
 
   /**
-   * The port that is listened on.
+   * Returns the listen port.
    *
-   * @throws IllegalStateException before the deployment has succeeded
+   * @throws IllegalStateException if the verticle has not been deployed
    */
   public int actualPort() {
     url();
@@ -107,9 +108,9 @@ public final class WebVerticle extends VerticleBase {
   }
 
   /**
-   * Where a browser on this machine finds the dashboard, such as {@code http://127.0.0.1:8080}.
+   * Returns the dashboard URL for a local browser, such as {@code http://127.0.0.1:8080}.
    *
-   * @throws IllegalStateException before the deployment has succeeded
+   * @throws IllegalStateException if the verticle has not been deployed
    */
   public String url() {
     if (url == null) {
@@ -119,11 +120,11 @@ public final class WebVerticle extends VerticleBase {
   }
 
   /**
-   * The same as a link that only the user who runs this JVM may have: it lets a browser read and
-   * change the keys of the group and remove members, while {@code actions} is {@code loopback}.
-   * Otherwise it is {@link #url}.
+   * Returns the dashboard URL with the owner token, which allows a browser to read and change keys
+   * and to remove members. Share it only with the user who runs this JVM. Returns {@link #url}
+   * unless {@code actions} is {@code loopback}.
    *
-   * @throws IllegalStateException before the deployment has succeeded
+   * @throws IllegalStateException if the verticle has not been deployed
    */
   public String ownerUrl() {
     return url() + routes.ownerToken().map(token -> "/#token=" + token).orElse("");

@@ -6,9 +6,9 @@ import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonObject;
 
 /**
- * The store type {@code gossip} of vertx-config: the settings of {@link GossipSettings}. Its
- * configuration is that of {@link GossipConfigOptions}. Reading fails while there is no peer; an
- * optional store is then left out. Found by the service loader.
+ * Provides the vertx-config store type {@code gossip}, which reads the settings of {@link
+ * GossipSettings} and is configured with {@link GossipConfigOptions}. Reading fails while no peer
+ * is running, unless the store is optional. The factory is discovered by the service loader.
  */
 public final class GossipConfigStoreFactory implements ConfigStoreFactory {
   @Override

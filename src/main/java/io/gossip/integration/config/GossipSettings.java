@@ -11,10 +11,12 @@ import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * Settings of the whole group: any peer writes them, the last write wins, and {@link
- * GossipConfigStoreFactory} gives them to a {@code ConfigRetriever}. Each is kept in the state of
- * the peer that wrote it, and is known as long as that is. Use one object for each peer; safe from
- * any thread. Failures are those of {@link GossipClient}.
+ * Cluster-wide settings. Any peer can write a setting, and the last write wins. {@link
+ * GossipConfigStoreFactory} makes the settings available to a {@code ConfigRetriever}. Each setting
+ * is stored in the shared state of the peer that wrote it, and lasts as long as that state.
+ *
+ * <p>This class is thread-safe; use one instance per peer. Operations fail with the same codes as
+ * {@link GossipClient}.
  */
 public final class GossipSettings {
   private final StateClient state;
@@ -28,22 +30,22 @@ public final class GossipSettings {
     this.prefix = prefix;
   }
 
-  /** Of the peer with the default address. */
+  /** Creates an instance for the peer with the default address. */
   public static GossipSettings create(Vertx vertx) {
     return create(vertx, new GossipConfigOptions());
   }
 
-  /** Of the peer that the options name, under their prefix. */
+  /** Creates an instance for the peer and key prefix given in the options. */
   public static GossipSettings create(Vertx vertx, GossipConfigOptions options) {
     return new GossipSettings(
         GossipClient.create(vertx, options.getAddress()).state(), options.getPrefix());
   }
 
   /**
-   * Writes a setting over all that this peer has seen. TOO_LARGE if it does not fit this peer's
-   * state.
+   * Writes a setting, superseding all writes that this peer has seen. Fails with TOO_LARGE if this
+   * peer's state would exceed its size limit.
    *
-   * @param value any JSON; {@code null} takes the setting away
+   * @param value any JSON value; {@code null} removes the setting
    */
   public Future<Void> set(String name, Object value) {
     if (name == null || name.isBlank()) {
@@ -53,12 +55,12 @@ public final class GossipSettings {
     return registers.computeIfAbsent(name, any -> state.register(prefix + name)).set(value);
   }
 
-  /** Takes a setting away, at all peers. */
+  /** Removes a setting on all peers. */
   public Future<Void> remove(String name) {
     return set(name, null);
   }
 
-  /** All settings by name, as this peer knows them. */
+  /** Returns all settings known to this peer, by name. */
   public Future<Map<String, Setting>> list() {
     return state.registers(prefix).map(this::settings);
   }

@@ -6,17 +6,20 @@ import io.vertx.core.json.JsonObject;
 import java.util.List;
 
 /**
- * A setting as this peer knows it.
+ * A setting as known to this peer.
  *
- * @param value any JSON; never {@code null}
- * @param owner the member that wrote it last
- * @param version when, by a hybrid logical clock; of two writes the later one wins
- * @param overruled writes of others that lost without having been seen by the owner, latest first
+ * @param value any JSON value except {@code null}
+ * @param owner the member that last wrote it
+ * @param version the hybrid logical clock timestamp of the write; the later write wins
+ * @param overruled concurrent writes of other members that lost, newest first
  */
 public record Setting(
     Object value, String owner, HybridTime version, List<Register.Write> overruled) {
 
-  /** {@code {"owner","millis","counter","overruled"}}; the last counts the writes that lost. */
+  /**
+   * Returns {@code owner}, {@code millis}, {@code counter} and {@code overruled} (the number of
+   * writes that lost) as a JSON object.
+   */
   public JsonObject source() {
     return new JsonObject()
         .put("owner", owner)

@@ -1,5 +1,5 @@
 /**
- * vertx-config over gossip: settings that any peer changes and all read. Needs {@code
+ * A vertx-config store for cluster-wide settings that any peer can change. Requires {@code
  * io.vertx:vertx-config}.
  *
  * <p>May import {@code client}, {@code bus}, {@code member}, vertx-core and vertx-config; never

@@ -28,14 +28,14 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Announces the records that are published in a {@code ServiceDiscovery}, each as a state key of
- * this peer ({@code record.ID}); an HTTP endpoint at the peer's own address also as {@code
- * service.NAME=PORT}. They are announced again when the peer starts anew, and go with it. A record
- * that was imported from gossip is not announced. One exporter for a peer: it deletes keys under
- * its prefix that it does not know.
+ * Exports the records published in a {@code ServiceDiscovery} to the cluster. Each record becomes a
+ * state key of this peer ({@code record.ID}). An HTTP endpoint at the peer's own address is also
+ * announced as {@code service.NAME=PORT}. Records are announced again when the peer restarts, and
+ * disappear with the peer. Records imported from gossip are not exported.
  *
- * <p>The configuration is that of {@link DiscoveryOptions}. All records of a peer must fit its 64
- * KiB of state; one that does not is logged and not announced.
+ * <p>Use only one exporter per peer, because it deletes unknown keys under its prefix. Configure it
+ * with {@link DiscoveryOptions}. All records of a peer must fit in its 64 KiB of state; a record
+ * that does not fit is logged and skipped.
  */
 public final class GossipServiceExporter implements ServiceExporter, MemberFollower {
   private static final Logger LOG = LoggerFactory.getLogger(GossipServiceExporter.class);
@@ -99,7 +99,7 @@ public final class GossipServiceExporter implements ServiceExporter, MemberFollo
         });
   }
 
-  /** The peer has started, perhaps anew: what it announces is looked at again. */
+  /** Synchronizes the announcements after the peer starts or restarts. */
   @Override
   public void listed(MemberView view) {
     self = view.members().stream().filter(Member::self).findFirst().orElse(null);
@@ -114,7 +114,7 @@ public final class GossipServiceExporter implements ServiceExporter, MemberFollo
     }
   }
 
-  /** Takes back what was announced. */
+  /** Withdraws all announcements. */
   @Override
   public void close(Handler<Void> done) {
     if (context == null) {

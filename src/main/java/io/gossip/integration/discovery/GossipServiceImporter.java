@@ -19,13 +19,15 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Makes what members announce records of a {@code ServiceDiscovery}: whole records that a {@link
- * GossipServiceExporter} has announced, and HTTP endpoints for {@code service.NAME=PORT} (tag or
- * state key). A record is out of service while its member leaves or is away, and goes when the
- * member has left or failed. The metadata {@code gossip.member} names the member.
+ * Imports the services that members announce into a {@code ServiceDiscovery}: complete records from
+ * a {@link GossipServiceExporter}, and HTTP endpoints for tags or state keys of the form {@code
+ * service.NAME=PORT}. A record is out of service while its member is leaving or in maintenance, and
+ * is removed when the member has left or failed. The {@code gossip.member} metadata entry holds the
+ * member's name.
  *
- * <p>The configuration is that of {@link DiscoveryOptions}. Starting succeeds once the first list
- * is imported, or when no peer answers yet: then records come as soon as one does.
+ * <p>Configure the importer with {@link DiscoveryOptions}. Startup completes once the initial
+ * records are imported. It also succeeds if no peer is running yet, in which case records are
+ * imported when the peer starts.
  */
 public final class GossipServiceImporter implements ServiceImporter {
   private static final Logger LOG = LoggerFactory.getLogger(GossipServiceImporter.class);
@@ -64,7 +66,7 @@ public final class GossipServiceImporter implements ServiceImporter {
                     then -> rounds.request().onSuccess(done -> started.tryComplete())));
   }
 
-  /** Takes back what was imported. */
+  /** Unpublishes all imported records. */
   @Override
   public void close(Handler<Void> done) {
     if (feed == null) {

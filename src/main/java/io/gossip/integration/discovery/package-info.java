@@ -1,6 +1,6 @@
 /**
- * vertx-service-discovery over gossip: what members announce appears as records, and records
- * published here are announced. Needs {@code io.vertx:vertx-service-discovery}.
+ * A vertx-service-discovery bridge that imports the services announced by members and exports local
+ * records. Requires {@code io.vertx:vertx-service-discovery}.
  *
  * <p>May import {@code client}, {@code bus}, {@code member}, vertx-core and
  * vertx-service-discovery; never another integration.

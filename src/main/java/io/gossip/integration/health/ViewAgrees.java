@@ -13,36 +13,37 @@ import io.vertx.ext.healthchecks.Status;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
- * A procedure for {@code HealthChecks}: the peer answers, stands in its group, says that its view
- * can be relied on, and the members that tell what they hold (those of this project) hold the same.
- * Views differ for a moment after each change; only who differs at several checks in a row is
- * unhealthy. The data names the reason, or who differs. It also lists {@code problems}, such as a
- * lost Raft quorum. These do not fail the check, because restarting the node could destroy the last
- * copy of the data.
+ * A {@code HealthChecks} procedure that succeeds if the peer responds, is a ready member of the
+ * cluster, and has the same view as the other vertx-gossip peers. Because views differ briefly
+ * after each change, the check fails only if a difference persists over several consecutive checks.
  *
- * <p>Use one object for each {@code HealthChecks}; safe from any thread.
+ * <p>The result data contains the reason for a failure or the members whose views differ. It also
+ * lists {@code problems}, such as a lost Raft quorum. These do not fail the check, because
+ * restarting the node could destroy the last copy of the data.
+ *
+ * <p>This class is thread-safe. Use one instance per {@code HealthChecks}.
  */
 public final class ViewAgrees implements Handler<Promise<Status>> {
-  /** The name to register it under. */
+  /** The name under which to register the procedure. */
   public static final String NAME = "gossip-view-agrees";
 
-  /** Checks in a row that may find a difference, unless said otherwise. */
+  /** The default number of consecutive checks for which views may differ. */
   public static final int DEFAULT_PATIENCE = 3;
 
   private final GossipClient client;
   private final int patience;
   private final AtomicInteger differences = new AtomicInteger();
 
-  /** Of the peer with the default address. */
+  /** Creates a check for the peer with the default address. */
   public ViewAgrees(Vertx vertx) {
     this(vertx, Addresses.DEFAULT_PREFIX, DEFAULT_PATIENCE);
   }
 
   /**
-   * Of one of several peers.
+   * Creates a check for the peer with the given address.
    *
-   * @param address the peer's option {@code address}
-   * @param patience how many checks in a row may find a difference, 0 or more
+   * @param address the peer's {@code address} option
+   * @param patience the number of consecutive checks for which views may differ, at least 0
    */
   public ViewAgrees(Vertx vertx, String address, int patience) {
     if (patience < 0) {

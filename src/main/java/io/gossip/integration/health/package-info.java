@@ -1,5 +1,5 @@
 /**
- * What a peer says of itself as a procedure of vertx-health-check. Needs {@code
+ * A vertx-health-check procedure that reports a peer's health. Requires {@code
  * io.vertx:vertx-health-check}.
  *
  * <p>May import {@code client}, {@code bus}, {@code member}, vertx-core and vertx-health-check;

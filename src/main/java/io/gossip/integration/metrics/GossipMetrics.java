@@ -15,15 +15,16 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Binds the numbers of a peer, those of {@code /metrics} under the same names, to a registry:
- * {@code new GossipMetrics(vertx).bindTo(registry)}. They are read from the peer every few seconds,
- * and new ones appear as the peer counts them. A histogram, such as {@code probe.rtt}, is the timer
- * {@code gossip.probe.rtt} and, for each bucket, a counter {@code gossip.probe.rtt.buckets} with
- * the tag {@code le}, its upper bound in seconds. While no peer answers only {@code gossip.up} is
- * there, and it is 0. Needs no web verticle.
+ * Binds a peer's metrics to a Micrometer registry, with the same names as in {@code /metrics}:
+ * {@code new GossipMetrics(vertx).bindTo(registry)}. The peer is polled every few seconds, and
+ * meters are added as the peer starts to report them. No web verticle is required.
+ *
+ * <p>A histogram such as {@code probe.rtt} is exported as the timer {@code gossip.probe.rtt} and
+ * one {@code gossip.probe.rtt.buckets} counter per bucket, whose {@code le} tag is the upper bound
+ * in seconds. While the peer is unavailable, the only meter is {@code gossip.up}, with the value 0.
  */
 public final class GossipMetrics implements MeterBinder, AutoCloseable {
-  /** Between two readings, unless said otherwise. */
+  /** The default polling interval. */
   public static final int DEFAULT_INTERVAL_MILLIS = 5_000;
 
   private static final int MIN_INTERVAL_MILLIS = 100;
@@ -38,17 +39,17 @@ public final class GossipMetrics implements MeterBinder, AutoCloseable {
   private long timer = -1;
   private boolean closed;
 
-  /** Of the peer with the default address, without tags of their own. */
+  /** Creates a binder for the peer with the default address, without additional tags. */
   public GossipMetrics(Vertx vertx) {
     this(vertx, Addresses.DEFAULT_PREFIX, List.of(), DEFAULT_INTERVAL_MILLIS);
   }
 
   /**
-   * Of one of several peers.
+   * Creates a binder for the peer with the given address.
    *
-   * @param address the peer's option {@code address}
-   * @param tags added to each meter; what tells several peers of one registry apart
-   * @param intervalMillis between two readings, 100 to 3,600,000
+   * @param address the peer's {@code address} option
+   * @param tags tags added to each meter, to distinguish several peers in one registry
+   * @param intervalMillis the polling interval, 100 to 3,600,000 ms
    */
   public GossipMetrics(Vertx vertx, String address, Iterable<Tag> tags, int intervalMillis) {
     if (intervalMillis < MIN_INTERVAL_MILLIS || intervalMillis > MAX_INTERVAL_MILLIS) {
@@ -62,7 +63,7 @@ public final class GossipMetrics implements MeterBinder, AutoCloseable {
     this.intervalMillis = intervalMillis;
   }
 
-  /** Begins to read; the first numbers are there when the peer has answered. */
+  /** Starts polling. Meters appear after the peer's first reply. */
   @Override
   public synchronized void bindTo(MeterRegistry registry) {
     if (closed) {
@@ -76,7 +77,7 @@ public final class GossipMetrics implements MeterBinder, AutoCloseable {
     }
   }
 
-  /** Reads at once, beside the usual readings; succeeds when the meters show it. */
+  /** Polls the peer immediately. The future succeeds once the meters are updated. */
   public Future<Void> read() {
     Promise<Void> shown = Promise.promise();
     client
@@ -95,7 +96,7 @@ public final class GossipMetrics implements MeterBinder, AutoCloseable {
     shown.complete();
   }
 
-  /** Ends the reading and takes the meters from their registries. */
+  /** Stops polling and removes the meters from their registries. */
   @Override
   public synchronized void close() {
     closed = true;

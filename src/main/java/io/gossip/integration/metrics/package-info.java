@@ -1,5 +1,5 @@
 /**
- * The numbers of a peer in an application's own Micrometer registry. Needs {@code
+ * Exports a peer's metrics to the application's Micrometer registry. Requires {@code
  * io.micrometer:micrometer-core}.
  *
  * <p>May import {@code client}, {@code bus}, {@code member}, vertx-core and Micrometer; never

@@ -7,14 +7,16 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * Resolves {@link ServiceAddress}es to the live members that announce the service by a tag or a
- * state key: {@code service.api=8080}. A member that has failed, leaves, has left or is away is out
- * of the choice with the next request; a suspected one serves only while no other does. The peer
- * runs in the same Vert.x; which of the servers gets a request is the load balancer's matter.
- * Without any server a request fails at once.
+ * Resolves a {@link ServiceAddress} to the live members that announce the service in a tag or state
+ * key, such as {@code service.api=8080}. The peer must run in the same Vert.x instance.
  *
- * <p>Each client that it is given to follows the peer until this resolver or its Vert.x is closed:
- * Vert.x does not tell a resolver when a client ends.
+ * <p>Members that have failed, are leaving, have left or are in maintenance are excluded from the
+ * next request onward. Suspect members are used only if no other member is available. The client's
+ * load balancer selects among the remaining servers. If there are none, the request fails
+ * immediately.
+ *
+ * <p>Vert.x does not notify a resolver when a client is closed. The subscription for each client
+ * therefore stays active until this resolver or the Vert.x instance is closed.
  */
 public final class GossipResolver implements AddressResolver<ServiceAddress> {
   private final ResolverOptions options;
@@ -24,12 +26,12 @@ public final class GossipResolver implements AddressResolver<ServiceAddress> {
     this.options = options;
   }
 
-  /** With the default options. */
+  /** Creates a resolver with the default options. */
   public static GossipResolver create() {
     return create(new ResolverOptions());
   }
 
-  /** With these options, which are copied. */
+  /** Creates a resolver with a copy of the given options. */
   public static GossipResolver create(ResolverOptions options) {
     return new GossipResolver(new ResolverOptions(options));
   }
@@ -46,7 +48,7 @@ public final class GossipResolver implements AddressResolver<ServiceAddress> {
     return new ServiceEndpoints<>(catalogue, feed, options.getWaitMillis());
   }
 
-  /** Ends all that follows the peer; call it when the clients are closed. */
+  /** Closes all subscriptions to the peer. Call this after closing the clients. */
   public void close() {
     for (CatalogueFeed feed : feeds) {
       feed.close();

@@ -3,11 +3,11 @@ package io.gossip.integration.resolver;
 import io.vertx.core.net.Address;
 
 /**
- * A service by its name, as the server of a request ({@code RequestOptions.setServer}). Give the
- * request a host and a port too: they make its {@code Host} header. Without them Vert.x 5.2 sends
- * none, and servers answer 400.
+ * A service name for use with {@code RequestOptions.setServer}. Also set a host and port on the
+ * request, which determine its {@code Host} header. Without them, Vert.x 5.2 sends no such header
+ * and servers respond with 400.
  *
- * @param name as members announce it behind the prefix: {@code api} for {@code service.api=8080}
+ * @param name the service name without the prefix: {@code api} for {@code service.api=8080}
  */
 public record ServiceAddress(String name) implements Address {
   public ServiceAddress {

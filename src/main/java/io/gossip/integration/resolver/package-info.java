@@ -1,5 +1,5 @@
 /**
- * Client-side load balancing: names of services become the members that announce them.
+ * Client-side load balancing: resolves service names to the members that announce them.
  *
  * <p>May import {@code client}, {@code bus}, {@code member} and vertx-core; never another
  * integration.
