@@ -806,8 +806,18 @@
               <goal>run</goal>
             </goals>
             <configuration>
-              <target>
-                <exec executable="git" dir="${project.basedir}" failifexecutionfails="false"
+              <target xmlns:if="ant:if">
+                <property environment="env"/>
+                <condition property="git.usable">
+                  <and>
+                    <available file="${project.basedir}/.git"/>
+                    <or>
+                      <available file="git" filepath="${env.PATH}"/>
+                      <available file="git.exe" filepath="${env.Path}"/>
+                    </or>
+                  </and>
+                </condition>
+                <exec if:set="git.usable" executable="git" dir="${project.basedir}" failifexecutionfails="false"
                       outputproperty="git.commit" errorproperty="git.error" resultproperty="git.status">
                   <arg line="--git-dir=.git describe --always --dirty --abbrev=10 --exclude=*"/>
                 </exec>

@@ -1,5 +1,6 @@
-# docker build -f deploy/Dockerfile -t vertx-gossip .      (after mvn package; BuildKit reads Dockerfile.dockerignore)
-# Of 17 there is no Alpine image for ARM.
+# Build the jar with ./mvnw package, then the image (BuildKit reads Dockerfile.dockerignore):
+#   docker build -f deploy/Dockerfile -t vertx-gossip .
+# Uses Java 21 because Temurin 17 has no Alpine image for ARM.
 FROM eclipse-temurin:21-jre-alpine
 
 RUN addgroup -S -g 10001 gossip && adduser -S -D -H -u 10001 -G gossip gossip \
@@ -12,15 +13,15 @@ USER 10001:10001
 WORKDIR /data
 VOLUME /data
 
-# Settings as variables, so that flags and -e change them. The page may be read from outside; what
-# changes something is taken from inside the container only.
+# Defaults that flags and -e can override. The dashboard is readable from outside the container;
+# write access is limited to clients inside it.
 ENV GOSSIP_DB=/data/gossip.db GOSSIP_WEB=0.0.0.0:8080
 
 EXPOSE 7946/tcp 7946/udp 8080/tcp
 HEALTHCHECK --interval=10s --timeout=3s --start-period=20s --retries=3 \
   CMD ["wget", "-q", "-O", "/dev/null", "http://127.0.0.1:8080/health/live"]
 
-# java itself gets SIGTERM, which makes the peer leave its group.
+# The JVM receives SIGTERM directly, and the agent leaves the cluster gracefully.
 STOPSIGNAL SIGTERM
 # To override these flags, set _JAVA_OPTIONS, for example to "-XX:-UseSerialGC -XX:+UseG1GC".
 ENTRYPOINT ["java", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "-Xms8m", "-XX:-UsePerfData", "-XX:MaxRAMPercentage=70", "-XX:SharedArchiveFile=/app/classes.jsa", "-jar", "/app/gossip.jar"]

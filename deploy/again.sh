@@ -1,7 +1,6 @@
 #!/usr/bin/env bash
-# Runs tests again and again, with -Plong, to find what fails only now and then or on a busy machine.
-# At a low priority, and with classes of its own, so you can go on working. Exits with 1 if a run
-# failed; what it wrote then lies in target/again/RUN.log.
+# Repeats tests with -Plong to find intermittent failures. Runs at low priority in a separate build
+# directory. Exits with 1 if any run fails; the log of a failed run is kept in target/again/RUN.log.
 # usage: deploy/again.sh TIMES TESTS, such as deploy/again.sh 20 'Gossip*EventBusTest,SwimTest'
 set -euo pipefail
 cd "$(dirname "$0")/.."
@@ -13,7 +12,7 @@ maven -q test-compile
 failed=0
 for ((run = 1; run <= $1; run++)); do
   from=$SECONDS log=target/again/$run.log
-  # Ports of its own, as other tests may run beside it.
+  # Uses a separate port range, because other tests may be running.
   if maven surefire:test "-Dtest=$2" -Dfork=4 >"$log" 2>&1; then
     echo "run $run: $(grep 'Tests run:' "$log" | tail -n 1 | sed 's/.*\(Tests run\)/\1/') in $((SECONDS - from)) s"
     rm "$log"

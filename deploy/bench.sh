@@ -1,10 +1,10 @@
 #!/usr/bin/env bash
-# Runs the scenarios of the manual's page on the bench, ours and ScaleCube from one build, writes
-# their JSON into target/bench and prints a table of the medians. Wants a machine that does nothing
-# else; the whole takes some two hours, --quick about 11 minutes with fewer repetitions.
+# Runs the benchmarks from the manual for vertx-gossip and ScaleCube, writes the JSON results to
+# target/bench and prints a table of medians. Use an otherwise idle machine. A full run takes about
+# two hours; --quick uses fewer repetitions and takes about 11 minutes.
 # usage: deploy/bench.sh [--quick] [--list] [--only REGEX]
-#   --only runs those whose names match; --list only shows the names and their commands.
-# SERF may name the program; without it the runs with real Serf agents are left out.
+#   --only selects benchmarks by name; --list prints the names and commands without running them.
+# Benchmarks with Serf agents are skipped unless serf is on the PATH or named by SERF.
 set -euo pipefail
 cd "$(dirname "$0")/.."
 
@@ -26,14 +26,14 @@ out=target/bench
 classpath=
 skipped=()
 
-# run NAME QUICK-OPTIONS FULL-OPTIONS SCENARIO OPTION...: "-" for options leaves the run out
+# run NAME QUICK-OPTIONS FULL-OPTIONS SCENARIO OPTION...: "-" as the options skips the run
 run() {
   local name="$1" options="$3"
   [ "$quick" = 0 ] || options="$2"
   shift 3
   [[ "$name" =~ $only ]] || return 0
   [ "$options" != - ] || return 0
-  # shellcheck disable=SC2206 # a list of words on purpose
+  # shellcheck disable=SC2206 # word splitting is intended
   local command=("$@" $options)
   if [ "$list" = 1 ]; then
     echo "$name: bench ${command[*]}"
@@ -54,16 +54,16 @@ if [ "$list" = 0 ]; then
     -Dmdep.outputFile="$build/classpath" -Dmdep.includeScope=runtime
   rm -rf "$out"
   mkdir -p "$out"
-  cp -r "$build/classes" "$out/classes" # a build meanwhile must not disturb it
+  cp -r "$build/classes" "$out/classes" # isolates this run from concurrent builds
   classpath="$out/classes:$(cat "$build/classpath")"
 fi
 
-# News (issue 5).
+# Propagation, joins and idle cost.
 for who in ours rules; do
   set_up=()
   [ $who = ours ] || set_up=("${rules[@]}")
   run "update-100-$who" "--repeat 10 --settle 5s --every 1500ms" "" update --peers 100 "${set_up[@]}"
-  # By then all have heard what each peer says of itself when a group has formed.
+  # Wait until the initial broadcasts of the new cluster have finished.
   few="--repeat 5 --settle 45s --idle 10s --every 2s"
   [ $who = ours ] || few=-
   run "event-100-$who" "$few" "--settle 45s" event --peers 100 "${set_up[@]}"
@@ -71,7 +71,7 @@ for who in ours rules; do
   [ $who = ours ] || few=-
   run "join-100-sequential-$who" "$few" "" join --peers 100 "${set_up[@]}"
   run "join-100-concurrent-$who" "$few" "" join --peers 100 --concurrent "${set_up[@]}"
-  # Before, the compilers of the JVM cost more than the peers.
+  # Wait for JIT compilation, which initially uses more CPU than the peers.
   few="--settle 150s --duration 30s"
   [ $who = ours ] || few=-
   run "idle-100-$who" "$few" "--settle 150s --repeat 3" idle --peers 100 "${set_up[@]}"
@@ -83,7 +83,7 @@ run idle-1000-ours - "--settle 150s" idle --peers 1000
 run update-100-serf-dialect - "" update --peers 100 --dialect serf
 run event-100-serf-dialect - "" event --peers 100 --dialect serf
 
-# Deaths (issue 6).
+# Failure detection.
 run crash-50-ours "--repeat 3 --settle 5s" "" crash --peers 50
 run crash-50-rules "--repeat 2 --settle 5s" "" crash --peers 50 "${rules[@]}"
 run crash-50-silent-ours "--repeat 2 --settle 5s" "" crash --peers 50 --silent
@@ -91,7 +91,7 @@ run crash-50-silent-rules - "" crash --peers 50 --silent "${rules[@]}"
 if [ -n "${SERF:-}" ] || command -v serf >/dev/null; then
   run crash-50-half-serf "--repeat 2 --settle 5s" "" crash --peers 50 --dialect serf --serf 25
 else
-  echo "no serf program: no pools with real Serf agents" >&2
+  echo "serf not found; skipping benchmarks with Serf agents" >&2
 fi
 for seconds in 3 30; do
   few="--repeat 2 --settle 5s"

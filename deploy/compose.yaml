@@ -1,6 +1,7 @@
-# Three peers, the dashboard of the first at http://127.0.0.1:8080
+# Starts three agents and publishes the dashboard of the first at http://127.0.0.1:8080
 #   mvn package && docker compose -f deploy/compose.yaml up --build
-#   docker compose -f deploy/compose.yaml kill -s SIGKILL gossip-3      and watch it being noticed
+# To see failure detection in the dashboard, kill an agent:
+#   docker compose -f deploy/compose.yaml kill -s SIGKILL gossip-3
 name: gossip
 
 x-peer: &peer
@@ -15,7 +16,7 @@ x-peer: &peer
 services:
   gossip-1:
     <<: *peer
-    build: # once for all: three builds of one tag at a time may fail
+    build: # only here, because concurrent builds of the same tag can fail
       context: ..
       dockerfile: deploy/Dockerfile
     command: [agent, --name, gossip-1, --join, "gossip-2:7946", --join, "gossip-3:7946"]

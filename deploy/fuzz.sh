@@ -1,8 +1,8 @@
 #!/usr/bin/env bash
-# Lets Jazzer look for inputs that break a decoder (src/fuzz/java), one target after the other, on
-# one core and at the lowest priority. Exits with 1 if a target failed; its input then lies in
-# target/fuzz as crash-*, and belongs into a test.
-# usage: deploy/fuzz.sh [INPUTS PER TARGET (700000)] [PART OF A TARGET'S NAME]
+# Fuzzes the decoders with Jazzer (src/fuzz/java), one target at a time, on one core at the lowest
+# priority. Exits with 1 if a target fails. The failing input is saved as target/fuzz/crash-*;
+# add it to a regression test.
+# usage: deploy/fuzz.sh [INPUTS PER TARGET (700000)] [TARGET NAME FILTER]
 set -euo pipefail
 cd "$(dirname "$0")/.."
 inputs="${1:-700000}"
@@ -12,7 +12,7 @@ only="${2:-}"
   -Dmdep.outputFile=target/with-jazzer/classpath -Dmdep.includeScope=test
 rm -rf target/fuzz
 mkdir -p target/fuzz
-cp -r target/with-jazzer/{classes,test-classes,classpath} target/fuzz # a build meanwhile must not disturb it
+cp -r target/with-jazzer/{classes,test-classes,classpath} target/fuzz # isolates this run from concurrent builds
 cd target/fuzz
 classpath="classes:test-classes:$(cat classpath)"
 java -cp "$classpath" io.gossip.wire.SeedFiles corpus

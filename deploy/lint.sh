@@ -1,8 +1,8 @@
 #!/usr/bin/env bash
-# Checks the newer sources: javac -Xlint -Werror and Error Prone for Java, NullAway too in src/main;
-# Java files named in lint-older.txt are left out. All shell scripts go through shellcheck.
-# Needs compiled classes (made when there are none) and shellcheck.
-# deploy/lint.sh [FILE.java ...]: only these, listed as older or not.
+# Checks Java sources with javac -Xlint -Werror and Error Prone, src/main also with NullAway, and shell
+# scripts with shellcheck. Files listed in lint-older.txt are skipped. Compiles the project if needed.
+# usage: deploy/lint.sh [FILE.java ...]
+#   With arguments, checks only those files, even if they are listed in lint-older.txt.
 set -euo pipefail
 cd "$(dirname "$0")/.."
 out=target/lint
@@ -25,7 +25,7 @@ checked() { # checked NAME OPTIONS FILE...: compiles them beside the classes, to
   local name=$1 options=$2 opened=()
   shift 2
   [ $# -gt 0 ] || return 0
-  echo "lint: $# files of $name"
+  echo "lint: $# files in $name"
   for part in api code file main model parser processing tree util; do
     opened+=("-J--add-exports=jdk.compiler/com.sun.tools.javac.$part=ALL-UNNAMED")
   done

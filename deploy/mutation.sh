@@ -1,22 +1,22 @@
 #!/usr/bin/env bash
-# Plants small mistakes in a package, one at a time, and runs its tests: prints how many of them no
-# test noticed, by class, and each with its line. Fails below the share that deploy/mutation.txt asks
-# for. On one core and at a low priority; only what has changed since the last run is tried again.
+# Runs mutation tests with PIT and prints the surviving mutants and the score of each class. Fails if a
+# package scores below its threshold in deploy/mutation.txt. Runs on one core at low priority, and
+# retests only code that has changed since the previous run.
 # usage: deploy/mutation.sh [--threads N] [--sample N] [--since COMMIT] [PACKAGE ...]
-#   --threads N: so many mistakes at a time, for tests that mostly wait: node takes 100 minutes with 5
-#                on two cores, and much less once its results are there
-#   --sample N: only N mistakes in each class, for an estimate of a large package; no lower limit
-#   PACKAGE: such as state or integration.resolver; without any, those that have changed since
-#            COMMIT, by default the last one of origin/main
+#   --threads N: test N mutants in parallel, which helps when tests mostly wait. The first run of
+#                node takes 100 minutes with 5 threads on two cores.
+#   --sample N: test only N mutants per class to estimate a large package; ignores the threshold
+#   PACKAGE: for example state or integration.resolver. The default is every package changed since
+#            COMMIT, which defaults to origin/main
 set -euo pipefail
 cd "$(dirname "$0")/.."
 
 since='' sample='' threads=''
 while [[ "${1:-}" == --* ]]; do
   case $1 in
-    --since) since=${2:?a commit} ;;
-    --threads) threads=${2:?a number} ;;
-    --sample) sample=${2:?a number} ;;
+    --since) since=${2:?--since requires a commit} ;;
+    --threads) threads=${2:?--threads requires a number} ;;
+    --sample) sample=${2:?--sample requires a number} ;;
     *) sed -n 's/^# usage: //p' "$0" >&2 && exit 2 ;;
   esac
   shift 2
@@ -40,14 +40,14 @@ report() { # report FILE: what PIT found, from its XML with one mutant a line
       { all[$2]++; total++ }
       $1 ~ /SURVIVED|NO_COVERAGE/ {
         alive[$2]++; left++
-        lines = lines sprintf("  %s:%s %s: %s%s\n", $2, $3, $4, $5, $1 == "SURVIVED" ? "" : " (no test comes here)")
+        lines = lines sprintf("  %s:%s %s: %s%s\n", $2, $3, $4, $5, $1 == "SURVIVED" ? "" : " (not covered)")
       }
       END {
-        if (total == 0) { print "  nothing to change"; exit }
+        if (total == 0) { print "  no mutants"; exit }
         printf "%s", lines
         for (file in all) printf "  %3d %% of %4d  %s\n", 100 * (1 - alive[file] / all[file]), all[file], file | "sort -n"
         close("sort -n")
-        printf "  %.1f %% of %d noticed\n", 100 * (1 - left / total), total
+        printf "  %.1f %% of %d mutants killed\n", 100 * (1 - left / total), total
       }'
 }
 

@@ -1,10 +1,10 @@
 #!/usr/bin/env bash
-# Plays the new user: an empty folder, an empty local repository, and nothing but the blocks of the README, in
-# their order and as they stand there. Fails if one does not do what the README says; prints how long each
-# step took. As root the programs run on a network of their own, where every port is free.
+# Follows the README as a new user would: runs its code blocks in order, unmodified, in an empty directory with an
+# empty Maven repository. Prints the duration of each step and fails if a result differs from the README.
+# When run as root, uses a private network namespace to avoid port conflicts.
 set -euo pipefail
 here=$(cd "$(dirname "$0")/.." && pwd)
-patience=300 # seconds for anything to appear: a slow machine is no fault
+patience=300 # timeout of each step in seconds; generous, for slow machines
 running=()
 
 block() { # block LANGUAGE NUMBER: that block of the README
@@ -41,7 +41,7 @@ await() { # await WHAT FILE COMMAND...: until it succeeds; FILE says why it did 
   shift 2
   until "$@"; do
     if [ "$SECONDS" -gt "$end" ]; then
-      echo "newcomer: no $what after $patience s; the program said:" >&2
+      echo "newcomer: timed out after $patience s waiting for $what; program output:" >&2
       cat "$file" >&2
       return 1
     fi
@@ -138,4 +138,4 @@ chmod +x "$folder/bin/mvn"
 export PATH="$folder/bin:$PATH"
 timed "$(line sh 2 1)" bash -c "$(line sh 2 1)"
 timed "$(line sh 2 2)" alone see_three_processes
-echo "newcomer: $SECONDS s in all"
+echo "newcomer: $SECONDS s in total"

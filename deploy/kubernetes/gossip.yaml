@@ -1,7 +1,8 @@
-# A group of three peers. The key of the group first, once:
+# A three-member cluster. Create the cluster key once, then apply the manifest:
 #   kubectl create secret generic gossip --from-literal=key="$(java -jar target/gossip.jar keygen)"
-#   kubectl apply --server-side -f deploy/kubernetes      (else a later change of a port loses TCP or UDP)
-# agent.json is conf/kubernetes.json; a test compares them.
+#   kubectl apply --server-side -f deploy/kubernetes
+# Use --server-side: client-side apply mishandles changes to a port that has both TCP and UDP entries.
+# agent.json is a copy of conf/kubernetes.json.
 apiVersion: v1
 kind: ConfigMap
 metadata:
@@ -11,10 +12,10 @@ data:
   agent.json: |
     {
       "//": [
-        "For deploy/kubernetes. GOSSIP_NAME is the pod's name and GOSSIP_ADVERTISE its address, both set there.",
-        "join: the headless service, which stands for all pods, those that are not ready included.",
-        "db: on the pod's volume, so that a pod that comes back keeps its name. The group's key comes from a secret.",
-        "web: 0.0.0.0 for the probes of the kubelet and for Prometheus; changes stay with loopback."
+        "Used by deploy/kubernetes, which sets GOSSIP_NAME and GOSSIP_ADVERTISE from the pod and the key from a Secret.",
+        "join: the headless Service, which resolves to all pods, including those that are not ready.",
+        "db: stored on the pod's volume, so that a restarted pod keeps its identity.",
+        "web: listens on all interfaces for kubelet probes and Prometheus. Write access is limited to loopback."
       ],
       "profile": "lan",
       "bind": "0.0.0.0:7946",
@@ -25,7 +26,7 @@ data:
       "storage": {"historyDays": 7}
     }
 ---
-# Stands for the pods as seeds. Those that are not ready as well: a newcomer is ready only once it has joined.
+# Seed discovery. Includes pods that are not ready, because a pod becomes ready only after it has joined.
 apiVersion: v1
 kind: Service
 metadata:
@@ -39,7 +40,7 @@ spec:
     - {name: gossip-tcp, port: 7946, targetPort: gossip-tcp, protocol: TCP}
     - {name: gossip-udp, port: 7946, targetPort: gossip-udp, protocol: UDP}
 ---
-# The dashboard of whichever pod is ready: kubectl port-forward service/gossip-web 8080
+# Serves the dashboard from any ready pod: kubectl port-forward service/gossip-web 8080
 apiVersion: v1
 kind: Service
 metadata:
@@ -79,7 +80,7 @@ spec:
         prometheus.io/port: "8080"
         prometheus.io/path: /metrics
     spec:
-      # Else the cluster would set GOSSIP_PORT and the like.
+      # Keeps Kubernetes from setting unused variables such as GOSSIP_PORT.
       enableServiceLinks: false
       automountServiceAccountToken: false
       terminationGracePeriodSeconds: 30
@@ -124,7 +125,7 @@ spec:
             periodSeconds: 5
             timeoutSeconds: 3
           lifecycle:
-            # Out of the group before the pod is out of its addresses.
+            # Leave the cluster while the pod's network is still available.
             preStop:
               exec:
                 command: [java, -XX:TieredStopAtLevel=1, -jar, /app/gossip.jar, leave, --web, "127.0.0.1:8080"]
@@ -144,8 +145,8 @@ spec:
           configMap: {name: gossip}
         - name: tmp
           emptyDir: {sizeLimit: 64Mi}
-  # SQLite needs a disk: where the default storage class is NFS, EFS or Azure Files name another one
-  # (storageClassName), or set storage.kind to file.
+  # SQLite requires block storage. If the default storage class is NFS, EFS or Azure Files, set
+  # storageClassName to another class, or set storage.kind to file.
   volumeClaimTemplates:
     - metadata:
         name: data

@@ -1,8 +1,9 @@
-# Three pods of an application whose Vert.x event buses are one (manual: Clustering Vert.x).
-# The key of the group first, once:
+# Three pods of a clustered Vert.x application. See the cluster manager page of the manual.
+# Create the cluster key once, then apply the manifest:
 #   kubectl create secret generic shop-gossip \
 #     --from-literal=keyring="[\"$(java -jar target/gossip.jar keygen)\"]"
-#   kubectl apply --server-side -f deploy/kubernetes/clustered  (else a later change of a port loses TCP or UDP)
+#   kubectl apply --server-side -f deploy/kubernetes/clustered
+# Use --server-side: client-side apply mishandles changes to a port that has both TCP and UDP entries.
 # The application calls Vertx.clusteredVertx(...) or constructs GossipClusterManager() without options.
 apiVersion: v1
 kind: ConfigMap
@@ -20,7 +21,7 @@ data:
       "expectNodes": 2
     }
 ---
-# Stands for all pods as seeds. Those that are not ready as well: they have to find each other first.
+# Seed discovery. Includes pods that are not ready, because pods must find each other to become ready.
 apiVersion: v1
 kind: Service
 metadata:
@@ -65,11 +66,11 @@ spec:
           env:
             - {name: JAVA_TOOL_OPTIONS, value: -Dvertx.gossip.config=/etc/vertx/cluster.json}
           ports:
-            # The event bus takes a free port beside these, unless EventBusOptions name one.
+            # The event bus also listens on a free port, unless EventBusOptions specifies one.
             - {name: gossip-tcp, containerPort: 7946, protocol: TCP}
             - {name: gossip-udp, containerPort: 7946, protocol: UDP}
             - {name: http, containerPort: 8080, protocol: TCP}
-          # The application serves GossipClusterManager.ready() here: an old pod may now be stopped.
+          # Serve GossipClusterManager.ready() here, so that a rollout stops an old pod only when it is safe.
           readinessProbe:
             httpGet: {path: /ready, port: http}
             periodSeconds: 2

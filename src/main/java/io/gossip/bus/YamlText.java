@@ -78,9 +78,14 @@ final class YamlText {
       checkEvents(new Parse(settings).parseString(text));
       root = new Compose(settings).composeString(text).orElse(null);
     } catch (MarkedYamlEngineException e) {
-      throw syntaxError(e);
+      int space = text.indexOf(":\u00a0"); // looks correct, and the parser reports a later line
+      throw space < 0
+          ? syntaxError(e)
+          : errorAt(text, space + 1, "replace the non-breaking space with a normal space");
     } catch (ReaderException e) {
-      throw invalidCharacter(text, e.getCodePoint());
+      String character = String.format(Locale.ROOT, "U+%04X", e.getCodePoint());
+      throw errorAt(
+          text, text.indexOf(e.getCodePoint()), "YAML does not allow the character " + character);
     } catch (YamlEngineException e) {
       String problem = OptionRule.shown(String.valueOf(e.getMessage()));
       throw new IllegalArgumentException("is not valid YAML: " + problem);
@@ -221,15 +226,11 @@ final class YamlText {
     return error(failure.getProblemMark(), problem);
   }
 
-  private static IllegalArgumentException invalidCharacter(String text, int codePoint) {
-    String before = text.substring(0, Math.max(0, text.indexOf(codePoint)));
-    return new IllegalArgumentException(
-        String.format(
-            Locale.ROOT,
-            "line %d, column %d: YAML does not allow the character U+%04X",
-            1 + before.chars().filter(c -> c == '\n').count(),
-            before.length() - before.lastIndexOf('\n'),
-            codePoint));
+  private static IllegalArgumentException errorAt(String text, int index, String problem) {
+    String before = text.substring(0, Math.max(0, index));
+    long line = 1 + before.chars().filter(c -> c == '\n').count();
+    int column = before.length() - before.lastIndexOf('\n');
+    return new IllegalArgumentException("line " + line + ", column " + column + ": " + problem);
   }
 
   private static IllegalArgumentException error(Optional<Mark> at, String problem) {

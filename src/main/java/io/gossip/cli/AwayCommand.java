@@ -14,7 +14,8 @@ import picocli.CommandLine.Parameters;
 /** {@code gossip away}: announces a maintenance of the running agent, or ends it. */
 @Command(
     name = "away",
-    description = "Announce a maintenance of a running agent: its absence raises no alarm so long.",
+    description =
+        "Put an agent into maintenance mode. Until the period ends, its absence raises no alerts.",
     mixinStandardHelpOptions = true)
 final class AwayCommand implements Callable<Integer> {
   @Mixin private AgentApi agent;
@@ -24,7 +25,7 @@ final class AwayCommand implements Callable<Integer> {
       index = "0",
       paramLabel = "DURATION",
       converter = Until.class,
-      description = "Such as 2m, or off to end it.")
+      description = "Length of the maintenance period, such as 2m, or off to end it.")
   private Duration duration;
 
   /** A duration, or {@code off} for none. */
@@ -40,7 +41,10 @@ final class AwayCommand implements Callable<Integer> {
     long millis = duration.toMillis();
     JsonObject done = agent.post("away", new JsonObject().put("durationMillis", millis));
     answer.print(
-        done, millis == 0 ? "the maintenance is over" : "away for " + DurationText.of(millis));
+        done,
+        millis == 0
+            ? "maintenance mode disabled"
+            : "maintenance mode enabled for " + DurationText.of(millis));
     return 0;
   }
 }

@@ -17,8 +17,7 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "bus",
     description = {
-      "Show who consumes what on the event bus of the Vert.x nodes in the group: for each address",
-      "the members, with the number of their handlers if there are several."
+      "List the event bus consumers in the cluster. Shows the Vert.x nodes that consume each address, with the handler count if a node has more than one."
     },
     mixinStandardHelpOptions = true)
 final class BusCommand implements Callable<Integer> {
@@ -29,7 +28,7 @@ final class BusCommand implements Callable<Integer> {
       index = "0",
       arity = "0..1",
       paramLabel = "ADDRESS",
-      description = "The only address to show (default: all).")
+      description = "Show only this address (default: all addresses).")
   private @Nullable String address;
 
   @Override
@@ -41,7 +40,7 @@ final class BusCommand implements Callable<Integer> {
       JsonObject row = (JsonObject) each;
       rows.add(Printable.of(row.getString("address")), nodes(row.getJsonObject("nodes")));
     }
-    answer.print(all, all.getJsonArray("addresses").isEmpty() ? "nobody" : rows.text());
+    answer.print(all, all.getJsonArray("addresses").isEmpty() ? "no consumers" : rows.text());
     return 0;
   }
 

@@ -28,7 +28,7 @@ import picocli.CommandLine.Spec;
 /** {@code gossip demo}: a group on this machine and its dashboard, until Ctrl-C. */
 @Command(
     name = "demo",
-    description = "Run a group of peers in one process and show it in a browser.",
+    description = "Run a demo cluster and its dashboard in a single process.",
     mixinStandardHelpOptions = true)
 final class DemoCommand implements Callable<Integer> {
   private static final int MAX_PEERS = 200;
@@ -41,22 +41,22 @@ final class DemoCommand implements Callable<Integer> {
       names = "--peers",
       paramLabel = "N",
       defaultValue = "5",
-      description = "How many peers, 1 to " + MAX_PEERS + " (default: ${DEFAULT-VALUE}).")
+      description = "Number of peers, 1 to " + MAX_PEERS + " (default: ${DEFAULT-VALUE}).")
   private int count;
 
   @Option(
       names = "--web",
       paramLabel = "HOST:PORT",
       defaultValue = "127.0.0.1:8080",
-      description = "Where the dashboard listens (default: ${DEFAULT-VALUE}; port 0: a free one).")
+      description =
+          "Listen address of the dashboard. Port 0 selects a free port (default: ${DEFAULT-VALUE}).")
   private String web;
 
   @Option(
       names = "--simulated",
       paramLabel = "N",
       defaultValue = "0",
-      description =
-          "In place of peers on sockets, so many in the simulator, 2 to " + MAX_SIMULATED + ".")
+      description = "Run N simulated peers instead of real ones, 2 to " + MAX_SIMULATED + ".")
   private int simulated;
 
   @Override
@@ -67,7 +67,7 @@ final class DemoCommand implements Callable<Integer> {
   private int simulated() throws Exception {
     if (simulated < 2 || simulated > MAX_SIMULATED) {
       throw new WrongUsage(
-          "--simulated must lie between 2 and " + MAX_SIMULATED + ", was " + simulated);
+          "--simulated must be between 2 and " + MAX_SIMULATED + ", was " + simulated);
     }
     SimulatedHeap.check("--simulated " + simulated, simulated);
     HostAndPort at = HostPort.parse("--web", web);
@@ -84,14 +84,14 @@ final class DemoCommand implements Callable<Integer> {
       throw taken(at, e);
     }
     say("dashboard " + page.url());
-    say("Ctrl-C ends the demo");
+    say("press Ctrl-C to stop the demo");
     Lifetime.untilStopped();
     return 0;
   }
 
   private int onSockets() throws Exception {
     if (count < 1 || count > MAX_PEERS) {
-      throw new WrongUsage("--peers must lie between 1 and " + MAX_PEERS + ", was " + count);
+      throw new WrongUsage("--peers must be between 1 and " + MAX_PEERS + ", was " + count);
     }
     HostAndPort dashboard = HostPort.parse("--web", web);
     say("starting " + count + (count == 1 ? " peer" : " peers") + " on this machine");
@@ -101,7 +101,7 @@ final class DemoCommand implements Callable<Integer> {
     Lifetime.endsWith(vertx, () -> peers.stop().eventually(() -> delete(vertx, folder)));
     say("dashboard " + first(peers, dashboard).dashboard().orElseThrow());
     peers.startOthers(count - 1).await(START_SECONDS, TimeUnit.SECONDS);
-    say("all peers run; Ctrl-C ends the demo");
+    say("all peers started; press Ctrl-C to stop the demo");
     Lifetime.untilStopped();
     return 0;
   }
@@ -121,7 +121,11 @@ final class DemoCommand implements Callable<Integer> {
     }
     String other = new HostAndPort(web.host(), web.port() % 65_535 + 1).toString();
     return new CommandFailed(
-        web + " is taken: choose another with --web " + other + " (port 0 takes a free one)");
+        "cannot listen on "
+            + web
+            + ": the address is in use or not local; try --web "
+            + other
+            + " (port 0 selects a free port)");
   }
 
   private void say(String line) {

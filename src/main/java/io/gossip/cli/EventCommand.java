@@ -14,25 +14,25 @@ import picocli.CommandLine.Parameters;
 /** {@code gossip event}: tells all members something. */
 @Command(
     name = "event",
-    description = "Send a user event to all members through a running agent.",
+    description = "Broadcast a user event to all members.",
     mixinStandardHelpOptions = true)
 final class EventCommand implements Callable<Integer> {
   @Mixin private AgentApi agent;
   @Mixin private Answer answer;
 
-  @Parameters(index = "0", paramLabel = "NAME", description = "What the event is called.")
+  @Parameters(index = "0", paramLabel = "NAME", description = "Name of the event.")
   private String name;
 
   @Parameters(
       index = "1",
       arity = "0..1",
       paramLabel = "PAYLOAD",
-      description = "Text that goes with it; - reads it from stdin.")
+      description = "Payload of the event, or - to read it from standard input.")
   private String payload;
 
   @Option(
       names = "--coalesce",
-      description = "Receivers may drop all but the latest event of this name.")
+      description = "Allow receivers to deliver only the latest event with this name.")
   private boolean coalesce;
 
   @Override

@@ -14,16 +14,16 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "force-leave",
     description =
-        "Say of a failed member that it has left for good. One that is alive objects and stays.",
+        "Mark a failed member as left. A member that is still alive refutes this and stays in the cluster.",
     mixinStandardHelpOptions = true)
 final class ForceLeaveCommand implements Callable<Integer> {
   @Mixin private AgentApi agent;
   @Mixin private Answer answer;
 
-  @Parameters(paramLabel = "NAME", description = "The member.")
+  @Parameters(paramLabel = "NAME", description = "Name of the member.")
   private String name;
 
-  @Option(names = "--prune", description = "Forget it as well.")
+  @Option(names = "--prune", description = "Also remove the member from the member list.")
   private boolean prune;
 
   @Override
@@ -31,8 +31,8 @@ final class ForceLeaveCommand implements Callable<Integer> {
     JsonObject body = new JsonObject().put("name", name).put("prune", prune);
     String words =
         Printable.of(name)
-            + (prune ? " is to be forgotten" : " counts as left")
-            + ", unless it is alive";
+            + (prune ? " will be removed from the member list" : " will be marked as left")
+            + " unless it is still alive";
     answer.print(agent.post("force-leave", body), words);
     return 0;
   }

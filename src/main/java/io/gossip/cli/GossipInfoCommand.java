@@ -21,7 +21,8 @@ import picocli.CommandLine.Mixin;
 /** {@code gossip gossipinfo}: for each peer what {@code nodetool gossipinfo} shows in Cassandra. */
 @Command(
     name = "gossipinfo",
-    description = "Show each peer's generation, version, and keys with their versions and ages.",
+    description =
+        "Show the shared state of each peer in detail. Lists the generation and version of each peer, and the version and age of each key.",
     mixinStandardHelpOptions = true)
 final class GossipInfoCommand implements Callable<Integer> {
   private static final Map<String, String> ALL = Map.of();

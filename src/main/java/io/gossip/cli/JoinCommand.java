@@ -17,13 +17,16 @@ import picocli.CommandLine.Parameters;
 /** {@code gossip join}: sends a running agent to members of a group. */
 @Command(
     name = "join",
-    description = "Make a running agent join a group.",
+    description = "Tell an agent to join a cluster.",
     mixinStandardHelpOptions = true)
 final class JoinCommand implements Callable<Integer> {
   @Mixin private AgentApi agent;
   @Mixin private Answer answer;
 
-  @Parameters(arity = "1..*", paramLabel = "HOST:PORT", description = "Members of the group.")
+  @Parameters(
+      arity = "1..*",
+      paramLabel = "HOST:PORT",
+      description = "Addresses of one or more existing members.")
   private List<String> addresses;
 
   @Override
@@ -34,7 +37,7 @@ final class JoinCommand implements Callable<Integer> {
     JsonObject done = agent.post("join", new JsonObject().put("addresses", wanted));
     answer.print(done, words(done));
     if (done.getInteger("joined", 0) == 0) {
-      throw new CommandFailed("no member answered at " + String.join(", ", addresses));
+      throw new CommandFailed("cannot join the cluster through " + String.join(", ", addresses));
     }
     return 0;
   }
@@ -56,7 +59,7 @@ final class JoinCommand implements Callable<Integer> {
 
   private static String line(JsonObject result) {
     boolean ok = result.getBoolean("ok", false);
-    String failure = result.getString("error", "no reason given");
-    return result.getString("address") + (ok ? " joined" : " not joined: " + failure);
+    String failure = result.getString("error", "unknown error");
+    return result.getString("address") + (ok ? " joined" : " failed: " + failure);
   }
 }

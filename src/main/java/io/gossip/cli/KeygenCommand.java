@@ -11,7 +11,8 @@ import picocli.CommandLine.Mixin;
 /** {@code gossip keygen}: a key for {@code --encrypt}. */
 @Command(
     name = "keygen",
-    description = "Print a new key of 32 random bytes for --encrypt, in base64.",
+    description =
+        "Generate a cluster key for --encrypt. The key is 32 random bytes, encoded in Base64.",
     mixinStandardHelpOptions = true)
 final class KeygenCommand implements Callable<Integer> {
   private static final int BYTES = 32;

@@ -20,8 +20,8 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "keys",
     description = {
-      "Change or list the keys of all members through a running agent.",
-      "A rotation is: install NEW, use NEW, remove OLD."
+      "Manage the encryption keys of all members.",
+      "To rotate keys, install the new key, activate it with the use operation, and then remove the old key."
     },
     mixinStandardHelpOptions = true)
 final class KeysCommand implements Callable<Integer> {
@@ -36,14 +36,18 @@ final class KeysCommand implements Callable<Integer> {
   @Mixin private AgentApi agent;
   @Mixin private Answer answer;
 
-  @Parameters(index = "0", paramLabel = "OP", description = "One of ${COMPLETION-CANDIDATES}.")
+  @Parameters(
+      index = "0",
+      paramLabel = "OP",
+      description = "Operation to perform: ${COMPLETION-CANDIDATES}.")
   private Operation operation;
 
   @Parameters(
       index = "1",
       arity = "0..1",
       paramLabel = "KEY",
-      description = "In base64; - reads it from stdin, where no list of processes shows it.")
+      description =
+          "Base64-encoded key, or - to read it from standard input and keep it out of the process list.")
   private String key;
 
   @Override
@@ -53,7 +57,13 @@ final class KeysCommand implements Callable<Integer> {
     int members = done.getInteger("members", 0);
     int obeyed = done.getInteger("obeyed", 0);
     if (obeyed < members || members == 0) {
-      throw new CommandFailed(obeyed + " of " + members + " members obeyed" + errors(done));
+      throw new CommandFailed(
+          "the operation succeeded on only "
+              + obeyed
+              + " of "
+              + members
+              + " members"
+              + errors(done));
     }
     return 0;
   }
@@ -61,12 +71,12 @@ final class KeysCommand implements Callable<Integer> {
   private JsonObject body() throws CommandFailed {
     if (operation == Operation.list) {
       if (key != null) {
-        throw new WrongUsage("list takes no KEY");
+        throw new WrongUsage("list does not accept a KEY");
       }
       return new JsonObject();
     }
     if (key == null) {
-      throw new WrongUsage(operation + " needs a KEY");
+      throw new WrongUsage(operation + " requires a KEY");
     }
     String text =
         key.equals("-") ? new String(Payload.standardInput(), StandardCharsets.US_ASCII) : key;
@@ -75,7 +85,10 @@ final class KeysCommand implements Callable<Integer> {
 
   private String words(JsonObject done) {
     String obeyed =
-        done.getInteger("obeyed", 0) + " of " + done.getInteger("members", 0) + " members obeyed";
+        done.getInteger("obeyed", 0)
+            + " of "
+            + done.getInteger("members", 0)
+            + " members succeeded";
     Stream<String> keys =
         done.getJsonObject("keys", new JsonObject()).stream()
             .map(each -> Printable.of(each.getKey()) + "  " + each.getValue() + " members");

@@ -10,7 +10,7 @@ import picocli.CommandLine.Mixin;
 /** {@code gossip leave}: a running agent says goodbye to its group and keeps running. */
 @Command(
     name = "leave",
-    description = "Make a running agent leave its group; it keeps running.",
+    description = "Tell an agent to leave the cluster gracefully. The agent process keeps running.",
     mixinStandardHelpOptions = true)
 final class LeaveCommand implements Callable<Integer> {
   @Mixin private AgentApi agent;

@@ -24,7 +24,8 @@ import picocli.CommandLine.Option;
 /** {@code gossip members}: asks one peer for its list, without joining its group. */
 @Command(
     name = "members",
-    description = "List the members that a running peer knows, without joining.",
+    description =
+        "List the members of a cluster. Queries one member on its gossip port, without joining the cluster.",
     mixinStandardHelpOptions = true)
 final class MembersCommand implements Callable<Integer> {
   private static final int DEFAULT_PORT = 7946;
@@ -39,7 +40,7 @@ final class MembersCommand implements Callable<Integer> {
       names = "--peer",
       paramLabel = "HOST[:PORT]",
       required = true,
-      description = "The peer to ask (default port: " + DEFAULT_PORT + ").")
+      description = "Gossip address of the member to query (default port: " + DEFAULT_PORT + ").")
   private String peer;
 
   @ArgGroup(exclusive = true)
@@ -50,17 +51,20 @@ final class MembersCommand implements Callable<Integer> {
       paramLabel = "TIME",
       defaultValue = "2s",
       converter = DurationText.class,
-      description = "Longest wait for the answer, over UDP for each page (${DEFAULT-VALUE}).")
+      description =
+          "Time to wait for the response, or for each page over UDP (default: ${DEFAULT-VALUE}).")
   private Duration timeout;
 
   @Mixin private GroupFlags group;
 
   /** One of the two. */
   private static final class Transport {
-    @Option(names = "--tcp", description = "Ask over TCP (default): any memberlist peer answers.")
+    @Option(
+        names = "--tcp",
+        description = "Query over TCP, which all memberlist members support. This is the default.")
     private boolean tcp;
 
-    @Option(names = "--udp", description = "Ask over UDP: peers of this project answer.")
+    @Option(names = "--udp", description = "Query over UDP, which only vertx-gossip peers support.")
     private boolean udp;
   }
 
@@ -68,7 +72,8 @@ final class MembersCommand implements Callable<Integer> {
   public Integer call() throws Exception {
     HostAndPort asked = address();
     if (timeout.toMillis() < 1 || timeout.toMillis() > MAX_TIMEOUT_MILLIS) {
-      throw new WrongUsage("--timeout must lie between 1ms and 10m, was " + timeout.toMillis());
+      throw new WrongUsage(
+          "--timeout must be between 1ms and 10m, was " + DurationText.of(timeout.toMillis()));
     }
     RemoteMembers list = ask(asked, group.applyTo(RemoteOptions.plain(timeout.toMillis())));
     group.check(list);

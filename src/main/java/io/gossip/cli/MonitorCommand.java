@@ -21,8 +21,8 @@ import picocli.CommandLine.Spec;
 @Command(
     name = "monitor",
     description = {
-      "Show member events and user events as a running agent sees them, until Ctrl-C.",
-      "A lost connection is opened again; missed member events follow then, user events do not."
+      "Stream member events and user events from an agent.",
+      "Runs until interrupted and reconnects automatically. After a reconnection, missed member events are replayed, but missed user events are not."
     },
     mixinStandardHelpOptions = true)
 final class MonitorCommand implements Callable<Integer> {
@@ -31,10 +31,10 @@ final class MonitorCommand implements Callable<Integer> {
   @Mixin private AgentApi agent;
   @Spec private CommandSpec command;
 
-  @Option(names = "--json", description = "One JSON document a line.")
+  @Option(names = "--json", description = "Print each event as one line of JSON.")
   private boolean json;
 
-  @Option(names = "--count", paramLabel = "N", description = "End after this many events.")
+  @Option(names = "--count", paramLabel = "N", description = "Exit after this many events.")
   private Long count;
 
   private String place = "";
@@ -75,7 +75,7 @@ final class MonitorCommand implements Callable<Integer> {
         }
         show(said.type(), new JsonObject(said.data()));
       } catch (DecodeException | ClassCastException e) {
-        note("the agent said what is no event: " + e.getMessage());
+        note("ignoring an invalid event from the agent: " + e.getMessage());
       }
     }
   }
@@ -83,7 +83,7 @@ final class MonitorCommand implements Callable<Integer> {
   private void show(String type, JsonObject data) {
     switch (type) {
       case "now" -> told(data);
-      case "relist" -> note("events are missing here: see gossip members");
+      case "relist" -> note("some events were missed; run gossip members for the current list");
       default -> {
         JsonObject event = type.isEmpty() ? data : typed(type, data);
         print(json ? event.encode() : EventLine.of(event));
@@ -102,7 +102,7 @@ final class MonitorCommand implements Callable<Integer> {
   private void told(JsonObject data) {
     String now = data.getString("problem", "");
     if (!now.equals(problem)) {
-      note(now.isEmpty() ? "the peer is there again" : now);
+      note(now.isEmpty() ? "the peer is available again" : now);
     }
     problem = now;
     String run = data.getString("run", "");
@@ -113,7 +113,7 @@ final class MonitorCommand implements Callable<Integer> {
 
   private void connected() {
     if (connected) {
-      note("connected again");
+      note("reconnected");
     }
     connected = true;
   }
@@ -124,7 +124,7 @@ final class MonitorCommand implements Callable<Integer> {
       throw agent.nobody(why);
     }
     if (failures == 0) {
-      note("connection lost (" + why.getMessage() + "), trying again");
+      note("connection lost (" + why.getMessage() + "), reconnecting");
     }
     failures = Math.min(failures + 1, 10);
     TimeUnit.MILLISECONDS.sleep(Math.min(LONGEST_WAIT_MILLIS, 500L << failures));

@@ -23,7 +23,7 @@ import picocli.CommandLine.Parameters;
 /** {@code gossip query}: asks members something and shows what they answer. */
 @Command(
     name = "query",
-    description = "Ask members something through a running agent, and wait for their answers.",
+    description = "Send a query to the members and print their responses.",
     mixinStandardHelpOptions = true)
 final class QueryCommand implements Callable<Integer> {
   /** An HTTP connection that says nothing for a minute is cut. */
@@ -32,39 +32,43 @@ final class QueryCommand implements Callable<Integer> {
   @Mixin private AgentApi agent;
   @Mixin private Answer answer;
 
-  @Parameters(index = "0", paramLabel = "NAME", description = "What the query is called.")
+  @Parameters(index = "0", paramLabel = "NAME", description = "Name of the query.")
   private String name;
 
   @Parameters(
       index = "1",
       arity = "0..1",
       paramLabel = "PAYLOAD",
-      description = "Text that goes with it; - reads it from stdin.")
+      description = "Payload of the query, or - to read it from standard input.")
   private String payload;
 
   @Option(
       names = "--timeout",
       paramLabel = "TIME",
       converter = DurationText.class,
-      description = "How long answers are awaited, up to 50s (default: grows with the group).")
+      description = "Time to wait for responses, up to 50s (default: depends on the cluster size).")
   private Duration timeout;
 
-  @Option(names = "--node", paramLabel = "N", description = "Ask this member only; repeatable.")
+  @Option(
+      names = "--node",
+      paramLabel = "NAME",
+      description = "Query only the member with this name. Can be repeated.")
   private List<String> nodes = List.of();
 
   @Option(
       names = "--tag",
       paramLabel = "K=REGEX",
-      description = "Ask members with such a tag only; repeatable.")
+      description = "Query only members whose tag K matches REGEX. Can be repeated.")
   private Map<String, String> tags = Map.of();
 
-  @Option(names = "--no-ack", description = "Do not let members say that they heard it.")
+  @Option(names = "--no-ack", description = "Do not request acknowledgements.")
   private boolean noAcks;
 
   @Override
   public Integer call() throws Exception {
     if (timeout != null && (timeout.isZero() || timeout.compareTo(LONGEST) > 0)) {
-      throw new WrongUsage("--timeout must lie between 1ms and 50s, was " + timeout.toMillis());
+      throw new WrongUsage(
+          "--timeout must be between 1ms and 50s, was " + DurationText.of(timeout.toMillis()));
     }
     Duration work = timeout == null ? Duration.ofSeconds(20) : timeout;
     JsonObject done = agent.post("query", body(), work);

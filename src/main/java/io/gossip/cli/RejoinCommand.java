@@ -10,7 +10,7 @@ import picocli.CommandLine.Mixin;
 /** {@code gossip rejoin}: takes a leave back. */
 @Command(
     name = "rejoin",
-    description = "Make a running agent that left come back to its group.",
+    description = "Tell an agent to rejoin the cluster that it left.",
     mixinStandardHelpOptions = true)
 final class RejoinCommand implements Callable<Integer> {
   @Mixin private AgentApi agent;
@@ -18,7 +18,7 @@ final class RejoinCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws Exception {
-    answer.print(agent.post("rejoin", new JsonObject()), "back in the group");
+    answer.print(agent.post("rejoin", new JsonObject()), "rejoined");
     return 0;
   }
 }

@@ -15,20 +15,21 @@ import picocli.CommandLine.Parameters;
 /** {@code gossip rtt}: how long a packet between two members is expected to take, both ways. */
 @Command(
     name = "rtt",
-    description = "Estimate the round trip between two members from their coordinates.",
+    description =
+        "Estimate the round-trip time between two members. The estimate is based on network coordinates.",
     mixinStandardHelpOptions = true)
 final class RttCommand implements Callable<Integer> {
   @Mixin private AgentApi agent;
   @Mixin private Answer answer;
 
-  @Parameters(index = "0", paramLabel = "A", description = "A member.")
+  @Parameters(index = "0", paramLabel = "A", description = "Name of the first member.")
   private String a;
 
   @Parameters(
       index = "1",
       arity = "0..1",
       paramLabel = "B",
-      description = "Another one (default: the agent itself).")
+      description = "Name of the second member (default: the agent).")
   private String b;
 
   @Override

@@ -22,8 +22,8 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "state",
     description = {
-      "Read and write the state that the group shares, through a running agent.",
-      "Each peer writes keys of its own, and all see them."
+      "Read and write shared state.",
+      "Each peer writes its own keys, which are replicated to all other peers."
     },
     mixinStandardHelpOptions = true,
     subcommands = {
@@ -46,15 +46,18 @@ final class StateCommand {
             + (entry.getBoolean("stale", false) ? "  (stale)" : ""));
   }
 
-  @Command(name = "get", description = "Print one value.", mixinStandardHelpOptions = true)
+  @Command(name = "get", description = "Print the value of a key.", mixinStandardHelpOptions = true)
   static final class Get implements Callable<Integer> {
     @Mixin private AgentApi agent;
     @Mixin private Answer answer;
 
-    @Parameters(index = "0", paramLabel = "KEY", description = "The key.")
+    @Parameters(index = "0", paramLabel = "KEY", description = "Name of the key.")
     private String key;
 
-    @Option(names = "--of", paramLabel = "PEER", description = "Its owner (default: the agent).")
+    @Option(
+        names = "--of",
+        paramLabel = "PEER",
+        description = "Peer that owns the key (default: the agent).")
     private String owner;
 
     @Override
@@ -71,29 +74,37 @@ final class StateCommand {
 
   @Command(
       name = "set",
-      description = "Write a key of the agent; a value that is no JSON is taken as a text.",
+      description = "Set one of the agent's keys.",
       mixinStandardHelpOptions = true)
   static final class Set implements Callable<Integer> {
     @Mixin private AgentApi agent;
     @Mixin private Answer answer;
 
-    @Parameters(index = "0", paramLabel = "KEY", description = "The key, up to 255 bytes.")
+    @Parameters(index = "0", paramLabel = "KEY", description = "Name of the key, up to 255 bytes.")
     private String key;
 
-    @Parameters(index = "1", paramLabel = "VALUE", description = "JSON, or any text.")
+    @Parameters(
+        index = "1",
+        paramLabel = "VALUE",
+        description = "Value to store. A value that is not valid JSON is stored as a string.")
     private String value;
 
-    @Option(names = "--text", description = "Take the value as a text even if it is JSON.")
+    @Option(names = "--text", description = "Store the value as a string even if it is valid JSON.")
     private boolean text;
 
     @Option(
         names = "--ttl",
         paramLabel = "DURATION",
         converter = DurationText.class,
-        description = "It is gone after this unless written again, as 30s (default: it stays).")
+        description =
+            "Time to live, such as 30s. The key expires unless it is set again (default: no expiry).")
     private Duration ttl;
 
-    @Option(names = "--channel", description = "Whose members alone are shown it (default: all).")
+    @Option(
+        names = "--channel",
+        paramLabel = "CHANNEL",
+        description =
+            "Make the key visible only to members of this channel (default: visible to all).")
     private String channel;
 
     @Override
@@ -114,13 +125,13 @@ final class StateCommand {
 
   @Command(
       name = "delete",
-      description = "Delete a key of the agent.",
+      description = "Delete one of the agent's keys.",
       mixinStandardHelpOptions = true)
   static final class Delete implements Callable<Integer> {
     @Mixin private AgentApi agent;
     @Mixin private Answer answer;
 
-    @Parameters(index = "0", paramLabel = "KEY", description = "The key.")
+    @Parameters(index = "0", paramLabel = "KEY", description = "Name of the key.")
     private String key;
 
     @Override
@@ -133,13 +144,13 @@ final class StateCommand {
 
   @Command(
       name = "list",
-      description = "Print all keys of all peers.",
+      description = "List the keys of all peers.",
       mixinStandardHelpOptions = true)
   static final class ListAll implements Callable<Integer> {
     @Mixin private AgentApi agent;
     @Mixin private Answer answer;
 
-    @Option(names = "--of", paramLabel = "PEER", description = "Of this peer only.")
+    @Option(names = "--of", paramLabel = "PEER", description = "List only the keys of this peer.")
     private String owner;
 
     @Override

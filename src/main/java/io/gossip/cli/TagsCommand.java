@@ -21,18 +21,18 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "tags",
     description = {
-      "Replace the tags of a running agent; none given clears them.",
-      "With --delete all others stay, and those given are added or changed."
+      "Replace the tags of an agent.",
+      "Without arguments, removes all tags. With --delete, keeps the remaining tags and adds or updates the given ones."
     },
     mixinStandardHelpOptions = true)
 final class TagsCommand implements Callable<Integer> {
   @Mixin private AgentApi agent;
   @Mixin private Answer answer;
 
-  @Parameters(arity = "0..*", paramLabel = "K=V", description = "The new tags.")
+  @Parameters(arity = "0..*", paramLabel = "K=V", description = "Tags to set.")
   private Map<String, String> tags = new TreeMap<>();
 
-  @Option(names = "--delete", paramLabel = "K", description = "Take this tag away; repeatable.")
+  @Option(names = "--delete", paramLabel = "K", description = "Remove this tag. Can be repeated.")
   private List<String> deleted = List.of();
 
   @Override
@@ -52,7 +52,10 @@ final class TagsCommand implements Callable<Integer> {
         .filter(member -> member.getBoolean("self", false))
         .findFirst()
         .map(self -> self.getJsonObject("tags", new JsonObject()))
-        .orElseThrow(() -> new CommandFailed("the agent does not list itself"));
+        .orElseThrow(
+            () ->
+                new CommandFailed(
+                    "cannot read the current tags: the agent is missing from its own member list"));
   }
 
   private static String words(JsonObject tags) {

@@ -61,14 +61,14 @@ class AgentApiTest {
     Console done = Console.run("join", "--web", web, "a:1", "b:2");
     assertEquals(0, done.exit(), done.err());
     assertEquals("/api/v1/join {\"addresses\":[\"a:1\",\"b:2\"]}", requests.poll());
-    assertEquals("a:1 joined\nb:2 not joined: refused\n", done.out());
+    assertEquals("a:1 joined\nb:2 failed: refused\n", done.out());
   }
 
   @Test
   void aHostThatNobodyKnowsIsNotTakenForAnAgentThatDoesNotRun() {
     AgentApi api = CommandLine.populateCommand(new AgentApi(), "--web", "no.example:80");
     assertEquals(
-        "cannot look up no.example of --web",
+        "cannot resolve the --web host no.example",
         api.nobody(new UnknownHostException("no.example")).getMessage());
   }
 
@@ -78,7 +78,7 @@ class AgentApiTest {
     Console done = Console.run("join", "--web", web, "--json", "a:1");
     assertEquals(1, done.exit());
     assertEquals(new JsonObject(answer), new JsonObject(done.out()));
-    assertEquals("gossip join: no member answered at a:1\n", done.err());
+    assertEquals("gossip join: cannot join the cluster through a:1\n", done.err());
   }
 
   @Test
@@ -122,7 +122,7 @@ class AgentApiTest {
     server.stop(0);
     Console done = Console.run("leave", "--web", web);
     assertEquals(1, done.exit());
-    assertTrue(done.err().contains("no agent answers at http://" + web), done.err());
+    assertTrue(done.err().contains("cannot connect to the agent at http://" + web), done.err());
     assertEquals(1, done.err().lines().count());
   }
 }

@@ -85,7 +85,9 @@ class AgentTlsTest {
   void anAgentWithoutAKnownAuthorityIsNotBelieved() {
     Console done = Console.run("why", "--web", web, "a");
     assertEquals(1, done.exit());
-    assertTrue(done.err().startsWith("gossip why: no TLS with " + web), done.err());
+    assertTrue(
+        done.err().startsWith("gossip why: cannot establish a TLS connection to " + web),
+        done.err());
     assertTrue(done.err().contains("--web-ca"), done.err());
   }
 

@@ -128,7 +128,7 @@ class AgentsIT {
       assertEquals("alive", member(again, "one").getString("state"));
       assertEquals(1, late.exitCode(Duration.ofSeconds(30)));
       String reason = late.reason();
-      assertTrue(reason.contains("--bind " + again.address() + " is taken"), reason);
+      assertTrue(reason.contains("cannot listen on --bind " + again.address()), reason);
     }
   }
 

@@ -53,14 +53,14 @@ class BenchCommandsTest {
   @CsvSource(
       delimiter = '|',
       value = {
-        "idle --agents 1 --set gossip.compression=false | --set does not go with --agents",
-        "idle --agents 1 --repeat 2 | --repeat does not go with --agents",
-        "idle --jvm -Xmx64m | --jvm needs --agents",
-        "history --rate 0 | --rate must lie between 1 and 100000, was 0",
-        "history --keep 0 | --keep must lie between 1 and 100000000, was 0",
+        "idle --agents 1 --set gossip.compression=false | --set cannot be combined with --agents",
+        "idle --agents 1 --repeat 2 | --repeat cannot be combined with --agents",
+        "idle --jvm -Xmx64m | --jvm requires --agents",
+        "history --rate 0 | --rate must be between 1 and 100000, was 0",
+        "history --keep 0 | --keep must be between 1 and 100000000, was 0",
         "sim --duration 0s | --duration must be at least 1s, was 0ms",
-        "sim --formed --kill 5 --duration 5s | --kill needs a --duration of more than 10s, was 5s",
-        "sim --formed --late 50 --duration 5s | --late needs a --duration of more than 5s, was 5s",
+        "sim --formed --kill 5 --duration 5s | --kill requires a --duration of more than 10s, was 5s",
+        "sim --formed --late 50 --duration 5s | --late requires a --duration of more than 5s, was 5s",
       })
   void whatWouldBeIgnoredOrMeasureNothingIsRefused(String flags, String words) {
     Console done = Console.run(("bench " + flags).split(" "));
@@ -107,7 +107,7 @@ class BenchCommandsTest {
     assertTrue(simulated.out().contains("peerSecondsPerCpuSecond"), simulated.toString());
     Console wrong = Console.run("bench", "table", "conf/memberlist-rules.json");
     assertEquals(2, wrong.exit());
-    assertTrue(wrong.err().contains("is no output of a scenario"), wrong.err());
+    assertTrue(wrong.err().contains("does not contain benchmark results"), wrong.err());
   }
 
   @Test

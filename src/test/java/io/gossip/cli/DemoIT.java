@@ -35,7 +35,7 @@ class DemoIT {
       while (alive(url) < 5) {
         assertTrue(demo.isAlive(), "the demo runs until all are alive");
       }
-      assertEquals("all peers run; Ctrl-C ends the demo", out.readLine());
+      assertEquals("all peers started; press Ctrl-C to stop the demo", out.readLine());
       demo.destroy();
       assertTrue(demo.waitFor(10, TimeUnit.SECONDS), "ends when it is told to");
     } finally {
@@ -53,7 +53,8 @@ class DemoIT {
       Console demo = Jar.run(folder, "demo", "--web", web);
       assertEquals(1, demo.exit());
       assertEquals(1, demo.err().lines().count(), demo.err());
-      assertTrue(demo.err().contains(web + " is taken: choose another with --web"), demo.err());
+      assertTrue(
+          demo.err().contains(web + ": the address is in use or not local; try --web"), demo.err());
     }
   }
 

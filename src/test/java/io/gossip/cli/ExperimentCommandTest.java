@@ -67,7 +67,7 @@ class ExperimentCommandTest {
   void peopleGetPaperOursAndRatio() {
     Console done = run("swim --seeds 4 --seconds 60 --peers 8");
     assertEquals(0, done.exit(), done.err());
-    assertTrue(done.out().matches("(?s).*paper +ours +ratio.*"), done.out());
+    assertTrue(done.out().matches("(?s).*paper +measured +ratio.*"), done.out());
     assertTrue(done.out().matches("(?s).*n=28 +2 +2 +1\\.000.*"), done.out());
   }
 
@@ -77,11 +77,11 @@ class ExperimentCommandTest {
       value = {
         "'' | Missing required parameter: 'NAME'",
         "quantum | experiment must be one of [swim, lifeguard, rapid, rumor], was \"quantum\"",
-        "swim --seeds 0 | --seeds must lie between 1 and 1000000, was 0",
-        "swim --seconds 86401 | --seconds must lie between 1 and 86400, was 86401",
-        "rumor --seconds 60 | --seconds says nothing to the experiment rumor",
-        "rapid --seeds 5 | --seeds says nothing to the experiment rapid",
-        "swim --peers 7 | --peers must lie between 8 and 20000, was 7",
+        "swim --seeds 0 | --seeds must be between 1 and 1000000, was 0",
+        "swim --seconds 86401 | --seconds must be between 1 and 86400, was 86401",
+        "rumor --seconds 60 | --seconds does not apply to the experiment rumor",
+        "rapid --seeds 5 | --seeds does not apply to the experiment rapid",
+        "swim --peers 7 | --peers must be between 8 and 20000, was 7",
       })
   void whatIsWrongIsNamedInOneLine(String flags, String words) {
     Console done = run(flags.strip());

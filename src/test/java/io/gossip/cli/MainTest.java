@@ -69,11 +69,11 @@ class MainTest {
   @Test
   void descriptionsBreakWhereTheTerminalEndsAndListsHaveTheirFirstSentence() {
     String all = Console.run("bench", "--help").out();
-    assertTrue(all.contains("dashboard too: start, memory and CPU at rest."), all);
-    assertFalse(all.contains("Serf is what SERF names"), all);
+    assertTrue(all.contains("memory and idle CPU use with a Serf agent."), all);
+    assertFalse(all.contains("Both agents run with storage"), all);
     String one = Console.run("bench", "agent", "--help").out();
-    assertTrue(one.contains("start, memory and CPU at rest." + System.lineSeparator()), one);
-    assertTrue(one.contains("Serf is what SERF names"), one);
+    assertTrue(one.contains("with a Serf agent." + System.lineSeparator()), one);
+    assertTrue(one.contains("Both agents run with storage"), one);
   }
 
   @Test

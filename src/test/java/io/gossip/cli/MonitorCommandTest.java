@@ -68,7 +68,7 @@ class MonitorCommandTest {
     assertEquals("GET /api/v1/events", agent.request());
     assertEquals("GET /api/v1/events after r:7", agent.request());
     assertTrue(done.err().contains("connection lost"), done.err());
-    assertTrue(done.err().contains("connected again"), done.err());
+    assertTrue(done.err().contains("reconnected"), done.err());
   }
 
   @Test
@@ -76,7 +76,8 @@ class MonitorCommandTest {
     agent.close();
     Console done = Console.run("monitor", "--web", agent.web());
     assertEquals(1, done.exit());
-    assertTrue(done.err().contains("no agent answers at http://" + agent.web()), done.err());
+    assertTrue(
+        done.err().contains("cannot connect to the agent at http://" + agent.web()), done.err());
   }
 
   @Test
@@ -85,7 +86,9 @@ class MonitorCommandTest {
     Console done = Console.run("monitor", "--web", agent.web());
     assertEquals(1, done.exit());
     assertEquals(
-        "gossip monitor: http://" + agent.web() + " is no agent: it sends no stream of events\n",
+        "gossip monitor: http://"
+            + agent.web()
+            + " is not a gossip agent: the response is not an event stream\n",
         done.err());
   }
 
@@ -96,7 +99,7 @@ class MonitorCommandTest {
     assertEquals(1, done.exit());
     assertEquals(
         "gossip monitor: This needs a login."
-            + " (--user NAME and GOSSIP_PASSWORD, or --token-file)\n",
+            + " (authenticate with --user NAME and GOSSIP_PASSWORD, or with --token-file)\n",
         done.err());
   }
 

@@ -108,7 +108,7 @@ class PasswordCommandTest {
   void aUserWithoutAPasswordInTheEnvironmentIsWrongUsage() {
     Console done = Console.run("leave", "--user", "ada");
     assertEquals(2, done.exit());
-    assertEquals("gossip leave: --user ada needs the password in GOSSIP_PASSWORD\n", done.err());
+    assertEquals("gossip leave: --user ada requires a password in GOSSIP_PASSWORD\n", done.err());
   }
 
   private static Console run(String input, String... args) {

@@ -51,7 +51,7 @@ class PredictCommandTest {
   void peopleGetATable() {
     Console done = run("predict --peers 4 --loss 0.1 --set probeIntervalMillis=2000");
     assertEquals(0, done.exit(), done.err());
-    assertTrue(done.out().contains("first suspected after  3.2 s"), done.out());
+    assertTrue(done.out().matches("(?s).*first suspected after +3\\.2 s.*"), done.out());
     assertTrue(done.out().contains("SIMULATED AT 4"), done.out());
   }
 
@@ -59,8 +59,8 @@ class PredictCommandTest {
   @CsvSource(
       delimiter = '|',
       value = {
-        "--peers 1 | --peers must lie between 2 and 20000, was 1",
-        "--loss 1 | --loss must lie between 0.0 and 0.9, was 1.0",
+        "--peers 1 | --peers must be between 2 and 20000, was 1",
+        "--loss 1 | --loss must be between 0.0 and 0.9, was 1.0",
         "--profile moon | profile must be lan, wan or local",
         "--set gossipNodes=0 | gossipNodes must lie between 1 and 64, was 0",
         "--set gossipNodes=x | x",
@@ -77,6 +77,7 @@ class PredictCommandTest {
     Console done = Console.run("predict", "--peers", "12", "--loss", "0.9");
     assertEquals(0, done.exit(), done.err());
     assertTrue(
-        done.out().matches("(?s).*idle payload per peer +\\d+ B/s +no group formed.*"), done.out());
+        done.out().matches("(?s).*idle payload per peer +\\d+ B/s +cluster did not form.*"),
+        done.out());
   }
 }

@@ -81,10 +81,12 @@ class SerfAgentsIT {
         Agent stranger = start("stranger", ENCRYPT, keygen())) {
       Console joined = Jar.run(folder, "join", "--web", web(stranger), one.address());
       assertEquals(1, joined.exit());
-      assertTrue(joined.out().contains(one.address() + " not joined: "), joined.out());
+      assertTrue(joined.out().contains(one.address() + " failed: "), joined.out());
       assertEquals(Map.of("one", "alive"), states(members(one, key)));
       one.await(
-          Pattern.compile("another group at 127.0.0.1: its traffic cannot be decrypted"), DEATH);
+          Pattern.compile(
+              "rejected traffic from a different cluster at 127.0.0.1: its traffic cannot be decrypted"),
+          DEATH);
       Console asked = members(one, keygen());
       assertEquals(1, asked.exit());
       assertEquals(1, asked.err().lines().count(), asked.err());
@@ -112,7 +114,7 @@ class SerfAgentsIT {
       };
       Console other = Jar.run(folder, "members", asked);
       assertEquals(1, other.exit());
-      assertEquals("gossip members: one speaks the serf dialect, not memberlist\n", other.err());
+      assertEquals("gossip members: one uses the serf dialect, not memberlist\n", other.err());
       one.terminate();
       one.exitCode(Duration.ofSeconds(10));
       try (Agent again = start("one", "--keyring", file.toString())) {

@@ -85,7 +85,7 @@ class SerfCommandsTest {
     assertEquals("ADDRESS  CONSUMED BY\norders   a, b (2)\nu        b\n", done.out(), done.err());
     agent.request();
     agent.answers("consumers", "{\"nodes\":[],\"addresses\":[]}");
-    assertEquals("nobody\n", Console.run("bus", "x", "--web", agent.web()).out());
+    assertEquals("no consumers\n", Console.run("bus", "x", "--web", agent.web()).out());
     assertEquals("GET /api/v1/consumers?address=x", agent.request());
   }
 
@@ -151,7 +151,7 @@ class SerfCommandsTest {
   void keysSaysHowManyObeyed() {
     agent.answers("keys/install", "{\"members\":3,\"obeyed\":3,\"keys\":{},\"errors\":{}}");
     Console done = Console.run("keys", "install", KEY, "--web", agent.web());
-    assertEquals("3 of 3 members obeyed\n", done.out(), done.err());
+    assertEquals("3 of 3 members succeeded\n", done.out(), done.err());
     assertEquals("POST /api/v1/keys/install {\"key\":\"" + KEY + "\"}", agent.request());
   }
 
@@ -162,7 +162,9 @@ class SerfCommandsTest {
         "{\"members\":3,\"obeyed\":2,\"keys\":{},\"errors\":{\"b\":\"not in the keyring\"}}");
     Console done = Console.run("keys", "use", KEY, "--json", "--web", agent.web());
     assertEquals(1, done.exit());
-    assertEquals("gossip keys: 2 of 3 members obeyed; b: not in the keyring\n", done.err());
+    assertEquals(
+        "gossip keys: the operation succeeded on only 2 of 3 members; b: not in the keyring\n",
+        done.err());
     assertEquals(2, new JsonObject(done.out()).getInteger("obeyed"));
     assertFalse((done.out() + done.err()).contains(KEY));
   }
@@ -171,7 +173,7 @@ class SerfCommandsTest {
   void keysListShowsHowManyHoldEach() {
     agent.answers("keys/list", "{\"members\":2,\"obeyed\":2,\"keys\":{\"bb\":1,\"aa\":2}}");
     Console done = Console.run("keys", "list", "--web", agent.web());
-    assertEquals("aa  2 members\nbb  1 members\n2 of 2 members obeyed\n", done.out());
+    assertEquals("aa  2 members\nbb  1 members\n2 of 2 members succeeded\n", done.out());
     assertEquals("POST /api/v1/keys/list {}", agent.request());
   }
 
@@ -188,7 +190,7 @@ class SerfCommandsTest {
   @Test
   void forceLeaveNamesTheMember() {
     assertEquals(
-        "x counts as left, unless it is alive\n",
+        "x will be marked as left unless it is still alive\n",
         Console.run("force-leave", "x", "--web", agent.web()).out());
     assertEquals(
         new JsonObject("{\"name\":\"x\",\"prune\":false}"),
@@ -212,10 +214,10 @@ class SerfCommandsTest {
   @Test
   void aMaintenanceIsAnnouncedAndEnded() {
     Console done = Console.run("away", "2m", "--web", agent.web());
-    assertEquals("away for 2m\n", done.out(), done.err());
+    assertEquals("maintenance mode enabled for 2m\n", done.out(), done.err());
     assertEquals(new JsonObject("{\"durationMillis\":120000}"), agent.body("away", "away-request"));
     assertEquals(
-        "the maintenance is over\n", Console.run("away", "off", "--web", agent.web()).out());
+        "maintenance mode disabled\n", Console.run("away", "off", "--web", agent.web()).out());
     assertEquals(new JsonObject("{\"durationMillis\":0}"), agent.body("away", "away-request"));
   }
 
@@ -225,7 +227,7 @@ class SerfCommandsTest {
     assertEquals(2, done.exit(), done.err());
     assertEquals(
         "gossip away: Invalid value for positional parameter at index 0 (DURATION):"
-            + " must be a whole number with ms, s, m or h, such as 500ms or 2s, was \"120\"",
+            + " must be a whole number followed by ms, s, m or h, such as 500ms or 2s, was \"120\"",
         done.err().lines().findFirst().orElse(""));
     assertNull(agent.request());
   }

@@ -75,11 +75,11 @@ class SimulateCommandTest {
   @CsvSource(
       delimiter = '|',
       value = {
-        "--peers 1 | --peers must lie between 2 and 20000, was 1",
+        "--peers 1 | --peers must be between 2 and 20000, was 1",
         "--peers many | many",
-        "--minutes 0 | --minutes must lie between 0.1 and 1440.0, was 0.0",
-        "--loss 1.5 | --loss must lie between 0.0 and 1.0, was 1.5",
-        "--loss -0.1 | --loss must lie between",
+        "--minutes 0 | --minutes must be between 0.1 and 1440.0, was 0.0",
+        "--loss 1.5 | --loss must be between 0.0 and 1.0, was 1.5",
+        "--loss -0.1 | --loss must be between",
         "--delay fast | --delay: delay must be MIN-MAX",
         "--delay 5-2 | max delay must be at least min delay",
         "--delay exp:5:2 | mean delay must be at least min delay",
@@ -87,26 +87,26 @@ class SimulateCommandTest {
         "--set nothing=1 | \"nothing\" is no setting of the protocol",
         "--set probeTimeoutMillis=5000 | probeTimeoutMillis must lie between 0 and probeIntervalMillis",
         "--set tcpPings=2 | tcpPings must be 0 or 1, was 2",
-        "--kill 0 | --kill 0: peers must lie between 1 and 99, was 0",
-        "--kill 100 | --kill 100: peers must lie between 1 and 99, was 100",
-        "--kill 0% | --kill 0%: peers must be a number of peers or a share",
+        "--kill 0 | --kill 0: peers must be between 1 and 99, was 0",
+        "--kill 100 | --kill 100: peers must be between 1 and 99, was 100",
+        "--kill 0% | --kill 0%: peers must be a number of peers or a percentage",
         "--kill 1.5 | --kill 1.5: peers must be a whole number",
-        "--kill 1:2 | --kill 1:2: has too many parts, they are peers",
-        "--kill 1@soon | --kill 1@soon: at must be a whole number with ms, s, m or h",
-        "--kill 1@9m | faults[0]: begins after 9m",
-        "--kill 60 --leave 60 | faults[1]: no two faults hit the same peer, 120 are needed",
+        "--kill 1:2 | --kill 1:2: too many fields; expected peers",
+        "--kill 1@soon | --kill 1@soon: at must be a whole number followed by ms, s, m or h",
+        "--kill 1@9m | faults[0]: starts at 9m",
+        "--kill 60 --leave 60 | faults[1]: the faults require 120 peers",
         "--restart 1 | --restart 1: for is missing",
         "--restart 1:5s:maybe | memory must be kept or lost, was \"maybe\"",
         "--leave x | --leave x: peers must be a number of peers",
         "--move -1 | --move",
         "--pause 5% | --pause 5%: for is missing",
         "--pause 5%:5s:5s | --pause 5%:5s:5s: everyMillis must be 0 or more than forMillis",
-        "--partition 30%:1 | --partition 30%:1: for must be a whole number with ms, s, m or h",
+        "--partition 30%:1 | --partition 30%:1: for must be a whole number followed by ms, s, m or h",
         "--bad-line 1:up:1 | direction must be in or out, was \"up\"",
-        "--bad-line 1:in:2 | loss must lie between 0 and 1, was 2",
-        "--skew 1:11 | rate must lie between 0.1 and 10, was 11",
+        "--bad-line 1:in:2 | loss must be between 0 and 1, was 2",
+        "--skew 1:11 | rate must be between 0.1 and 10, was 11",
         "--twin 1 | --twin 1: for is missing",
-        "--forge 1:0:1s | perSecond must lie between 1 and 1000, was 0",
+        "--forge 1:0:1s | perSecond must be between 1 and 1000, was 0",
         "--seed x | x",
         "--scenario nowhere.json | --scenario: cannot read nowhere.json",
       })
@@ -122,9 +122,8 @@ class SimulateCommandTest {
   void peopleGetATable() {
     Console done = run(SMALL + "--kill 1@1s");
     assertEquals(0, done.exit(), done.err());
-    assertTrue(done.out().contains("death noticed first"), done.out());
-    assertTrue(
-        done.out().contains(" 0, among the healthy 0; 0.000 per member and hour"), done.out());
+    assertTrue(done.out().contains("first detection"), done.out());
+    assertTrue(done.out().contains(" 0, among healthy peers 0; 0.000 per member-hour"), done.out());
     assertTrue(done.out().contains("messages Ping"), done.out());
   }
 
@@ -165,7 +164,7 @@ class SimulateCommandTest {
     assumeTrue(Files.exists(Path.of("/dev/full")), "needs /dev/full");
     Console done = run(SMALL + "--html /dev/full");
     assertEquals(1, done.exit(), done.toString());
-    assertTrue(done.out().contains("agreed again after"), done.out());
+    assertTrue(done.out().contains("reconverged after"), done.out());
     assertTrue(done.err().contains("--html: cannot write /dev/full: "), done.err());
   }
 

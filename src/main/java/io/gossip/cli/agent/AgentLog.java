@@ -21,6 +21,10 @@ final class AgentLog {
 
   private static void foreign(ForeignTraffic traffic) {
     String reason = Printable.of(traffic.reason());
-    LOG.warn("another group at {}: {} ({} so far)", traffic.source(), reason, traffic.count());
+    LOG.warn(
+        "rejected traffic from a different cluster at {}: {} ({} so far)",
+        traffic.source(),
+        reason,
+        traffic.count());
   }
 }

@@ -31,7 +31,7 @@ final class DefaultStore {
     try {
       host = DefaultName.host();
     } catch (IllegalStateException e) {
-      throw new WrongUsage("--name is needed: " + e.getMessage());
+      throw new WrongUsage("--name is required: " + e.getMessage());
     }
     // Earlier agents without a name were called as their host is; who was one keeps name and past.
     Path earlier = folder.resolve("gossip-" + plain(host) + ending);

@@ -52,7 +52,7 @@ public final class Lifetime {
     try {
       step.get().await(STEP_SECONDS, TimeUnit.SECONDS);
     } catch (Exception e) { // Vert.x throws the cause as it is, checked or not.
-      System.err.println("not stopped in good order: " + e);
+      System.err.println("graceful shutdown failed: " + e);
     }
   }
 }

@@ -54,13 +54,13 @@ final class QueryScript {
         throw new TimeoutException();
       }
       if (process.exitValue() != 0) {
-        throw new CommandFailed("the command ended with " + process.exitValue());
+        throw new CommandFailed("the query handler exited with status " + process.exitValue());
       }
       return output;
     } catch (TimeoutException e) {
-      throw new CommandFailed("the command was killed after " + millis + " ms", e);
+      throw new CommandFailed("the query handler timed out after " + millis + " ms", e);
     } catch (ExecutionException e) {
-      throw new CommandFailed("the command's output cannot be read: " + e.getCause(), e);
+      throw new CommandFailed("cannot read the output of the query handler: " + e.getCause(), e);
     } finally {
       running.remove(process);
       kill(process);

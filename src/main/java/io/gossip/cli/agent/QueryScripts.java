@@ -66,7 +66,7 @@ final class QueryScripts {
   private Future<Bytes> answer(QueryScript script, QueryHeard query) {
     if (accepted.incrementAndGet() > AT_ONCE_AND_WAITING) {
       accepted.decrementAndGet();
-      return Future.failedFuture(FailureCode.CONFLICT.failure("too many queries at a time"));
+      return Future.failedFuture(FailureCode.CONFLICT.failure("too many concurrent queries"));
     }
     long end = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(left(query));
     return workers
@@ -89,7 +89,7 @@ final class QueryScripts {
   private Bytes run(QueryScript script, QueryHeard query, long end) throws Exception {
     long left = end - System.nanoTime();
     if (left <= 0) {
-      throw FailureCode.NO_ANSWER.failure("all workers were busy until it was too late");
+      throw FailureCode.NO_ANSWER.failure("the query expired while all handlers were busy");
     }
     try {
       int limit = ANSWER_BYTES - Bytes.ofText(self).length();

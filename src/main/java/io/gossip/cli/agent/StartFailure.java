@@ -17,7 +17,10 @@ public final class StartFailure {
       HostAndPort bind = new HostAndPort(settings.gossip().getHost(), settings.gossip().getPort());
       String options = "--bind " + bind + settings.web().map(web -> ", --web " + web).orElse("");
       return new CommandFailed(
-          options + " is taken or not of this host (port 0 takes a free one): " + text(problem),
+          "cannot listen on "
+              + options
+              + ": an address is in use or not local (port 0 selects a free port): "
+              + text(problem),
           problem);
     }
     return new CommandFailed(unknownHost(problem, settings) + text(problem), problem);
@@ -34,7 +37,7 @@ public final class StartFailure {
     settings.web().ifPresent(web -> hosts.put("--web", web.host()));
     return hosts.entrySet().stream()
         .filter(each -> each.getValue() != null && text(problem).contains(each.getValue()))
-        .map(each -> each.getKey() + " names no host: ")
+        .map(each -> "cannot resolve the host in " + each.getKey() + ": ")
         .findFirst()
         .orElse("");
   }

@@ -16,7 +16,7 @@ import picocli.CommandLine.Command;
 @Command(
     name = "warm-up",
     description = {
-      "Load the agent's classes for a CDS archive, which shortens its start-up.",
+      "Load the agent's classes for a CDS archive, which reduces startup time.",
       "Starts two temporary agents on the loopback interface and exits. Run it through",
       "deploy/gossip after each installation or upgrade. Without the launcher, pass",
       "-XX:ArchiveClassesAtExit=FILE to java and start the agent with -XX:SharedArchiveFile=FILE."

@@ -29,9 +29,7 @@ import picocli.CommandLine.Spec;
 @Command(
     name = "agent",
     description = {
-      "Our agent beside Serf's, each with its store, ours with the dashboard too: start, memory and",
-      "CPU at rest. Ours runs as java -jar does it without a flag, and with flags and class archive",
-      "as deploy/ does it. Serf is what SERF names, or the serf on the PATH."
+      "Compare startup time, memory and idle CPU use with a Serf agent. Both agents run with storage, and the gossip agent also serves its dashboard. The gossip agent is measured with plain java -jar, and with the launcher's JVM options and CDS archive. Serf must be on the PATH or named by the SERF variable."
     },
     mixinStandardHelpOptions = true)
 final class BenchAgentCommand implements Callable<Integer> {
@@ -48,7 +46,8 @@ final class BenchAgentCommand implements Callable<Integer> {
       names = "--agents",
       paramLabel = "N",
       defaultValue = "3",
-      description = "Agents of each kind, 1 to " + MAX_AGENTS + " (default: ${DEFAULT-VALUE}).")
+      description =
+          "Number of agents of each kind, 1 to " + MAX_AGENTS + " (default: ${DEFAULT-VALUE}).")
   private int agents;
 
   @Option(
@@ -56,7 +55,7 @@ final class BenchAgentCommand implements Callable<Integer> {
       paramLabel = "TIME",
       defaultValue = "60s",
       converter = DurationText.class,
-      description = "Rest before the measurement (default: ${DEFAULT-VALUE}).")
+      description = "Time to wait before measuring (default: ${DEFAULT-VALUE}).")
   private Duration settle;
 
   @Option(
@@ -64,7 +63,7 @@ final class BenchAgentCommand implements Callable<Integer> {
       paramLabel = "TIME",
       defaultValue = "60s",
       converter = DurationText.class,
-      description = "How long to measure (default: ${DEFAULT-VALUE}).")
+      description = "Duration of the measurement (default: ${DEFAULT-VALUE}).")
   private Duration duration;
 
   @Option(
@@ -72,12 +71,12 @@ final class BenchAgentCommand implements Callable<Integer> {
       paramLabel = "N",
       defaultValue = "100",
       description = {
-        "Peers that join one by one in a JVM that has just started, 3 to 1000, or 0 for none",
+        "Number of peers that join sequentially in a new JVM, 3 to 1000, or 0 to skip this step",
         "(default: ${DEFAULT-VALUE})."
       })
   private int peers;
 
-  @Option(names = "--json", description = "All figures as JSON.")
+  @Option(names = "--json", description = "Print all results as JSON.")
   private boolean json;
 
   @Override
@@ -97,7 +96,7 @@ final class BenchAgentCommand implements Callable<Integer> {
       programs.put(AgentBench.SERF, List.of(serf.toString(), "agent"));
       Path jar = Path.of(System.getProperty("java.class.path"));
       programs.put(JAR, ThisProgram.launchJar(jar, "agent"));
-      progress("making an archive of the agent's classes");
+      progress("creating the agent's CDS archive");
       programs.put(DEPLOYED, deployed(folder.resolve("classes.jsa")));
       report =
           bench.run(programs).put("serf_bytes", Files.size(serf)).put("jar_bytes", Files.size(jar));
@@ -128,16 +127,16 @@ final class BenchAgentCommand implements Callable<Integer> {
     if (!Files.isRegularFile(archive)) {
       // Java would start without it and say nothing, and that is not what deploy/ does.
       throw new CommandFailed(
-          "no archive of the agent's classes was made (Java ended with "
+          "cannot create the CDS archive (java exited with status "
               + process.exitValue()
-              + "); it takes the runnable jar");
+              + "); run this benchmark from gossip.jar");
     }
     flags.set(flags.size() - 1, "-XX:SharedArchiveFile=" + archive);
     return ThisProgram.launchWith(flags, "agent");
   }
 
   private JsonObject join(List<String> flags) throws Exception {
-    progress(peers + " peers join one by one in a new JVM " + String.join(" ", flags));
+    progress(peers + " peers are joining sequentially in a new JVM " + String.join(" ", flags));
     Process process =
         new ProcessBuilder(
                 ThisProgram.launchWith(
@@ -153,7 +152,8 @@ final class BenchAgentCommand implements Callable<Integer> {
     process.onExit().orTimeout(JOIN_SECONDS, TimeUnit.SECONDS).exceptionally(late -> end(process));
     String said = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
     if (process.waitFor() != 0) {
-      throw new CommandFailed("the peers that join one by one ended with " + process.exitValue());
+      throw new CommandFailed(
+          "the sequential join benchmark exited with status " + process.exitValue());
     }
     return new JsonObject(said);
   }
@@ -164,23 +164,22 @@ final class BenchAgentCommand implements Callable<Integer> {
 
   private String table(JsonObject report) {
     TextRows rows =
-        new TextRows().add("median of " + agents, "serf agent", "java -jar", "as in deploy/");
+        new TextRows().add("median of " + agents, "serf agent", "java -jar", "launcher options");
     add("resident memory", "_rss_kb", kb -> Numbers.digits(kb / 1024, 0) + " MB", report, rows);
-    add("start until joined", "_joined_ms", BenchAgentCommand::seconds, report, rows);
-    add("CPU time until then", "_cpu_until_joined_ms", BenchAgentCommand::seconds, report, rows);
+    add("time to join", "_joined_ms", BenchAgentCommand::seconds, report, rows);
+    add("CPU time to join", "_cpu_until_joined_ms", BenchAgentCommand::seconds, report, rows);
     add(
-        "CPU at rest",
+        "idle CPU",
         "_cpu_percent_of_a_core",
         share -> Numbers.digits(share, 2) + " % of a core",
         report,
         rows);
     String jar = megabytes(report.getLong("jar_bytes"));
-    rows.add("program", megabytes(report.getLong("serf_bytes")), jar, jar);
+    rows.add("executable size", megabytes(report.getLong("serf_bytes")), jar, jar);
     if (peers != 0) {
+      joinRow(peers + " joins in a new JVM", "join_ms", BenchAgentCommand::seconds, report, rows);
       joinRow(
-          peers + " join in a new process", "join_ms", BenchAgentCommand::seconds, report, rows);
-      joinRow(
-          "resident memory of each",
+          "resident memory per peer",
           "rss_kb_per_node",
           kb -> Numbers.digits(kb / 1024, 2) + " MB",
           report,

@@ -10,7 +10,7 @@ import picocli.CommandLine.Option;
 @Command(
     name = "child",
     hidden = true,
-    description = "One peer in a process of its own, until its input ends.",
+    description = "Run one benchmark peer until standard input is closed.",
     mixinStandardHelpOptions = true)
 final class BenchChildCommand implements Callable<Integer> {
   @Mixin private BenchKind kind;

@@ -14,8 +14,7 @@ import picocli.CommandLine.Spec;
 @Command(
     name = "cluster",
     description = {
-      "Three processes whose Vert.x event buses are one: how soon a node has started and a",
-      "consumer is reached by all, and how long messages are sent to a node that was killed."
+      "Measure a clustered event bus with three processes. Reports node startup time, the time until all nodes reach a new consumer, and how long messages are still routed to a killed node."
     },
     mixinStandardHelpOptions = true)
 final class BenchClusterCommand implements Callable<Integer> {
@@ -27,8 +26,7 @@ final class BenchClusterCommand implements Callable<Integer> {
       split = ",",
       defaultValue = "gossip",
       description = {
-        "Cluster managers, measured in turn (default: ${DEFAULT-VALUE}). A build with the Maven",
-        "profile bench has hazelcast and infinispan too."
+        "Comma-separated cluster managers to measure (default: ${DEFAULT-VALUE}). A build with the bench Maven profile also supports hazelcast and infinispan."
       })
   private List<String> managers;
 
@@ -36,11 +34,11 @@ final class BenchClusterCommand implements Callable<Integer> {
       names = "--repeat",
       paramLabel = "N",
       defaultValue = "3",
-      description = "Clusters of each, 1 to 100 (default: ${DEFAULT-VALUE}).")
+      description = "Number of runs per cluster manager, 1 to 100 (default: ${DEFAULT-VALUE}).")
   private int repeat;
 
   @SuppressWarnings("UnusedVariable") // picocli sets it, and nothing follows from it
-  @Option(names = "--json", description = "The figures are always JSON; accepted for uniformity.")
+  @Option(names = "--json", description = "Has no effect; the output is always JSON.")
   private boolean json;
 
   @Override

@@ -11,7 +11,8 @@ import picocli.CommandLine.Spec;
 /** {@code gossip bench}: real sockets on this machine, figures as JSON. */
 @Command(
     name = "bench",
-    description = "Measure on this machine: figures as JSON on stdout, progress on stderr.",
+    description =
+        "Run benchmarks on this machine. Results are written to standard output, usually as JSON, and progress to standard error.",
     mixinStandardHelpOptions = true,
     subcommands = {
       BenchAgentCommand.class,
@@ -39,6 +40,6 @@ public final class BenchCommand implements Callable<Integer> {
             .map(Map.Entry::getKey)
             .toList();
     throw new ParameterException(
-        command.commandLine(), "a scenario is missing, one of " + scenarios);
+        command.commandLine(), "missing benchmark; expected one of " + scenarios);
   }
 }

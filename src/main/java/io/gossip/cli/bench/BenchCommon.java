@@ -26,10 +26,10 @@ final class BenchCommon {
       names = "--peers",
       paramLabel = "N",
       defaultValue = "50",
-      description = "Peers of the group, 3 to " + MAX_PEERS + " (default: ${DEFAULT-VALUE}).")
+      description = "Number of peers, 3 to " + MAX_PEERS + " (default: ${DEFAULT-VALUE}).")
   private int peers;
 
-  @Option(names = "--json", description = "The figures are always JSON; accepted for uniformity.")
+  @Option(names = "--json", description = "Has no effect; the output is always JSON.")
   private boolean json;
 
   BenchSetup setup() {

@@ -12,7 +12,7 @@ import picocli.CommandLine.Option;
 /** {@code gossip bench crash}. */
 @Command(
     name = "crash",
-    description = "How soon the end of a process is known to all others.",
+    description = "Measure how long all members take to detect a crashed process.",
     mixinStandardHelpOptions = true)
 final class BenchCrashCommand implements Callable<Integer> {
   @Mixin private BenchCommon common;
@@ -20,14 +20,16 @@ final class BenchCrashCommand implements Callable<Integer> {
 
   @Option(
       names = "--silent",
-      description = "Stop the victim for good instead of killing it: nothing is refused.")
+      description =
+          "Suspend the process instead of killing it, so that connections to it are not refused.")
   private boolean silent;
 
   @Option(
       names = "--serf",
       paramLabel = "N",
       defaultValue = "0",
-      description = "So many of the peers are real Serf agents; needs serf and --dialect serf.")
+      description =
+          "Number of members to run as Serf agents. Requires the serf executable and --dialect serf.")
   private int serf;
 
   @Override
@@ -35,7 +37,7 @@ final class BenchCrashCommand implements Callable<Integer> {
     BenchSetup setup = common.setup(serf);
     Numbers.inRange("--serf", serf, 0, setup.peers() - 2);
     if (serf > 0 && !common.serfDialect()) {
-      throw new WrongUsage("--serf needs our peers in --dialect serf");
+      throw new WrongUsage("--serf requires --peer gossip and --dialect serf");
     }
     return common.figures(new CrashBench(setup, steps.settle(), silent).run(steps.repeat(10)));
   }

@@ -12,7 +12,7 @@ import picocli.CommandLine.Option;
 /** {@code gossip bench event}. */
 @Command(
     name = "event",
-    description = "How soon a broadcast of 64 bytes reaches all others, and what it costs.",
+    description = "Measure the propagation time and traffic of a 64-byte broadcast.",
     mixinStandardHelpOptions = true)
 final class BenchEventCommand implements Callable<Integer> {
   @Mixin private BenchCommon common;
@@ -23,7 +23,7 @@ final class BenchEventCommand implements Callable<Integer> {
       paramLabel = "TIME",
       defaultValue = "4s",
       converter = DurationText.class,
-      description = "From one broadcast to the next (default: ${DEFAULT-VALUE}).")
+      description = "Interval between broadcasts (default: ${DEFAULT-VALUE}).")
   private Duration every;
 
   @Option(
@@ -32,7 +32,7 @@ final class BenchEventCommand implements Callable<Integer> {
       defaultValue = "60s",
       converter = DurationText.class,
       description = {
-        "How long to measure first what idle peers send, which is subtracted",
+        "Time spent measuring idle traffic, which is subtracted from the result",
         "(default: ${DEFAULT-VALUE})."
       })
   private Duration idle;

@@ -20,7 +20,7 @@ import picocli.CommandLine.Spec;
 /** {@code gossip bench history}. */
 @Command(
     name = "history",
-    description = "A flood of membership changes into a store, and the lag of its event loop.",
+    description = "Measure a store and its event loop lag under a high rate of membership changes.",
     mixinStandardHelpOptions = true)
 final class BenchHistoryCommand implements Callable<Integer> {
   @Spec private CommandSpec command;
@@ -29,30 +29,31 @@ final class BenchHistoryCommand implements Callable<Integer> {
       names = "--rate",
       paramLabel = "N",
       defaultValue = "10000",
-      description = "Changes a second, 1 to 100,000 (default: ${DEFAULT-VALUE}).")
+      description = "Changes per second, 1 to 100000 (default: ${DEFAULT-VALUE}).")
   private int rate;
 
   @Option(
       names = "--seconds",
       paramLabel = "N",
       defaultValue = "10",
-      description = "How long, 1 to 600 (default: ${DEFAULT-VALUE}).")
+      description = "Duration in seconds, 1 to 600 (default: ${DEFAULT-VALUE}).")
   private int seconds;
 
   @Option(
       names = "--kind",
+      paramLabel = "KIND",
       defaultValue = "sqlite",
-      description = "sqlite, file or memory (default: ${DEFAULT-VALUE}).")
+      description = "Type of store: sqlite, file or memory (default: ${DEFAULT-VALUE}).")
   private String kind;
 
   @Option(
       names = "--keep",
       paramLabel = "N",
       defaultValue = "" + StorageOptions.DEFAULT_HISTORY_MAX_EVENTS,
-      description = "Changes that the store keeps (default: ${DEFAULT-VALUE}).")
+      description = "Number of changes that the store retains (default: ${DEFAULT-VALUE}).")
   private int keep;
 
-  @Option(names = "--json", description = "The figures are always JSON; accepted for uniformity.")
+  @Option(names = "--json", description = "Has no effect; the output is always JSON.")
   private boolean json;
 
   @Override

@@ -25,8 +25,7 @@ import picocli.CommandLine.Spec;
 @Command(
     name = "idle",
     description = {
-      "What settled peers cost that have nothing to say: --peers many in this process, or with",
-      "--agents whole ones, each in a process of its own with dashboard and database."
+      "Measure the resource use of an idle cluster. By default, all peers run in this process. With --agents, each runs as a separate agent with a dashboard and a database."
     },
     mixinStandardHelpOptions = true)
 public final class BenchIdleCommand implements Callable<Integer> {
@@ -52,28 +51,30 @@ public final class BenchIdleCommand implements Callable<Integer> {
   @Option(
       names = "--agents",
       paramLabel = "N",
-      description = "Whole agents instead, 1 to " + MAX_AGENTS + ".")
+      description =
+          "Number of agent processes to run instead of in-process peers, 1 to " + MAX_AGENTS + ".")
   private Integer agents;
 
   @Option(
       names = "--repeat",
       paramLabel = "N",
       defaultValue = "1",
-      description = "Groups measured, 1 to 100; not with --agents (default: ${DEFAULT-VALUE}).")
+      description =
+          "Number of runs, 1 to 100. Cannot be combined with --agents (default: ${DEFAULT-VALUE}).")
   private int repeat;
 
   @Option(
       names = "--duration",
       paramLabel = "TIME",
       converter = DurationText.class,
-      description = "How long to measure (default: 180s, with --agents 60s).")
+      description = "Duration of the measurement (default: 180s, or 60s with --agents).")
   private Duration duration;
 
   @Option(
       names = "--settle",
       paramLabel = "TIME",
       converter = DurationText.class,
-      description = "Rest before that (default: 20s, with --agents 60s).")
+      description = "Time to wait before measuring (default: 20s, or 60s with --agents).")
   private Duration settle;
 
   @Option(
@@ -82,9 +83,9 @@ public final class BenchIdleCommand implements Callable<Integer> {
       split = " ",
       defaultValue = COMPILERS,
       description = {
-        "Flags of the agents' JVMs (default: ${DEFAULT-VALUE}), after",
-        MEMORY_AND_COUNTERS + " of deploy/;",
-        "empty for Java's own defaults."
+        "JVM options of the agents (default: ${DEFAULT-VALUE}). They are added to",
+        MEMORY_AND_COUNTERS + ".",
+        "Pass an empty value to use the JVM's defaults."
       })
   private List<String> flags;
 
@@ -96,7 +97,7 @@ public final class BenchIdleCommand implements Callable<Integer> {
     for (String option : agents == null ? List.of("--jvm") : OF_PEERS) {
       if (command.commandLine().getParseResult().hasMatchedOption(option)) {
         throw new WrongUsage(
-            option + (agents == null ? " needs --agents" : " does not go with --agents"));
+            option + (agents == null ? " requires --agents" : " cannot be combined with --agents"));
       }
     }
     return common.figures(agents == null ? peersAlone() : wholeAgents());

@@ -12,22 +12,22 @@ import picocli.CommandLine.Option;
 /** {@code gossip bench join}. */
 @Command(
     name = "join",
-    description = "How long a new group takes until every peer lists all as alive.",
+    description = "Measure how long a new cluster takes to converge.",
     mixinStandardHelpOptions = true)
 final class BenchJoinCommand implements Callable<Integer> {
   @Mixin private BenchCommon common;
 
-  @Option(names = "--concurrent", description = "All join at once, not one after the other.")
+  @Option(names = "--concurrent", description = "Join all peers at once instead of sequentially.")
   private boolean concurrent;
 
-  @Option(names = "--cold", description = "Without the group of 10 that warms the JVM up.")
+  @Option(names = "--cold", description = "Skip the 10-peer run that warms up the JVM.")
   private boolean cold;
 
   @Option(
       names = "--repeat",
       paramLabel = "N",
       defaultValue = "10",
-      description = "Groups formed, 1 to 1000 (default: ${DEFAULT-VALUE}).")
+      description = "Number of runs, 1 to 1000 (default: ${DEFAULT-VALUE}).")
   private int repeat;
 
   @Option(
@@ -35,7 +35,7 @@ final class BenchJoinCommand implements Callable<Integer> {
       paramLabel = "TIME",
       defaultValue = "15s",
       converter = DurationText.class,
-      description = "After which a group counts as missed (default: ${DEFAULT-VALUE}).")
+      description = "Timeout after which a run is counted as missed (default: ${DEFAULT-VALUE}).")
   private Duration patience;
 
   @Override

@@ -24,30 +24,30 @@ final class BenchKind {
       paramLabel = "LIBRARY",
       defaultValue = OURS,
       description = {
-        "Whose peers: gossip (default), or another library that was built in (scalecube, with the",
-        "Maven profile bench)."
+        "Library to measure: gossip, or scalecube in a build with the bench Maven profile (default: ${DEFAULT-VALUE})."
       })
   private String library;
 
   @Option(
       names = "--dialect",
       paramLabel = "DIALECT",
-      description = "memberlist (default) or serf; only of our peers.")
+      description =
+          "Protocol dialect of vertx-gossip peers: memberlist or serf (default: memberlist).")
   private String dialect;
 
   @Option(
       names = "--set",
       paramLabel = "gossip.FIELD=VALUE",
       description = {
-        "Sets a field of the gossip options of all our peers, such as gossip.compression=false;",
-        "repeatable."
+        "Set an option on all vertx-gossip peers, such as gossip.compression=false. Can be repeated."
       })
   private List<String> set = List.of();
 
   @Option(
       names = "--config",
       paramLabel = "FILE",
-      description = "JSON file of an agent, for all our peers; --dialect and --set win over it.")
+      description =
+          "Agent configuration file for all vertx-gossip peers. --dialect and --set override it.")
   private Path config;
 
   PeerKind kind() {
@@ -55,7 +55,8 @@ final class BenchKind {
       return new GossipPeers(options());
     }
     if (dialect != null || config != null || !set.isEmpty()) {
-      throw new WrongUsage("--dialect, --set and --config are for our own peers, not " + library);
+      throw new WrongUsage(
+          "--dialect, --set and --config apply only to --peer gossip, not " + library);
     }
     try {
       return PeerKinds.named(library);

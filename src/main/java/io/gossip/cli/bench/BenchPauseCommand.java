@@ -11,7 +11,7 @@ import picocli.CommandLine.Option;
 /** {@code gossip bench pause}. */
 @Command(
     name = "pause",
-    description = "What a process that stands still for a while (SIGSTOP) does to its group.",
+    description = "Measure how a cluster reacts to a process paused with SIGSTOP.",
     mixinStandardHelpOptions = true)
 final class BenchPauseCommand implements Callable<Integer> {
   @Mixin private BenchCommon common;
@@ -22,7 +22,7 @@ final class BenchPauseCommand implements Callable<Integer> {
       paramLabel = "TIME",
       defaultValue = "3s",
       converter = DurationText.class,
-      description = "How long it stands still (default: ${DEFAULT-VALUE}).")
+      description = "Duration of the pause (default: ${DEFAULT-VALUE}).")
   private Duration pause;
 
   @Override

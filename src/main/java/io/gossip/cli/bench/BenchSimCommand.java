@@ -17,9 +17,7 @@ import picocli.CommandLine.Spec;
 @Command(
     name = "sim",
     description = {
-      "How fast the simulator is on one core of this machine, and what a simulated peer takes on",
-      "the heap: --peers many for --duration of virtual time. With --formed they have been a group",
-      "for long; then --late more join and --kill of them crash, and all have to agree."
+      "Measure the simulator's single-core speed and heap use per peer. Use --late and --kill to also measure convergence after joins and crashes."
     },
     mixinStandardHelpOptions = true)
 final class BenchSimCommand implements Callable<Integer> {
@@ -31,7 +29,7 @@ final class BenchSimCommand implements Callable<Integer> {
       names = "--peers",
       paramLabel = "N",
       defaultValue = "1000",
-      description = "Peers of the group, 3 to " + MAX_PEERS + " (default: ${DEFAULT-VALUE}).")
+      description = "Number of peers, 3 to " + MAX_PEERS + " (default: ${DEFAULT-VALUE}).")
   private int peers;
 
   @Option(
@@ -39,36 +37,38 @@ final class BenchSimCommand implements Callable<Integer> {
       paramLabel = "TIME",
       converter = DurationText.class,
       defaultValue = "5m",
-      description = "Virtual time in all (default: ${DEFAULT-VALUE}).")
+      description = "Total virtual time (default: ${DEFAULT-VALUE}).")
   private Duration duration;
 
   @Option(
       names = "--formed",
-      description = "Begin with full views, instead of all joining at once.")
+      description = "Start with a converged cluster instead of joining all peers at once.")
   private boolean formed;
 
   @Option(
       names = "--late",
       paramLabel = "N",
       defaultValue = "0",
-      description = "Peers that join the group, one every 100 ms (default: ${DEFAULT-VALUE}).")
+      description =
+          "Number of additional peers that join, one every 100 ms (default: ${DEFAULT-VALUE}).")
   private int late;
 
   @Option(
       names = "--kill",
       paramLabel = "N",
       defaultValue = "0",
-      description = "Peers that crash after 10 s, all at once (default: ${DEFAULT-VALUE}).")
+      description =
+          "Number of peers that crash simultaneously after 10 s (default: ${DEFAULT-VALUE}).")
   private int kill;
 
   @Option(
       names = "--seed",
       paramLabel = "N",
       defaultValue = "1",
-      description = "Decides everything that is random (default: ${DEFAULT-VALUE}).")
+      description = "Random seed (default: ${DEFAULT-VALUE}).")
   private long seed;
 
-  @Option(names = "--json", description = "The figures are always JSON; accepted for uniformity.")
+  @Option(names = "--json", description = "Has no effect; the output is always JSON.")
   private boolean json;
 
   @Override
@@ -100,7 +100,7 @@ final class BenchSimCommand implements Callable<Integer> {
     if (duration.toMillis() <= millis) {
       throw new WrongUsage(
           option
-              + " needs a --duration of more than "
+              + " requires a --duration of more than "
               + DurationText.of(millis)
               + ", was "
               + DurationText.of(duration.toMillis()));

@@ -10,7 +10,7 @@ final class BenchSteps {
   @Option(
       names = "--repeat",
       paramLabel = "N",
-      description = "How often, 1 to 1000 (default: 10; update and event: 20).")
+      description = "Number of repetitions, 1 to 1000 (default: 10, or 20 for update and event).")
   private Integer repeat;
 
   @Option(
@@ -18,7 +18,8 @@ final class BenchSteps {
       paramLabel = "TIME",
       defaultValue = "20s",
       converter = DurationText.class,
-      description = "Rest of the settled group before it begins (default: ${DEFAULT-VALUE}).")
+      description =
+          "Time to wait between convergence and the first measurement (default: ${DEFAULT-VALUE}).")
   private Duration settle;
 
   int repeat(int usual) {

@@ -8,7 +8,7 @@ import picocli.CommandLine.Mixin;
 /** {@code gossip bench storm}. */
 @Command(
     name = "storm",
-    description = "What it takes when a third of the peers is killed and restarted at once.",
+    description = "Measure recovery after a third of the peers are killed and restarted at once.",
     mixinStandardHelpOptions = true)
 final class BenchStormCommand implements Callable<Integer> {
   @Mixin private BenchCommon common;

@@ -18,12 +18,15 @@ import picocli.CommandLine.Spec;
 /** {@code gossip bench table}: what scenarios have written, for people. */
 @Command(
     name = "table",
-    description = "Print the figures of JSON files that scenarios have written.",
+    description = "Print saved benchmark results as a table.",
     mixinStandardHelpOptions = true)
 final class BenchTableCommand implements Callable<Integer> {
   @Spec private CommandSpec command;
 
-  @Parameters(paramLabel = "FILE", arity = "1..*", description = "Each the output of a scenario.")
+  @Parameters(
+      paramLabel = "FILE",
+      arity = "1..*",
+      description = "JSON files produced by other bench commands.")
   private List<Path> files;
 
   @Override
@@ -42,7 +45,7 @@ final class BenchTableCommand implements Callable<Integer> {
     Map<String, Number> numbers = new LinkedHashMap<>();
     collect("", document, series, numbers);
     if (!document.containsKey("scenario") && series.isEmpty()) {
-      throw new WrongUsage("FILE: " + file + " is no output of a scenario");
+      throw new WrongUsage("FILE: " + file + " does not contain benchmark results");
     }
     series.forEach(
         (name, figures) ->

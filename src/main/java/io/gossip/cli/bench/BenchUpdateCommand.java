@@ -11,7 +11,7 @@ import picocli.CommandLine.Option;
 /** {@code gossip bench update}. */
 @Command(
     name = "update",
-    description = "How soon a change of one peer's metadata is known to all others.",
+    description = "Measure how long a metadata change takes to reach all members.",
     mixinStandardHelpOptions = true)
 final class BenchUpdateCommand implements Callable<Integer> {
   @Mixin private BenchCommon common;
@@ -22,7 +22,7 @@ final class BenchUpdateCommand implements Callable<Integer> {
       paramLabel = "TIME",
       defaultValue = "4s",
       converter = DurationText.class,
-      description = "From one change to the next (default: ${DEFAULT-VALUE}).")
+      description = "Interval between changes (default: ${DEFAULT-VALUE}).")
   private Duration every;
 
   @Override

@@ -43,43 +43,44 @@ public final class AgentApi {
       paramLabel = "HOST:PORT",
       defaultValue = "${env:GOSSIP_WEB:-127.0.0.1:8080}",
       description =
-          "HTTP API of the running agent, also as https://HOST:PORT or with the path that a proxy"
-              + " gives it (default: ${DEFAULT-VALUE}).")
+          "Address or URL of the agent's HTTP API. Use a URL for HTTPS or for a path behind a reverse proxy (default: ${DEFAULT-VALUE}).")
   private String web;
 
   @Option(
       names = "--web-ca",
       paramLabel = "FILE",
       defaultValue = "${env:GOSSIP_WEB_CA}",
-      description = "Authority of the agent's certificate, as PEM, in place of the usual ones.")
+      description =
+          "CA certificate in PEM format for verifying the agent, instead of the JVM trust store.")
   private String authority;
 
   @Option(
       names = "--web-cert",
       paramLabel = "FILE",
       defaultValue = "${env:GOSSIP_WEB_CERT}",
-      description = "Our own certificate, as PEM, if the agent asks for one.")
+      description = "Client certificate in PEM format, if the agent requires one.")
   private String certificate;
 
   @Option(
       names = "--web-key",
       paramLabel = "FILE",
       defaultValue = "${env:GOSSIP_WEB_KEY}",
-      description = "Private key of --web-cert, as PEM; by default it stands in the same file.")
+      description = "Private key in PEM format, if it is not in the --web-cert file.")
   private String key;
 
   @Option(
       names = "--user",
       paramLabel = "NAME",
       defaultValue = "${env:GOSSIP_USER}",
-      description = "Who acts, if the agent wants a login; the password is in GOSSIP_PASSWORD.")
+      description = "User name for authentication. The password is read from GOSSIP_PASSWORD.")
   private String user;
 
   @Option(
       names = "--token-file",
       paramLabel = "FILE",
       defaultValue = "${env:GOSSIP_TOKEN_FILE}",
-      description = "File with a token of gossip token, in place of --user.")
+      description =
+          "File that contains an API token from gossip token. Cannot be combined with --user.")
   private @Nullable String tokenFile;
 
   private volatile @Nullable WebTls tls;
@@ -143,7 +144,7 @@ public final class AgentApi {
   /** What says who we are, if the user wants to. */
   private Optional<String> credentials() {
     if (user != null && tokenFile != null) {
-      throw new WrongUsage("--user and --token-file do not go together");
+      throw new WrongUsage("--user and --token-file are mutually exclusive");
     }
     if (tokenFile != null) {
       return Optional.of("Bearer " + token(tokenFile));
@@ -153,7 +154,7 @@ public final class AgentApi {
     }
     String password = System.getenv(PASSWORD);
     if (password == null) {
-      throw new WrongUsage("--user " + user + " needs the password in " + PASSWORD);
+      throw new WrongUsage("--user " + user + " requires a password in " + PASSWORD);
     }
     byte[] both = (user + ":" + password).getBytes(StandardCharsets.UTF_8);
     return Optional.of("Basic " + Base64.getEncoder().encodeToString(both));
@@ -207,36 +208,37 @@ public final class AgentApi {
     if (cause instanceof EventFeed.Refused refused) {
       try {
         read(refused.answer());
-        return new CommandFailed(at + " is no agent: it sends no stream of events", cause);
+        return new CommandFailed(
+            at + " is not a gossip agent: the response is not an event stream", cause);
       } catch (CommandFailed said) {
         return said;
       }
     }
     if (cause instanceof AgentHttp.ResponseTimeout) {
       return new CommandFailed(
-          "the agent at " + at + " has not answered in time; it may still do what was asked",
+          "the agent at " + at + " did not respond in time; the operation may still complete",
           cause);
     }
     if (cause instanceof UnknownHostException) {
-      return new CommandFailed("cannot look up " + at.at().host() + " of --web", cause);
+      return new CommandFailed("cannot resolve the --web host " + at.at().host(), cause);
     }
     // Whoever misses a certificate of ours may as well hang up.
     boolean hungUp =
         cause.getClass() == SocketException.class || cause instanceof ProtocolException;
     if (cause instanceof SSLException || at.tls() && hungUp) {
       return new CommandFailed(
-          "no TLS with "
+          "cannot establish a TLS connection to "
               + at
               + ": "
               + Printable.of(WebTls.reason(cause))
-              + " (--web-ca names the authority of its certificate, --web-cert our own)",
+              + " (set the CA certificate with --web-ca and a client certificate with --web-cert)",
           cause);
     }
     String hint =
         hungUp
-            ? "does it speak TLS? --web https://" + at.at()
-            : "is it running with --web " + at.at() + "?";
-    return new CommandFailed("no agent answers at " + at + " (" + hint + ")", cause);
+            ? "if it uses TLS, pass --web https://" + at.at()
+            : "check that it is running with --web " + at.at();
+    return new CommandFailed("cannot connect to the agent at " + at + " (" + hint + ")", cause);
   }
 
   private JsonObject answer(String path, String body, Duration patience) throws CommandFailed {
@@ -277,14 +279,15 @@ public final class AgentApi {
       body = answer.body().isBlank() ? new JsonObject() : new JsonObject(answer.body());
     } catch (DecodeException e) {
       throw new CommandFailed(
-          WebAddress.parse("--web", web) + " is no agent: its answer is not JSON", e);
+          WebAddress.parse("--web", web) + " is not a gossip agent: the response is not JSON", e);
     }
     if (answer.status() / 100 == 2) {
       return body;
     }
     String title = body.getString("title", "HTTP " + answer.status());
     boolean login = answer.status() == UNAUTHORIZED && !body.containsKey(TOKEN_FILE);
-    String hint = login ? " (--user NAME and " + PASSWORD + ", or --token-file)" : "";
+    String hint =
+        login ? " (authenticate with --user NAME and " + PASSWORD + ", or with --token-file)" : "";
     throw new CommandFailed(Printable.of(body.getString("detail", title)) + hint);
   }
 

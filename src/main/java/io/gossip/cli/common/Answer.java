@@ -11,7 +11,7 @@ public final class Answer {
   @Spec(Spec.Target.MIXEE)
   private CommandSpec command;
 
-  @Option(names = "--json", description = "Print one JSON document and nothing else.")
+  @Option(names = "--json", description = "Print the result as JSON.")
   private boolean json;
 
   public void print(JsonObject document, String words) {

@@ -15,7 +15,9 @@ public final class DurationText implements ITypeConverter<Duration> {
     Matcher form = FORM.matcher(text);
     if (!form.matches()) {
       throw new TypeConversionException(
-          "must be a whole number with ms, s, m or h, such as 500ms or 2s, was \"" + text + "\"");
+          "must be a whole number followed by ms, s, m or h, such as 500ms or 2s, was \""
+              + text
+              + "\"");
     }
     long amount = Long.parseLong(form.group(1));
     return switch (form.group(2)) {

@@ -29,7 +29,7 @@ public final class EventFeed implements AutoCloseable {
     private final transient AgentHttp.Response answer;
 
     Refused(AgentHttp.Response answer) {
-      super("no stream of events but status " + answer.status());
+      super("expected an event stream, but received HTTP " + answer.status());
       this.answer = answer;
     }
 
@@ -104,7 +104,7 @@ public final class EventFeed implements AutoCloseable {
         place = value(line);
       }
     }
-    throw new IOException("the agent has closed the stream");
+    throw new IOException("the agent closed the stream");
   }
 
   /** The id of the last event; empty before the first. */

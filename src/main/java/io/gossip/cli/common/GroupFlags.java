@@ -15,7 +15,7 @@ public final class GroupFlags {
       names = "--encrypt",
       paramLabel = "BASE64",
       defaultValue = "${env:GOSSIP_ENCRYPT}",
-      description = "The key of the group (default: GOSSIP_ENCRYPT of the environment).")
+      description = "Cluster key. Can also be set with GOSSIP_ENCRYPT.")
   private String encrypt;
 
   @Option(
@@ -23,19 +23,21 @@ public final class GroupFlags {
       paramLabel = "FILE",
       defaultValue = "${env:GOSSIP_KEYRING}",
       description =
-          "JSON array of keys, the primary first; any of them opens the answer (default:"
-              + " GOSSIP_KEYRING of the environment).")
+          "Keyring file: a JSON array of keys, with the primary key first. Any of them can decrypt the response. Can also be set with GOSSIP_KEYRING.")
   private Path keyring;
 
   @Option(
       names = "--label",
+      paramLabel = "LABEL",
       defaultValue = "${env:GOSSIP_LABEL}",
-      description = "The label of the group (default: GOSSIP_LABEL of the environment).")
+      description = "Cluster label. Can also be set with GOSSIP_LABEL.")
   private String label;
 
   @Option(
       names = "--dialect",
-      description = "serf or memberlist: fail unless all members speak it (default: either).")
+      paramLabel = "DIALECT",
+      description =
+          "Fail unless all members use this dialect: serf or memberlist (default: accept both).")
   private String dialect;
 
   /** The exchange as this group expects it. */
@@ -68,7 +70,7 @@ public final class GroupFlags {
     for (var member : list.members()) {
       if (dialect != null && member.dialect() != Dialect.ofText(dialect)) {
         throw new CommandFailed(
-            member.name() + " speaks the " + member.dialect().text() + " dialect, not " + dialect);
+            member.name() + " uses the " + member.dialect().text() + " dialect, not " + dialect);
       }
     }
   }
@@ -88,7 +90,7 @@ public final class GroupFlags {
   private static List<String> read(Path file) {
     JsonArray keys = JsonFile.array("--keyring", file);
     if (keys.isEmpty() || !keys.stream().allMatch(String.class::isInstance)) {
-      throw new WrongUsage("--keyring " + file + " must be a JSON array of keys in base64");
+      throw new WrongUsage("--keyring " + file + " must be a JSON array of Base64-encoded keys");
     }
     return keys.stream().map(String.class::cast).toList();
   }

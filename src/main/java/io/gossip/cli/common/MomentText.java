@@ -28,7 +28,7 @@ public final class MomentText implements ITypeConverter<Long> {
       return System.currentTimeMillis() - new DurationText().convert(text).toMillis();
     } catch (TypeConversionException e) {
       throw new TypeConversionException(
-          "must be a moment such as 2026-01-31T12:00:00Z or 1767225600000, or a time ago such as"
+          "must be a timestamp such as 2026-01-31T12:00:00Z or 1767225600000, or an age such as"
               + " 10m, was \""
               + text
               + "\"");

@@ -8,7 +8,7 @@ import java.util.regex.Pattern;
 /** Numbers as people write and read them. */
 public final class Numbers {
   static final String COUNT_RULE =
-      "must be a number of peers or a share above 0% and below 100%, such as 10 or 5%";
+      "must be a number of peers or a percentage above 0% and below 100%, such as 10 or 5%";
 
   private static final Pattern PERCENT = Pattern.compile("(\\d{1,2}(?:\\.\\d{1,6})?)%");
   private static final Pattern PLAIN = Pattern.compile("-?\\d{1,15}(\\.\\d{1,9})?");
@@ -59,7 +59,7 @@ public final class Numbers {
    */
   public static int inRange(String option, int value, int min, int max) {
     if (value < min || value > max) {
-      throw new WrongUsage(option + " must lie between " + min + " and " + max + ", was " + value);
+      throw new WrongUsage(option + " must be between " + min + " and " + max + ", was " + value);
     }
     return value;
   }

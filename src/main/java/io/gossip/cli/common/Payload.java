@@ -41,11 +41,11 @@ public final class Payload {
     try {
       byte[] bytes = System.in.readNBytes(MAX_BYTES + 1);
       if (bytes.length > MAX_BYTES) {
-        throw new CommandFailed("stdin has more than " + MAX_BYTES + " bytes");
+        throw new CommandFailed("standard input exceeds the limit of " + MAX_BYTES + " bytes");
       }
       return bytes;
     } catch (IOException e) {
-      throw new CommandFailed("cannot read stdin: " + e.getMessage(), e);
+      throw new CommandFailed("cannot read standard input: " + e.getMessage(), e);
     }
   }
 }

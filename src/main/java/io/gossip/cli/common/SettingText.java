@@ -63,7 +63,8 @@ public final class SettingText {
         throw new IllegalArgumentException("must be KEY=VALUE,KEY=VALUE, was \"" + text + "\"");
       }
       if (tags.put(key, plain(tag.substring(equals + 1))) != null) {
-        throw new IllegalArgumentException("names " + key + " twice, was \"" + text + "\"");
+        throw new IllegalArgumentException(
+            "contains the duplicate key " + key + ", was \"" + text + "\"");
       }
     }
     return new JsonObject(tags);

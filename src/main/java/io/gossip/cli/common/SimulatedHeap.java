@@ -30,7 +30,7 @@ public final class SimulatedHeap {
     if (needed > megabytes) {
       throw new WrongUsage(
           String.format(
-              "%s takes about %d MB of heap, there are %d: java -Xmx%dm -jar ...",
+              "%s requires about %d MB of heap, but the limit is %d MB; run java with -Xmx%dm",
               what, needed, megabytes, 2 * needed));
     }
   }

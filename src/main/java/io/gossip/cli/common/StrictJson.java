@@ -32,12 +32,12 @@ public final class StrictJson {
   }
 
   public String text(String key, String ifAbsent) {
-    return has(key) ? value(key, String.class, "a text") : ifAbsent;
+    return has(key) ? value(key, String.class, "a string") : ifAbsent;
   }
 
   public String text(String key) {
     require(key);
-    return value(key, String.class, "a text");
+    return value(key, String.class, "a string");
   }
 
   public double number(String key, double min, double max, double ifAbsent) {
@@ -46,7 +46,7 @@ public final class StrictJson {
     }
     double number = value(key, Number.class, "a number").doubleValue();
     if (!(number >= min && number <= max)) {
-      throw wrong(key, "must lie between " + plain(min) + " and " + plain(max));
+      throw wrong(key, "must be between " + plain(min) + " and " + plain(max));
     }
     return number;
   }
@@ -85,7 +85,7 @@ public final class StrictJson {
     try {
       long millis = DURATION.convert(text).toMillis();
       if (millis < min || millis > 86_400_000) {
-        throw wrong(key, "must lie between " + DurationText.of(min) + " and 24h");
+        throw wrong(key, "must be between " + DurationText.of(min) + " and 24h");
       }
       return millis;
     } catch (TypeConversionException e) {
@@ -138,7 +138,11 @@ public final class StrictJson {
     for (String key : object.fieldNames()) {
       if (!known.contains(key)) {
         throw new WrongUsage(
-            source + key + " is unknown, known are " + known + DidYouMean.hint(key, known));
+            source
+                + key
+                + " is not a known field; expected one of "
+                + known
+                + DidYouMean.hint(key, known));
       }
     }
   }

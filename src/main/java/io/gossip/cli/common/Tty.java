@@ -66,7 +66,8 @@ public final class Tty {
     try (OutputStream out = new FileOutputStream(DEVICE);
         InputStream in = new FileInputStream(DEVICE)) {
       if (!run(terminal, "stty -echo")) {
-        throw new CommandFailed("the terminal cannot hide what is typed; give it on stdin");
+        throw new CommandFailed(
+            "cannot disable terminal echo; pipe the value to standard input instead");
       }
       out.write(prompt.getBytes(StandardCharsets.UTF_8));
       String line = line(in);
@@ -90,14 +91,14 @@ public final class Tty {
   }
 
   private static CommandFailed nothing() {
-    return new CommandFailed("nothing was typed");
+    return new CommandFailed("no input was entered");
   }
 
   private static void show(Redirect terminal) {
     try {
       run(terminal, "stty echo");
     } catch (IOException e) {
-      System.err.println("the terminal may not show what is typed; stty echo mends it: " + e);
+      System.err.println("cannot restore terminal echo (run stty echo): " + e);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }

@@ -19,9 +19,8 @@ import picocli.CommandLine.Spec;
 @Command(
     name = "experiment",
     description = {
-      "Measure what papers have published: their figure, ours and the ratio, for each row.",
-      "The quick form shows the shape within minutes; --full has the paper's dimensions.",
-      "The same seed gives the same bytes; progress and wall-clock time go to stderr."
+      "Reproduce the experiments of a published paper in the simulator.",
+      "Prints each published result, the measured result and their ratio. By default, runs a smaller version that takes a few minutes. The same seed produces identical output. Progress and elapsed time are written to standard error."
     },
     mixinStandardHelpOptions = true)
 public final class ExperimentCommand implements Callable<Integer> {
@@ -30,26 +29,31 @@ public final class ExperimentCommand implements Callable<Integer> {
 
   @Parameters(
       paramLabel = "NAME",
-      description = "swim, lifeguard, rapid or rumor: what each measures is in the manual.")
+      description = "Experiment to run: swim, lifeguard, rapid or rumor.")
   private String name;
 
-  @Option(names = "--full", description = "As in the paper, where nothing else is said.")
+  @Option(
+      names = "--full",
+      description = "Use the paper's parameters, except those set by other options.")
   private boolean full;
 
   @Option(
       names = "--seed",
       paramLabel = "N",
       defaultValue = "1",
-      description = "Decides everything that is random (default: ${DEFAULT-VALUE}).")
+      description = "Random seed (default: ${DEFAULT-VALUE}).")
   private long seed;
 
-  @Option(names = "--seeds", paramLabel = "N", description = "Repetitions, 1 to 1000000.")
+  @Option(names = "--seeds", paramLabel = "N", description = "Number of repetitions, 1 to 1000000.")
   private Integer seeds;
 
-  @Option(names = "--seconds", paramLabel = "N", description = "Virtual time of a run, 1 to 86400.")
+  @Option(
+      names = "--seconds",
+      paramLabel = "N",
+      description = "Virtual duration of each run in seconds, 1 to 86400.")
   private Integer seconds;
 
-  @Option(names = "--peers", paramLabel = "N", description = "Size of the group, 8 to 20000.")
+  @Option(names = "--peers", paramLabel = "N", description = "Number of peers, 8 to 20000.")
   private Integer peers;
 
   @Override
@@ -87,7 +91,7 @@ public final class ExperimentCommand implements Callable<Integer> {
 
   private void unused(String option, Integer value, String experiment) {
     if (value != null && name.equals(experiment)) {
-      throw new WrongUsage(option + " says nothing to the experiment " + experiment);
+      throw new WrongUsage(option + " does not apply to the experiment " + experiment);
     }
   }
 

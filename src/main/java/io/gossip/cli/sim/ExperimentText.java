@@ -21,7 +21,7 @@ final class ExperimentText {
   }
 
   private static TextRows rows(Table table) {
-    TextRows rows = new TextRows().add("", "paper", "ours", "", "ratio");
+    TextRows rows = new TextRows().add("", "paper", "measured", "", "ratio");
     for (Row row : table.rows()) {
       rows.add(
           row.what(),

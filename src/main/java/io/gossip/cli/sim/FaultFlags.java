@@ -6,40 +6,39 @@ import picocli.CommandLine.Option;
 
 /** Faults as flags; each may be given several times, and each hits other peers. */
 final class FaultFlags {
-  @Option(
-      names = "--kill",
-      paramLabel = "N",
-      description = "So many peers end without a word and stay away.")
+  @Option(names = "--kill", paramLabel = "N", description = "Crash N peers permanently.")
   private List<String> kill;
 
   @Option(
       names = "--restart",
       paramLabel = "N:FOR[:lost]",
-      description = "End and come back, with or without what their disk held.")
+      description =
+          "Crash N peers and restart them after the duration FOR. With :lost, they lose their stored data.")
   private List<String> restart;
 
-  @Option(names = "--leave", paramLabel = "N", description = "Leave with a word.")
+  @Option(names = "--leave", paramLabel = "N", description = "Make N peers leave gracefully.")
   private List<String> leave;
 
-  @Option(names = "--move", paramLabel = "N", description = "Come up again at new addresses.")
+  @Option(names = "--move", paramLabel = "N", description = "Restart N peers at new addresses.")
   private List<String> move;
 
   @Option(
       names = "--pause",
       paramLabel = "N:FOR[:EVERY]",
-      description = "Stop working for a while, once or again and again.")
+      description = "Pause N peers for the duration FOR, once or at the interval EVERY.")
   private List<String> pause;
 
   @Option(
       names = "--partition",
       paramLabel = "N:FOR",
-      description = "Are cut off from all others, both ways.")
+      description = "Partition N peers from the rest of the cluster for the duration FOR.")
   private List<String> partition;
 
   @Option(
       names = "--bad-line",
       paramLabel = "N:in|out:LOSS[:ON:OFF]",
-      description = "Lose what they receive (in) or send (out), for good or on and off.")
+      description =
+          "Drop the fraction LOSS of the inbound or outbound packets of N peers, permanently or in alternating ON and OFF periods.")
   private List<String> badLine;
 
   @Option(
@@ -59,19 +58,21 @@ final class FaultFlags {
   @Option(
       names = "--skew",
       paramLabel = "N:RATE",
-      description = "Have clocks that run at 0.1 to 10 times true time.")
+      description = "Run the clocks of N peers at RATE times normal speed, 0.1 to 10.")
   private List<String> skew;
 
   @Option(
       names = "--twin",
       paramLabel = "N:FOR",
-      description = "Meet a namesake that joins at another address.")
+      description =
+          "For each of N peers, run a second peer with the same name for the duration FOR.")
   private List<String> twin;
 
   @Option(
       names = "--forge",
       paramLabel = "N:PERSECOND:FOR",
-      description = "So many strangers send forged claims.")
+      description =
+          "Make N non-members each send PERSECOND forged messages per second for the duration FOR.")
   private List<String> forge;
 
   void addTo(JsonArray faults, int peers) {

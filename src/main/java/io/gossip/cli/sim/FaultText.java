@@ -17,7 +17,7 @@ final class FaultText {
     int at = text.indexOf('@');
     String[] values = (at < 0 ? text : text.substring(0, at)).split(":", -1);
     if (values.length > fields.size()) {
-      throw new WrongUsage(source + "has too many parts, they are " + String.join(":", fields));
+      throw new WrongUsage(source + "too many fields; expected " + String.join(":", fields));
     }
     JsonObject json = new JsonObject().put("fault", kind);
     for (int i = 0; i < values.length; i++) {

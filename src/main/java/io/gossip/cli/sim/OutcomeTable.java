@@ -14,13 +14,14 @@ final class OutcomeTable {
 
   static TextRows of(Outcome outcome) {
     TextRows rows = new TextRows();
-    rows.add("group", group(outcome));
+    rows.add("cluster", group(outcome));
     rows.add("formed after", time(outcome.formedMillis()));
-    rows.add("death noticed first", spread(outcome.firstDeath()));
-    rows.add("known to everyone", spread(outcome.knownToAll()));
-    rows.add("never noticed", outcome.missedDeaths() + " pairs of a killed and a running peer");
-    rows.add("wrong deaths", wrong(outcome));
-    rows.add("agreed again after", time(outcome.agreedAgainMillis()));
+    rows.add("first detection", spread(outcome.firstDeath()));
+    rows.add("detection by all peers", spread(outcome.knownToAll()));
+    rows.add(
+        "missed detections", outcome.missedDeaths() + " (pairs of a crashed and a running peer)");
+    rows.add("false positives", wrong(outcome));
+    rows.add("reconverged after", time(outcome.agreedAgainMillis()));
     load(rows, outcome.load());
     return messages(rows, outcome);
   }
@@ -50,18 +51,18 @@ final class OutcomeTable {
         + Numbers.span(figures.p99())
         + ", max "
         + Numbers.span(figures.max())
-        + " (of "
+        + " (n = "
         + figures.count()
         + ")";
   }
 
   private static String wrong(Outcome outcome) {
     return Numbers.whole(outcome.wrongDeaths())
-        + ", among the healthy "
+        + ", among healthy peers "
         + Numbers.whole(outcome.wrongAmongHealthy())
         + "; "
         + Numbers.digits(outcome.wrongPerMemberHour(), 3)
-        + " per member and hour";
+        + " per member-hour";
   }
 
   private static void load(TextRows rows, Outcome.Load load) {
@@ -70,13 +71,13 @@ final class OutcomeTable {
         Numbers.digits(load.payloadBytesPerSecond(), 1)
             + " payload and "
             + Numbers.digits(load.headerBytesPerSecond(), 1)
-            + " headers, sent by each peer");
+            + " headers per peer");
     rows.add(
         "packets per second",
         Numbers.digits(load.packetsPerSecond(), 2)
-            + ", streams "
+            + " datagrams and "
             + Numbers.digits(load.streamsPerSecond(), 3)
-            + ", by each peer");
+            + " streams per peer");
     rows.add("largest packet", Numbers.whole(load.largestPacket()) + " bytes");
   }
 
@@ -88,7 +89,7 @@ final class OutcomeTable {
           Numbers.whole(kind.getValue())
               + ", "
               + Numbers.digits(kind.getValue() / peerSeconds, 3)
-              + " per peer and second");
+              + " per peer per second");
     }
     return rows;
   }

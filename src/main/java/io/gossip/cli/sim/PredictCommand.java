@@ -21,7 +21,8 @@ import picocli.CommandLine.Spec;
 /** {@code gossip predict}: what formulas say of a size, beside a short simulation. */
 @Command(
     name = "predict",
-    description = "How settings behave at a size: closed formulas beside a short simulation.",
+    description =
+        "Predict detection time and traffic for a cluster size. Compares analytical estimates with a short simulation.",
     mixinStandardHelpOptions = true)
 public final class PredictCommand implements Callable<Integer> {
   private static final int SIMULATED = 200;
@@ -34,26 +35,26 @@ public final class PredictCommand implements Callable<Integer> {
       names = "--peers",
       paramLabel = "N",
       defaultValue = "100",
-      description = "Size of the group, 2 to 20000 (default: ${DEFAULT-VALUE}).")
+      description = "Number of peers, 2 to 20000 (default: ${DEFAULT-VALUE}).")
   private int peers;
 
   @Option(
       names = "--loss",
-      paramLabel = "SHARE",
+      paramLabel = "FRACTION",
       defaultValue = "0",
-      description = "Datagrams that vanish, 0 to 0.9 (default: ${DEFAULT-VALUE}).")
+      description = "Fraction of datagrams to drop, 0 to 0.9 (default: ${DEFAULT-VALUE}).")
   private double loss;
 
   @Option(
       names = "--seed",
       paramLabel = "N",
       defaultValue = "1",
-      description = "Decides what is random in the simulation (default: ${DEFAULT-VALUE}).")
+      description = "Random seed (default: ${DEFAULT-VALUE}).")
   private long seed;
 
   @Option(
       names = "--full",
-      description = "Simulate the whole size, not at most " + SIMULATED + " peers.")
+      description = "Simulate the full cluster instead of at most " + SIMULATED + " peers.")
   private boolean full;
 
   @Override
@@ -61,7 +62,7 @@ public final class PredictCommand implements Callable<Integer> {
     Numbers.inRange("--peers", peers, 2, ScenarioJson.MAX_PEERS);
     ScenarioFlags.inRange("--loss", loss, 0, 0.9);
     int size = full ? peers : Math.min(peers, SIMULATED);
-    SimulatedHeap.check("a group of " + size, size);
+    SimulatedHeap.check("a cluster of " + size, size);
     JsonObject idle = scenario("idle", size);
     Prediction asked = prediction(idle, peers);
     Prediction small = prediction(idle, size);
@@ -71,7 +72,7 @@ public final class PredictCommand implements Callable<Integer> {
     Outcome deaths = run(kills, PredictedRuns.killMillis(small));
     PrintWriter err = command.commandLine().getErr();
     if (size < peers) {
-      err.println("simulated with " + size + " peers only; --full takes all " + peers);
+      err.println("simulated only " + size + " peers; use --full to simulate all " + peers);
       err.flush();
     }
     PredictionTable table = new PredictionTable(asked, small, quiet, deaths);

@@ -37,18 +37,18 @@ final class PredictionTable {
     }
     detection(rows);
     row(rows, "retransmit limit", p -> p.retransmitLimit() + " times", "");
-    row(rows, "rounds to 99.99 %", p -> p.roundsToAll() + " of gossip", "");
-    row(rows, "push/pull every", p -> Numbers.seconds(p.pushPullMillis()), "");
+    row(rows, "gossip to reach 99.99 %", p -> p.roundsToAll() + " rounds", "");
+    row(rows, "push/pull interval", p -> Numbers.seconds(p.pushPullMillis()), "");
     load(rows);
     return rows.text();
   }
 
   private void detection(TextRows rows) {
     row(rows, "first suspected after", p -> Numbers.seconds(p.suspectedMillis()), "");
-    row(rows, "suspicion", PredictionTable::suspicion, "");
-    row(rows, "first known dead", p -> death(p, 0), simulated(spread(deaths.firstDeath())));
+    row(rows, "suspicion timeout", PredictionTable::suspicion, "");
+    row(rows, "first detection", p -> death(p, 0), simulated(spread(deaths.firstDeath())));
     String all = simulated(spread(deaths.knownToAll()));
-    row(rows, "known to all", p -> death(p, p.spreadMillis()), all);
+    row(rows, "detection by all peers", p -> death(p, p.spreadMillis()), all);
   }
 
   private void load(TextRows rows) {
@@ -94,7 +94,7 @@ final class PredictionTable {
 
   /** What those show who never became a group says nothing of one. */
   private String simulated(String figure) {
-    return formed() ? figure : "no group formed";
+    return formed() ? figure : "cluster did not form";
   }
 
   private boolean formed() {

@@ -10,13 +10,14 @@ final class ProtocolFlags {
   @Option(
       names = "--profile",
       paramLabel = "NAME",
-      description = "Settings of every peer: lan, wan or local (default: lan).")
+      description = "Timing profile of all peers: lan, wan or local (default: lan).")
   private String profile;
 
   @Option(
       names = "--set",
       paramLabel = "SETTING=N",
-      description = "Changes one of them, such as probeIntervalMillis=500 (repeatable).")
+      description =
+          "Override a protocol setting, such as probeIntervalMillis=500. Can be repeated.")
   private Map<String, Long> settings;
 
   /** Puts what was given over what a scenario says. */

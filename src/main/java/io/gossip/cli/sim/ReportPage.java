@@ -39,9 +39,9 @@ final class ReportPage {
     Path folder = file.toAbsolutePath().getParent();
     String problem = null;
     if (Files.isDirectory(file)) {
-      problem = "it is a folder";
+      problem = "it is a directory";
     } else if (folder != null && !Files.isDirectory(folder)) {
-      problem = "there is no folder " + folder;
+      problem = "no such directory: " + folder;
     } else if (!Files.isWritable(Files.exists(file) ? file : folder)) {
       problem = "permission denied";
     }
@@ -100,7 +100,8 @@ final class ReportPage {
   private static String resource(String name) throws CommandFailed {
     try (InputStream in = ReportPage.class.getResourceAsStream(name)) {
       if (in == null) {
-        throw new CommandFailed("--html: vertx-gossip was not built whole: no " + name);
+        throw new CommandFailed(
+            "--html: the vertx-gossip jar is incomplete; missing resource " + name);
       }
       return new String(in.readAllBytes(), StandardCharsets.UTF_8);
     } catch (IOException e) {

@@ -15,31 +15,34 @@ final class ScenarioFlags {
   @Option(
       names = "--scenario",
       paramLabel = "FILE",
-      description = "Begin with this file (see conf/scenarios); flags change it and add faults.")
+      description =
+          "Scenario file; see conf/scenarios for examples. Other options override its settings and add faults.")
   private Path file;
 
   @Option(
       names = "--peers",
       paramLabel = "N",
-      description = "Size of the group, 2 to " + ScenarioJson.MAX_PEERS + " (default: 100).")
+      description = "Number of peers, 2 to " + ScenarioJson.MAX_PEERS + " (default: 100).")
   private Integer peers;
 
   @Option(
       names = "--minutes",
       paramLabel = "N",
-      description = "Virtual time after the group has formed, 0.1 to 1440 (default: 5).")
+      description =
+          "Virtual minutes to run after the cluster has formed, 0.1 to 1440 (default: 5).")
   private Double minutes;
 
   @Option(
       names = "--loss",
-      paramLabel = "SHARE",
-      description = "Datagrams that vanish, 0 to 1 (default: 0).")
+      paramLabel = "FRACTION",
+      description = "Fraction of datagrams to drop, 0 to 1 (default: 0).")
   private Double loss;
 
   @Option(
       names = "--delay",
       paramLabel = "MILLIS",
-      description = "One way: MIN-MAX, exp:MIN:MEAN or normal:MEAN:DEVIATION (default: 0-2).")
+      description =
+          "One-way network delay in milliseconds: MIN-MAX, exp:MIN:MEAN or normal:MEAN:DEVIATION (default: 0-2).")
   private String delay;
 
   @Mixin private ProtocolFlags protocol;
@@ -96,7 +99,7 @@ final class ScenarioFlags {
 
   static double inRange(String option, double value, double min, double max) {
     if (!(value >= min && value <= max)) {
-      throw new WrongUsage(option + " must lie between " + min + " and " + max + ", was " + value);
+      throw new WrongUsage(option + " must be between " + min + " and " + max + ", was " + value);
     }
     return value;
   }

@@ -61,8 +61,12 @@ public final class ScenarioJson {
       taken += FaultJson.taken(inner, peers);
       faults.add(fault);
       String begin = DurationText.of(fault.atMillis());
-      rule(inner, fault.atMillis() < run, "begins after " + begin + ", when all is over");
-      rule(inner, taken <= peers, "no two faults hit the same peer, " + taken + " are needed");
+      rule(
+          inner, fault.atMillis() < run, "starts at " + begin + ", after the simulation has ended");
+      rule(
+          inner,
+          taken <= peers,
+          "the faults require " + taken + " peers, because each peer can have only one fault");
     }
     return faults;
   }

@@ -28,7 +28,7 @@ final class SimProgress implements LongConsumer {
 
   void begin(int peers) {
     if (bar || lines) {
-      say("forming a group of " + Numbers.whole(peers));
+      say("forming a cluster of " + Numbers.whole(peers));
     }
   }
 

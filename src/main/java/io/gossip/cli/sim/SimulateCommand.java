@@ -19,10 +19,7 @@ import picocli.CommandLine.Spec;
 @Command(
     name = "simulate",
     description = {
-      "Run a group on virtual time and let things go wrong: real peers, no sockets.",
-      "The same seed gives the same figures, to the last byte.",
-      "Faults hit a number of peers or a share (10, 5%%), never the same peer twice, and",
-      "begin 10 s after the group has formed, or with @AT at their end (--kill 10@30s)."
+      "Simulate a cluster and inject faults. The simulator runs the real protocol code in virtual time, without sockets. The same seed produces identical results. In a fault option, N is a count or a percentage, such as 10 or 5%%, and each peer has at most one fault. Faults start 10 s after the cluster has formed; append @TIME to change this, as in --kill 10@30s."
     },
     mixinStandardHelpOptions = true)
 public final class SimulateCommand implements Callable<Integer> {
@@ -34,23 +31,25 @@ public final class SimulateCommand implements Callable<Integer> {
       names = "--seed",
       paramLabel = "N",
       defaultValue = "1",
-      description = "Decides everything that is random (default: ${DEFAULT-VALUE}).")
+      description = "Random seed (default: ${DEFAULT-VALUE}).")
   private long seed;
 
   @Option(
       names = "--html",
       paramLabel = "FILE",
-      description = "Write a report with charts that needs no network.")
+      description = "Write a self-contained HTML report with charts to this file.")
   private Path html;
 
-  @Option(names = "--progress", description = "Tell the progress also where is no terminal.")
+  @Option(
+      names = "--progress",
+      description = "Report progress even if the output is not a terminal.")
   private boolean progress;
 
   @Override
   public Integer call() throws Exception {
     JsonObject document = flags.document();
     Scenario scenario = ScenarioJson.decode(document, flags.source());
-    SimulatedHeap.check("a group of " + scenario.peers(), scenario.peers());
+    SimulatedHeap.check("a cluster of " + scenario.peers(), scenario.peers());
     if (html != null) {
       ReportPage.mustBeWritable(html);
     }

@@ -133,7 +133,9 @@ public final class SimulatedGroup extends VerticleBase {
         bus.serve(
             addresses.rtt(),
             body ->
-                Future.failedFuture(FailureCode.NOT_FOUND.failure("nobody measures round trips"))));
+                Future.failedFuture(
+                    FailureCode.NOT_FOUND.failure(
+                        "round-trip times are not measured in a simulated cluster"))));
     consumers.add(bus.serve(addresses.agreement(), body -> Future.succeededFuture(agreement())));
     consumers.add(
         bus.serve(addresses.cluster(), body -> Future.succeededFuture(ClusterStatus.empty())));
@@ -216,7 +218,7 @@ public final class SimulatedGroup extends VerticleBase {
                 new WatchesAnswer(
                     name, ties.watchers(), ties.watches(), ties.watchedBy(), ties.open()))
         .map(answer -> Future.succeededFuture(answer.toJson()))
-        .orElseGet(() -> Future.failedFuture(new UnknownMember(name, "is no member")));
+        .orElseGet(() -> Future.failedFuture(new UnknownMember(name, "is not a member")));
   }
 
   /** The next ones in the row of names say what they see. */

@@ -18,7 +18,8 @@ import picocli.CommandLine.Spec;
 /** {@code gossip steps}: what each step of detection is worth, measured in the simulator. */
 @Command(
     name = "steps",
-    description = "Detection, false deaths and bytes with each step of detection on and off.",
+    description =
+        "Measure the effect of each failure detection extension. Simulates the same faults with each extension disabled in turn, and reports detection times, false positives and traffic.",
     mixinStandardHelpOptions = true)
 public final class StepsCommand implements Callable<Integer> {
   private static final int MAX_PEERS = 500;
@@ -29,11 +30,11 @@ public final class StepsCommand implements Callable<Integer> {
     "p99",
     "silent: all ms",
     "missed",
-    "paused: deaths",
-    "agreed ms",
-    "storm: wrong deaths",
-    "agreed ms",
-    "blocked: false deaths",
+    "paused: false positives",
+    "converged ms",
+    "storm: false positives",
+    "converged ms",
+    "blocked: false positives",
     "idle B/s"
   };
 
@@ -45,21 +46,21 @@ public final class StepsCommand implements Callable<Integer> {
       names = "--peers",
       paramLabel = "N",
       defaultValue = "50",
-      description = "Size of the group, 8 to 500 (default: ${DEFAULT-VALUE}).")
+      description = "Number of peers, 8 to 500 (default: ${DEFAULT-VALUE}).")
   private int peers;
 
   @Option(
       names = "--runs",
       paramLabel = "N",
       defaultValue = "10",
-      description = "Runs of each row, 1 to 1000 (default: ${DEFAULT-VALUE}).")
+      description = "Number of runs per configuration, 1 to 1000 (default: ${DEFAULT-VALUE}).")
   private int runs;
 
   @Option(
       names = "--seed",
       paramLabel = "N",
       defaultValue = "1",
-      description = "Decides what is random (default: ${DEFAULT-VALUE}).")
+      description = "Random seed (default: ${DEFAULT-VALUE}).")
   private long seed;
 
   @Override

@@ -63,7 +63,7 @@ class QueryScriptsTest {
     serve("sleep 600 & echo $! > " + pids + "; echo $$ >> " + pids + "; wait");
     Future<JsonObject> answer = ask("", 1_500);
     Exception failure = assertThrows(Exception.class, () -> answer.await(20, TimeUnit.SECONDS));
-    assertTrue(failure.getMessage().contains("killed after"), failure.getMessage());
+    assertTrue(failure.getMessage().contains("timed out after"), failure.getMessage());
     List<String> lines = Files.readAllLines(pids);
     assertEquals(2, lines.size());
     for (String pid : lines) {
@@ -78,7 +78,7 @@ class QueryScriptsTest {
     serve("echo half; exit 3");
     Exception failure =
         assertThrows(Exception.class, () -> ask("", 10_000).await(20, TimeUnit.SECONDS));
-    assertTrue(failure.getMessage().contains("ended with 3"), failure.getMessage());
+    assertTrue(failure.getMessage().contains("exited with status 3"), failure.getMessage());
   }
 
   @Test

@@ -15,7 +15,7 @@ class StartFailureTest {
         AgentCommand.parse(List.of("--name", "a", "--db", "none", option, value));
     String why = "no.example: Name or service not known";
     assertEquals(
-        option + " names no host: " + why,
+        "cannot resolve the host in " + option + ": " + why,
         StartFailure.of(new UnknownHostException(why), settings).getMessage());
   }
 }

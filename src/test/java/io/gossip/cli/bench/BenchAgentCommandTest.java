@@ -15,6 +15,6 @@ class BenchAgentCommandTest {
     Path archive = folder.resolve("none").resolve("classes.jsa");
     CommandFailed failed =
         assertThrows(CommandFailed.class, () -> BenchAgentCommand.deployed(archive));
-    assertTrue(failed.getMessage().contains("no archive"), failed.getMessage());
+    assertTrue(failed.getMessage().contains("cannot create the CDS archive"), failed.getMessage());
   }
 }

@@ -73,7 +73,9 @@ class AgentHttpTest {
               () -> AgentHttp.send(at, null, "/", Map.of(), "{}", Duration.ofMillis(50)));
       AgentApi api = CommandLine.populateCommand(new AgentApi(), "--web", at.toString());
       assertEquals(
-          "the agent at http://" + at + " has not answered in time; it may still do what was asked",
+          "the agent at http://"
+              + at
+              + " did not respond in time; the operation may still complete",
           api.nobody(slow).getMessage());
     }
   }

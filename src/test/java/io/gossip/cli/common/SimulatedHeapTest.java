@@ -13,7 +13,8 @@ class SimulatedHeapTest {
         assertThrows(WrongUsage.class, () -> SimulatedHeap.check("--peers 5000", 5_000, 1_024))
             .getMessage();
     assertTrue(
-        refusal.startsWith("--peers 5000 takes about 2312 MB of heap, there are 1024"), refusal);
+        refusal.startsWith("--peers 5000 requires about 2312 MB of heap, but the limit is 1024"),
+        refusal);
   }
 
   @Test

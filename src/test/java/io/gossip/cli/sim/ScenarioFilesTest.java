@@ -63,11 +63,11 @@ class ScenarioFilesTest {
   @CsvSource(
       delimiter = '|',
       value = {
-        "'peer':3 | x: peer is unknown, known are [about, duration, faults",
-        "'network':{'los':0.1} | x: network.los is unknown",
+        "'peer':3 | x: peer is not a known field; expected one of [about, duration, faults",
+        "'network':{'los':0.1} | x: network.los is not a known field",
         "'network':{'tcp':'slow'} | x: network.tcp must be works, refused, hangs or silent",
         "'network':7 | x: network must be an object, was 7",
-        "'profile':7 | x: profile must be a text, was 7",
+        "'profile':7 | x: profile must be a string, was 7",
         "'protocol':{'gossipNodes':'3'} | x: protocol.gossipNodes must be a number, was \"3\"",
         "'protocol':{'gossipNodes':65} | x: gossipNodes must lie between 1 and 64, was 65",
         "'faults':{} | x: faults must be an array",
@@ -77,15 +77,14 @@ class ScenarioFilesTest {
             + " faults[0].with must be reset or icmp",
         "'faults':[{'fault':'churn','pods':1,'every':'1s','for':'5s','address':'x'}] | x:"
             + " faults[0].address must be gone or refuses",
-        "'faults':[{'fault':'kill','peers':1,'for':'5s'}] | x: faults[0].for is unknown",
+        "'faults':[{'fault':'kill','peers':1,'for':'5s'}] | x: faults[0].for is not a known field",
         "'faults':[{'fault':'kill'}] | x: faults[0].peers is missing",
-        "'faults':[{'fault':'kill','peers':8}] | x: faults[0].peers must lie between 1 and 7, was"
+        "'faults':[{'fault':'kill','peers':8}] | x: faults[0].peers must be between 1 and 7, was"
             + " 8",
         "'faults':[{'fault':'pause','peers':1,'for':'2d'}] | x: faults[0].for must be a whole"
             + " number",
-        "'faults':[{'fault':'pause','peers':1,'for':5}] | x: faults[0].for must be a whole number"
-            + " with",
-        "'form':'25h' | x: form must lie between 0s and 24h, was \"25h\"",
+        "'faults':[{'fault':'pause','peers':1,'for':5}] | x: faults[0].for must be a whole number followed by",
+        "'form':'25h' | x: form must be between 0s and 24h, was \"25h\"",
       })
   void whatIsWrongInAFileIsNamed(String field, String words) {
     JsonObject document = json(field);

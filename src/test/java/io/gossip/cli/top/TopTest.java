@@ -205,7 +205,7 @@ class TopTest {
     }
     Console nobody = Console.run("top", "--web", "127.0.0.1:1");
     assertEquals(1, nobody.exit());
-    assertTrue(nobody.err().contains("no agent answers"), nobody.err());
+    assertTrue(nobody.err().contains("cannot connect to the agent"), nobody.err());
   }
 
   /** {@code script} of util-linux gives the command a terminal of its own. */

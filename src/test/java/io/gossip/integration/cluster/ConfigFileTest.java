@@ -129,6 +129,7 @@ class ConfigFileTest {
           gossip: &a {tags: *a} | limit of 20 levels of nesting
           gossip:;\tname: a | line 2, column 1: invalid YAML
           gossip:; name: a\1b | line 2, column 9: YAML does not allow the character U+0001
+          voters:\u00a03;startAlone: no | line 1, column 8: replace the non-breaking space
           - a | expected a YAML mapping
           `# Only a comment` | is empty
           """)

@@ -38,12 +38,12 @@
   function tiles() {
     const { firstMillis: first, everyoneMillis: all } = detection;
     const wrong = data.wrongDeaths;
-    tile('death noticed first, median', first.count ? span(first.p50) : '–');
-    tile('death known to everyone, median', all.count ? span(all.p50) : '–');
-    tile('wrong deaths (' + number(wrong.amongHealthy) + ' among the healthy)', number(wrong.all), wrong.amongHealthy > 0);
+    tile('first detection, median', first.count ? span(first.p50) : '–');
+    tile('detection by all peers, median', all.count ? span(all.p50) : '–');
+    tile('false positives (' + number(wrong.amongHealthy) + ' among healthy peers)', number(wrong.all), wrong.amongHealthy > 0);
     const never = data.agreedAgainMillis < 0;
-    tile('until all agreed after the last fault', never ? 'never' : span(data.agreedAgainMillis), never);
-    tile('payload per peer and second', number(data.perPeer.payloadBytesPerSecond) + ' B');
+    tile('convergence after the last fault', never ? 'never' : span(data.agreedAgainMillis), never);
+    tile('payload per peer per second', number(data.perPeer.payloadBytesPerSecond) + ' B');
     tile('largest packet', number(data.perPeer.largestPacket) + ' B');
   }
 
@@ -77,7 +77,7 @@
   }
 
   function sizes() {
-    show('sizes', overTime({}, [step('different sizes', 'second', (s) => s.views, { areaStyle: { opacity: 0.15 } })]));
+    show('sizes', overTime({}, [step('distinct sizes', 'second', (s) => s.views, { areaStyle: { opacity: 0.15 } })]));
   }
 
   function traffic() {
@@ -94,14 +94,14 @@
     if (!counts.length) {
       const box = document.getElementById('detection');
       box.className = 'none';
-      box.textContent = detection.missed ? 'No peer has noticed a death within this run.' : 'Nobody was killed.';
+      box.textContent = detection.missed ? 'No failure was detected during this run.' : 'No peer crashed in this scenario.';
       return;
     }
     const bounds = steps(counts[0].millis, counts[counts.length - 1].millis);
     const bars = bounds.map((millis) => (counts.find((one) => one.millis === millis) || { peers: 0 }).peers);
     show('detection', {
       ...frame(),
-      xAxis: { ...axis(), type: 'category', name: 'after the kill, at most', nameLocation: 'middle', nameGap: 24,
+      xAxis: { ...axis(), type: 'category', name: 'time since the crash (upper bound)', nameLocation: 'middle', nameGap: 24,
         nameTextStyle: { color: colour('soft') }, data: bounds.map((millis) => (millis < 1000 ? millis + ' ms' : number(millis / 1000) + ' s')) },
       yAxis: { ...axis(), type: 'value', minInterval: 1 },
       series: [{ type: 'bar', name: 'peers', data: bars, color: colour('first'), barMaxWidth: 28,
