@@ -16,6 +16,7 @@ import io.gossip.bus.StateJson;
 import io.gossip.member.MemberAddress;
 import io.gossip.member.MemberEvent;
 import io.gossip.member.PartitionNews;
+import io.gossip.member.Printable;
 import io.gossip.member.StateEntry;
 import io.gossip.serf.IncomingQuery;
 import io.vertx.core.eventbus.ReplyException;
@@ -95,8 +96,8 @@ final class BusListener implements NodeListener {
     if (!nobody && unusableLog.due(clock.getAsLong())) {
       long more = unusableLog.takeSkipped();
       LOG.warn(
-          "The application failed to respond to query {}: {} ({} similar messages" + " suppressed)",
-          query.name(),
+          "The application failed to respond to query {}: {} ({} similar messages suppressed)",
+          Printable.of(query.name()),
           problem.getMessage(),
           more);
     }

@@ -6,6 +6,7 @@ import io.gossip.member.Bytes;
 import io.gossip.member.Dialect;
 import io.gossip.member.HostAndPort;
 import io.gossip.member.MemberAddress;
+import io.gossip.member.Printable;
 import io.gossip.message.Signer;
 import io.gossip.peer.Peer;
 import io.gossip.protocol.ProtocolConfig;
@@ -203,7 +204,10 @@ public final class GossipNode {
               stage = Stage.RUNNING;
               int known = found.remembered().peers().size();
               LOG.info(
-                  "{} is listening on {}, with {} other members known", name(), address(), known);
+                  "{} is listening on {}, with {} other members known",
+                  Printable.of(name()),
+                  address(),
+                  known);
               return Future.<Void>succeededFuture();
             });
   }
@@ -450,7 +454,7 @@ public final class GossipNode {
             + " is already used by the live member at "
             + rival
             + ", so this peer has stopped; restart it with a different name (option name)";
-    LOG.error(fate);
+    LOG.error(Printable.of(fate));
     context.runOnContext(
         later -> {
           if (stage == Stage.RUNNING) {

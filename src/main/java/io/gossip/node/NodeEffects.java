@@ -5,6 +5,7 @@ import io.gossip.member.Bytes;
 import io.gossip.member.MemberAddress;
 import io.gossip.member.MemberEvent;
 import io.gossip.member.PartitionNews;
+import io.gossip.member.Printable;
 import io.gossip.member.SomeNames;
 import io.gossip.member.StateEntry;
 import io.gossip.message.Encoded;
@@ -211,9 +212,9 @@ final class NodeEffects implements PeerEffects {
   @Override
   public void problem(Problem problem) {
     if (problem.over()) {
-      LOG.info("{}", problem.text());
+      LOG.info("{}", Printable.of(problem.text()));
     } else {
-      LOG.warn("{}", problem.text());
+      LOG.warn("{}", Printable.of(problem.text()));
     }
   }
 
@@ -240,7 +241,7 @@ final class NodeEffects implements PeerEffects {
   }
 
   private static String names(List<String> side) {
-    return SomeNames.of(side, MOST_NAMES);
+    return Printable.of(SomeNames.of(side, MOST_NAMES));
   }
 
   @Override
@@ -260,7 +261,7 @@ final class NodeEffects implements PeerEffects {
       long more = conflictLog.takeSkipped();
       LOG.warn(
           "Name conflict: {} at {} is also claimed by {} ({} similar messages suppressed)",
-          name,
+          Printable.of(name),
           known,
           claimed,
           more);

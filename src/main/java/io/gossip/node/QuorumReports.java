@@ -6,6 +6,7 @@ import io.gossip.bus.VertxNode;
 import io.gossip.member.MemberEvent;
 import io.gossip.member.MemberEventType;
 import io.gossip.member.Newest;
+import io.gossip.member.Printable;
 import io.gossip.member.QuorumStatus;
 import io.gossip.member.StateEntry;
 import io.vertx.core.buffer.Buffer;
@@ -70,7 +71,10 @@ final class QuorumReports implements NodeListener {
         written(entry);
       }
     } catch (DecodeException | ReplyException e) {
-      LOG.warn("Ignoring the invalid key {} of {}", entry.key(), entry.peer());
+      LOG.warn(
+          "Ignoring the invalid key {} of {}",
+          Printable.of(entry.key()),
+          Printable.of(entry.peer()));
     }
   }
 
@@ -98,7 +102,7 @@ final class QuorumReports implements NodeListener {
   private void report(Recovery recovery) {
     if (recovery.at() >= startedAt && seen.putIfAbsent(recovery.id(), recovery) == null) {
       recoveries++;
-      LOG.warn("{}", recovery.message());
+      LOG.warn("{}", Printable.of(recovery.message()));
       listener.recovered(recovery);
     }
   }

@@ -2,6 +2,7 @@ package io.gossip.integration.discovery;
 
 import io.gossip.client.GossipClient;
 import io.gossip.client.GroupFeed;
+import io.gossip.member.Printable;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Handler;
@@ -109,7 +110,10 @@ public final class GossipServiceImporter implements ServiceImporter {
         .onSuccess(done -> published.put(id, new Published(record, done.getRegistration())))
         .onFailure(
             why ->
-                LOG.warn("Cannot publish service record {}: {}", record.getName(), why.toString()));
+                LOG.warn(
+                    "Cannot publish service record {}: {}",
+                    Printable.of(String.valueOf(record.getName())),
+                    why.toString()));
   }
 
   private Future<?> update(String id, Record record, String registration) {
@@ -118,6 +122,9 @@ public final class GossipServiceImporter implements ServiceImporter {
         .onSuccess(done -> published.put(id, new Published(record, registration)))
         .onFailure(
             why ->
-                LOG.warn("Cannot update service record {}: {}", record.getName(), why.toString()));
+                LOG.warn(
+                    "Cannot update service record {}: {}",
+                    Printable.of(String.valueOf(record.getName())),
+                    why.toString()));
   }
 }
