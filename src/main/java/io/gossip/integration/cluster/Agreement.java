@@ -8,34 +8,35 @@ import io.vertx.core.shareddata.Lock;
 import io.vertx.core.spi.cluster.ClusteredNode;
 
 /**
- * What all nodes of a clustered Vert.x have to agree on: the maps, locks and counters of {@code
- * SharedData}. {@link GossipClusterManager} brings one that keeps them in the nodes' memory; {@link
- * GossipClusterManager#agreement} puts another in its place, such as one over the application's own
- * database. Its methods may be called from any thread.
+ * The backend for the cluster-wide maps, locks and counters of {@code SharedData}. By default,
+ * {@link GossipClusterManager} replicates them in memory with Raft. Use {@link
+ * GossipClusterManager#agreement} to set another backend, such as a database. All methods may be
+ * called from any thread.
  */
 public interface Agreement {
   /**
-   * The node has joined; before any other method.
+   * Called when the node has joined, before any other method.
    *
    * @param vertx the clustered Vert.x, which is still starting
-   * @param node tells its own id and those of all nodes that are present
+   * @param node provides the IDs of this node and of all reachable nodes
    */
   default void joined(Vertx vertx, ClusteredNode node) {}
 
-  /** The map of that name, the same on all nodes. */
+  /** Returns the cluster-wide map with this name. */
   <K, V> Future<AsyncMap<K, V>> map(String name);
 
   /**
-   * Waits for the lock of that name. It has to be released when its holder's node is gone.
+   * Acquires the lock with this name. Implementations must release it when the holder's node leaves
+   * or fails.
    *
-   * @param timeoutMillis after which it fails
+   * @param timeoutMillis how long to wait before failing
    */
   Future<Lock> lock(String name, long timeoutMillis);
 
-  /** The counter of that name, the same on all nodes. */
+  /** Returns the cluster-wide counter with this name. */
   Future<Counter> counter(String name);
 
-  /** The node leaves its cluster. What others rely on has to be handed over now. */
+  /** Called when the node leaves the cluster. Hand over any state that other nodes depend on. */
   default Future<Void> leave() {
     return Future.succeededFuture();
   }

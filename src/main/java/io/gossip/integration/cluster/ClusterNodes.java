@@ -176,7 +176,11 @@ final class ClusterNodes implements io.gossip.node.NodeListener {
             entry.gone() ? null : Registrations.decode(entry.value(), consumers::one));
       }
     } catch (RuntimeException e) {
-      LOG.warn("cannot read {} of {}: {}", entry.key(), entry.peer(), e.toString());
+      LOG.warn(
+          "Ignoring the invalid state key {} of member {}: {}",
+          entry.key(),
+          entry.peer(),
+          e.toString());
     }
   }
 

@@ -3,11 +3,13 @@ package io.gossip.integration.cluster;
 import io.vertx.core.Future;
 import io.vertx.core.shareddata.Lock;
 
-/** A lock whose holder can prove that it is the latest, and can ask whether it still has it. */
+/** A lock with a fencing token, whose holder can check that it still holds it. */
 public interface FencedLock extends Lock {
-  /** Higher than that of everybody who had this lock before. */
+  /** The fencing token, which is higher than that of every previous holder. */
   long fence();
 
-  /** Whether it was still had at a moment since this call. Fails if nobody can tell. */
+  /**
+   * Whether the lock was held at some point during this call. Fails if this cannot be determined.
+   */
   Future<Boolean> held();
 }

@@ -30,7 +30,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Clusters the event bus of Vert.x by gossip, without a data grid:
+ * A Vert.x cluster manager based on gossip:
  *
  * <pre>{@code
  * Vertx.builder()
@@ -38,14 +38,13 @@ import org.slf4j.LoggerFactory;
  *     .buildClustered()
  * }</pre>
  *
- * <p>Each node tells the others what it consumes, and that is forgotten with the node. Cluster-wide
- * maps, locks and counters need agreement: by MicroRaft, if it is on the class path, or by an
- * {@link Agreement} of the application. High availability ({@code VertxOptions.setHAEnabled}) is
- * refused.
+ * <p>Each node publishes its event bus subscriptions, which are removed when it leaves or fails.
+ * Cluster-wide maps, locks and counters require MicroRaft on the class path, or an {@link
+ * Agreement}. High availability ({@code VertxOptions.setHAEnabled}) is not supported.
  *
- * <p>The peer runs in a small Vert.x of its own: an application that blocks its event loops stays a
- * member, and at the end the group is told after the last handler is gone. One manager serves one
- * Vert.x.
+ * <p>The peer runs in a separate Vert.x instance, so the node remains a member when the application
+ * blocks its event loops, and leaves only after its last consumer is unregistered. Each manager
+ * serves one Vert.x instance.
  */
 public final class GossipClusterManager implements ClusterManager {
   private static final Logger LOG = LoggerFactory.getLogger(GossipClusterManager.class);
@@ -66,21 +65,21 @@ public final class GossipClusterManager implements ClusterManager {
   private volatile @Nullable ManagedRelay relay;
 
   /**
-   * With the options of the file that the system property {@code vertx.gossip.config} names, or of
-   * {@code vertx-gossip.json} on the class path; without either, the defaults.
+   * Reads the options from the file named by the system property {@code vertx.gossip.config}, or
+   * from {@code vertx-gossip.json} on the class path. Uses the defaults if neither exists.
    */
   public GossipClusterManager() {
     given = null;
   }
 
-  /** With these options. */
+  /** Uses a copy of the given options. */
   public GossipClusterManager(GossipClusterOptions options) {
     given = new GossipClusterOptions(options);
   }
 
   /**
-   * Deploys a verticle beside the peer and before it: {@code StorageVerticle}, which the peer asks
-   * for its name and its memory.
+   * Deploys a verticle in the peer's Vert.x instance before the peer starts, typically a {@code
+   * StorageVerticle}.
    */
   public GossipClusterManager before(Deployable verticle) {
     before.add(verticle);
@@ -88,8 +87,8 @@ public final class GossipClusterManager implements ClusterManager {
   }
 
   /**
-   * Keeps the cluster-wide maps, locks and counters elsewhere than in the nodes' memory, such as in
-   * the application's own database. Before the start.
+   * Sets the backend for cluster-wide maps, locks and counters, such as a {@link
+   * PostgresAgreement}. Call this before the node starts.
    */
   public GossipClusterManager agreement(Agreement own) {
     agreement = own;
@@ -118,9 +117,9 @@ public final class GossipClusterManager implements ClusterManager {
   }
 
   /**
-   * The peer by which this Vert.x is a member.
+   * Returns this node's gossip peer.
    *
-   * @throws IllegalStateException before it has joined
+   * @throws IllegalStateException if the node has not joined yet
    */
   public GossipNode peer() {
     return node().peer().node();
@@ -140,7 +139,7 @@ public final class GossipClusterManager implements ClusterManager {
     return agreement instanceof RaftAgreement raft ? raft.ready() : Future.succeededFuture(true);
   }
 
-  /** Offers itself only where it is configured: its jar must not take the place of another. */
+  /** Installs this manager only if it is configured and no other manager is set. */
   @Override
   public void init(VertxBootstrap bootstrap) {
     if (bootstrap.clusterManager() == null && ConfigFile.exists()) {
@@ -167,7 +166,7 @@ public final class GossipClusterManager implements ClusterManager {
     }
   }
 
-  /** Starts the peer and joins the group; the event bus starts after it. */
+  /** Starts the peer and joins the cluster. Vert.x then starts the event bus. */
   @Override
   public void join(Completable<Void> done) {
     RegistrationListener updated = Objects.requireNonNull(selector, "registrationListener");
@@ -200,7 +199,7 @@ public final class GossipClusterManager implements ClusterManager {
     }
   }
 
-  /** Tells the group, then ends the peer. Vert.x calls it after a failed join too. */
+  /** Leaves the cluster and stops the peer. Vert.x also calls this after a failed join. */
   @Override
   public void leave(Completable<Void> done) {
     ClusterNode joined = node;
@@ -301,7 +300,8 @@ public final class GossipClusterManager implements ClusterManager {
   public void getNodeInfo(String id, Completable<NodeInfo> done) {
     NodeInfo info = node().nodes().info(id);
     if (info == null) {
-      done.fail(id + " is no node of this cluster, or has gone");
+      done.fail(
+          "Cannot get the node info of " + id + ": the node is unknown, has left or has failed");
     } else {
       done.succeed(info);
     }
@@ -343,31 +343,30 @@ public final class GossipClusterManager implements ClusterManager {
     if (used == null) {
       done.fail(
           new UnsupportedOperationException(
-              "no cluster-wide "
+              "Cannot get cluster-wide "
                   + what
                   + ": add the dependency io.microraft:microraft:"
                   + MICRORAFT
-                  + " to all nodes, or set an Agreement over your database. SharedData."
-                  + local
-                  + " serves one node"));
+                  + " to all nodes, or configure an Agreement. For data local to this node, use SharedData."
+                  + local));
     } else {
       get.apply(used).onComplete(done);
     }
   }
 
-  /** Only Vert.x' high availability asks for it. */
+  /** Not supported. Only Vert.x high availability uses this method. */
   @Override
   public <K, V> Map<K, V> getSyncMap(String name) {
     throw new UnsupportedOperationException(
-        "GossipClusterManager offers no high availability, which needs all nodes to see each other"
-            + " come and go in one order: remove setHAEnabled(true) and let Kubernetes, systemd or"
-            + " Nomad start ended processes again");
+        "GossipClusterManager does not support Vert.x high availability, which requires a total"
+            + " order of membership changes. Remove setHAEnabled(true) and use Kubernetes, systemd or"
+            + " Nomad to restart failed processes");
   }
 
   private ClusterNode node() {
     ClusterNode joined = node;
     if (joined == null) {
-      throw new IllegalStateException("this Vert.x has not joined its cluster");
+      throw new IllegalStateException("This node has not joined its cluster yet");
     }
     return joined;
   }

@@ -14,8 +14,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How a clustered Vert.x finds the others. Setters name the field, the rule and the value they
- * refuse.
+ * Options of the {@link GossipClusterManager}. Setters throw an {@link IllegalArgumentException}
+ * for invalid values.
  */
 @DataObject
 @JsonGen(publicConverter = false)
@@ -49,10 +49,10 @@ public final class GossipClusterOptions {
   private int replaceMillis = DEFAULT_REPLACE_MILLIS;
   private int restartMillis = DEFAULT_RESTART_MILLIS;
 
-  /** The defaults. */
+  /** Creates the default options. */
   public GossipClusterOptions() {}
 
-  /** A copy. */
+  /** Creates a copy. */
   public GossipClusterOptions(GossipClusterOptions other) {
     gossip = new GossipOptions(other.gossip);
     handoverMillis = other.handoverMillis;
@@ -72,10 +72,9 @@ public final class GossipClusterOptions {
   }
 
   /**
-   * The defaults, changed by what the JSON says.
+   * Creates options from JSON. Missing fields keep their defaults.
    *
-   * @throws IllegalArgumentException if a value breaks its rule, or if a key is no option or its
-   *     value of another type
+   * @throws IllegalArgumentException if a field is unknown or has an invalid value
    */
   public GossipClusterOptions(JsonObject json) {
     OptionRule.allKnown(json, GossipClusterOptions.class);
@@ -94,7 +93,7 @@ public final class GossipClusterOptions {
     return json;
   }
 
-  /** The peer by which this Vert.x is a member: its name, port, seeds, keys and all the rest. */
+  /** The options of this node's gossip peer, such as its name, port, seeds and keys. */
   public GossipClusterOptions setGossip(GossipOptions value) {
     gossip = new GossipOptions(value);
     return this;
@@ -132,8 +131,8 @@ public final class GossipClusterOptions {
   }
 
   /**
-   * How long the start waits for the first seed that answers, 1 to 600,000 ms. Without seeds it
-   * waits for nobody. Longer lets nodes that start together find each other before they serve.
+   * How long startup waits for a seed to respond, 1 to 600,000 ms. A node without seeds does not
+   * wait. A longer time lets nodes that start together find each other before they serve requests.
    */
   public GossipClusterOptions setJoinMillis(int value) {
     joinMillis = OptionRule.range("joinMillis", value, 1, 600_000);
@@ -145,8 +144,8 @@ public final class GossipClusterOptions {
   }
 
   /**
-   * Whether a node that reached no seed in that time starts all the same, and goes on trying. If
-   * not, {@code buildClustered} fails: right where a node alone would do harm.
+   * Whether the node starts if no seed responds within {@code joinMillis}, and keeps retrying. If
+   * false, {@code buildClustered} fails. Disable this if an isolated node could cause harm.
    */
   public GossipClusterOptions setStartAlone(boolean value) {
     startAlone = value;
@@ -158,10 +157,10 @@ public final class GossipClusterOptions {
   }
 
   /**
-   * How long a new or ended consumer waits at most until all other nodes know of it, 1 to 60,000
-   * ms. Usually it takes a few milliseconds. A node that has fallen silent is waited for until it
-   * is held dead; with less time than that, a slow node may not reach a consumer that is complete,
-   * or send to one that has gone.
+   * How long registering or unregistering a consumer waits for all other nodes to confirm, 1 to
+   * 60,000 ms. This usually takes a few milliseconds. An unresponsive node delays it until that
+   * node is declared failed. With a shorter limit, a slow node may miss a new consumer or send to a
+   * removed one.
    */
   public GossipClusterOptions setConfirmMillis(int value) {
     confirmMillis = OptionRule.range("confirmMillis", value, 1, 60_000);
@@ -173,9 +172,9 @@ public final class GossipClusterOptions {
   }
 
   /**
-   * How many nodes have to be there before maps, locks and counters are served for the first time,
-   * 1 to 1,000. With more than half of the planned nodes two parts of a cluster that start without
-   * seeing each other never agree on different things.
+   * The number of nodes required to bootstrap the Raft group for maps, locks and counters, 1 to
+   * 1,000. Set it to more than half of the planned nodes to prevent a split brain when the cluster
+   * starts during a network partition.
    */
   public GossipClusterOptions setExpectNodes(int value) {
     expectNodes = OptionRule.range("expectNodes", value, 1, 1_000);
@@ -187,8 +186,9 @@ public final class GossipClusterOptions {
   }
 
   /**
-   * How many nodes hold maps, locks and counters and decide about them: 1, 3 or 5, if there are as
-   * many. Three survive the loss of one at a time, five of two; each change waits for a majority.
+   * The number of Raft voters that replicate maps, locks and counters: 1, 3 or 5, if the cluster
+   * has enough nodes. Three voters tolerate one failure at a time, and five tolerate two. Each
+   * write waits for a majority.
    */
   public GossipClusterOptions setVoters(int value) {
     if (value != 1 && value != 3 && value != 5) {

@@ -90,14 +90,16 @@ final class InnerPeer {
         .recover(
             late -> {
               String alone =
-                  "no seed has answered within "
+                  "No seed responded within "
                       + options.getJoinMillis()
                       + " ms: "
                       + options.getGossip().getSeeds();
               if (!options.isStartAlone()) {
                 return Future.failedFuture(new IllegalStateException(alone));
               }
-              LOG.warn("{}; this node starts alone and goes on trying", alone);
+              LOG.warn(
+                  "{}. Starting as a single-node cluster and retrying the seeds in the background",
+                  alone);
               return Future.succeededFuture();
             });
   }
@@ -111,7 +113,10 @@ final class InnerPeer {
         .onSuccess(
             missing -> {
               if (!missing.isEmpty()) {
-                LOG.debug("{} have not confirmed {} yet", missing, values.keySet());
+                LOG.debug(
+                    "Members {} have not confirmed the state keys {} within confirmMillis",
+                    missing,
+                    values.keySet());
               }
             })
         .mapEmpty();

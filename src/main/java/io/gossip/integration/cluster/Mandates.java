@@ -76,7 +76,8 @@ final class Mandates {
     Agreement used = agreement.get();
     if (used == null) {
       return Future.failedFuture(
-          FailureCode.CONFLICT.failure("the nodes cannot agree: MicroRaft is not there"));
+          FailureCode.CONFLICT.failure(
+              "cannot elect a leader: add the MicroRaft dependency or configure an Agreement"));
     }
     waiting.add(request.id());
     return used.lock("gossip.leader." + request.task(), WAIT_MILLIS)
@@ -97,7 +98,8 @@ final class Mandates {
     if (!(lock instanceof FencedLock fenced)) {
       lock.release();
       return Future.failedFuture(
-          FailureCode.CONFLICT.failure("the locks of this Agreement have no fencing number"));
+          FailureCode.CONFLICT.failure(
+              "cannot elect a leader: the locks of this Agreement must implement FencedLock"));
     }
     Held held = new Held(fenced);
     all.put(request.id(), held);

@@ -153,7 +153,7 @@ public final class PostgresAgreement implements Agreement {
   private Started started() {
     Started node = started;
     if (node == null) {
-      throw new IllegalStateException("this Vert.x has not joined its cluster");
+      throw new IllegalStateException("This node has not joined its cluster yet");
     }
     return node;
   }

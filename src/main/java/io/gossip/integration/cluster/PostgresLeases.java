@@ -247,7 +247,7 @@ final class PostgresLeases {
       Lease lease = update.lease;
       if (active.contains(lease)) {
         if (update.released || !updated.contains(lease.holder)) {
-          lease.end("its lease has ended in the database");
+          lease.end("its lease has expired in the database");
         } else {
           lease.confirm(Math.max(sentAt, lease.confirmedAt));
         }

@@ -103,7 +103,7 @@ final class RaftHost implements Host, NodeListener {
     try {
       consensus().announced(group);
     } catch (IllegalArgumentException e) {
-      LOG.warn("cannot read who votes: {}", e.getMessage());
+      LOG.warn("Ignoring an invalid announcement of the Raft voters: {}", e.getMessage());
     }
   }
 
@@ -153,7 +153,8 @@ final class RaftHost implements Host, NodeListener {
         consensus().received(whole);
       }
     } catch (IllegalArgumentException e) {
-      LOG.debug("cannot read a message of {}: {}", message.from(), e.getMessage());
+      LOG.debug(
+          "Ignoring an invalid Raft control message from {}: {}", message.from(), e.getMessage());
     }
   }
 
@@ -218,7 +219,8 @@ final class RaftHost implements Host, NodeListener {
   public void announce(Bytes group) {
     peer()
         .write(Map.of(KEY, group))
-        .onFailure(problem -> LOG.debug("cannot tell who votes: {}", problem.getMessage()));
+        .onFailure(
+            problem -> LOG.debug("Cannot announce the Raft voters: {}", problem.getMessage()));
   }
 
   @Override
@@ -234,7 +236,7 @@ final class RaftHost implements Host, NodeListener {
   private InnerPeer peer() {
     InnerPeer joined = peer;
     if (joined == null) {
-      throw new IllegalStateException("this Vert.x has not joined its cluster");
+      throw new IllegalStateException("This node has not joined its cluster yet");
     }
     return joined;
   }

@@ -65,7 +65,7 @@ final class Values {
       out.writeObject(value);
     } catch (IOException e) {
       throw new IllegalArgumentException(
-          value.getClass().getName() + " cannot be written: " + e.getMessage(), e);
+          "Cannot serialize " + value.getClass().getName() + ": " + e.getMessage(), e);
     }
     return bytes.toByteArray();
   }
@@ -93,7 +93,9 @@ final class Values {
             yield own(in.getString(5, 5 + length), in.getBuffer(5 + length, all.length));
           }
           case JAVA -> java(rest);
-          default -> throw new IllegalStateException("value of an unknown kind " + all[0]);
+          default ->
+              throw new IllegalStateException(
+                  "Cannot deserialize a map key or value: unknown type tag " + all[0]);
         };
   }
 
@@ -126,7 +128,7 @@ final class Values {
         | InstantiationException
         | IllegalAccessException
         | InvocationTargetException e) {
-      throw new IllegalStateException("cannot read a value of " + name, e);
+      throw new IllegalStateException("Cannot deserialize an instance of " + name, e);
     }
   }
 
@@ -146,7 +148,8 @@ final class Values {
         }) {
       return in.readObject();
     } catch (IOException | ClassNotFoundException e) {
-      throw new IllegalStateException("cannot read a value: " + e.getMessage(), e);
+      throw new IllegalStateException(
+          "Cannot deserialize a map key or value: " + e.getMessage(), e);
     }
   }
 

@@ -1,5 +1,5 @@
 /**
- * A cluster manager of Vert.x over gossip: {@code Vertx.builder().withClusterManager(new
+ * A Vert.x cluster manager based on gossip: {@code Vertx.builder().withClusterManager(new
  * GossipClusterManager(options)).buildClustered()}.
  *
  * <p>May import {@code node}, {@code storage}, {@code web}, {@code bus}, {@code member} and

@@ -198,7 +198,7 @@ final class AgreedState {
     return outcome;
   }
 
-  /** What is there now; changes nothing. */
+  /** What is there now; is not a write operation. */
   Outcome look(Operation operation) {
     String name = operation.name();
     NavigableMap<Bytes, Entry> map = maps.map(name);
@@ -217,7 +217,7 @@ final class AgreedState {
         }
         yield Outcome.of(true, queue.getFirst().fence);
       }
-      default -> throw new IllegalArgumentException(operation.kind() + " reads nothing");
+      default -> throw new IllegalArgumentException(operation.kind() + " is not a read operation");
     };
   }
 
@@ -256,7 +256,7 @@ final class AgreedState {
       case PUT_IF_ABSENT -> before == null;
       case REPLACE -> before != null;
       case REPLACE_IF, REMOVE_IF -> Objects.equals(operation.expected(), before);
-      default -> throw new IllegalArgumentException(operation.kind() + " changes nothing");
+      default -> throw new IllegalArgumentException(operation.kind() + " is not a write operation");
     };
   }
 
@@ -436,7 +436,7 @@ final class AgreedState {
         }
       }
       case IS_GONE -> gone.put(name, new Gone(is.number(), is.second()));
-      default -> throw new IllegalArgumentException(is.kind() + " is no part of a snapshot");
+      default -> throw new IllegalArgumentException(is.kind() + " is not valid in a snapshot");
     }
   }
 }

@@ -33,7 +33,7 @@ final class ByteReader {
         return value;
       }
     }
-    throw new IllegalArgumentException("a number of more than 64 bits");
+    throw new IllegalArgumentException("number exceeds 64 bits");
   }
 
   /** A number of at most 31 bits. */
@@ -82,7 +82,8 @@ final class ByteReader {
 
   private void need(int more) {
     if (source.length() - at < more) {
-      throw new IllegalArgumentException("ends after " + source.length() + " bytes");
+      throw new IllegalArgumentException(
+          "message is truncated after " + source.length() + " bytes");
     }
   }
 }

@@ -404,7 +404,7 @@ public final class Consensus {
   private String timeoutCause() {
     return known == null
         ? bootstrap.describe()
-        : Objects.requireNonNullElse(problem(), "the leader did not answer");
+        : Objects.requireNonNullElse(problem(), "the leader did not respond");
   }
 
   // Status

@@ -53,7 +53,7 @@ final class Handover {
       giveUp("the remaining nodes run an older version");
     } else if (quorum.missing()
         && !(quorum.lost(view) && roster.able().size() >= settings.expectNodes())) {
-      giveUp("the group has no quorum; run 'gossip recover' before stopping further nodes");
+      giveUp("the Raft group has no quorum; run 'gossip recover' before stopping further nodes");
     } else if (elapsed >= limitMillis) {
       giveUp("it did not finish within handoverMillis (" + limitMillis + ")");
     } else {

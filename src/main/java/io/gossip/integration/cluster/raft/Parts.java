@@ -50,14 +50,15 @@ public final class Parts {
     int count = in.small();
     Bytes content = in.bytes();
     if (count > MOST_PARTS || index >= count) {
-      throw new IllegalArgumentException("part " + index + " of " + count);
+      throw new IllegalArgumentException("invalid message part " + index + " of " + count);
     }
     if (count == 1) {
       return content;
     }
     Bytes[] all = open.computeIfAbsent(id, first -> new Bytes[count]);
     if (all.length != count) {
-      throw new IllegalArgumentException("part of " + count + " in place of " + all.length);
+      throw new IllegalArgumentException(
+          "message part count is " + count + ", expected " + all.length);
     }
     all[index] = content;
     if (Arrays.asList(all).contains(null)) {

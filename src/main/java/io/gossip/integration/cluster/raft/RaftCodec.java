@@ -93,7 +93,7 @@ final class RaftCodec {
     } else if (message instanceof TriggerLeaderElectionRequest m) {
       head(ELECT, m, out).number(m.getLastLogTerm()).number(m.getLastLogIndex());
     } else {
-      throw new IllegalArgumentException("no layout for " + message);
+      throw new IllegalArgumentException("cannot encode the Raft message " + message);
     }
   }
 
@@ -217,7 +217,7 @@ final class RaftCodec {
               .setLastLogTerm(in.small())
               .setLastLogIndex(in.number())
               .build();
-      default -> throw new IllegalArgumentException("message " + type + " is not known here");
+      default -> throw new IllegalArgumentException("unknown Raft message type " + type);
     };
   }
 
