@@ -35,9 +35,15 @@ final class AliveRule {
   private final Maintenance maintenance;
   private final Contacts contacts;
   private final Disputes disputes;
+  private final RejectedPorts rejectedPorts;
 
   /** When members were last told what we hold about them, so that stale claims cost few packets. */
   private final Map<String, Long> told = Newest.added(MAX_TOLD);
+
+  /** The member that last returned from a failure, and when. */
+  private String returned = "";
+
+  private long returnedAt = Long.MIN_VALUE;
 
   AliveRule(
       Core core,
@@ -46,7 +52,9 @@ final class AliveRule {
       Reaper reaper,
       Maintenance maintenance,
       Contacts contacts,
-      Disputes disputes) {
+      Disputes disputes,
+      RejectedPorts rejectedPorts) {
+    this.rejectedPorts = rejectedPorts;
     this.disputes = disputes;
     this.contacts = contacts;
     this.maintenance = maintenance;
@@ -198,6 +206,11 @@ final class AliveRule {
     final boolean moved = !entry.address().samePlace(claim.address());
     final MemberAddress oldAddress = entry.address();
     final Evidence evidence = core.evidence(entry, entry.name(), from, entry.suspicion());
+    rejectedPorts.announced(
+        now, entry, claim.incarnation(), moved || before == LEFT, before != ALIVE);
+    if (before == SUSPECT && !causedByAnother(now, entry)) {
+      core.flapped(now, entry, false);
+    }
     entry.suspicion(null);
     core.members().claimed(entry, claim.incarnation(), said(now, claim, entry));
     contacts.claimed(entry, claim, from, !before.present(), out);
@@ -245,16 +258,36 @@ final class AliveRule {
     if (newcomer) {
       publish(now, MemberEventType.JOIN, entry, where, evidence, out);
     } else if (before == DEAD) {
-      core.flapped(now, entry, Remarks.RETURN);
+      core.flapped(now, entry, true);
+      returned = entry.name();
+      returnedAt = now;
       publish(now, MemberEventType.ALIVE, entry, join("is back", where), evidence, out);
     } else if (before == SUSPECT) {
-      core.flapped(now, entry, Remarks.REFUTED);
       publish(
           now, MemberEventType.ALIVE, entry, join("refuted its suspicion", where), evidence, out);
     }
     if (changed && !newcomer && before != DEAD) {
       publish(now, MemberEventType.UPDATE, entry, where, evidence, out);
     }
+  }
+
+  /**
+   * Whether a refuted suspicion stems from another member's outage. A member that was cut off
+   * suspects everyone, and spreads that when it returns.
+   */
+  private boolean causedByAnother(long now, Entry entry) {
+    Judgement judgement = core.judgement();
+    Suspicion suspicion = entry.suspicion();
+    if (suspicion == null) {
+      return false;
+    }
+    Entry accuser = core.members().get(suspicion.accuser());
+    boolean accuserWasOut =
+        accuser == core.self().entry
+            ? judgement.apart(now) || judgement.wasApart(suspicion)
+            : accuser != null && !accuser.is(ALIVE);
+    return accuserWasOut
+        || !returned.equals(entry.name()) && now < returnedAt + judgement.shortestSuspicionMillis();
   }
 
   private static String join(String what, String where) {

@@ -158,10 +158,12 @@ record Core(
   }
 
   /** A member that comes and goes collects a penalty. */
-  void flapped(long now, Entry entry, double amount) {
+  void flapped(long now, Entry entry, boolean failed) {
     long halfLife = config.operations().flapHalfLifeMillis();
-    if (halfLife > 0) {
-      entry.remarked().flapped(now, halfLife, amount);
+    if (halfLife > 0 && failed) {
+      entry.remarked().returned(now, halfLife);
+    } else if (halfLife > 0) {
+      entry.remarked().refuted(now, halfLife);
     }
   }
 

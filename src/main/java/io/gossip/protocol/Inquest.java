@@ -18,6 +18,9 @@ final class Inquest {
   /** A refusal is a round trip, too: a process that lives answers a ping within so many of them. */
   private static final int ROUND_TRIPS = 4;
 
+  /** Confirmations that are listed in the evidence. */
+  private static final int MOST_LISTED = 3;
+
   /** Somebody who has asked us what we find. */
   record Asker(MemberAddress back, long seqNo) {}
 
@@ -37,7 +40,15 @@ final class Inquest {
   private int refusals;
   private int breaks;
   private long slowestRefusal;
-  private boolean confirmed;
+  private int confirmations;
+  private long reminderPause;
+  private long remindAt = Long.MAX_VALUE;
+
+  /** The members that were asked; {@code null} until then. */
+  Witnesses witnesses;
+
+  /** Whether a witness did not find the port refusing. */
+  boolean contradicted;
 
   /** Whether a verdict is our own affair, not only an answer to another. */
   boolean ours;
@@ -119,12 +130,29 @@ final class Inquest {
 
   /** Another has been refused as well. */
   void confirmed(long now, String by) {
-    confirmed = true;
-    attempts.add(new Attempt(started, Way.CONNECT, by, Outcome.REFUSED, now - started));
+    if (++confirmations <= MOST_LISTED) {
+      attempts.add(new Attempt(started, Way.CONNECT, by, Outcome.REFUSED, now - started));
+    }
   }
 
   boolean confirmed() {
-    return confirmed;
+    return confirmations > 0;
+  }
+
+  boolean refusedOnce() {
+    return refusals > 0;
+  }
+
+  /** Plans the next reminder to the witnesses, and returns the pause, which doubles each time. */
+  long remindAfter(long now) {
+    long first = Math.max(shortest, ROUND_TRIPS * slowestRefusal) + 2 * BETWEEN_CONNECTS;
+    reminderPause = Math.max(first, 2 * reminderPause);
+    remindAt = now + reminderPause;
+    return reminderPause;
+  }
+
+  boolean reminderDue(long now) {
+    return now >= remindAt && !contradicted;
   }
 
   /** Whether our own part of the evidence is complete: no answer to the ping, refused twice. */

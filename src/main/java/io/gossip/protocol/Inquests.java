@@ -4,6 +4,7 @@ import io.gossip.member.Bytes;
 import io.gossip.member.Evidence.Attempt;
 import io.gossip.member.MemberAddress;
 import io.gossip.member.MemberState;
+import io.gossip.member.Newest;
 import io.gossip.message.Ack;
 import io.gossip.message.Announcement;
 import io.gossip.message.Announcement.RefusalAsked;
@@ -11,17 +12,16 @@ import io.gossip.message.Announcement.RefusalSeen;
 import io.gossip.message.Dead;
 import io.gossip.message.Ping;
 import io.gossip.message.Source;
-import java.util.HashMap;
+import io.gossip.protocol.Witnesses.Witness;
 import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 
 /**
  * Looks for evidence that a member's process is gone, so that nobody need wait for it: its ping is
- * not answered, its port refuses twice although it accepted before, and another announced peer
- * finds the same. Whoever is merely silent gets the ordinary suspicion.
+ * not answered, its port refuses twice although it accepted before, another announced peer finds
+ * the same, and none of the {@link Witnesses} reaches it. Whoever is merely silent gets the
+ * ordinary suspicion.
  */
 final class Inquests {
   private static final int MAX_RUNNING = 32;
@@ -29,8 +29,8 @@ final class Inquests {
   /** What is not clear so long after the ping was late is a matter for the ordinary probe. */
   private static final long LIMIT_MILLIS = 1_000;
 
-  /** Others that are asked what they find. */
-  private static final int ASKED = 3;
+  /** Sequence numbers of indirect pings that are remembered, so that late acks are expected. */
+  private static final int MAX_RELAYED = 512;
 
   /** Those who watch a member know its port. */
   static final int WATCHERS = 2;
@@ -40,12 +40,17 @@ final class Inquests {
   private final SuspectRule suspectRule;
   private final DeadRule deadRule;
   private final Map<String, Inquest> running = new LinkedHashMap<>();
-  private final Map<Long, Question> questions = new HashMap<>();
+  private final Map<Long, Inquest> relayed = Newest.added(MAX_RELAYED);
+  private final RejectedPorts rejected;
   private long number;
 
-  private record Question(Inquest inquest, String asked) {}
-
-  Inquests(Core core, Streams streams, SuspectRule suspectRule, DeadRule deadRule) {
+  Inquests(
+      Core core,
+      Streams streams,
+      SuspectRule suspectRule,
+      DeadRule deadRule,
+      RejectedPorts rejected) {
+    this.rejected = rejected;
     this.core = core;
     this.streams = streams;
     this.suspectRule = suspectRule;
@@ -57,6 +62,7 @@ final class Inquests {
     Inquest inquest = open(now, target, out);
     if (inquest != null) {
       inquest.ours = true;
+      ask(now, inquest, out);
     }
   }
 
@@ -74,6 +80,7 @@ final class Inquests {
     inquest.ours = true;
     inquest.unprobed = true;
     inquest.note(List.of(reason));
+    ask(now, inquest, out);
     return true;
   }
 
@@ -85,6 +92,11 @@ final class Inquests {
     boolean fit = known && asker != null && core.oneOfOurs(asker) && asker != target;
     if (fit && target.is(MemberState.DEAD)) {
       tellDeath(target, seqNo, back, out);
+      return true;
+    }
+    if (fit && !rejected.trusted(now, target.name())) {
+      Ack objection = new Ack(seqNo, Bytes.NIL, Announcement.of(new RefusalSeen(false, false)));
+      out.sendPacket(back, List.of(core.encoder().encode(objection)), false);
       return true;
     }
     Inquest inquest = fit && target != core.self().entry ? open(now, target, out) : null;
@@ -111,6 +123,9 @@ final class Inquests {
     if (!core.config().detection().evidence() || !target.present() || core.self().leaving) {
       return null;
     }
+    if (rejected.behindFirewall(target.name())) {
+      return null;
+    }
     Inquest known = running.get(target.name());
     if (known != null && known.holds(target)) {
       return known;
@@ -126,8 +141,13 @@ final class Inquests {
     out.sendPacket(target.address(), List.of(core.encoder().encode(ping)), false);
     connect(now, inquest, out);
     out.wakeAfter(patience, new Wakeup.InquestDue(inquest.name, inquest.number));
-    out.wakeAfter(patience + LIMIT_MILLIS, new Wakeup.InquestDue(inquest.name, inquest.number));
+    out.wakeAfter(patience + limitMillis(), new Wakeup.InquestDue(inquest.name, inquest.number));
     return inquest;
+  }
+
+  /** Long enough for the nack of a Serf agent, which comes after the probe timeout. */
+  private long limitMillis() {
+    return Math.max(LIMIT_MILLIS, core.config().probing().timeoutMillis() + LIMIT_MILLIS / 2);
   }
 
   private void connect(long now, Inquest inquest, Effects out) {
@@ -146,8 +166,9 @@ final class Inquests {
     if (inquest.connectDue(now)) {
       connect(now, inquest, out);
     }
+    remind(now, inquest, out);
     decide(now, inquest, out);
-    if (now - inquest.started < inquest.patience + LIMIT_MILLIS
+    if (now - inquest.started < inquest.patience + limitMillis()
         || running.get(inquest.name) != inquest) {
       return null;
     }
@@ -162,11 +183,12 @@ final class Inquests {
     if (inquest == null) {
       return;
     }
+    if (inquest.holds(core.members().get(inquest.name))) {
+      rejected.refused(now, inquest.name, inquest.address);
+    }
     if (inquest.refused(now)) {
       out.wakeAfter(Inquest.BETWEEN_CONNECTS, new Wakeup.InquestDue(inquest.name, inquest.number));
-      if (inquest.ours) {
-        ask(inquest, out);
-      }
+      ask(now, inquest, out);
     } else if (inquest.left(now) > 0) {
       out.wakeAfter(inquest.left(now), new Wakeup.InquestDue(inquest.name, inquest.number));
     }
@@ -189,6 +211,16 @@ final class Inquests {
     }
   }
 
+  /** The member has acked a ping over TCP. */
+  void accepted(MemberAddress address) {
+    rejected.accepted(address);
+  }
+
+  /** A port behind a firewall still refuses. */
+  void refusedAgain(long now, MemberAddress address) {
+    rejected.refusedAgain(now, address);
+  }
+
   /** Somebody answered at this port for the first time. */
   void met(MemberAddress address) {
     for (Entry entry : core.members().ring()) {
@@ -206,18 +238,47 @@ final class Inquests {
         return true;
       }
     }
-    Question question = questions.remove(ack.seqNo());
-    if (question == null) {
-      return false;
+    Inquest reached = relayed.get(ack.seqNo());
+    if (reached != null) {
+      if (running.get(reached.name) == reached) {
+        end(reached, false, out);
+        rejected.reached(now, reached.name, out);
+      }
+      return true;
     }
-    RefusalSeen seen = ack.announcement().field(RefusalSeen.class);
-    Inquest inquest = question.inquest();
-    if (seen != null && seen.refused() && running.get(inquest.name) == inquest) {
-      inquest.confirmed(now, question.asked());
+    for (Inquest inquest : running.values()) {
+      Witness witness = inquest.witnesses == null ? null : inquest.witnesses.asked(ack.seqNo());
+      if (witness != null) {
+        responded(now, inquest, witness, ack.announcement().field(RefusalSeen.class), out);
+        return true;
+      }
+    }
+    return false;
+  }
+
+  private void responded(
+      long now, Inquest inquest, Witness witness, RefusalSeen seen, Effects out) {
+    if (seen == null) {
+      // It does not confirm crashes, or knows another incarnation. Its nack has to do.
+      witness.checksPort = false;
+      return;
+    }
+    inquest.witnesses.responded(witness);
+    if (seen.refused()) {
+      inquest.confirmed(now, witness.name);
       inquest.accepted |= seen.accepted();
       decide(now, inquest, out);
+    } else {
+      inquest.contradicted = true;
     }
-    return true;
+  }
+
+  /** A relay has had no response to an indirect ping. */
+  void nacked(long now, long seqNo, Effects out) {
+    Inquest inquest = relayed.get(seqNo);
+    if (inquest != null && inquest.witnesses.nacked(seqNo)) {
+      decide(now, inquest, out);
+    }
   }
 
   private Inquest numbered(long wanted) {
@@ -229,22 +290,28 @@ final class Inquests {
     return null;
   }
 
-  private void ask(Inquest inquest, Effects out) {
+  /** Asks the others once the port has refused, if the verdict is ours to give. */
+  private void ask(long now, Inquest inquest, Effects out) {
     Entry target = core.members().get(inquest.name);
-    if (!inquest.holds(target)) {
+    if (!inquest.ours
+        || !inquest.refusedOnce()
+        || inquest.witnesses != null
+        || !inquest.holds(target)) {
       return;
     }
-    Set<Entry> asked = new LinkedHashSet<>(Ring.predecessors(core, target, WATCHERS));
-    asked.addAll(
-        core.members().pick(ASKED, entry -> core.maybeOurs(entry) && !entry.equals(target)));
-    RefusalAsked about = new RefusalAsked(inquest.name, inquest.incarnation);
-    for (Entry other : asked.stream().limit(ASKED).toList()) {
-      long seqNo = core.nextSeqNo();
-      questions.put(seqNo, new Question(inquest, other.name()));
-      Ping ping =
-          new Ping(seqNo, other.name(), OwnWord.source(core, other), Announcement.of(about));
-      out.sendPacket(other.address(), List.of(core.encoder().encode(ping)), false);
+    inquest.witnesses = new Witnesses(core, target, out);
+    inquest.witnesses.relaySeqNos().forEach(seqNo -> relayed.put(seqNo, inquest));
+    out.wakeAfter(inquest.remindAfter(now), new Wakeup.InquestDue(inquest.name, inquest.number));
+  }
+
+  /** Asks silent witnesses again, and checks whether they have crashed as well. */
+  private void remind(long now, Inquest inquest, Effects out) {
+    if (!inquest.reminderDue(now) || inquest.witnesses.pending().isEmpty()) {
+      return;
     }
+    inquest.witnesses.askAgain(out);
+    inquest.witnesses.pending().forEach(witness -> open(now, witness, out));
+    out.wakeAfter(inquest.remindAfter(now), new Wakeup.InquestDue(inquest.name, inquest.number));
   }
 
   private void decide(long now, Inquest inquest, Effects out) {
@@ -252,17 +319,41 @@ final class Inquests {
       return;
     }
     answer(inquest, true, out);
+    // It may be a witness in other inquests, which then need not wait for it.
+    for (Inquest each : List.copyOf(running.values())) {
+      conclude(now, each, out);
+    }
+  }
+
+  private void conclude(long now, Inquest inquest, Effects out) {
+    if (!inquest.complete(now) || running.get(inquest.name) != inquest) {
+      return;
+    }
+    answer(inquest, true, out);
     Entry entry = core.members().get(inquest.name);
     if (!inquest.holds(entry)) {
       end(inquest, false, out);
-    } else if (inquest.ours
-        && inquest.accepted
-        && (inquest.confirmed() || nobodyElse(now, entry))) {
+    } else if (inquest.ours && inquest.accepted && proven(now, inquest, entry)) {
       end(inquest, true, out);
       judge(now, entry, inquest, out);
-      // Whoever was to be asked about others may have been this one.
-      List.copyOf(running.values()).forEach(other -> decide(now, other, out));
     }
+  }
+
+  /** Whether everyone who could still reach the member has been heard, and none does. */
+  private boolean proven(long now, Inquest inquest, Entry entry) {
+    return inquest.witnesses != null
+        && !inquest.contradicted
+        && rejected.trusted(now, inquest.name)
+        && inquest.witnesses.pending().stream().allMatch(witness -> refuses(now, witness))
+        && (inquest.confirmed() || nobodyElse(now, entry));
+  }
+
+  private boolean refuses(long now, Entry member) {
+    Inquest about = running.get(member.name());
+    return about != null
+        && about.complete(now)
+        && about.holds(member)
+        && rejected.trusted(now, member.name());
   }
 
   private void judge(long now, Entry entry, Inquest inquest, Effects out) {
@@ -286,7 +377,7 @@ final class Inquests {
   private boolean nobodyElse(long now, Entry target) {
     for (Entry entry : core.members().ring()) {
       Inquest about = running.get(entry.name());
-      boolean refuses = about != null && about.ours && about.complete(now) && about.holds(entry);
+      boolean refuses = about != null && about.ours && refuses(now, entry);
       if (entry != target && core.maybeOurs(entry) && !refuses) {
         return false;
       }
@@ -297,7 +388,6 @@ final class Inquests {
   private void end(Inquest inquest, boolean refused, Effects out) {
     answer(inquest, refused, out);
     running.remove(inquest.name);
-    questions.values().removeIf(question -> question.inquest() == inquest);
   }
 
   private void answer(Inquest inquest, boolean refused, Effects out) {

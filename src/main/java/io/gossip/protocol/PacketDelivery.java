@@ -126,6 +126,7 @@ final class PacketDelivery implements GossipMessage.Receiver {
   @Override
   public void onNack(Nack nack) {
     rules.prober().nacked(now, nack.seqNo(), from);
+    rules.inquests().nacked(now, nack.seqNo(), out);
   }
 
   @Override

@@ -5,14 +5,15 @@ package io.gossip.protocol;
  * come and go.
  *
  * <p>The penalty halves with time, as in the damping of routes (RFC 2439), but shuts nobody out: it
- * only gives the member more time to refute.
+ * only gives the member more time to refute. Only refuted suspicions do that: they were false
+ * alarms, whereas a member that returns from a failure may really have been down.
  */
 final class Remarks {
   /** Penalty for each return of a member that had been declared dead. */
-  static final double RETURN = 1;
+  private static final double RETURN = 1;
 
   /** Penalty for each suspicion that it refuted. */
-  static final double REFUTED = 0.5;
+  private static final double REFUTED = 0.5;
 
   /** Longest a suspicion gets, as a multiple. */
   private static final double MAX_STRETCH = 4;
@@ -27,6 +28,7 @@ final class Remarks {
 
   private long halfLifeMillis = 1;
   private double penalty;
+  private double falseAlarms;
   private long penaltyAt;
 
   /** Whether nothing is kept any more. */
@@ -34,18 +36,33 @@ final class Remarks {
     return suspicion == null && awayUntil == 0 && penalty == 0;
   }
 
-  void flapped(long now, long halfLife, double amount) {
+  /** The member is back after it was declared failed. */
+  void returned(long now, long halfLife) {
+    add(now, halfLife, RETURN, 0);
+  }
+
+  /** The member has refuted a suspicion in time. */
+  void refuted(long now, long halfLife) {
+    add(now, halfLife, REFUTED, REFUTED);
+  }
+
+  private void add(long now, long halfLife, double amount, double alarms) {
+    falseAlarms = Math.min(MAX_PENALTY, decayed(falseAlarms, now) + alarms);
     penalty = Math.min(MAX_PENALTY, penalty(now) + amount);
     halfLifeMillis = halfLife;
     penaltyAt = now;
   }
 
   double penalty(long now) {
-    return penalty == 0 ? 0 : penalty * Math.pow(0.5, (double) (now - penaltyAt) / halfLifeMillis);
+    return decayed(penalty, now);
   }
 
-  /** By how much its suspicions are longer than others': a single return costs nothing. */
+  private double decayed(double value, long now) {
+    return value == 0 ? 0 : value * Math.pow(0.5, (double) (now - penaltyAt) / halfLifeMillis);
+  }
+
+  /** By how much its suspicions are longer than others': two false alarms cost nothing. */
   double stretch(long now) {
-    return Math.max(1, Math.min(MAX_STRETCH, penalty(now)));
+    return Math.max(1, Math.min(MAX_STRETCH, decayed(falseAlarms, now)));
   }
 }

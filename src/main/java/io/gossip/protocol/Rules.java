@@ -26,6 +26,7 @@ final class Rules {
   private final Agreement agreement;
   private final CatchUp catchUp;
   private final Inquests inquests;
+  private final RejectedPorts rejectedPorts;
   private final DeadProber deadProber;
   private final Watches watches;
   private final Rejoiner rejoiner;
@@ -42,8 +43,10 @@ final class Rules {
     reaper = new Reaper(core);
     maintenance = new Maintenance(core);
     disputes = new Disputes(core, streams);
+    rejectedPorts = new RejectedPorts(core, streams);
     aliveRule =
-        new AliveRule(core, refutation, addressCheck, reaper, maintenance, contacts, disputes);
+        new AliveRule(
+            core, refutation, addressCheck, reaper, maintenance, contacts, disputes, rejectedPorts);
     suspectRule = new SuspectRule(core, refutation);
     deadRule = new DeadRule(core, refutation);
     relays = new Relays(core, packer);
@@ -54,7 +57,7 @@ final class Rules {
     viewRepair = new ViewRepair(core, streams, pushPulls);
     agreement = new Agreement(core, viewRepair);
     catchUp = new CatchUp(core, viewRepair, agreement);
-    inquests = new Inquests(core, streams, suspectRule, deadRule);
+    inquests = new Inquests(core, streams, suspectRule, deadRule, rejectedPorts);
     deadProber = new DeadProber(core, streams, pushPulls);
     prober = new Prober(core, packer, suspectRule, reaper, streams, agreement, inquests, contacts);
     watches = new Watches(core, streams, inquests, prober, contacts);
@@ -88,6 +91,7 @@ final class Rules {
   void woken(long now, Wakeup wakeup, Effects out) {
     if (wakeup instanceof Wakeup.ProbeDue) {
       prober.due(now, out);
+      rejectedPorts.due(now, out);
       deadProber.due(out);
       unseen.due(now, out);
     } else if (wakeup instanceof Wakeup.PingLate late) {
@@ -210,6 +214,10 @@ final class Rules {
 
   PushPulls pushPulls() {
     return pushPulls;
+  }
+
+  RejectedPorts rejectedPorts() {
+    return rejectedPorts;
   }
 
   Inquests inquests() {

@@ -95,6 +95,7 @@ final class StreamClient {
 
   private void acked(Streams.Open stream, Ack ack, Effects out) {
     contacts.heard(contacts.sender(Source.NONE, stream.to()), ack.announcement().announced());
+    inquests.accepted(stream.to());
     if (stream.purpose() == Streams.Purpose.TCP_PING) {
       prober.tcpAcked(ack.seqNo());
     } else if (stream.purpose() == Streams.Purpose.INQUEST) {
@@ -117,6 +118,8 @@ final class StreamClient {
         inquests.refused(now, stream.seqNo(), out);
       } else if (stream.purpose() == Streams.Purpose.INQUEST && why == StreamFailure.RESET) {
         inquests.broke(now, stream.seqNo(), out);
+      } else if (stream.purpose() == Streams.Purpose.RECHECK && why == StreamFailure.REFUSED) {
+        inquests.refusedAgain(now, stream.to());
       } else if (stream.purpose() == Streams.Purpose.REPAIR && why == StreamFailure.RESET) {
         // Whoever compares nothing with us may hold us for gone: only a full exchange helps.
         streams.open(Streams.Purpose.PUSH_PULL, stream.to(), pushPulls.request(false), out);

@@ -30,6 +30,8 @@ final class Streams {
     INQUEST,
     /** A first connection to a port, so that a later refusal means something. */
     GREETING,
+    /** Whether a firewall still rejects us. */
+    RECHECK,
     /** The fallback of a probe. */
     TCP_PING;
 
@@ -40,7 +42,7 @@ final class Streams {
 
     /** Whether it is a ping. */
     boolean pings() {
-      return this == INQUEST || this == GREETING || this == TCP_PING;
+      return this == INQUEST || this == GREETING || this == RECHECK || this == TCP_PING;
     }
 
     /** Whether it only finds out if we may join. */

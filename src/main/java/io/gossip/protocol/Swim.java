@@ -365,6 +365,11 @@ public final class Swim {
     return rules.pushPulls().listing().notListed(now);
   }
 
+  /** The names of the running members whose firewall rejects this peer's connections, sorted. */
+  public List<String> rejecting() {
+    return rules.rejectedPorts().names();
+  }
+
   /** What we hold, as two numbers that peers with the same view share. */
   public Announcement.Digest digest() {
     return Agreement.own(core);

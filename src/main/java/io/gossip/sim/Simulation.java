@@ -98,7 +98,12 @@ public final class Simulation {
 
   /** Starts a peer at an address of its own, with these seeds. */
   public SimPeer start(String name, String... seeds) {
-    SimPeer peer = new SimPeer(this, name, freshAddress(), protocol, List.of(seeds));
+    return start(name, protocol, seeds);
+  }
+
+  /** Starts a peer whose settings differ from those of the cluster. */
+  public SimPeer start(String name, ProtocolConfig settings, String... seeds) {
+    SimPeer peer = new SimPeer(this, name, freshAddress(), settings, List.of(seeds));
     peers.put(name, peer);
     peer.start();
     return peer;

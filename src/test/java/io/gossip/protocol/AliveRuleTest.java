@@ -146,7 +146,8 @@ class AliveRuleTest {
     assertEquals(2, member.stretch(peer.now), "half a point for each");
     peer.core.members().become(member, DEAD, peer.now);
     claim(member.incarnation() + 1);
-    assertEquals(3, member.stretch(peer.now), "and a whole one for a return from the dead");
+    assertEquals(2, member.stretch(peer.now), "a return from a failure adds no time");
+    assertEquals(3, member.record(peer.now).penalty(), "but it counts as flapping");
   }
 
   @Test

@@ -143,14 +143,19 @@ class GoneMembersTest {
     Remarks remarks = new Remarks();
     assertTrue(remarks.empty());
     assertEquals(1, remarks.stretch(0));
-    remarks.flapped(0, 1_000, 1);
+    for (int i = 0; i < 3; i++) {
+      remarks.returned(0, 1_000);
+    }
     assertFalse(remarks.empty());
-    assertEquals(1, remarks.stretch(0), "once is no habit");
-    remarks.flapped(0, 1_000, 2);
-    assertEquals(3, remarks.stretch(0));
+    assertEquals(1, remarks.stretch(0), "outages do not count");
     assertEquals(1.5, remarks.penalty(1_000), 0.001);
+    for (int i = 0; i < 6; i++) {
+      remarks.refuted(0, 1_000);
+    }
+    assertEquals(3, remarks.stretch(0));
+    assertEquals(1.5, remarks.stretch(1_000), 0.001);
     for (int i = 0; i < 50; i++) {
-      remarks.flapped(0, 1_000, 1);
+      remarks.refuted(0, 1_000);
     }
     assertEquals(4, remarks.stretch(0));
     assertEquals(16, remarks.penalty(0));

@@ -58,10 +58,18 @@ class InquestsTest {
         .toList();
   }
 
+  /** All witnesses respond alike. */
   private void answer(boolean refused) {
-    RefusalSeen seen = new RefusalSeen(refused, true);
-    Ack ack = new Ack(questions().get(0).seqNo(), Bytes.NIL, Announcement.of(seen));
+    firstQuestions().forEach(question -> answer(question, new RefusalSeen(refused, true)));
+  }
+
+  private void answer(Ping question, RefusalSeen seen) {
+    Ack ack = new Ack(question.seqNo(), Bytes.NIL, Announcement.of(seen));
     assertTrue(inquests().acked(peer.now, ack, out));
+  }
+
+  private List<Ping> firstQuestions() {
+    return questions().subList(0, others.size());
   }
 
   @Test
@@ -69,7 +77,7 @@ class InquestsTest {
     inquests().begin(peer.now, silent, out);
     peer.now += 12;
     refuse();
-    assertEquals(3, questions().size());
+    assertEquals(5, questions().size());
     assertEquals(new RefusalAsked("silent", 3), about(questions().get(0)));
     assertEquals(1, out.streams.size());
     wait(19);
@@ -99,6 +107,35 @@ class InquestsTest {
     wait(20);
     refuse();
     answer(false);
+    wait(2_000);
+    assertEquals(MemberState.ALIVE, silent.state());
+  }
+
+  @Test
+  void theVerdictWaitsForEveryWitness() {
+    inquests().begin(peer.now, silent, out);
+    refuse();
+    wait(20);
+    refuse();
+    List<Ping> asked = firstQuestions();
+    asked.subList(1, 5).forEach(question -> answer(question, new RefusalSeen(true, true)));
+    wait(900);
+    assertEquals(MemberState.ALIVE, silent.state());
+    assertEquals(asked.get(0), questions().get(5), "the silent witness is asked again");
+    answer(asked.get(0), new RefusalSeen(true, true));
+    assertEquals(MemberState.DEAD, silent.state());
+  }
+
+  /** Earlier releases send this response when they reach the member. */
+  @Test
+  void oneObjectionOutweighsAllConfirmations() {
+    inquests().begin(peer.now, silent, out);
+    refuse();
+    wait(20);
+    refuse();
+    List<Ping> asked = firstQuestions();
+    asked.forEach(
+        question -> answer(question, new RefusalSeen(!question.equals(asked.get(4)), true)));
     wait(2_000);
     assertEquals(MemberState.ALIVE, silent.state());
   }
@@ -197,6 +234,7 @@ class InquestsTest {
     assertTrue(inquests().begin(peer.now, silent, reason, out));
     assertEquals(List.of(500L, 1_500L), delays());
     refuse();
+    answer(false);
     out.packets.clear();
     peer.now += 1_499;
     peer.rules.woken(peer.now, new Wakeup.InquestDue("silent", 1), out);
@@ -228,8 +266,9 @@ class InquestsTest {
     assertEquals(MemberState.DEAD, silent.state(), "the last word was another's");
     List<Attempt> tried = out.changes.get(out.changes.size() - 1).evidence().attempts();
     assertEquals(
-        List.of(Way.PING, Way.WATCH, Way.CONNECT, Way.CONNECT, Way.CONNECT),
-        tried.stream().map(Attempt::way).toList());
+        List.of(Way.PING, Way.WATCH, Way.CONNECT, Way.CONNECT),
+        tried.stream().filter(one -> one.through().isEmpty()).map(Attempt::way).toList());
+    assertEquals(3, tried.stream().filter(one -> !one.through().isEmpty()).count());
   }
 
   /** It may have had a connection to the port that we never had. */
@@ -241,12 +280,11 @@ class InquestsTest {
       inquests().begin(peer.now, silent, out);
       long number = accepted ? 2 : 1;
       refuse();
-      peer.now += 500;
+      peer.now += 20;
       inquests().due(peer.now, new Wakeup.InquestDue("silent", number), out);
       refuse();
-      RefusalSeen seen = new RefusalSeen(true, accepted);
-      Ack ack = new Ack(questions().get(0).seqNo(), Bytes.NIL, Announcement.of(seen));
-      inquests().acked(peer.now, ack, out);
+      peer.now += 480;
+      firstQuestions().forEach(question -> answer(question, new RefusalSeen(true, accepted)));
       assertEquals(accepted ? MemberState.DEAD : MemberState.ALIVE, silent.state());
       peer.now += 1_000;
       inquests().due(peer.now, new Wakeup.InquestDue("silent", number), out);

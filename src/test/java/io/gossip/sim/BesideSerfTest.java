@@ -41,6 +41,17 @@ class BesideSerfTest {
     faults.put("one hears nobody", trial -> trial.line(true, false, Conditions.CUT, 60));
     faults.put("nobody hears one", trial -> trial.line(false, true, Conditions.CUT, 60));
     faults.put("no UDP at one", trial -> trial.line(true, true, NO_UDP, 60));
+    faults.put("one rejects a minority", trial -> trial.firewall(FEWER - 1, Rejection.RESET, 40));
+    faults.put("one rejects half", trial -> trial.firewall(PEERS / 2, Rejection.RESET, 40));
+    faults.put("one rejects half by ICMP", trial -> trial.firewall(PEERS / 2, Rejection.ICMP, 40));
+    faults.put(
+        "one hangs five times",
+        trial -> {
+          for (int i = 0; i < 5; i++) {
+            trial.pause(1, 12);
+          }
+        });
+    faults.put("pod churn", trial -> trial.churn(20));
     faults.put(
         "one fault after another",
         trial -> {

@@ -154,7 +154,7 @@ class OperationsTest {
   }
 
   @Test
-  void aMemberThatComesAndGoesGetsMoreTimeUntilItHasBeenSteadyForLong() {
+  void repeatedFailuresRaiseThePenaltyButNotTheSuspicionTimeout() {
     // With evidence a killed process gets no suspicion that could be longer or shorter.
     ProtocolConfig patient = ProtocolConfig.lan().with(Detection.ALL.withEvidence(false));
     Simulation sim = new Simulation(7, patient, Conditions.LAN);
@@ -174,8 +174,7 @@ class OperationsTest {
       sim.runFor(10 * SECOND);
       assertEquals(ALIVE, sim.peer("peer-0").stateOf("peer-3"));
     }
-    assertEquals(limits.get(0), limits.get(1), "a single return costs nothing");
-    assertTrue(limits.get(3) > limits.get(0) * 2, limits.toString());
+    assertEquals(List.of(24_000L, 24_000L, 24_000L, 24_000L), limits);
     double penalty = sim.peer("peer-0").member("peer-3").details().penalty().orElseThrow();
     assertTrue(penalty > 3, "penalty " + penalty);
     sim.runFor(600 * SECOND);

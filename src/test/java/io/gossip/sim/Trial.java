@@ -25,6 +25,7 @@ final class Trial implements Observer {
 
   final Simulation sim;
   final int peers;
+  private final List<SimPeer> members;
   private final long seed;
   private final List<String> wrong = new ArrayList<>();
   private final Set<String> faulty = new HashSet<>();
@@ -36,6 +37,7 @@ final class Trial implements Observer {
     this.peers = peers;
     sim = new Simulation(seed, config, Conditions.LAN);
     sim.startFormed(peers);
+    members = List.copyOf(sim.peers());
     sim.runFor(40 * SECOND);
     sim.watch(this);
     if (!config.departures().knocking()) {
@@ -71,7 +73,7 @@ final class Trial implements Observer {
 
   /** Names of the last peers. */
   List<String> last(int count) {
-    return sim.peers().stream().map(SimPeer::name).skip(peers - count).toList();
+    return members.stream().map(SimPeer::name).skip(peers - count).toList();
   }
 
   void partition(int count, long seconds) {
@@ -108,6 +110,23 @@ final class Trial implements Observer {
     faulty.clear();
   }
 
+  /** The last peer's firewall rejects the first ones. The others reach it, so it is healthy. */
+  void firewall(int rejected, Rejection rejection, long seconds) {
+    List<String> senders = sim.peers().stream().map(SimPeer::name).limit(rejected).toList();
+    sim.reject(last(1).get(0), senders, rejection);
+    sim.runFor(seconds * SECOND);
+    sim.heal();
+    back();
+  }
+
+  /** Pods join one per second, and each is killed after three seconds. */
+  void churn(int pods) {
+    Fault.Churn churn = new Fault.Churn(0, pods, SECOND, 3 * SECOND, true);
+    sim.churn(churn);
+    sim.runFor(churn.durationMillis() + 30 * SECOND);
+    back();
+  }
+
   /** Lets time pass until everybody holds everybody present. */
   private void back() {
     long end = sim.now();
@@ -120,9 +139,12 @@ final class Trial implements Observer {
   }
 
   private boolean complete() {
-    for (SimPeer peer : sim.peers()) {
-      var counts = peer.peer().counts();
-      if (counts.alive() + counts.suspect() < peers) {
+    for (SimPeer peer : members) {
+      long present =
+          peer.peer().members(peer.now()).stream()
+              .filter(member -> member.state().present() && sim.runs(member.name()))
+              .count();
+      if (present < peers) {
         return false;
       }
     }
@@ -136,6 +158,7 @@ final class Trial implements Observer {
         event.type() == MemberEventType.FAILED && event.member().state() == MemberState.DEAD;
     boolean excused =
         faulty.contains(subject)
+            || Churn.isPod(sim.peer(subject))
             || faulty.contains(peer.name())
             || apart.contains(subject) != apart.contains(peer.name());
     if (declared && !excused) {
