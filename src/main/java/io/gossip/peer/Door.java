@@ -101,8 +101,8 @@ final class Door implements SerfEffects {
   @Override
   public void measured(String member, double rttMillis, Bytes payload) {
     out.probed(rttMillis);
-    standing.answered(now);
-    partitions.answered(member);
+    standing.probed(now, member);
+    partitions.responded(now, member, out);
     dialect.measured(member, rttMillis, payload);
   }
 

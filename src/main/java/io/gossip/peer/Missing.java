@@ -36,6 +36,12 @@ final class Missing {
   private final Map<String, Integer> tries = new TreeMap<>();
 
   private boolean waking;
+  private Crashes crashes = (now, name, out) -> {};
+
+  /** Is told of failed members whose port refuses connections. */
+  interface Crashes {
+    void crashed(long now, String name, PeerEffects out);
+  }
 
   /**
    * @param random of its own, so that asking changes nothing else
@@ -44,6 +50,10 @@ final class Missing {
     this.door = door;
     this.pings = pings;
     this.random = random;
+  }
+
+  void onEnded(Crashes listener) {
+    crashes = listener;
   }
 
   /** Those that an earlier run held for failed. */
@@ -103,6 +113,7 @@ final class Missing {
   private void ended(long now, String name, TcpPings.Outcome outcome, PeerEffects out) {
     if (outcome == TcpPings.Outcome.ENDED) {
       tries.remove(name);
+      crashes.crashed(now, name, out);
     }
   }
 

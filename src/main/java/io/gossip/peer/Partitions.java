@@ -31,6 +31,9 @@ import java.util.function.Consumer;
  * <p>The few on a small side would need minutes to probe all others one by one. So the question is
  * asked as soon as a member does not answer and neither do those who should have tried for us; all
  * who are silent are then suspected at once.
+ *
+ * <p>The sides are reassessed when a member returns. While none does, a few members of the other
+ * side are pinged periodically, because they may all have crashed during the partition.
  */
 final class Partitions {
   /** One member alone is no side. */
@@ -51,6 +54,9 @@ final class Partitions {
    */
   private static final int SUSPICIONS_BETWEEN = 3;
 
+  /** Members of the other side that are pinged in each longest suspicion. */
+  private static final int SAMPLED = 4;
+
   /** Suspects a member that does not answer. */
   interface Suspecting {
     void suspect(long now, String name, Attempt attempt, PeerEffects out);
@@ -58,6 +64,7 @@ final class Partitions {
 
   private final LayerDoor door;
   private final TcpPings pings;
+  private final Responders responders;
   private final Suspecting suspecting;
   private final int percent;
 
@@ -82,10 +89,15 @@ final class Partitions {
 
   private boolean confirming;
 
+  /** Whether members were removed from the other side since it was last published. */
+  private boolean shrunk;
+
   /** When the last questions were asked. */
   private long askedAt = Long.MIN_VALUE;
 
   private boolean waking;
+  private boolean sampling;
+  private int sampled;
   private long since;
 
   /** Members that have been asked and have not answered yet. */
@@ -96,8 +108,14 @@ final class Partitions {
    * @param ended is told of members whose ports were found to refuse
    */
   Partitions(
-      LayerDoor door, TcpPings pings, int percent, Consumer<String> ended, Suspecting suspecting) {
+      LayerDoor door,
+      TcpPings pings,
+      Responders responders,
+      int percent,
+      Consumer<String> ended,
+      Suspecting suspecting) {
     this.pings = pings;
+    this.responders = responders;
     this.suspecting = suspecting;
     this.ended = ended;
     this.door = door;
@@ -114,11 +132,9 @@ final class Partitions {
     } else if (change.type() == MemberEventType.FAILED && change.record().awayUntil() <= now) {
       failed(now, change, out);
     } else if (change.type() == MemberEventType.JOIN || change.type() == MemberEventType.ALIVE) {
-      lost.remove(name);
-      answered(name);
-      returned(now, name, out);
+      responded(now, name, out);
     } else if (change.type() == MemberEventType.LEAVE || change.type() == MemberEventType.REAP) {
-      forget(name);
+      forget(now, name, out);
     }
   }
 
@@ -138,13 +154,12 @@ final class Partitions {
     String name = change.record().name();
     back.remove(name);
     if (change.evidence().refused()) {
-      forget(name);
+      forget(now, name, out);
       return;
     }
-    // The losses of one partition follow each other; how long all of them take does not matter.
-    long window = SUSPICIONS_BETWEEN * door.suspicionMaxMillis();
-    if (lost.values().stream().allMatch(at -> now - at > window)) {
-      lost.clear();
+    expireLosses(now);
+    if (there.isEmpty()) {
+      dropLossesBefore(responders.respondedAt(name));
     }
     lost.put(name, now);
     if (!there.isEmpty()) {
@@ -152,6 +167,19 @@ final class Partitions {
     } else if (enough(lost.size())) {
       ask(now, out);
     }
+  }
+
+  /** The losses of one partition follow each other; how long all of them take does not matter. */
+  private void expireLosses(long now) {
+    long window = SUSPICIONS_BETWEEN * door.suspicionMaxMillis();
+    if (lost.values().stream().allMatch(at -> now - at > window)) {
+      lost.clear();
+    }
+  }
+
+  /** A member that failed while the other side still responded was not lost to the partition. */
+  private void dropLossesBefore(long lastResponse) {
+    lost.values().removeIf(at -> at < lastResponse);
   }
 
   private boolean enough(int missing) {
@@ -178,12 +206,56 @@ final class Partitions {
     }
   }
 
+  private void sampleLater(PeerEffects out) {
+    if (!sampling) {
+      sampling = true;
+      out.wakeAfter(door.suspicionMaxMillis(), new StandingWakeup.SampleDue());
+    }
+  }
+
+  /** Pings the next few members of the other side. Anything but silence reassesses the sides. */
+  void sample(long now, PeerEffects out) {
+    sampling = false;
+    List<String> names = List.copyOf(there);
+    for (int i = 0; i < Math.min(SAMPLED, names.size()); i++) {
+      sampled = (sampled + 1) % names.size();
+      MemberRecord member = door.member(now, names.get(sampled));
+      if (member != null) {
+        pings.ask(member, this::sampled, out);
+      }
+    }
+    if (!names.isEmpty()) {
+      sampleLater(out);
+    }
+  }
+
+  private void sampled(long now, String name, Outcome outcome, PeerEffects out) {
+    if (outcome == Outcome.ENDED) {
+      ended.accept(name);
+      crashed(now, name, out);
+    } else if (outcome == Outcome.HERE) {
+      responded(now, name, out);
+    }
+  }
+
+  /** The port of a failed member refuses connections, so its host is reachable. */
+  void crashed(long now, String name, PeerEffects out) {
+    boolean apart = there.contains(name);
+    forget(now, name, out);
+    if (apart && !there.isEmpty() && there.size() < MIN_LOST) {
+      heal(now, out);
+    }
+  }
+
   /** Pings those first of whom least is known. */
   private void ask(long now, PeerEffects out) {
     if (asked > 0) {
       return;
     }
     askedAt = now;
+    if (there.isEmpty()) {
+      expireLosses(now);
+    }
     answers.clear();
     backBefore.clear();
     backBefore.addAll(back);
@@ -201,7 +273,8 @@ final class Partitions {
 
   private int order(MemberRecord other) {
     if (there.contains(other.name())) {
-      return 3;
+      // Once the network is back, the rest of the other side matters most.
+      return back.isEmpty() && !shrunk ? 3 : 0;
     }
     if (other.state().present()) {
       return other.state() == MemberState.SUSPECT ? 1 : 2;
@@ -210,10 +283,12 @@ final class Partitions {
   }
 
   /** A member was heard of otherwise: that counts as much as the answer to one of these. */
-  void answered(String name) {
+  void responded(long now, String name, PeerEffects out) {
+    lost.remove(name);
     if (asked > 0) {
       answers.put(name, Outcome.HERE);
     }
+    returned(now, name, out);
   }
 
   private void ended(long now, String name, Outcome outcome, PeerEffects out) {
@@ -269,7 +344,7 @@ final class Partitions {
     answers.forEach(
         (name, answer) -> {
           if (answer == Outcome.ENDED) {
-            forget(name);
+            crashed(now, name, out);
             ended.accept(name);
           } else if (answer == Outcome.HERE) {
             lost.remove(name);
@@ -278,6 +353,10 @@ final class Partitions {
             silent.add(name);
           }
         });
+    if (!known) {
+      dropLossesBefore(silent.stream().mapToLong(responders::respondedAt).max().orElse(0));
+      silent.removeIf(name -> !present(name) && !lost.containsKey(name));
+    }
     if (answers.size() >= MOST_ASKED && 2 * silent.size() >= answers.size()) {
       // Those that were asked speak for the lost that were not.
       silent.addAll(lost.keySet());
@@ -289,7 +368,7 @@ final class Partitions {
     }
     if (known ? !there.isEmpty() : many) {
       if (!known) {
-        since = lost.values().stream().min(Comparator.naturalOrder()).orElse(now);
+        since = lost.values().stream().reduce(askedAt, Math::min);
       }
       tell(now, silent, out);
     }
@@ -308,13 +387,14 @@ final class Partitions {
     Set<String> returning = new TreeSet<>(back);
     returning.removeAll(backBefore);
     returning.addAll(apart);
-    if (returning.equals(there)) {
+    if (returning.equals(there) && !shrunk) {
       // A partition may just be ending: the few that are back first are no news yet.
       apart.clear();
       apart.addAll(there);
     } else {
       back.clear();
     }
+
     Set<String> side = new TreeSet<>();
     door.forEachShown(
         (name, state, layerTime) -> {
@@ -322,7 +402,8 @@ final class Partitions {
             side.add(name);
           }
         });
-    if (!apart.equals(there)) {
+    if (!apart.equals(there) || shrunk) {
+      shrunk = false;
       there.clear();
       there.addAll(apart);
       here.clear();
@@ -332,15 +413,20 @@ final class Partitions {
     if (!back.isEmpty() || there.stream().anyMatch(this::present)) {
       lookLater(out);
     }
+    sampleLater(out);
   }
 
   private void returned(long now, String name, PeerEffects out) {
-    if (there.contains(name)) {
-      back.add(name);
-      if (2 * back.size() >= there.size()) {
-        out.partition(news(now, true));
-        end();
-      }
+    if (there.contains(name) && back.add(name)) {
+      reassess(now, out);
+    }
+  }
+
+  private void reassess(long now, PeerEffects out) {
+    if (2 * back.size() >= there.size()) {
+      heal(now, out);
+    } else {
+      lookLater(out);
     }
   }
 
@@ -348,7 +434,9 @@ final class Partitions {
     return new PartitionNews(now, healed, since, List.copyOf(here), List.copyOf(there));
   }
 
-  private void end() {
+  private void heal(long now, PeerEffects out) {
+    out.partition(news(now, true));
+    shrunk = false;
     lost.clear();
     here.clear();
     there.clear();
@@ -356,18 +444,21 @@ final class Partitions {
   }
 
   /** Who left, has ended, or is given up for good, belongs to neither side. */
-  private void forget(String name) {
+  private void forget(long now, String name, PeerEffects out) {
     lost.remove(name);
     here.remove(name);
     back.remove(name);
-    if (there.remove(name) && there.isEmpty()) {
-      end();
+    if (there.remove(name)) {
+      shrunk = true;
+      reassess(now, out);
     }
   }
 
-  /** Names on the other side, sorted; empty while there is no partition. */
+  /** Names on the other side that have not returned, sorted; empty while there is no partition. */
   Set<String> there() {
-    return there;
+    Set<String> silent = new TreeSet<>(there);
+    silent.removeAll(back);
+    return silent;
   }
 
   /** When the first of them was lost, epoch milliseconds. */

@@ -69,11 +69,15 @@ public final class Peer {
             config.name(), versions, config.protocol(), config.seeds(), random, codecs.encoder());
     this.watches = new WatchInputs(swim, this::door);
     this.views = new Views(config.name(), tags);
-    this.standing = new Standing(swim, config);
+
     int percent = config.protocol().operations().partitionPercent();
     this.pings = new TcpPings(swim.door());
+    Responders responders = new Responders(swim.door());
+    this.standing = new Standing(swim, config, pings, responders);
     this.missing = new Missing(swim.door(), pings, new SplittableRandom(config.name().hashCode()));
-    this.partitions = new Partitions(swim.door(), pings, percent, missing::ended, this::suspect);
+    this.partitions =
+        new Partitions(swim.door(), pings, responders, percent, missing::ended, this::suspect);
+    missing.onEnded(partitions::crashed);
     this.publisher = new Publisher(run, swim, views, partitions);
     this.state = new SharedState(swim.door(), config.state(), random);
     this.tagConfirmations = new TagConfirmations(swim.door());
@@ -106,7 +110,7 @@ public final class Peer {
     if (dialect instanceof PlainRules plain) {
       plain.carry(userState);
     } else {
-      throw new UnsupportedOperationException("only the memberlist dialect carries user state");
+      throw new UnsupportedOperationException("user state requires the memberlist dialect");
     }
   }
 
@@ -252,6 +256,8 @@ public final class Peer {
       swim.settle(now, door(now, out));
     } else if (wakeup instanceof StandingWakeup.SidesDue) {
       partitions.woken(now, out);
+    } else if (wakeup instanceof StandingWakeup.SampleDue) {
+      partitions.sample(now, out);
     } else if (wakeup instanceof StandingWakeup.MomentOver) {
       partitions.oneLess(now, out);
     } else if (wakeup instanceof StandingWakeup.MissingDue) {
@@ -459,7 +465,7 @@ public final class Peer {
   public SerfCommands serf() {
     if (serf == null) {
       throw new UnsupportedOperationException(
-          "the memberlist dialect has no events, queries, keys and coordinates");
+          "events, queries, key operations and coordinates require the serf dialect");
     }
     return serf;
   }

@@ -7,6 +7,7 @@ import io.gossip.member.MemberCounts;
 import io.gossip.member.MemberState;
 import io.gossip.member.SomeNames;
 import io.gossip.protocol.LayerDoor;
+import io.gossip.protocol.MemberRecord;
 import io.gossip.protocol.NotListed;
 import io.gossip.protocol.Swim;
 import java.util.ArrayList;
@@ -14,6 +15,7 @@ import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -41,6 +43,8 @@ final class Standing {
 
   private final Swim swim;
   private final LayerDoor door;
+  private final TcpPings pings;
+  private final Responders responders;
   private final List<String> seeds;
   private final long probeMillis;
   private final long rejoinMillis;
@@ -55,8 +59,9 @@ final class Standing {
 
   private long startedAt;
   private long answeredAt;
+  private long checkedAt;
   private boolean joined;
-  private @Nullable NotListed refused;
+
   private @Nullable MemberAddress rival;
   private long rivalAt;
 
@@ -71,7 +76,9 @@ final class Standing {
 
   private record Told(long since, String after) {}
 
-  Standing(Swim swim, PeerConfig config) {
+  Standing(Swim swim, PeerConfig config, TcpPings pings, Responders responders) {
+    this.pings = pings;
+    this.responders = responders;
     this.swim = swim;
     this.door = swim.door();
     this.seeds = config.seeds();
@@ -92,6 +99,12 @@ final class Standing {
   /** Another has answered something that we asked. */
   void answered(long now) {
     answeredAt = now;
+  }
+
+  /** A member has responded to a direct probe. */
+  void probed(long now, String member) {
+    answered(now);
+    responders.responded(now, member);
   }
 
   /** We have stood still: nobody can have answered, and we know why. */
@@ -131,7 +144,8 @@ final class Standing {
     if (door.present() <= 1) {
       answeredAt = now; // nobody is there who could have answered
     }
-    refused = swim.notListed(now).orElse(null);
+
+    checkIsolation(now, out);
     List<Trouble> troubles = troubles(now);
     if (troubles.isEmpty() && told.isEmpty()) {
       return;
@@ -154,17 +168,39 @@ final class Standing {
         });
   }
 
+  /**
+   * Under churn, many consecutive probes can go to members that are gone. Halfway to reporting
+   * isolation, this pings the members most likely to respond; any response resets the timer.
+   */
+  private void checkIsolation(long now, PeerEffects out) {
+    long half = SILENT_PROBES * probeMillis / 2;
+    if (now - answeredAt >= half
+        && now - checkedAt >= half / 2
+        && !told.containsKey("cut off")
+        && !swim.leaving()) {
+      checkedAt = now;
+      for (MemberRecord member : responders.likeliest(now)) {
+        pings.ask(member, (at, name, outcome, effects) -> {}, out);
+      }
+    }
+  }
+
   /** Why this peer is not ready; empty if it is ready. */
   String notReady() {
     if (swim.leaving()) {
       return "this peer has left the cluster";
     }
-    if (refused != null) {
-      return refusedBy(refused);
+    Optional<NotListed> refused = swim.notListed();
+    if (refused.isPresent()) {
+      return refusedBy(refused.get());
+    }
+    List<String> awaited = swim.awaitedSeeds();
+    if (!awaited.isEmpty()) {
+      return "waiting for " + seeds(awaited) + " to list this peer as a member";
     }
     return seeds.isEmpty() || swim.settled()
         ? ""
-        : "this peer has not synchronized with the cluster yet: no seed has responded, or the views still differ";
+        : "this peer has not caught up with the cluster yet: no seed has responded, or the views still differ";
   }
 
   /** What is wrong now, the worst first. */
@@ -224,7 +260,7 @@ final class Standing {
     } else if (others == 0 && !joined && !seeds.isEmpty() && !swim.settled()) {
       notJoined(now, troubles);
     }
-    swim.notListed(now).ifPresent(by -> troubles.add(notListed(now, by)));
+    swim.notListed().ifPresent(by -> troubles.add(notListed(now, by)));
     if (rival != null && now - rivalAt <= RIVAL_MILLIS) {
       troubles.add(
           new Trouble(
@@ -288,8 +324,7 @@ final class Standing {
           new Trouble(
               "not joined",
               "cannot join the cluster through "
-                  + (seeds.size() == 1 ? "seed " : "seeds ")
-                  + names(seeds)
+                  + seeds(seeds)
                   + ". Check the addresses, encryption key and label. Retrying at least every "
                   + seconds(rejoinMillis),
               "this peer has joined the cluster"));
@@ -335,6 +370,10 @@ final class Standing {
               : "the view has just changed and no other peer has confirmed it yet";
     }
     return new ViewAgreement(differing, List.copyOf(unheard), why);
+  }
+
+  private static String seeds(List<String> seeds) {
+    return (seeds.size() == 1 ? "seed " : "seeds ") + names(seeds);
   }
 
   private static String names(Collection<String> all) {

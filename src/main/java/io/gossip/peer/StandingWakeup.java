@@ -7,6 +7,9 @@ sealed interface StandingWakeup extends Wakeup.OfLayer {
   /** Members on the other side of a partition may be looked at again. */
   record SidesDue() implements StandingWakeup {}
 
+  /** A few members on the other side of a partition are due to be pinged. */
+  record SampleDue() implements StandingWakeup {}
+
   /** Members that were silent have had a moment to answer after all. */
   record MomentOver() implements StandingWakeup {}
 

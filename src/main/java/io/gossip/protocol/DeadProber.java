@@ -4,15 +4,19 @@ import io.gossip.member.MemberAddress;
 import io.gossip.member.MemberState;
 import io.gossip.message.Announcement;
 import io.gossip.message.Dead;
+import io.gossip.message.GossipMessage;
 import io.gossip.message.Ping;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
 
 /**
  * Pings members that were declared dead, about one in each probe interval by the whole group, and
  * exchanges full state with whoever answers: so the sides of a partition, and members that could
  * not be reached, are back within seconds of its end. {@link Rejoiner} dials them too, more rarely.
+ * The ping names the member, so an unrelated agent that has taken its address does not respond.
  */
 final class DeadProber {
   private final Core core;
@@ -36,24 +40,26 @@ final class DeadProber {
         || core.random().nextInt(core.others() + 1) > 0) {
       return;
     }
-    List<Entry> dead =
+    List<LostMember> dead =
         core.members()
             .shown()
             .filter(entry -> entry.is(MemberState.DEAD) && entry.incarnation() > 0)
-            .toList();
+            .map(LostMember::of)
+            .collect(Collectors.toCollection(ArrayList::new));
     if (dead.isEmpty()) {
       return;
     }
-    Entry target = dead.get(core.random().nextInt(dead.size()));
+    Entry target = core.members().get(LostMember.draw(dead, core.random()).name());
     long seqNo = core.nextSeqNo();
     asked.clear();
     asked.put(seqNo, target.address());
     Ping ping = new Ping(seqNo, target.name(), OwnWord.source(core, target), Announcement.PLAIN);
     // It may not know, and refutes at once.
     Dead held = new Dead(target.incarnation(), target.name(), core.self().name);
+    List<GossipMessage> messages = core.self().refused ? List.of(ping) : List.of(ping, held);
     out.sendPacket(
         target.address(),
-        List.of(core.encoder().encode(ping), core.encoder().encode(held)),
+        messages.stream().map(core.encoder()::encode).toList(),
         target.takesChecksum());
   }
 

@@ -1,5 +1,7 @@
 package io.gossip.protocol;
 
+import io.gossip.member.MemberState;
+import io.gossip.message.Dead;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -61,7 +63,9 @@ final class Gossiper {
             : core.members()
                 .pick(core.config().gossip().nodes(), entry -> hears(entry, now, toTheDead));
     for (Entry to : hearers) {
-      if (core.byNumber(to)) {
+      if (to.is(MemberState.DEAD) && core.config().departures().knocking()) {
+        tellOfFailure(to, out);
+      } else if (core.byNumber(to)) {
         offers.offer(now, to, out);
         state(to, out);
       } else {
@@ -70,6 +74,17 @@ final class Gossiper {
       }
     }
     dropUnheard();
+  }
+
+  /**
+   * A failed member is sent only what it needs to refute. An unrelated agent may have taken its
+   * address, and would join the cluster if it were told of other members.
+   */
+  private void tellOfFailure(Entry failed, Effects out) {
+    if (!core.self().refused) {
+      Dead claim = new Dead(failed.incarnation(), failed.name(), core.self().name);
+      packer.sendAlone(List.of(claim), failed, out);
+    }
   }
 
   /** Only those whom we have met are given what strangers must not see. */

@@ -122,7 +122,10 @@ final class Judgement {
    * @param since when we began to look
    */
   boolean mayConvict(long now, long since) {
-    return !stoodStillSince(now, since) && !deaf(now) && verdicts.room(now, members.present());
+    return !self.refused
+        && !stoodStillSince(now, since)
+        && !deaf(now)
+        && verdicts.room(now, members.present());
   }
 
   /** How long a suspicion that has run out waits, as its refutation may lie in our own ears. */

@@ -87,7 +87,7 @@ final class NameGuard {
       return;
     }
     if (core.self().leaving) {
-      end(attempt, "this peer leaves", out);
+      end(attempt, "this peer is leaving the cluster", out);
     } else if (answer instanceof PushPull exchange) {
       NodeState held = listing.named(exchange);
       if (held == null || !Listing.present(held)) {
@@ -138,7 +138,10 @@ final class NameGuard {
     MemberAddress owner = rival.held().address();
     Attempt attempt = rival.attempt();
     if (attempt.join() != 0) {
-      end(attempt, "the name " + core.self().name + " belongs to " + owner + " there", out);
+      end(
+          attempt,
+          "the name " + core.self().name + " is already used by the live member at " + owner,
+          out);
     } else if (inGroup()) {
       out.conflicted(core.self().name, core.self().address(), owner);
       attempts.alreadyIn(attempt.to());
@@ -157,9 +160,9 @@ final class NameGuard {
     String problem =
         "the name "
             + core.self().name
-            + " belongs to "
+            + " is already used by the member at "
             + held.address()
-            + " there, which does not answer but is not taken for dead yet";
+            + ", which does not respond but has not been declared failed yet. Retry later";
     end(attempt, problem, out);
     attempts.waiting(out);
   }

@@ -3,11 +3,10 @@ package io.gossip.protocol;
 import java.util.List;
 
 /**
- * Others answer us and do not list us: a pool that refuses us, or a group that takes our word for
- * an old one.
+ * A persistent refusal: members respond to this peer but do not list it.
  *
- * @param since epoch milliseconds of the first answer without us
- * @param by who answered so, by name or address, the latest last; some of them
+ * @param since time of the first response that omitted this peer, in epoch milliseconds
+ * @param by names or addresses of some of the refusing members, seeds first
  */
 public record NotListed(long since, List<String> by) {
   public NotListed {

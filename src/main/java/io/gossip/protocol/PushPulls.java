@@ -130,10 +130,13 @@ final class PushPulls {
     if (rival != null) {
       out.refused(Refusal.CONFLICT, from);
       out.conflicted(core.self().name, core.self().address(), rival.address());
-      return "the name " + core.self().name + " belongs to " + rival.address();
+      return "the name "
+          + core.self().name
+          + " is already used by the member at "
+          + rival.address();
     }
     if (!exchange.join()) {
-      listing.told(now, exchange, from);
+      listing.told(now, exchange, from, out);
     }
     return merge(now, exchange, from, core.self().name, out);
   }
@@ -170,16 +173,18 @@ final class PushPulls {
    * @param join whether we have asked to be taken in: the answer shows the group without us
    */
   String mergeAnswer(long now, PushPull exchange, MemberAddress from, boolean join, Effects out) {
-    if (join) {
-      listing.joined(now);
-    } else if (!exchange.nodes().isEmpty()) {
-      listing.told(now, exchange, from);
-    }
+
     boolean newcomer =
         core.config().spreading().tree() && !core.self().arrived && fromOneOfOurs(exchange, from);
-    core.rumours().silent(newcomer);
+    core.rumours().silent(newcomer || core.self().refused);
     try {
-      return merge(now, exchange, from, core.self().name, out);
+      String problem = merge(now, exchange, from, core.self().name, out);
+      if (join && problem.isEmpty()) {
+        listing.joined(now, exchange, from, !fromOneOfOurs(exchange, from), out);
+      } else if (!join && !exchange.nodes().isEmpty()) {
+        listing.told(now, exchange, from, out);
+      }
+      return problem;
     } finally {
       core.rumours().silent(false);
     }
@@ -246,8 +251,12 @@ final class PushPulls {
 
   /** A death heard of this way is only a suspicion of ours: the member may still refute it. */
   private void dead(long now, NodeState node, MemberAddress from, String accuser, Effects out) {
+    Entry teller = core.members().at(from);
     if (core.self().is(node.name())) {
       deadRule.apply(now, new Dead(node.incarnation(), node.name(), accuser), from, out);
+    } else if (core.self().refused && teller != null && !teller.name().equals(node.name())) {
+      // A refused peer raises no suspicions, so it adopts the cluster's declaration instead.
+      deadRule.apply(now, new Dead(node.incarnation(), node.name(), teller.name()), from, out);
     } else {
       suspectRule.apply(now, new Suspect(node.incarnation(), node.name(), accuser), from, out);
     }

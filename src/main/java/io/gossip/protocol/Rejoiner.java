@@ -2,8 +2,13 @@ package io.gossip.protocol;
 
 import io.gossip.member.MemberAddress;
 import io.gossip.member.MemberState;
+import io.gossip.message.Ack;
+import io.gossip.message.Announcement;
 import io.gossip.message.GossipMessage;
+import io.gossip.message.Ping;
 import io.gossip.message.PushPull;
+import io.gossip.message.Source;
+import io.gossip.message.ViewMessage;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -14,7 +19,9 @@ import java.util.Set;
 
 /**
  * Sees to it that no peer stays an island: seeds, remembered and dead members are tried for ever,
- * at a jittered rate that backs off to a ceiling, also while joined.
+ * at a jittered rate that backs off to a ceiling, also while joined. A seed is joined whoever
+ * responds. A lost member is first pinged by name, because an unrelated agent may have taken its
+ * address.
  */
 final class Rejoiner implements NameGuard.Attempts {
   /** Remembered and dead members that an isolated peer tries at once. */
@@ -59,6 +66,9 @@ final class Rejoiner implements NameGuard.Attempts {
 
   /** Members that are asked whether they list us, by the token of the stream. */
   private final Map<Long, MemberAddress> asked = new HashMap<>();
+
+  /** Addresses of lost members that are being pinged by name, by the token of the stream. */
+  private final Map<Long, MemberAddress> identifying = new HashMap<>();
 
   private long pauseMillis;
   private long soughtSince;
@@ -106,6 +116,7 @@ final class Rejoiner implements NameGuard.Attempts {
 
   /** After a loss it is worth trying soon again: called after every input. */
   void noticeLosses(Effects out) {
+    listing.settle(core.above().now);
     dialQueued(out);
     int dead = core.members().count(MemberState.DEAD);
     long min = core.config().repair().rejoinMinMillis();
@@ -172,8 +183,15 @@ final class Rejoiner implements NameGuard.Attempts {
       ownSeeds.remove(seed);
     }
     core.self().ownSeed = ownSeeds.containsAll(seeds);
+    listing.resolved(seed, addresses);
+    boolean foreignNeeded = listing.needsForeignSeed();
     for (MemberAddress address : addresses) {
-      if (core.members().at(address) == null) {
+      Entry member = core.members().at(address);
+      if (member != null && foreignNeeded && !member.ours()) {
+        // Known only through other peers, which it may refuse too.
+        foreignNeeded = false;
+        dial(address, false, out);
+      } else if (member == null) {
         boolean alias = !goneFrom(address);
         Alias known = aliases.get(address);
         if (!alias || known == null || core.above().now >= known.until()) {
@@ -191,17 +209,29 @@ final class Rejoiner implements NameGuard.Attempts {
   }
 
   /** The answer to a question of ours for our name, or to a ping of somebody else who has it. */
-  void answered(long token, GossipMessage answer, Effects out) {
+  void answered(long now, long token, GossipMessage answer, Effects out) {
     MemberAddress other = asked.remove(token);
     if (other != null && answer instanceof PushPull exchange) {
-      listing.told(core.above().now, exchange, other);
+      listing.told(now, exchange, other, out);
+    } else if (other != null && answer instanceof ViewMessage.Entries brief) {
+      listing.told(now, ViewRepair.whole(brief), other, out);
+    } else if (other != null) {
+      listing.failed(now, other, out);
+    }
+    MemberAddress identified = identifying.remove(token);
+    if (identified != null && answer instanceof Ack && !core.self().leaving) {
+      dial(identified, false, out);
     }
     guard.answered(token, answer, this, out);
   }
 
   /** Such a question has come to nothing. */
-  void failed(long token, StreamFailure why, Effects out) {
-    asked.remove(token);
+  void failed(long now, long token, StreamFailure why, Effects out) {
+    MemberAddress other = asked.remove(token);
+    if (other != null) {
+      listing.failed(now, other, out);
+    }
+    identifying.remove(token);
     guard.failed(token, why, this, out);
   }
 
@@ -243,11 +273,25 @@ final class Rejoiner implements NameGuard.Attempts {
         core.members()
             .pick(1, entry -> entry.is(MemberState.ALIVE) && entry != core.self().entry)) {
       if (!streams.opening(other.address())) {
-        PushPull question = PushPull.about(core.self().name);
-        long token = streams.open(Streams.Purpose.NAME_LOOK, other.address(), question, out);
-        asked.put(token, other.address());
+        ask(other.address(), PushPull.about(core.self().name), out);
       }
     }
+  }
+
+  /** Asks the seeds that have not listed this peer yet. */
+  void checkSeeds(long now, Effects out) {
+    if (core.self().leaving) {
+      return;
+    }
+    for (Listing.Check check : listing.due(now, out)) {
+      PushPull request =
+          check.resend() ? pushPulls.request(false) : PushPull.about(core.self().name);
+      ask(check.seed(), request, out);
+    }
+  }
+
+  private void ask(MemberAddress address, PushPull request, Effects out) {
+    asked.put(streams.open(Streams.Purpose.NAME_LOOK, address, request, out), address);
   }
 
   private void schedule(Effects out) {
@@ -263,10 +307,33 @@ final class Rejoiner implements NameGuard.Attempts {
     boolean alone = core.others() == 0;
     int dials = alone ? DIALS : knocks(count) ? 1 : 0;
     // To look through the whole table is for the few who dial.
-    List<MemberAddress> lost = dials == 0 ? List.of() : lost();
+    List<LostMember> lost = dials == 0 ? List.of() : lost();
     for (int i = 0; i < dials && !lost.isEmpty(); i++) {
-      dial(lost.remove(core.random().nextInt(lost.size())), false, out);
+      identify(LostMember.draw(lost, core.random()), out);
     }
+  }
+
+  /** Sends a ping that only the expected member acknowledges, and that reveals no state. */
+  private void identify(LostMember member, Effects out) {
+    MemberAddress address = member.address();
+    if (dialable(address) && !streams.opening(address) && identifying.size() < MAX_OPEN) {
+      Ping ping = new Ping(core.nextSeqNo(), member.name(), Source.NONE, Announcement.PLAIN);
+      identifying.put(streams.open(Streams.Purpose.NAME_PING, address, ping, out), address);
+    }
+  }
+
+  /** A seed at the address of a lost member must not wait for a ping that it may never answer. */
+  private void cancelIdentifying(MemberAddress address) {
+    for (Map.Entry<Long, MemberAddress> ping : List.copyOf(identifying.entrySet())) {
+      if (ping.getValue().samePlace(address)) {
+        streams.close(ping.getKey());
+        identifying.remove(ping.getKey());
+      }
+    }
+  }
+
+  private boolean dialable(MemberAddress address) {
+    return address.dialable() && !address.samePlace(core.self().address());
   }
 
   /** One member of many need not knock as often as one of few. */
@@ -274,8 +341,10 @@ final class Rejoiner implements NameGuard.Attempts {
     return core.random().nextDouble() * core.members().present() < KNOCKS * lost;
   }
 
-  private List<MemberAddress> lost() {
-    List<MemberAddress> lost = new ArrayList<>(remembered.values());
+  private List<LostMember> lost() {
+    List<LostMember> lost = new ArrayList<>();
+    // Remembered members were present when the last run ended, so they are the most recent losses.
+    remembered.forEach((name, address) -> lost.add(new LostMember(name, address, Long.MAX_VALUE)));
     if (!core.config().departures().knocking()) {
       return lost;
     }
@@ -283,7 +352,7 @@ final class Rejoiner implements NameGuard.Attempts {
       core.members()
           .shown()
           .filter(entry -> entry.is(MemberState.DEAD))
-          .forEach(entry -> lost.add(entry.address()));
+          .forEach(entry -> lost.add(LostMember.of(entry)));
     }
     return lost;
   }
@@ -295,8 +364,8 @@ final class Rejoiner implements NameGuard.Attempts {
   }
 
   private void dial(MemberAddress address, boolean alias, Effects out) {
-    boolean ours = address.samePlace(core.self().address());
-    if (ours || !address.dialable() || streams.opening(address)) {
+    cancelIdentifying(address);
+    if (!dialable(address) || streams.opening(address)) {
       return;
     }
     if (streams.count() < MAX_OPEN) {

@@ -126,6 +126,8 @@ final class Rules {
       watches.due(now, due.number(), out);
     } else if (wakeup instanceof Wakeup.RejoinDue due) {
       rejoiner.due(due.number(), out);
+    } else if (wakeup instanceof Wakeup.ListingDue) {
+      rejoiner.checkSeeds(now, out);
     } else if (wakeup instanceof Wakeup.ReapDue) {
       reaper.due(now, out);
     } else if (wakeup instanceof Wakeup.LeaveOver over) {

@@ -29,6 +29,9 @@ final class Self {
   /** Whether the seeds were looked up and name nobody but us. */
   boolean ownSeed;
 
+  /** Whether a seed or the whole cluster refuses this peer. A refused peer accuses nobody. */
+  boolean refused;
+
   /** Whether another has told us who is in our group. */
   boolean arrived;
 

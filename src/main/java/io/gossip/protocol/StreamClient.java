@@ -53,7 +53,7 @@ final class StreamClient {
       return;
     }
     if (stream.purpose().guards()) {
-      rejoiner.answered(token, answer, out);
+      rejoiner.answered(now, token, answer, out);
       return;
     }
     if (stream.purpose() == Streams.Purpose.OWN_WORD) {
@@ -109,7 +109,7 @@ final class StreamClient {
     Streams.Open stream = streams.close(token);
     if (stream != null) {
       if (stream.purpose().guards()) {
-        rejoiner.failed(token, why, out);
+        rejoiner.failed(now, token, why, out);
       } else if (stream.purpose() == Streams.Purpose.OWN_WORD) {
         disputes.failed(stream.to());
       } else if (stream.purpose() == Streams.Purpose.TCP_PING) {

@@ -49,6 +49,9 @@ final class SuspectRule {
     } else if (core.judgement().disbelieves(claim.from()) && !core.self().is(claim.node())) {
       // It has been apart, and the accused hears of it as soon as both meet.
       return;
+    } else if (core.self().refused && !core.self().is(claim.node())) {
+      // A refused peer receives no gossip, so it would miss the refutation.
+      return;
     } else if (entry.suspicion() != null) {
       entry.suspicion().note(attempts);
       confirm(now, claim, entry, out);

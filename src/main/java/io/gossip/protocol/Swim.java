@@ -361,8 +361,13 @@ public final class Swim {
   }
 
   /** Who answers us and does not list us as present; empty if nobody, or if we are too young. */
-  public Optional<NotListed> notListed(long now) {
-    return rules.pushPulls().listing().notListed(now);
+  public Optional<NotListed> notListed() {
+    return rules.pushPulls().listing().notListed();
+  }
+
+  /** The seeds that have responded to the initial join but have not listed this peer yet. */
+  public List<String> awaitedSeeds() {
+    return rules.pushPulls().listing().awaited();
   }
 
   /** The names of the running members whose firewall rejects this peer's connections, sorted. */

@@ -56,6 +56,9 @@ public sealed interface Wakeup {
   /** The next attempt at seeds, remembered and dead members is due. */
   record RejoinDue(long number) implements Wakeup {}
 
+  /** A seed is due to be asked whether it lists this peer. */
+  record ListingDue() implements Wakeup {}
+
   /** The next look at what can be forgotten is due. */
   record ReapDue() implements Wakeup {}
 

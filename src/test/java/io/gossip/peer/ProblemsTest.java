@@ -115,7 +115,7 @@ class ProblemsTest {
     PushPull state = new PushPull(false, List.of(server), Bytes.EMPTY);
     peer.resolved(now, "pool:4648", List.of(RIVAL), out);
     peer.streamAnswered(now, exchange, state, out);
-    assertEquals("", peer.notReady(), "it has answered");
+    assertEquals("waiting for seed server to list this peer as a member", peer.notReady());
     for (int i = 0; i < 2; i++) {
       pass(peer, 7);
       peer.woken(now, new Wakeup.PushPullDue(), out);
@@ -123,11 +123,14 @@ class ProblemsTest {
     }
     assertEquals(List.of(), told, "the word of its join may only be late");
     pass(peer, 3);
+    peer.woken(now, new Wakeup.PushPullDue(), out);
+    peer.streamAnswered(now, exchange, state, out);
+    pass(peer, 1);
     assertEquals(List.of("not listed"), told.stream().map(Problem::topic).toList());
     String text = told.get(0).text();
     assertTrue(
         text.startsWith(
-            "this peer is refused by server, which responds but has not listed it as a member for 10 s"),
+            "this peer is refused by server, which responds but has not listed it as a member for 11 s"),
         text);
     assertEquals("this peer is refused by server", peer.notReady());
     assertFalse(peer.agreement(now).agreed());

@@ -197,7 +197,11 @@ class JoiningTest {
     for (int i = 0; i < 3; i++) {
       out.clear();
       fixture.rules.rejoiner().start(out);
-      fixture.rules.pushPulls().listing().joined(fixture.now);
+      fixture
+          .rules
+          .pushPulls()
+          .listing()
+          .joined(fixture.now - 10_000, PushPull.about("self"), Fixture.FIRST, false, out);
       fixture.rules.woken(fixture.now, out.wakeup(Wakeup.RejoinDue.class), out);
       assertEquals(PushPull.about("self"), out.streams.get(0).request());
       Wakeup next = nextRejoin();
@@ -282,7 +286,7 @@ class JoiningTest {
     }
     fixture.now += 3_600_000;
     fixture.rules.rejoiner().clockSet(3_600_000);
-    assertTrue(fixture.rules.pushPulls().listing().notListed(fixture.now).isEmpty());
+    assertTrue(fixture.rules.pushPulls().listing().notListed().isEmpty());
   }
 
   @Test
@@ -292,21 +296,21 @@ class JoiningTest {
         new NodeState("first", Fixture.FIRST, Bytes.EMPTY, 3, 0, Fixture.PLAIN, Announcement.NONE);
     answer(first);
     for (int i = 0; i < 2; i++) {
-      assertTrue(fixture.rules.pushPulls().listing().notListed(fixture.now).isEmpty());
+      assertTrue(fixture.rules.pushPulls().listing().notListed().isEmpty());
       fixture.now += 10_000;
       fixture.core.above().now = fixture.now;
       out.clear();
       fixture.rules.pushPulls().due(out);
       answer(first);
     }
-    NotListed refused = fixture.rules.pushPulls().listing().notListed(fixture.now).orElseThrow();
+    NotListed refused = fixture.rules.pushPulls().listing().notListed().orElseThrow();
     assertEquals(List.of("first"), refused.by());
     assertEquals(fixture.now - 10_000, refused.since());
 
     out.clear();
     fixture.rules.pushPulls().due(out);
     answer(first, self(Fixture.OWN, NodeState.ALIVE, 1));
-    assertTrue(fixture.rules.pushPulls().listing().notListed(fixture.now).isEmpty());
+    assertTrue(fixture.rules.pushPulls().listing().notListed().isEmpty());
   }
 
   private static final String SEED = "seed.example:7946";
@@ -412,6 +416,12 @@ class JoiningTest {
     fixture.rules.rejoiner().start(out);
     nextRound(fixture.rules);
     assertEquals(4, out.streams.stream().map(RecordedEffects.Stream::to).distinct().count());
+    assertFalse(joins(), "no state is sent before the member has identified itself");
+    RecordedEffects.Stream first = out.streams.get(0);
+    Ping ping = (Ping) first.request();
+    assertEquals("old-" + first.to().ip().at(3), ping.node());
+    Ack ack = new Ack(ping.seqNo(), Bytes.NIL, Announcement.NONE);
+    fixture.rules.client().answered(fixture.now, first.token(), ack, out);
     assertTrue(joins());
   }
 

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.gossip.member.MemberState;
 import io.gossip.member.PartitionNews;
 import io.gossip.protocol.ProtocolConfig;
 import java.util.List;
@@ -135,6 +136,68 @@ class PartitionNewsTest {
           sim.runFor(10 * SECOND);
           for (SimPeer peer : sim.peers()) {
             assertEquals(List.of(), peer.talk().partitions(), peer.name());
+          }
+        });
+  }
+
+  private static List<String> problems(SimPeer peer) {
+    return peer.peer().problems(peer.now());
+  }
+
+  private static PartitionNews last(SimPeer peer) {
+    List<PartitionNews> news = peer.talk().partitions();
+    return news.get(news.size() - 1);
+  }
+
+  @TestFactory
+  Stream<DynamicTest> healsWhenOneMemberReturnsAndTheRestHaveCrashed() {
+    return seeds(
+        sim -> {
+          sim.partition(List.of("f", "g"));
+          sim.runFor(90 * SECOND);
+          List.of("b", "c", "d", "e").forEach(sim::crash);
+          sim.heal();
+          SimPeer observer = sim.peer("f");
+          for (int i = 0; i < 600 && observer.stateOf("a") != MemberState.ALIVE; i++) {
+            sim.runFor(100);
+          }
+          assertFalse(problems(observer).toString().contains("from a"), "a has returned");
+          sim.runFor(20 * SECOND);
+          assertEquals(List.of(), problems(observer));
+          assertTrue(last(observer).healed());
+        });
+  }
+
+  @TestFactory
+  Stream<DynamicTest> healsWhenTheWholeOtherSideHasCrashed() {
+    return seeds(
+        sim -> {
+          List<String> small = List.of("e", "f", "g");
+          sim.partition(small);
+          sim.runFor(90 * SECOND);
+          small.forEach(sim::crash);
+          sim.heal();
+          sim.runFor(40 * SECOND);
+          assertEquals(List.of(), problems(sim.peer("a")));
+          assertTrue(last(sim.peer("a")).healed());
+        });
+  }
+
+  @TestFactory
+  Stream<DynamicTest> anEarlierFailureIsOnNeitherSideAndDoesNotLengthenThePartition() {
+    return seeds(
+        sim -> {
+          sim.edge("d", true, Conditions.CUT);
+          sim.crash("d");
+          sim.runFor(45 * SECOND);
+          long start = sim.now();
+          sim.partition(List.of("e", "f", "g"));
+          sim.runFor(90 * SECOND);
+          for (String name : List.of("a", "b", "c")) {
+            PartitionNews news = last(sim.peer(name));
+            assertEquals(List.of("e", "f", "g"), news.there(), name);
+            long error = news.since() - start;
+            assertTrue(error >= 0 && error < 15 * SECOND, name + " is off by " + error + " ms");
           }
         });
   }
