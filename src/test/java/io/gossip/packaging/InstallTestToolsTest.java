@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -50,6 +51,21 @@ class InstallTestToolsTest {
             "systemctl disable pgbouncer.service", "systemctl disable prometheus.service");
     assertThat(sandbox.calls("micromamba")).hasSize(1);
     assertThat(sandbox.file(POLICY)).doesNotExist();
+  }
+
+  @Test
+  void installsConsulFromCondaForgeOnlyIfItIsMissing() throws Exception {
+    for (String program : List.of("kube-apiserver", "kubectl", "etcd", "docker-compose")) {
+      sandbox.mock("bin/" + program, "");
+    }
+    sandbox.run(0, INSTALL);
+    assertThat(sandbox.calls("micromamba"))
+        .singleElement()
+        .asString()
+        .contains("-c conda-forge --override-channels", " consul=1.7.3");
+
+    sandbox.mock("bin/consul", "");
+    assertThat(sandbox.run(0, INSTALL)).doesNotContain("Consul");
   }
 
   @Test
