@@ -132,6 +132,11 @@ final class AgreedState {
     return maps.bytes();
   }
 
+  /** The number of map entries and counters. */
+  long size() {
+    return maps.sizes().mapToLong(Inventory.MapSize::entries).sum() + counters.size();
+  }
+
   /** How many bytes a write that stores a value would add now. */
   long growth(Operation write) {
     Bytes before = value(entry(write));

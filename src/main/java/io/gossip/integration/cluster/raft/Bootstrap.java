@@ -223,7 +223,8 @@ final class Bootstrap {
     boolean useBase = base > 0 || current.size() == agreed.size();
     List<String> eligible = useBase ? current : agreed;
     List<String> voters = List.of(best);
-    if (position(best).equals(DataCopy.Position.NONE)) {
+    boolean empty = position(best).equals(DataCopy.Position.NONE);
+    if (empty) {
       voters =
           Stream.concat(Stream.of(host.self()), eligible.stream())
               .distinct()
@@ -231,8 +232,10 @@ final class Bootstrap {
               .toList();
     }
     long highest = Math.max(position(best).index(), view == null ? 0 : base + view.index());
-    long origin = useBase ? Group.originAt(host.time(), highest + FENCE_MARGIN) : host.time();
-    return new Group(founding.ballot().succession(), agreed.size(), origin, host.self(), voters);
+    long origin = useBase ? Group.originAt(host, highest + FENCE_MARGIN) : host.time();
+    long lineage = empty || view == null ? origin : view.group().lineage();
+    return new Group(
+        founding.ballot().succession(), agreed.size(), origin, host.self(), voters, lineage);
   }
 
   /** Ends the current round, because a newer view has arrived. */

@@ -39,6 +39,8 @@ public final class Consensus {
   private final LockClient locks;
   private final Bootstrap bootstrap;
   private final LeaderTasks leaderTasks;
+  private final CopyTransfer transfer;
+  private final GroupMerge merge;
   private @Nullable GroupView known;
   private @Nullable GroupView announced;
 
@@ -73,6 +75,8 @@ public final class Consensus {
     locks = new LockClient(host, this, requests);
     bootstrap = new Bootstrap(host, settings, this, outbox, roster, quorum);
     leaderTasks = new LeaderTasks(host, settings, outbox, roster, this::tickSoon);
+    transfer = new CopyTransfer(host, this, outbox);
+    merge = new GroupMerge(host, this, outbox);
   }
 
   // Calls of the application
@@ -128,7 +132,7 @@ public final class Consensus {
 
   /** Hands this node's replica over to nodes that stay, then closes. */
   public CompletableFuture<Void> leave(long timeoutMillis) {
-    return new Handover(host, settings, this, outbox, roster, quorum)
+    return new Handover(host, settings, this, outbox, roster, quorum, transfer)
         .start(timeoutMillis)
         .whenComplete((done, problem) -> close());
   }
@@ -179,6 +183,7 @@ public final class Consensus {
 
   /** Nodes have joined or gone. */
   public void nodesChanged() {
+    transfer.nodesChanged();
     roster.update();
     wake();
   }
@@ -198,7 +203,8 @@ public final class Consensus {
     if (previous == null || !view.group().equals(previous.group())) {
       retireReplica();
       if (previous != null) {
-        superseded(previous.group(), view.group());
+        spare = merge.groupChanged(previous, view.group(), spare);
+        reportRecovery(previous.group(), view.group());
       }
       roster.requireLevel(view.group().featureLevel());
       latestReplica = -1;
@@ -213,6 +219,7 @@ public final class Consensus {
     tenure = tenure.with(view, host.time());
     bootstrap.reset();
     startIfFirstVoter(view);
+    merge.offer(view);
     router.follow(view.leader());
     if (previous == null || previous.term() != view.term()) {
       router.retry(true);
@@ -220,19 +227,19 @@ public final class Consensus {
     wake();
   }
 
-  private void superseded(Group previous, Group next) {
+  private void reportRecovery(Group previous, Group next) {
     if (next.succession() > previous.succession()) {
       LOG.error(
           "The quorum for maps, locks and counters was lost. A new Raft group continues on {} with the data that survived there, if any. The latest writes may be lost",
           next.first());
       host.recovered(next);
-    } else if (spare != null && spare.position().succession() == next.succession()) {
-      spare = null;
-      LOG.error(
-          "Discarding maps, locks and counters: the Raft group created by {} was superseded by one that {} created independently. Set expectNodes to prevent this",
-          previous.founder(),
-          next.founder());
     }
+  }
+
+  /** Keeps the copy of a node that leaves, for a later recovery. */
+  void keep(DataCopy copy) {
+    spare = copy;
+    wake();
   }
 
   /** A first voter starts without being contacted, because the founder may have failed. */
@@ -361,9 +368,11 @@ public final class Consensus {
       startIfFirstVoter(view);
       boolean redundant =
           view.term() > 0 && view.voters().size() >= Membership.REDUNDANT && quorum.present(view);
-      if (replica == null ? redundant : replica.caughtUp()) {
+      if (replica == null ? redundant : replica.caughtUp() && quorum.present(view)) {
         spare = null;
       }
+      merge.offer(view);
+      merge.decide(replica, view.group());
     }
     boolean survivor = quorum.missing() && copy() != null;
     if (survivor && known != null) {
@@ -524,16 +533,14 @@ public final class Consensus {
     if (current == null || spare == null) {
       return current == null ? spare : current;
     }
-    return DataCopy.Position.ORDER.compare(current.position(), spare.position()) < 0
-        ? spare
-        : current;
+    return current.position().isBefore(spare.position()) ? spare : current;
   }
 
-  /** Whether this node has a replica, or is a voter that has yet to start one. */
+  /** Whether this node has a replica, has yet to start one, or offers a copy to the leader. */
   boolean needed() {
     boolean starting =
         known != null && latestReplica < 0 && known.voterNodes().contains(host.self());
-    return !closed && (replica != null || starting);
+    return !closed && (replica != null || starting || merge.offering());
   }
 
   boolean leads() {
@@ -563,7 +570,9 @@ public final class Consensus {
     @Override
     public void onRequest(String from, ControlMessage.Request message) {
       if (replica != null && replica.leads()) {
-        leaderTasks.serve(replica, from, message);
+        if (!merge.deciding()) {
+          leaderTasks.serve(replica, from, message);
+        }
       } else {
         Endpoint leader = replica == null ? null : replica.leader();
         outbox.send(from, new ControlMessage.Redirect(leader == null ? "" : leader.node()));
@@ -647,6 +656,26 @@ public final class Consensus {
     @Override
     public void onLockCheck(String from, ControlMessage.LockCheck message) {
       locks.releaseIfUnused(message.lock());
+    }
+
+    @Override
+    public void onCopyPart(String from, ControlMessage.CopyPart message) {
+      transfer.onPart(from, message);
+    }
+
+    @Override
+    public void onCopyProgress(String from, ControlMessage.CopyProgress message) {
+      transfer.onProgress(from, message);
+    }
+
+    @Override
+    public void onCopyOffer(String from, ControlMessage.CopyOffer message) {
+      merge.onOffer(from, message);
+    }
+
+    @Override
+    public void onCopyDeclined(String from, ControlMessage.CopyDeclined message) {
+      merge.onDeclined(message.group());
     }
   }
 }

@@ -4,6 +4,7 @@ import io.gossip.integration.cluster.raft.Consensus.Held;
 import io.gossip.integration.cluster.raft.Founding.Ballot;
 import io.gossip.member.Bytes;
 import io.microraft.model.message.RaftMessage;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -53,6 +54,14 @@ sealed interface ControlMessage {
     void onStandbyReady(String from);
 
     void onLockCheck(String from, LockCheck message);
+
+    void onCopyPart(String from, CopyPart message);
+
+    void onCopyProgress(String from, CopyProgress message);
+
+    void onCopyOffer(String from, CopyOffer message);
+
+    void onCopyDeclined(String from, CopyDeclined message);
   }
 
   default Bytes encode(String sender) {
@@ -88,9 +97,7 @@ sealed interface ControlMessage {
               new Propose(
                   Ballot.read(in), Group.readOptional(in), in.more() ? GroupView.read(in) : null);
           case Promise.TYPE ->
-              new Promise(
-                  Founding.Vote.read(in),
-                  in.more() ? new DataCopy.Position(in.number(), in.number()) : null);
+              new Promise(Founding.Vote.read(in), in.more() ? DataCopy.Position.read(in) : null);
           case View.TYPE -> new View(GroupView.read(in));
           case Leaving.TYPE -> new Leaving(in.trailingFlag());
           case ReplicaGone.TYPE -> new ReplicaGone(in.number());
@@ -100,6 +107,17 @@ sealed interface ControlMessage {
           case Receipt.TYPE -> new Receipt((int) in.number());
           case StandbyWanted.TYPE -> new StandbyWanted();
           case StandbyReady.TYPE -> new StandbyReady();
+          case CopyPart.TYPE ->
+              new CopyPart(
+                  DataCopy.Position.read(in),
+                  in.number(),
+                  in.small(),
+                  in.small(),
+                  in.all(Operation::read));
+          case CopyProgress.TYPE -> new CopyProgress(DataCopy.Position.read(in), in.small());
+          case CopyOffer.TYPE ->
+              new CopyOffer(Group.read(in), in.number(), in.number(), in.number());
+          case CopyDeclined.TYPE -> new CopyDeclined(Group.read(in));
           default -> null;
         };
     return message == null ? null : new Envelope(from, message);
@@ -267,7 +285,7 @@ sealed interface ControlMessage {
     public void write(ByteWriter out) {
       vote.write(out);
       if (copy != null) {
-        out.number(copy.succession()).number(copy.index());
+        copy.write(out);
       }
     }
 
@@ -419,6 +437,95 @@ sealed interface ControlMessage {
     @Override
     public void deliver(String from, Receiver to) {
       to.onStandbyReady(from);
+    }
+  }
+
+  /** One of {@code count} parts of the copy of a node that leaves without a quorum. */
+  record CopyPart(
+      DataCopy.Position position, long logTime, int index, int count, List<Operation> data)
+      implements ControlMessage {
+    static final int TYPE = 17;
+
+    @Override
+    public int type() {
+      return TYPE;
+    }
+
+    @Override
+    public void write(ByteWriter out) {
+      position.write(out);
+      out.number(logTime).number(index).number(count);
+      out.all(data, (bytes, each) -> each.write(bytes));
+    }
+
+    @Override
+    public void deliver(String from, Receiver to) {
+      to.onCopyPart(from, this);
+    }
+  }
+
+  /** How many parts of a copy the sender no longer needs. */
+  record CopyProgress(DataCopy.Position position, int parts) implements ControlMessage {
+    static final int TYPE = 18;
+
+    @Override
+    public int type() {
+      return TYPE;
+    }
+
+    @Override
+    public void write(ByteWriter out) {
+      position.write(out);
+      out.number(parts);
+    }
+
+    @Override
+    public void deliver(String from, Receiver to) {
+      to.onCopyProgress(from, this);
+    }
+  }
+
+  /**
+   * Tells the leader of the group about a copy from a group that it has superseded. The size counts
+   * map entries and counters, and the index includes the fence base.
+   */
+  record CopyOffer(Group group, long lineage, long size, long index) implements ControlMessage {
+    static final int TYPE = 19;
+
+    @Override
+    public int type() {
+      return TYPE;
+    }
+
+    @Override
+    public void write(ByteWriter out) {
+      group.write(out);
+      out.number(lineage).number(size).number(index);
+    }
+
+    @Override
+    public void deliver(String from, Receiver to) {
+      to.onCopyOffer(from, this);
+    }
+  }
+
+  /** The group keeps its own data, so the offered copy can be discarded. */
+  record CopyDeclined(Group group) implements ControlMessage {
+    static final int TYPE = 20;
+
+    @Override
+    public int type() {
+      return TYPE;
+    }
+
+    @Override
+    public void write(ByteWriter out) {
+      group.write(out);
+    }
+
+    @Override
+    public void deliver(String from, Receiver to) {
+      to.onCopyDeclined(from, this);
     }
   }
 }

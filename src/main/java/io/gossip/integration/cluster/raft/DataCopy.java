@@ -16,5 +16,17 @@ record DataCopy(Position position, AgreedState state, LogClock clock) {
     static final Position NONE = new Position(0, 0);
     static final Comparator<Position> ORDER =
         Comparator.comparingLong(Position::succession).thenComparingLong(Position::index);
+
+    boolean isBefore(Position other) {
+      return ORDER.compare(this, other) < 0;
+    }
+
+    void write(ByteWriter out) {
+      out.number(succession).number(index);
+    }
+
+    static Position read(ByteReader in) {
+      return new Position(in.number(), in.number());
+    }
   }
 }

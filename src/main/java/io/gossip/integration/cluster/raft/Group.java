@@ -2,6 +2,8 @@ package io.gossip.integration.cluster.raft;
 
 import java.util.Comparator;
 import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -14,8 +16,10 @@ import org.jspecify.annotations.Nullable;
  *     does not support fence bases took part in the founding
  * @param founder id of the node that proposed it
  * @param first nodes of the first voters
+ * @param lineage the origin of the group in which its data started empty
  */
-public record Group(long succession, int nodes, long origin, String founder, List<String> first)
+public record Group(
+    long succession, int nodes, long origin, String founder, List<String> first, long lineage)
     implements Comparable<Group> {
   private static final Comparator<Group> ORDER =
       Comparator.comparingLong(Group::succession)
@@ -26,9 +30,25 @@ public record Group(long succession, int nodes, long origin, String founder, Lis
   /** Above any time in milliseconds, and below the current time in microseconds. */
   private static final long MIN_FENCE_BASE = 100_000_000_000_000L;
 
-  /** The origin of a new group: the time in microseconds, which grows faster than any log. */
-  static long originAt(long epochMillis, long atLeast) {
-    return Math.max(MIN_FENCE_BASE, Math.max(epochMillis * 1_000, atLeast));
+  /** Older nodes need the encoding unchanged, so an inherited lineage follows the founder's id. */
+  private static final Pattern WITH_LINEAGE = Pattern.compile("(.*)/(\\d{1,18})", Pattern.DOTALL);
+
+  /** A group that starts empty. */
+  public Group(long succession, int nodes, long origin, String founder, List<String> first) {
+    this(succession, nodes, origin, founder, first, origin);
+  }
+
+  /**
+   * The origin of a new group: the time in microseconds, which grows faster than any log. Its last
+   * digits are random, to distinguish groups that are created in the same millisecond.
+   */
+  static long originAt(Host host, long atLeast) {
+    return Math.max(MIN_FENCE_BASE, Math.max(host.time() * 1_000, atLeast))
+        + host.random().nextInt(1_000);
+  }
+
+  boolean startedEmpty() {
+    return lineage == origin;
   }
 
   /**
@@ -60,12 +80,24 @@ public record Group(long succession, int nodes, long origin, String founder, Lis
   }
 
   void write(ByteWriter out) {
-    out.number(succession).number(nodes).number(origin).text(founder);
+    out.number(succession).number(nodes).number(origin);
+    out.text(startedEmpty() ? founder : founder + "/" + lineage);
     out.all(first, ByteWriter::text);
   }
 
   static Group read(ByteReader in) {
-    return new Group(in.number(), in.small(), in.number(), in.text(), in.all(ByteReader::text));
+    Group read =
+        new Group(in.number(), in.small(), in.number(), in.text(), in.all(ByteReader::text));
+    Matcher inherited = WITH_LINEAGE.matcher(read.founder);
+    return inherited.matches()
+        ? new Group(
+            read.succession,
+            read.nodes,
+            read.origin,
+            inherited.group(1),
+            read.first,
+            Long.parseLong(inherited.group(2)))
+        : read;
   }
 
   static void writeOptional(@Nullable Group group, ByteWriter out) {

@@ -1,5 +1,7 @@
 package io.gossip.integration.cluster.raft;
 
+import java.util.Comparator;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
@@ -20,6 +22,7 @@ final class Handover {
   private final Outbox outbox;
   private final Roster roster;
   private final Quorum quorum;
+  private final CopyTransfer transfer;
   private final CompletableFuture<Void> done = new CompletableFuture<>();
   private long notifyAt = Long.MIN_VALUE;
 
@@ -29,13 +32,15 @@ final class Handover {
       Consensus consensus,
       Outbox outbox,
       Roster roster,
-      Quorum quorum) {
+      Quorum quorum,
+      CopyTransfer transfer) {
     this.host = host;
     this.settings = settings;
     this.consensus = consensus;
     this.outbox = outbox;
     this.roster = roster;
     this.quorum = quorum;
+    this.transfer = transfer;
   }
 
   CompletableFuture<Void> start(long limitMillis) {
@@ -47,13 +52,14 @@ final class Handover {
   private void poll(long startedAt, long limitMillis) {
     long elapsed = host.now() - startedAt;
     GroupView view = consensus.effectiveView();
-    if (view == null || !consensus.needed() || roster.able().stream().allMatch(roster::leaving)) {
+    if (view == null || !needed(view) || roster.able().stream().allMatch(roster::leaving)) {
       done.complete(null);
     } else if (roster.staying().isEmpty()) {
       giveUp("the remaining nodes run an older version");
     } else if (quorum.missing()
-        && !(quorum.lost(view) && roster.able().size() >= settings.expectNodes())) {
-      giveUp("the Raft group has no quorum; run 'gossip recover' before stopping further nodes");
+        && !(quorum.lost(view) && roster.able().size() >= settings.expectNodes())
+        && passCopy(view)) {
+      done.complete(null);
     } else if (elapsed >= limitMillis) {
       giveUp("it did not finish within handoverMillis (" + limitMillis + ")");
     } else {
@@ -68,6 +74,36 @@ final class Handover {
       }
       host.after(POLL_MILLIS, () -> poll(startedAt, limitMillis));
     }
+  }
+
+  /** Without a quorum, even a spare copy may be the last one. */
+  private boolean needed(GroupView view) {
+    return consensus.needed() || (!quorum.present(view) && consensus.copy() != null);
+  }
+
+  /** Leaves this node's copy with a node that stays. Returns whether there is no more to do. */
+  private boolean passCopy(GroupView view) {
+    DataCopy copy = consensus.copy();
+    // A member is likely to have the data already.
+    List<String> heirs =
+        roster.staying().stream()
+            .filter(node -> host.featureLevel(node) > 0)
+            .sorted(Comparator.comparing(node -> !view.memberNodes().contains(node)))
+            .toList();
+    if (copy == null) {
+      return true;
+    }
+    if (heirs.isEmpty()) {
+      giveUp("the group has no quorum, and the remaining nodes run an older version");
+      return true;
+    }
+    boolean passed = transfer.send(copy, heirs.get(0));
+    if (passed) {
+      LOG.warn(
+          "Leaving without a quorum. {} holds a copy of maps, locks and counters for 'gossip recover'",
+          heirs.get(0));
+    }
+    return passed;
   }
 
   private void giveUp(String cause) {

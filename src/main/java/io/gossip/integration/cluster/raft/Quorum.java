@@ -99,6 +99,6 @@ final class Quorum {
     return cause
         + "If the nodes "
         + awaited(view)
-        + " are permanently down, run 'gossip recover' before restarting any other node. It continues from a surviving copy; the latest writes may be lost";
+        + " are permanently down, run 'gossip recover'. It continues from a surviving copy; the latest writes may be lost";
   }
 }

@@ -44,6 +44,15 @@ class ControlMessageTest {
   }
 
   @Test
+  void lineageSurvivesTheEncodingWhateverTheFounderIsCalled() {
+    for (long lineage : new long[] {5, 9}) {
+      Group group = new Group(2, 1, 9, "a/1\n/2@0f", List.of("b"), lineage);
+      ControlMessage sent = new ControlMessage.CopyDeclined(group);
+      assertEquals(sent, ControlMessage.decode(sent.encode("a")).message());
+    }
+  }
+
+  @Test
   void unknownTypesAreIgnored() {
     assertNull(ControlMessage.decode(new ByteWriter().number(99).text("a").done()));
   }

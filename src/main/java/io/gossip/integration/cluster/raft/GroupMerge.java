@@ -1,0 +1,164 @@
+package io.gossip.integration.cluster.raft;
+
+import io.gossip.integration.cluster.raft.ControlMessage.CopyOffer;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Decides which data to keep when two Raft groups meet. The order of groups ignores their data, so
+ * members of the superseded group keep their copies and offer them to the leader of the other one.
+ * That leader creates a successor if an offered copy has more data than its own, or if the
+ * superseded group has issued higher fencing tokens.
+ */
+final class GroupMerge {
+  private static final Logger LOG = LoggerFactory.getLogger(Consensus.class);
+
+  /** How long the leader collects offers, so that it can choose the most advanced copy. */
+  private static final long COLLECT_MILLIS = 300;
+
+  /** More entries and counters win, then the older data. */
+  private static final Comparator<CopyOffer> BY_DATA =
+      Comparator.comparingLong(CopyOffer::size)
+          .thenComparing(Comparator.comparingLong(CopyOffer::lineage).reversed());
+
+  private record Superseded(Group group, DataCopy copy) {}
+
+  private final Host host;
+  private final Consensus consensus;
+  private final Outbox outbox;
+  private final Map<String, CopyOffer> offers = new TreeMap<>();
+  private @Nullable Superseded superseded;
+  private long decideAt;
+
+  GroupMerge(Host host, Consensus consensus, Outbox outbox) {
+    this.host = host;
+    this.consensus = consensus;
+    this.outbox = outbox;
+  }
+
+  /** Whether this node holds a copy whose fate is undecided. */
+  boolean offering() {
+    return superseded != null;
+  }
+
+  /** Whether this node is a leader that must not serve, because its data may be replaced. */
+  boolean deciding() {
+    return !offers.isEmpty();
+  }
+
+  /**
+   * Handles a change of group.
+   *
+   * @param copy this node's data in the previous group
+   * @return the copy that the next group may continue from
+   */
+  @Nullable DataCopy groupChanged(GroupView previous, Group next, @Nullable DataCopy copy) {
+    offers.clear();
+    Group group = previous.group();
+    boolean related = group.lineage() == next.lineage();
+    if (!related && superseded != null && superseded.group.lineage() == next.lineage()) {
+      DataCopy accepted = superseded.copy;
+      superseded = null;
+      return accepted;
+    }
+    boolean ceded =
+        !related && !next.startedEmpty() && previous.voterNodes().contains(next.founder());
+    boolean conflicts = !related || group.fenceBase() > next.fenceBase();
+    if (copy != null
+        && conflicts
+        && !ceded
+        && (superseded == null || superseded.copy.state().size() < copy.state().size())) {
+      superseded = new Superseded(group, copy);
+    }
+    return related ? copy : null;
+  }
+
+  /** Repeats this node's offer until the leader has decided. */
+  void offer(GroupView view) {
+    if (superseded == null || !host.nodes().contains(view.leader())) {
+      return;
+    }
+    if (host.featureLevel(view.leader()) == 0) {
+      return; // It cannot decide. The copy waits for a leader that can.
+    }
+    outbox.send(view.leader(), describe(view.group(), superseded.group, superseded.copy));
+  }
+
+  private static CopyOffer describe(Group addressee, Group source, DataCopy copy) {
+    return new CopyOffer(addressee, source.lineage(), copy.state().size(), copy.position().index());
+  }
+
+  void onOffer(String from, CopyOffer offer) {
+    GroupView view = consensus.group();
+    if (view != null && view.group().equals(offer.group()) && consensus.leads()) {
+      if (offers.isEmpty()) {
+        decideAt = host.now() + COLLECT_MILLIS;
+      }
+      offers.put(from, offer);
+    }
+  }
+
+  void onDeclined(Group by) {
+    GroupView view = consensus.group();
+    if (superseded == null || view == null || !view.group().equals(by)) {
+      return;
+    }
+    LOG.error(
+        "Discarding {} map entries and counters: the Raft group created by {} met another group, whose data is kept. Set expectNodes to prevent separate groups",
+        superseded.copy.state().size(),
+        superseded.group.founder());
+    superseded = null;
+  }
+
+  /** On the leader, decides on the collected offers once they are due. */
+  void decide(@Nullable Replica local, Group group) {
+    DataCopy copy = local != null && local.leads() ? local.copy() : null;
+    offers.keySet().retainAll(copy == null ? List.of() : host.nodes());
+    if (copy == null || offers.isEmpty() || host.now() < decideAt) {
+      return;
+    }
+    Map<String, CopyOffer> received = new TreeMap<>(offers);
+    offers.clear();
+    CopyOffer own = describe(group, group, copy);
+    long lineage = Collections.max(received.values(), BY_DATA).lineage();
+    long highest = received.values().stream().mapToLong(CopyOffer::index).max().orElseThrow();
+    Map.Entry<String, CopyOffer> best =
+        received.entrySet().stream()
+            .filter(each -> each.getValue().lineage() == lineage)
+            .max(Comparator.comparingLong(each -> each.getValue().index()))
+            .orElseThrow();
+    if (lineage != own.lineage() && BY_DATA.compare(best.getValue(), own) > 0) {
+      LOG.error(
+          "Discarding {} map entries and counters: two Raft groups met, and the copy on {} has {}. Set expectNodes to prevent separate groups",
+          own.size(),
+          best.getKey(),
+          best.getValue().size());
+      createSuccessor(group, best.getKey(), lineage, Math.max(highest, own.index()));
+    } else if (highest > own.index()) {
+      createSuccessor(group, host.self(), own.lineage(), highest);
+    } else {
+      received.keySet().forEach(node -> outbox.send(node, new ControlMessage.CopyDeclined(group)));
+    }
+  }
+
+  private void createSuccessor(Group group, String voter, long lineage, long highestToken) {
+    List<String> nodes = host.nodes();
+    long origin = Group.originAt(host, highestToken + Bootstrap.FENCE_MARGIN);
+    consensus.learn(
+        GroupView.of(
+            new Group(
+                group.succession() + 1,
+                nodes.size(),
+                origin,
+                host.self(),
+                List.of(voter),
+                lineage)));
+    nodes.forEach(consensus::sendView);
+  }
+}
