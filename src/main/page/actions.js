@@ -25,21 +25,21 @@ const P = (...content) => h("p", content);
 
 export const Join = {
   id: "join",
-  label: "Join a group",
-  about: "Meets the group of the peers at these addresses.",
+  label: "Join a cluster",
+  about: "Connect this peer to a cluster through one or more member addresses.",
   start: () => ({ addresses: "" }),
-  fields: (values) => Lines(values, "addresses", "Addresses", { placeholder: "10.0.0.1:7946", help: "One in each line; the port is 7946 if you leave it out." }),
-  check: (values) => addressesOf(values).length ? addressesOf(values).map(wrongAddress).find(Boolean) ?? "" : "Name at least one address.",
+  fields: (values) => Lines(values, "addresses", "Addresses", { placeholder: "10.0.0.1:7946", help: "One address per line. The default port is 7946." }),
+  check: (values) => addressesOf(values).length ? addressesOf(values).map(wrongAddress).find(Boolean) ?? "" : "Enter at least one address.",
   effect: (values) => [
-    P(Name(me()), addressesOf(values).length === 1 ? " asks this address to let it in:" : " asks these addresses to let it in:"),
+    P(Name(me()), addressesOf(values).length === 1 ? " will try to join through this address:" : " will try to join through these addresses:"),
     h("ul", addressesOf(values).map((address) => h("li", { key: address }, h("code", address)))),
-    P("If one answers, its group and this one of ", counted(living(), "member"), " become one. Leaving is the only way back."),
+    P("If the join succeeds, that cluster merges with this one (", counted(living(), "member"), "). To separate them again, members must leave."),
   ],
   verb: "Join",
-  waiting: "Asking each address.",
+  waiting: "Contacting the addresses…",
   run: (values) => post("join", { addresses: addressesOf(values) }),
   result: (values, { joined, results }) => [
-    P(joined ? `Joined through ${joined} of ${results.length}.` : "None of them let it in."),
+    P(joined ? `Joined through ${joined} of ${results.length} ${results.length === 1 ? "address" : "addresses"}.` : "Could not join through any address."),
     h("ul", { class: "outcomes" }, results.map(({ address, ok, error }) => h("li", { key: address }, [
       h(Mark, { shape: ok ? "alive" : "failed" }), h("code", address), ` ${ok ? "joined" : error}`]))),
   ],
@@ -49,35 +49,35 @@ export const Join = {
 function wrongAddress(address) {
   const [, port] = /^(?:\[[^\]]*\]|[^:]*):([^:]*)$/.exec(address) ?? [];
   return port === undefined || (/^\d{1,5}$/.test(port) && Number(port) < 65_536) ? ""
-    : `"${address}" has no port between 0 and 65535 after its colon.`;
+    : `Invalid address "${address}": the port must be between 0 and 65535.`;
 }
 
 const addressesOf = (values) => values.addresses.split(/[\s,]+/).filter(Boolean);
 
 export const Leave = {
   id: "leave",
-  label: "Leave the group",
-  about: "Says goodbye; the process keeps running.",
+  label: "Leave the cluster",
+  about: "Leave gracefully. The process keeps running.",
   danger: true,
-  unfit: () => gone() ? `${me()} has left already.` : "",
+  unfit: () => gone() ? `${me()} has already left.` : "",
   effect: () => [
-    P(Name(me()), ` says goodbye to ${others()}, and its process keeps running.`),
-    P("They show it as left, raise no alarm, and tell it nothing any more, until it is told to rejoin."),
+    P(Name(me()), ` will notify ${others()} that it is leaving. Its process keeps running.`),
+    P("They will list it as left and raise no alert. It receives no updates until it rejoins."),
   ],
-  verb: () => "Leave the group",
+  verb: () => "Leave the cluster",
   run: () => post("leave"),
-  result: () => P(Name(me()), " has left. Rejoin takes it back."),
+  result: () => P(Name(me()), " has left the cluster. Use Rejoin to return."),
 };
 
 export const Rejoin = {
   id: "rejoin",
   label: "Rejoin",
-  about: "Comes back after it has left.",
-  unfit: () => gone() ? "" : `${me()} is in the group.`,
-  effect: () => P(Name(me()), " comes back into the group that it left, under the same name and with the same tags."),
+  about: "Return to the cluster after leaving.",
+  unfit: () => gone() ? "" : `${me()} is already in the cluster.`,
+  effect: () => P(Name(me()), " will rejoin the cluster with the same name and tags."),
   verb: "Rejoin",
   run: () => post("rejoin"),
-  result: () => P(Name(me()), " is back."),
+  result: () => P(Name(me()), " has rejoined the cluster."),
 };
 
 const awayUntil = () => (self.value?.away ?? 0) > peerNow() ? self.value.away : 0;
@@ -85,17 +85,17 @@ const awayUntil = () => (self.value?.away ?? 0) > peerNow() ? self.value.away : 
 export const Away = {
   id: "away",
   label: "Announce maintenance",
-  about: "An absence for which nobody raises an alarm.",
+  about: "Suppress alerts while this peer is down for planned work.",
   start: () => ({ millis: awayUntil() ? 0 : 15 * MINUTE }),
-  fields: (values) => Choose(values, "millis", "How long", [...awayUntil() ? [[0, "End it now"]] : [], ...AWAY],
-    { help: awayUntil() ? `Announced until ${timeOfDay(awayUntil())}.` : "It ends by itself, and with a restart." }),
+  fields: (values) => Choose(values, "millis", "Duration", [...awayUntil() ? [[0, "End now"]] : [], ...AWAY],
+    { help: awayUntil() ? `Maintenance is active until ${timeOfDay(awayUntil())}.` : "Maintenance ends after this time or when the peer restarts." }),
   effect: ({ millis }) => Number(millis)
-    ? [P("Everybody hears that ", Name(me()), " may be absent until ", h("strong", { title: exact(peerNow() + Number(millis)) }, timeOfDay(peerNow() + Number(millis))), ` (${span(Number(millis))}).`),
-      P("Its silence raises no alarm until then. It stays a member, and is probed as before.")]
-    : P("Everybody hears that the maintenance of ", Name(me()), " is over: its silence raises alarms again."),
-  verb: ({ millis }) => Number(millis) ? "Announce it" : "End it",
+    ? [P(Name(me()), " will be in maintenance until ", h("strong", { title: exact(peerNow() + Number(millis)) }, timeOfDay(peerNow() + Number(millis))), ` (${span(Number(millis))}).`),
+      P("If it stops responding during this time, no alert is raised. It remains a member and is still probed.")]
+    : P("Maintenance of ", Name(me()), " will end. If it stops responding, alerts are raised again."),
+  verb: ({ millis }) => Number(millis) ? "Start maintenance" : "End maintenance",
   run: ({ millis }) => post("away", { durationMillis: Number(millis) }),
-  result: ({ millis }) => P(Number(millis) ? `Announced for ${span(Number(millis))}.` : "The maintenance is over."),
+  result: ({ millis }) => P(Number(millis) ? `Maintenance announced for ${span(Number(millis))}.` : "Maintenance ended."),
 };
 
 const tagsOf = ({ tags }) => Object.fromEntries(tags.filter(({ key }) => key.trim()).map(({ key, value }) => [key.trim(), value]));
@@ -110,31 +110,31 @@ function changesOf(values) {
 
 const Change = ({ key, before, after }) => h("li", { key }, [
   h("strong", key), " ",
-  after == null ? ["is taken away, was ", h("code", before)]
-    : before == null ? ["is new: ", h("code", after)]
+  after == null ? ["is removed, was ", h("code", before)]
+    : before == null ? ["is added: ", h("code", after)]
       : [h("code", before), " becomes ", h("code", after)],
 ]);
 
 export const Tags = {
   id: "tags",
   label: "Change tags",
-  about: "What this peer tells everybody about itself.",
+  about: "Edit the metadata that this peer advertises to the cluster.",
   start: () => ({ tags: Object.entries(self.value?.tags ?? {}).sort().map(([key, value]) => pairOf(key, value)) }),
   fields: (values) => Pairs(values, "tags", "tag"),
   check: (values) => {
     const names = values.tags.map(({ key }) => key.trim());
     const nameless = values.tags.find(({ key, value }) => !key.trim() && value);
-    return nameless ? `The value "${nameless.value}" has no name.`
-      : names.find((name, i) => name && names.indexOf(name) !== i) ? `The name "${names.find((name, i) => name && names.indexOf(name) !== i)}" is there twice.`
-        : changesOf(values).length ? "" : "Nothing is changed yet.";
+    return nameless ? `Enter a name for the value "${nameless.value}".`
+      : names.find((name, i) => name && names.indexOf(name) !== i) ? `The tag "${names.find((name, i) => name && names.indexOf(name) !== i)}" appears more than once.`
+        : changesOf(values).length ? "" : "No tags have changed.";
   },
   effect: (values) => [
-    P("All members see other tags of ", Name(me()), ", and whoever chooses by tags acts on it:"),
+    P("The tags of ", Name(me()), " will change as follows. This affects applications that select members by tag."),
     h("ul", changesOf(values).map(Change)),
   ],
   verb: "Change tags",
   run: (values) => post("tags", { tags: tagsOf(values) }),
-  result: (values, { tags }) => P(Object.keys(tags).length ? "They are now: " : "It has no tags now.",
+  result: (values, { tags }) => P(Object.keys(tags).length ? "Current tags: " : "All tags were removed.",
     Object.entries(tags).sort().map(([key, value]) => h("span", { class: "tag", key }, `${key}=${value}`))),
 };
 
@@ -148,7 +148,7 @@ function Who(values, prune) {
   const names = [...new Set([...forgettable(prune), values.name])].filter(Boolean);
   return names.length
     ? Choose(values, "name", "Member", names.map((name) => [name, `${name}, ${members.value.get(name)?.state ?? "unknown"}`]))
-    : Text(values, "name", "Member", { help: `No member is ${prune ? "failed or left" : "failed"} at the moment.` });
+    : Text(values, "name", "Member", { help: `No member has ${prune ? "failed or left" : "failed"}.` });
 }
 
 function StateOf(name) {
@@ -157,7 +157,7 @@ function StateOf(name) {
 }
 
 const Objection = (name) => ["alive", "suspect", "leaving"].includes(members.value.get(name)?.state)
-  ? P("It is ", h("strong", "not failed"), ": if it lives it will object, and stay.") : null;
+  ? P("This member has ", h("strong", "not failed"), ". If it is running, it will refute this and remain in the cluster.") : null;
 
 const VoterWarning = (name) => quorumLoss()?.missing.includes(name)
   ? P("It is a Raft voter and the quorum is lost, so this can start a recovery. ", h("strong", "The latest writes may be lost"),
@@ -166,35 +166,35 @@ const VoterWarning = (name) => quorumLoss()?.missing.includes(name)
 export const ForceLeave = {
   id: "force-leave",
   forOwner: true,
-  label: "Mark as left for good",
-  about: "For a failed member that will not come back: it counts as left, and no alarm is raised.",
+  label: "Mark as left",
+  about: "Stop alerts for a failed member that will not return.",
   danger: true,
   start: target(false),
   fields: (values) => Who(values, false),
-  check: ({ name }) => name ? "" : "Name a member.",
-  effect: ({ name }) => [P("Everybody marks ", Name(name), StateOf(name), " as left for good."), Objection(name), VoterWarning(name)],
+  check: ({ name }) => name ? "" : "Enter a member name.",
+  effect: ({ name }) => [P("All members will mark ", Name(name), StateOf(name), " as left."), Objection(name), VoterWarning(name)],
   verb: ({ name }) => `Mark ${name} as left`,
   run: ({ name }) => post("force-leave", { name }),
-  result: ({ name }) => P("Everybody is told that ", Name(name), " has left."),
+  result: ({ name }) => P("The request to mark ", Name(name), " as left was broadcast."),
 };
 
 export const Prune = {
   id: "prune",
   forOwner: true,
-  label: "Remove from the list",
-  about: "It counts as left, and is gone from every list at once.",
+  label: "Remove member",
+  about: "Mark a member as left and remove it from all member lists immediately.",
   danger: true,
   start: target(true),
   fields: (values) => Who(values, true),
-  check: ({ name }) => name ? "" : "Name a member.",
+  check: ({ name }) => name ? "" : "Enter a member name.",
   effect: ({ name }) => [
-    P("Everybody marks ", Name(name), StateOf(name), " as left and removes it from every list, with its tags."),
+    P("All members will mark ", Name(name), StateOf(name), " as left and remove it from their member lists."),
     Objection(name),
     VoterWarning(name),
   ],
   verb: ({ name }) => `Remove ${name}`,
   run: ({ name }) => post("force-leave", { name, prune: true }),
-  result: ({ name }) => P("Everybody is told to remove ", Name(name), "."),
+  result: ({ name }) => P("The request to remove ", Name(name), " was broadcast."),
 };
 
 export const Recover = {
@@ -218,27 +218,27 @@ export const Recover = {
 export const UserEvent = {
   id: "event",
   label: "Send an event",
-  about: "A named message that every member's program hears.",
+  about: "Broadcast a user event to all members.",
   start: () => ({ name: "", payload: "", coalesce: false }),
   fields: (values) => [
     Text(values, "name", "Name", { placeholder: "deploy" }),
-    Lines(values, "payload", "Text", { help: "May be empty. Name and text have to fit into one packet." }),
-    Check(values, "coalesce", "Of several events of this name only the last matters"),
+    Lines(values, "payload", "Payload", { help: "Optional. The name and payload must fit in one packet." }),
+    Check(values, "coalesce", "Coalesce: only the latest event with this name matters"),
   ],
-  check: ({ name }) => name.trim() ? "" : "Name the event.",
+  check: ({ name }) => name.trim() ? "" : "Enter an event name.",
   effect: ({ name, payload, coalesce }) => [
-    P(`All ${counted(living(), "member")} of the group of `, Name(me()), " hear the event ", Name(name.trim()), payload ? ` with ${counted(bytesOf(payload), "byte")} of text.` : " without any text."),
-    P("Programs that listen act on it. It cannot be called back.", coalesce ? " A later one of this name replaces it where it has not arrived yet." : ""),
+    P("The event ", Name(name.trim()), ` will be sent to ${counted(living(), "member")}`, payload ? ` with a payload of ${counted(bytesOf(payload), "byte")}.` : " without a payload."),
+    P("Applications may act on it. This cannot be undone.", coalesce ? " A later event with this name replaces it on members that have not received it yet." : ""),
   ],
-  verb: "Send it",
+  verb: "Send event",
   run: ({ name, payload, coalesce }) => post("event", { name: name.trim(), payload: base64(payload), coalesce }),
-  result: ({ name }, { lamport }) => P("The event ", Name(name.trim()), ` is on its way, number ${lamport} of the group's clock.`),
+  result: ({ name }, { lamport }) => P("The event ", Name(name.trim()), ` was sent (Lamport time ${lamport}).`),
 };
 
 export const Keys = {
   id: "keys",
   forOwner: true,
-  label: "Rotate the key",
-  about: "A new key for the whole group in three steps, each with its coverage.",
+  label: "Rotate the cluster key",
+  about: "Replace the encryption key on all members in three steps.",
   component: KeyRotation,
 };

@@ -26,21 +26,21 @@ import { Events } from "./timeline.js";
 import { saveViews, ViewOfViews } from "./views.js";
 import { Wall } from "./wall.js";
 
-const WORDS = { outside: "not in the group" };
+const WORDS = { outside: "not in the cluster" };
 
 /** One control for the time that is shown: it says how fresh that is, and leads to another. */
 const Live = () => {
   const { name, age, troubled } = linkState.value;
-  return h(Menu, { kind: "link", look: [`is-${name}`, { troubled }], title: "How fresh this view is" }, {
+  return h(Menu, { kind: "link", look: [`is-${name}`, { troubled }], title: "Connection status and view options" }, {
     label: () => [
       h("span", { class: "dot", "aria-hidden": "true" }),
       h("span", { class: "word" }, WORDS[name] ?? name),
       link.heardAt && name !== "past" && name !== "live" ? h("span", { class: "age", "aria-hidden": "true" }, age < 1000 ? "now" : `${span(age)} ago`) : null,
     ],
     default: (close) => [
-      h("button", { type: "button", class: "item pause", onClick: () => { close(); pause(!link.paused); } }, link.paused ? "Go on" : "Pause"),
-      h("button", { type: "button", class: "item past", onClick: () => { close(); enter(); } }, "Go back in time"),
-      h("a", { class: "item", href: "?page=wall", onClick: (event) => { close(); turn(event, "wall"); } }, "Show on a wall"),
+      h("button", { type: "button", class: "item pause", onClick: () => { close(); pause(!link.paused); } }, link.paused ? "Resume" : "Pause"),
+      h("button", { type: "button", class: "item past", onClick: () => { close(); enter(); } }, "Replay history"),
+      h("a", { class: "item", href: "?page=wall", onClick: (event) => { close(); turn(event, "wall"); } }, "Wall display"),
     ],
   });
 };
@@ -49,7 +49,7 @@ const Icon = () => h("img", { class: "icon", src: "icon.svg", alt: "", width: 32
 
 function Who() {
   if (!self.value) {
-    return [h("h1", "gossip"), h("p", { class: "sub" }, cluster.listed ? "This view has no member of its own." : "Asking the peer for its members.")];
+    return [h("h1", "gossip"), h("p", { class: "sub" }, cluster.listed ? "This view has no local member." : "Loading members…")];
   }
   return [
     h("h1", `${total.value.toLocaleString(LANGUAGE)} member${total.value === 1 ? "" : "s"}`),
@@ -70,18 +70,18 @@ function Trust() {
     return null;
   }
   if (!cluster.listed) {
-    return link.problem ? Bar("lost", "alert", h("strong", "Nothing to show yet. "), link.problem, " Trying again by itself.") : null;
+    return link.problem ? Bar("lost", "alert", h("strong", "No data yet. "), link.problem, " Retrying automatically.") : null;
   }
   if (name === "stale") {
     return Bar("lost", "alert", h("strong", link.problem ? `${link.problem} ` : [`No connection to ${self.value?.name ?? "the peer"}`, Aged(age), ". "]),
-      `What you see is from ${from}. Trying again by itself.`);
+      `Showing data from ${from}. Retrying automatically.`);
   }
   if (outside.value) {
-    return Bar("outside", "alert", h("strong", [h(Name, { name: self.value.name }), ` left its group at ${shortTime(self.value.since)}. `]),
-      "It hears nothing since: what you see is from then.", " ", h("button", { type: "button", class: "button", onClick: () => act(Rejoin) }, "Rejoin"));
+    return Bar("outside", "alert", h("strong", [h(Name, { name: self.value.name }), ` left the cluster at ${shortTime(self.value.since)}. `]),
+      "It no longer receives updates, so this page shows its last known state.", " ", h("button", { type: "button", class: "button", onClick: () => act(Rejoin) }, "Rejoin"));
   }
-  return name === "paused" ? Bar("paused", "status", h("strong", `Held still since ${from}. `), "Changes are not shown.", " ",
-    h("button", { type: "button", class: "button resume", onClick: () => pause(false) }, "Go on")) : null;
+  return name === "paused" ? Bar("paused", "status", h("strong", `Paused at ${from}. `), "Updates are not shown.", " ",
+    h("button", { type: "button", class: "button resume", onClick: () => pause(false) }, "Resume")) : null;
 }
 
 /** What is shown one at a time. */
@@ -95,7 +95,7 @@ const Pages = () => h("div", { class: "bar" }, [
   clock.past == null ? Actions() : null,
 ]);
 
-const unknown = () => h("p", { class: "empty" }, cluster.listed ? "No member matches." : "Waiting for the first list.");
+const unknown = () => h("p", { class: "empty" }, cluster.listed ? "No members match the filter." : "Loading members…");
 
 /** A drawing of the members that are searched for, unless the past knows nothing of what it is made of. */
 const drawing = (title, kept, what, Drawing, ...more) => h("section", { class: "panel", "aria-label": title }, [
@@ -106,9 +106,9 @@ const drawing = (title, kept, what, Drawing, ...more) => h("section", { class: "
 const PARTS = {
   "": () => [h(Health), h("div", { class: "columns" }, [h(Members), h(Events)])],
   members: () => h(Members, { whole: true }),
-  map: () => drawing("Map", filter.by !== ROUND_TRIPS, "round trips", Topology, h(GroupChoice, { withSpace: true })),
-  latency: () => drawing("Latency", false, "round trips", Matrix, h(GroupChoice), SaveRoundTrips()),
-  views: () => drawing("Who sees whom", false, "views of others", ViewOfViews, saveViews()),
+  map: () => drawing("Map", filter.by !== ROUND_TRIPS, "round-trip times", Topology, h(GroupChoice, { withSpace: true })),
+  latency: () => drawing("Latency", false, "round-trip times", Matrix, h(GroupChoice), SaveRoundTrips()),
+  views: () => drawing("Views", false, "membership views", ViewOfViews, saveViews()),
   cluster: () => h(ClusterPage),
   events: () => h(Events, { whole: true }),
   history: () => h(History),
@@ -130,9 +130,9 @@ const App = {
     h("main", { class: { old: ["stale", "outside"].includes(linkState.value.name) } }, Main()),
     h(ActionDialog),
     h("footer", [
-      "Seen by this peer alone; others may see it differently. ",
-      h("a", { href: "docs/dashboard.html" }, "What the pages show"),
-      ". The same as JSON: ",
+      "This is one peer's view of the cluster; other members may differ. ",
+      h("a", { href: "docs/dashboard.html" }, "Documentation"),
+      ". JSON API: ",
       h("a", { href: "api/v1/members" }, "members"),
       ", ",
       h("a", { href: "api/v1/events" }, "events"),

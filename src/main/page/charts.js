@@ -27,11 +27,11 @@ const kinds = (prefix) => (rows) => {
   const rest = ordered.slice(LINES_AT_MOST - 1);
   const lines = (rest.length > 1 ? ordered.slice(0, LINES_AT_MOST - 1) : ordered)
     .map((key) => one(key, KINDS[key.slice(prefix.length)] ?? key.slice(prefix.length).replaceAll("-", " ")));
-  return rest.length > 1 ? [...lines, { keys: rest, label: `${rest.length} other kinds` }] : lines;
+  return rest.length > 1 ? [...lines, { keys: rest, label: `${rest.length} other types` }] : lines;
 };
 
 const measured = (pattern) => (rows) => [...rows.keys()].filter((key) => /^p(50|99):/.test(key) && pattern.test(key))
-  .map((key) => one(key, `${key.slice(0, 3) === "p50" ? "median" : "99 %"} ${key.slice(4).replaceAll(/[.-]/g, " ")}`));
+  .map((key) => one(key, `${key.slice(0, 3) === "p50" ? "median" : "p99"} ${key.slice(4).replaceAll(/[.-]/g, " ")}`));
 
 const CHARTS = [
   { id: "packets", title: "Packets", unit: "/s", lines: () => [one("rates:packets.out", "sent"), one("rates:packets.in", "received")] },
@@ -40,27 +40,27 @@ const CHARTS = [
     lines: () => [one("rates:bytes.out", "packets sent"), one("rates:bytes.in", "packets received"),
       one("rates:streams.bytes.out", "streams sent"), one("rates:streams.bytes.in", "streams received")],
   },
-  { id: "out", title: "Messages sent, by kind", unit: "/s", lines: kinds("rates:messages.out.") },
-  { id: "in", title: "Messages received, by kind", unit: "/s", lines: kinds("rates:messages.in.") },
+  { id: "out", title: "Messages sent by type", unit: "/s", lines: kinds("rates:messages.out.") },
+  { id: "in", title: "Messages received by type", unit: "/s", lines: kinds("rates:messages.in.") },
   {
-    id: "rtt", title: "Round trips", unit: "ms",
+    id: "rtt", title: "Round-trip time", unit: "ms",
     lines: (rows) => [one("gauges:rtt.median.millis", "median member"), one("gauges:rtt.largest.millis", "slowest member"), ...measured(/rtt|round|probe/)(rows)],
   },
   {
     id: "loop", title: "Event loop lag", unit: "ms",
-    lines: (rows) => [one("gauges:web.loop.lag.millis", "worst, here"), ...measured(/lag|loop/)(rows)],
+    lines: (rows) => [one("gauges:web.loop.lag.millis", "dashboard maximum"), ...measured(/lag|loop/)(rows)],
   },
   {
     id: "queues", title: "Queues", unit: "",
-    lines: () => [one("gauges:queue", "rumours to send"), one("gauges:wakeups", "timers"), one("gauges:streams.in", "streams in"),
-      one("gauges:streams.out", "streams out"), one("gauges:queries.asked", "queries open")],
+    lines: () => [one("gauges:queue", "queued broadcasts"), one("gauges:wakeups", "timers"), one("gauges:streams.in", "inbound streams"),
+      one("gauges:streams.out", "outbound streams"), one("gauges:queries.asked", "open queries")],
   },
   {
     id: "members", title: "Members", unit: "",
     lines: () => ["alive", "suspect", "leaving", "left", "failed"].map((state) => ({ ...one(`gauges:members.${state}`, state), tone: state })),
   },
-  { id: "spread", title: "Rumour spread", unit: "ms", lines: measured(/spread|canary|rumour/), gap: 150_000, optional: true },
-  { id: "drops", title: "Dropped, by reason", unit: "/s", lines: kinds("rates:drops."), optional: true },
+  { id: "spread", title: "Propagation time", unit: "ms", lines: measured(/spread|canary|rumour/), gap: 150_000, optional: true },
+  { id: "drops", title: "Drops by reason", unit: "/s", lines: kinds("rates:drops."), optional: true },
 ];
 
 const span = ref(SPANS[1][1]);
@@ -177,7 +177,7 @@ function Drawing(chart, lines, at) {
       preserveAspectRatio: "none",
       role: "img",
       tabindex: 0,
-      "aria-label": `${chart.title}: ${lines.map((line) => `${line.label} ${numberText(valueAt(chart, line, at), chart.unit)}`).join(", ")}. Arrow keys read other moments, + and - zoom.`,
+      "aria-label": `${chart.title}: ${lines.map((line) => `${line.label} ${numberText(valueAt(chart, line, at), chart.unit)}`).join(", ")}. Use the arrow keys to move between samples, and + or - to zoom.`,
       ...pointing,
     }, [
       [0, 0.5, 1].map((share) => h("line", { key: `y${share}`, class: "grid", x1: 0, x2: WIDTH, y1: y(share * top), y2: y(share * top) })),
@@ -222,7 +222,7 @@ const SaveSamples = (chart) => h(Export, {
 function Rows(chart) {
   const lines = linesOf(chart);
   return h("div", { class: "scroll", tabindex: 0, role: "region", "aria-label": `${chart.title} as a table` }, h("table", { class: "plain-table" }, [
-    h("caption", { class: "unseen" }, `${chart.title}, means of each minute`),
+    h("caption", { class: "unseen" }, `${chart.title}, averages per minute`),
     h("thead", h("tr", [h("th", { scope: "col" }, "Minute"), lines.map((line) => h("th", { scope: "col", class: "number", key: line.label }, line.label))])),
     h("tbody", byMinute(view.value.times, lines.map((line) => line.values)).map(({ at, values }) => h("tr", { key: at }, [
       h("th", { scope: "row", title: exact(at) }, timeOfDay(at).slice(0, 5)),
@@ -237,7 +237,7 @@ function Chart(chart) {
   const at = pointed.value == null ? times.length - 1 : nearest(times, pointed.value);
   if (!lines.length) {
     return chart.optional ? null : h("section", { key: chart.id, class: "chart", "data-chart": chart.id, "aria-label": chart.title },
-      [h("h3", chart.title), h("p", { class: "empty" }, "Nothing measured in this time.")]);
+      [h("h3", chart.title), h("p", { class: "empty" }, "No data for this time range.")]);
   }
   return h("section", { key: chart.id, class: "chart", "data-chart": chart.id, "aria-label": chart.title }, [
     h("h3", [chart.title, h("span", { class: "when" }, pointed.value == null && !filter.until ? "now" : timeOfDay(times[at]))]),
@@ -256,12 +256,12 @@ export const Charts = {
         About(),
         h("span", { class: "found" }, samples.value.problem || "Drag over a chart to zoom."),
         h("span", { class: "gap" }),
-        h("div", { class: "choices", role: "group", "aria-label": "Time span of the charts" }, SPANS.map(([label, millis]) => h("button", {
+        h("div", { class: "choices", role: "group", "aria-label": "Chart time range" }, SPANS.map(([label, millis]) => h("button", {
           type: "button", key: label, class: "choice", "aria-pressed": String(!filter.from && span.value === millis),
           onClick: () => { span.value = millis; Object.assign(filter, { from: 0, until: 0 }); },
         }, label))),
       ]),
-      elsewhere() ? h(NotKept, { what: "numbers" }) : samples.value.times.length ? h("div", { class: "charts" }, CHARTS.map(Chart)) : h("p", { class: "empty" }, samples.value.problem || "No sample yet."),
+      elsewhere() ? h(NotKept, { what: "metrics" }) : samples.value.times.length ? h("div", { class: "charts" }, CHARTS.map(Chart)) : h("p", { class: "empty" }, samples.value.problem || "No samples yet."),
     ]);
   },
 };

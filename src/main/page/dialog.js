@@ -66,7 +66,7 @@ function Doubts() {
     return h("p", { class: "doubt" }, session.reason);
   }
   return ["live", "connecting"].includes(linkState.value.name) ? null
-    : h("p", { class: "doubt" }, `The view is ${linkState.value.name}: what it shows may be different by now.`);
+    : h("p", { class: "doubt" }, `The dashboard is not showing live data, so the cluster may have changed.`);
 }
 
 function Body({ action, values, step, answer, problem, wrong }) {
@@ -80,13 +80,13 @@ function Body({ action, values, step, answer, problem, wrong }) {
     case "confirm":
       return [h("div", { class: ["effect", { danger: action.danger }], id: "effect" }, textOf(action.effect, values)), Doubts()];
     case "busy":
-      return action.soFar ? h("div", { class: "busy" }, action.soFar(values)) : h("div", { class: "busy", role: "status" }, [h("p", textOf(action.waiting, values) ?? "Waiting for the answer."), h("progress", { "aria-label": "Waiting" })]);
+      return action.soFar ? h("div", { class: "busy" }, action.soFar(values)) : h("div", { class: "busy", role: "status" }, [h("p", textOf(action.waiting, values) ?? "Waiting for a response…"), h("progress", { "aria-label": "Waiting" })]);
     case "done":
       return h("div", { class: "result", role: "status" }, [
         h("p", { class: "outcome tone-alive" }, [h(Mark, { shape: "alive" }), "Done"]), action.result(values, answer)]);
     default:
       return h("div", { class: "result", role: "alert" }, [
-        h("p", { class: "outcome tone-failed" }, [h(Mark, { shape: "failed" }), "It was not done"]), h("p", problem)]);
+        h("p", { class: "outcome tone-failed" }, [h(Mark, { shape: "failed" }), "Action failed"]), h("p", problem)]);
   }
 }
 
@@ -98,7 +98,7 @@ function Buttons({ action, values, step }) {
     case "confirm":
       return [back, Go(textOf(action.verb, values), action.danger)];
     case "busy":
-      return Button("Close", closeDialog, { title: "The action goes on" });
+      return Button("Close", closeDialog, { title: "The action continues in the background" });
     case "done":
       return Button("Close", closeDialog, { class: "go" });
     default: // logged out meanwhile, perhaps in another tab

@@ -20,10 +20,10 @@ export function watchDrift() {
   whileLookedAt(ask, ASK_MILLIS);
 }
 
-const value = (text) => text ?? "as its profile";
+const value = (text) => text ?? "profile default";
 
 /** In one line how a member is set otherwise. */
 export function settingsOf({ version, settings, more }) {
-  const told = settings.map(({ name, here, there }) => `${name}: ${value(there)} there, ${value(here)} here`);
-  return [...told, more ? "others that it does not name" : null, `version ${version}`].filter(Boolean).join("; ");
+  const told = settings.map(({ name, here, there }) => `${name}: ${value(there)} (this peer: ${value(here)})`);
+  return [...told, more ? "further settings not reported" : null, `version ${version}`].filter(Boolean).join("; ");
 }

@@ -19,7 +19,7 @@ const KEYS = 8; // columns
 const DRAWN = 200; // members
 const LIVING = ["alive", "suspect", "leaving"]; // others tell nothing any more
 
-const told = shallowRef({ entries: [], problem: "Asking.", asked: false });
+const told = shallowRef({ entries: [], problem: "Loading…", asked: false });
 
 async function ask(all) {
   try {
@@ -47,7 +47,7 @@ const shared = computed(() => {
 /** Simulated members, and those of other programs, have no version that we know. */
 const versioned = computed(() => rows.value.some(({ version }) => version));
 
-const Value = (entry) => !entry ? h(Dash) : h("code", { title: entry.since ? `since ${exact(entry.since)}` : null }, typeof entry.value === "string" ? entry.value : JSON.stringify(entry.value));
+const Value = (entry) => !entry ? h(Dash) : h("code", { title: entry.since ? `Updated ${exact(entry.since)}` : null }, typeof entry.value === "string" ? entry.value : JSON.stringify(entry.value));
 
 /** How many it sees alive, as it says itself; who agrees with this peer may have said so before the last change. */
 function Sees(member, entry) {
@@ -58,7 +58,7 @@ function Sees(member, entry) {
 
 function Settings(member) {
   const other = drift.value.differing.find((each) => each.member === member.name);
-  return other ? h("span", { class: "other", title: settingsOf(other) }, other.settings.map(({ name }) => name).join(", ") || "by its version") : "as here";
+  return other ? h("span", { class: "other", title: settingsOf(other) }, other.settings.map(({ name }) => name).join(", ") || "version differs") : "same";
 }
 
 function Row(member) {
@@ -90,14 +90,14 @@ export const Everyone = {
       const living = rows.value.filter(({ state }) => LIVING.includes(state));
       return !told.value.asked ? [Voting(), h("p", { class: "empty" }, told.value.problem)] : [
         Voting(),
-        h("div", { class: "scroll", tabindex: 0, role: "region", "aria-label": "What each member shares" }, h("table", { class: "plain-table everyone" }, [
-          h("thead", h("tr", ["Member", "Sees alive", ...versioned.value ? ["Version"] : [], "Settings", ...keys].map((label) => h("th", { scope: "col", key: label }, h("bdi", label))))),
+        h("div", { class: "scroll", tabindex: 0, role: "region", "aria-label": "Shared state by member" }, h("table", { class: "plain-table everyone" }, [
+          h("thead", h("tr", ["Member", "Alive members", ...versioned.value ? ["Version"] : [], "Configuration", ...keys].map((label) => h("th", { scope: "col", key: label }, h("bdi", label))))),
           h("tbody", living.slice(0, DRAWN).map(Row)),
         ])),
         h("p", { class: "scale" }, [
-          keys.length ? "" : "No application shares a key yet (gossip state set, or GossipClient). ",
-          rest > 0 ? `${rest} more keys are on the members' own pages. ` : "",
-          living.length > DRAWN ? `${(living.length - DRAWN).toLocaleString(LANGUAGE)} more members: search for them.` : "",
+          keys.length ? "" : "No application keys yet. Set one with gossip state set or GossipClient. ",
+          rest > 0 ? `${rest} more keys are listed on the member pages. ` : "",
+          living.length > DRAWN ? `${(living.length - DRAWN).toLocaleString(LANGUAGE)} more members are not shown. Use the search to find them.` : "",
         ]),
       ];
     };

@@ -48,7 +48,7 @@ const KINDS = [
  * A small menu beside a heading. `table` names the file, `columns` are the keys in their order,
  * `rows()` gives what is shown at the moment of the click.
  */
-export const Export = ({ table, columns, rows }) => h(Menu, { kind: "export", title: `Save ${table} as a file, as shown` }, {
+export const Export = ({ table, columns, rows }) => h(Menu, { kind: "export", title: `Export the displayed rows` }, {
   label: () => ["Export", h("span", { class: "unseen" }, ` ${table.replaceAll("-", " ")}`)],
   default: (close) => KINDS.map((kind) => h("button", {
     type: "button",

@@ -58,4 +58,4 @@ export function Names({ names, most = 4 }) {
 Names.props = ["names", "most"];
 
 /** Beside the heading of a page: its chapter of the manual, which comes with the peer. */
-export const About = () => h("a", { class: "about-page", href: `docs/dashboard.html#${filter.page || "health"}`, "aria-label": "What this page shows", title: "What this page shows" }, "?");
+export const About = () => h("a", { class: "about-page", href: `docs/dashboard.html#${filter.page || "health"}`, "aria-label": "Help for this page", title: "Help for this page" }, "?");

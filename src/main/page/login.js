@@ -6,15 +6,15 @@ import { askSession, post, prove, session } from "./session.js";
 export const Login = {
   id: "login",
   label: "Log in",
-  about: () => session.reading === "login" ? "Only those who log in may look here." : "Reading needs no login; actions need a name and a password.",
+  about: () => session.reading === "login" ? "Log in to view this dashboard." : "Log in to perform actions.",
   start: () => ({ user: "", password: "" }),
   fields: (values) => [
-    Text(values, "user", "Name", { autocomplete: "username" }),
+    Text(values, "user", "Username", { autocomplete: "username" }),
     Text(values, "password", "Password", { type: "password", autocomplete: "current-password" }),
   ],
-  check: ({ user, password }) => user && password ? "" : "Both are needed.",
+  check: ({ user, password }) => user && password ? "" : "Enter your username and password.",
   verb: "Log in",
-  waiting: "Checking the password.",
+  waiting: "Logging in…",
   closes: true,
   async run({ user, password }) {
     await post("login", { user, password });
@@ -25,22 +25,22 @@ export const Login = {
 /** Comes before what only the user who runs the peer may do; `next` is that. */
 export const Unlock = {
   id: "unlock",
-  label: "Are you the one who runs this peer?",
-  about: "Keys, recovery and the removal of members are for that user alone. The link that the peer printed at its start proves it, and so does what this command prints on its machine:",
+  label: "Owner token required",
+  about: "Managing keys, recovering from quorum loss and removing members require the owner token. Open the link that the peer printed at startup, or run this command on its host:",
   start: () => ({ token: "", next: null }),
   fields: (values) => [
     h("pre", { class: "command", key: "command" }, h("code", `cat ${session.tokenFile}`)),
     Text(values, "token", "Token", { type: "password", autocomplete: "off" }),
   ],
-  check: ({ token }) => /^\s*[\w-]{43}\s*$/.test(token) ? "" : "A token has 43 letters, digits, - and _.",
+  check: ({ token }) => /^\s*[\w-]{43}\s*$/.test(token) ? "" : "The token must be 43 characters long and contain only letters, digits, - and _.",
   verb: "Continue",
-  waiting: "Checking the token.",
+  waiting: "Checking the token…",
   closes: true,
   async run({ token }) {
     prove(token.trim());
     await askSession();
     if (!session.owner) {
-      throw new Error("This is not the token of this peer. It is new after each start.");
+      throw new Error("Invalid token. The token changes each time the peer starts.");
     }
   },
 };

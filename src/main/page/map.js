@@ -14,7 +14,7 @@ const NAMED_UP_TO = 200;
 const DRAWN_AT_MOST = 3000;
 const RADII = [211, 144]; // pixels of the drawing by distance, in a wide and in a narrow window
 
-const titleOf = (member) => [member.name, member.state, addressOf(member), rttOf(member) == null ? "" : `${rttText(member.rttMillis)} ms from here`]
+const titleOf = (member) => [member.name, member.state, addressOf(member), rttOf(member) == null ? "" : `${rttText(member.rttMillis)} ms from this peer`]
   .filter(Boolean).join(" · ");
 
 const Dot = (member) => h(MemberLink, { name: member.name, class: `spot tone-${member.state}`, title: titleOf(member), "aria-label": `${member.name}, ${member.state}` },
@@ -40,8 +40,8 @@ function Groups() {
 }
 
 /** Of many members some are asked for; only of those it is known that they have none. */
-const withoutPlace = (n) => rtts.total > rtts.names.length ? ` ${rtts.names.length} of ${rtts.total.toLocaleString(LANGUAGE)} living members, some of each ${groupKey.value || "kind"}.`
-  : n ? ` ${n} ${n === 1 ? "member has" : "members have"} no known round trips.` : "";
+const withoutPlace = (n) => rtts.total > rtts.names.length ? ` Showing a sample of ${rtts.names.length} of ${rtts.total.toLocaleString(LANGUAGE)} live members.`
+  : n ? ` ${n} ${n === 1 ? "member has" : "members have"} no round-trip data.` : "";
 
 /** The outer ring is as far from the middle as the farthest member. */
 const Space = {
@@ -57,7 +57,7 @@ const Space = {
       const shown = drawn.map(({ name }) => spots.get(name));
       const [wide, narrow] = RADII.map((radius) => legible(shown, radius));
       return h("div", [
-        h("ul", { class: "space", "aria-label": "Members, near means quick" }, drawn.map((member) => {
+        h("ul", { class: "space", "aria-label": "Members positioned by latency" }, drawn.map((member) => {
           const { x, y } = spots.get(member.name);
           return h("li", {
             key: member.name,
@@ -67,7 +67,7 @@ const Space = {
             style: { "--x": x, "--y": y },
           }, Dot(member));
         })),
-        h("p", { class: "scale" }, `From the middle to the outer ring: about ${rttText(reach)} ms. ${withoutPlace(rows.value.length - drawn.length)}`),
+        h("p", { class: "scale" }, `Distance from the centre to the outer ring: about ${rttText(reach)} ms. ${withoutPlace(rows.value.length - drawn.length)}`),
       ]);
     };
   },
@@ -75,8 +75,8 @@ const Space = {
 
 /** The same for those who do not see the drawing. */
 const Behind = () => h("div", { class: "unseen" }, h("table", [
-  h("caption", `Members by ${groupKey.value || "name"}; of the one in focus, who watches whom`),
-  h("thead", h("tr", [groupKey.value || "group", "member", "state", "watches", "watched by"].map((label) => h("th", { scope: "col", key: label }, label)))),
+  h("caption", `Members by ${groupKey.value || "name"}, with the monitoring connections of the focused member`),
+  h("thead", h("tr", [groupKey.value || "group", "member", "state", "monitors", "monitored by"].map((label) => h("th", { scope: "col", key: label }, label)))),
   h("tbody", rows.value.slice(0, NAMED_UP_TO).map((member) => h("tr", { key: member.name }, [
     h("td", groupOf(member)), h("th", { scope: "row" }, member.name), h("td", member.state),
     tiesOf(member.name).map((names, i) => h("td", { key: i }, names)),
@@ -91,7 +91,7 @@ export const GroupChoice = ({ withSpace }) => h("label", { class: "by" }, [
     onChange: (event) => Object.assign(filter, { by: event.target.value, zones: [] }),
   }, [
     tagKeys.value.map((key) => h("option", { key, value: key }, key)),
-    withSpace ? h("option", { value: ROUND_TRIPS }, "round trips") : null,
+    withSpace ? h("option", { value: ROUND_TRIPS }, "latency") : null,
   ]),
 ]);
 GroupChoice.props = ["withSpace"];

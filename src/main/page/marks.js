@@ -22,16 +22,16 @@ export const EVENTS = {
   "member-suspect": { shape: "suspect", tone: "suspect", verb: "is suspected" },
   "member-leave": { shape: "left", tone: "left", verb: "left" },
   "member-failed": { shape: "failed", tone: "failed", verb: "failed" },
-  "member-reap": { shape: "reap", tone: "left", verb: "was forgotten" },
-  restart: { shape: "restart", tone: "left", verb: "started anew" },
+  "member-reap": { shape: "reap", tone: "left", verb: "was removed" },
+  restart: { shape: "restart", tone: "left", verb: "restarted" },
   "user-event": { shape: "said", tone: "said", verb: "event sent" },
-  conflict: { shape: "failed", tone: "failed", verb: "is used twice" },
+  conflict: { shape: "failed", tone: "failed", verb: "has a name conflict" },
   recovery: { shape: "restart", tone: "suspect", verb: "recovered maps, locks and counters" },
 };
 
 const LEAVING = { shape: "leaving", tone: "leaving", verb: "is leaving" };
 const BACK = { ...EVENTS["member-alive"], verb: "is back" };
-const OTHER_UPDATE = { ...EVENTS["member-update"], verb: "changed" };
+const OTHER_UPDATE = { ...EVENTS["member-update"], verb: "was updated" };
 
 /** A word of a leave that comes is an update too; a change of tags gives no reason. */
 export function eventLook({ type, member, reason }) {

@@ -11,7 +11,7 @@ import { Name } from "./names.js";
 import { fold, zonesOf } from "./zones.js";
 
 const LEVELS = [[0.5, "far-less"], [0.85, "less"], [1.2, "even"], [2, "more"], [Infinity, "far-more"]];
-const WORDS = { "far-less": "far below the mean", less: "below the mean", even: "about the mean", more: "above the mean", "far-more": "more than twice the mean" };
+const WORDS = { "far-less": "far below the mean", less: "below the mean", even: "near the mean", more: "above the mean", "far-more": "more than twice the mean" };
 
 /** What this peer has measured itself is truer than what coordinates expect. */
 function measured(a, b) {
@@ -49,7 +49,7 @@ function Cell(a, b, mean, focus) {
   const single = a.member && b.member;
   const own = single && known[0].own;
   const level = levelOf(millis, mean);
-  const from = single ? own ? "measured here" : "from coordinates" : `mean of ${known.length.toLocaleString(LANGUAGE)} round trips`;
+  const from = single ? own ? "measured by this peer" : "estimated from coordinates" : `mean of ${known.length.toLocaleString(LANGUAGE)} pairs`;
   return h("td", {
     key,
     class: [`is-${level}`, { own, many: !single }],
@@ -113,15 +113,15 @@ function saved() {
 }
 
 const Legend = (mean) => h("p", { class: "scale" }, [
-  mean > 0 ? `Mean ${rttText(mean)} ms. ` : "No member has coordinates yet: what this peer has measured is all there is. ",
+  mean > 0 ? `Mean ${rttText(mean)} ms. ` : "No member has network coordinates yet. Only this peer's measurements are shown. ",
   mean === 0 ? null : LEVELS.map(([, level]) => h("span", { class: `key is-${level}`, key: level }, WORDS[level])),
-  self.value ? h("span", { class: "key own" }, "measured here") : null,
-  rtts.total > rtts.names.length ? ` ${rtts.names.length} of ${rtts.total.toLocaleString(LANGUAGE)} living members, some of each ${groupKey.value || "kind"}.` : null,
+  self.value ? h("span", { class: "key own" }, "measured by this peer") : null,
+  rtts.total > rtts.names.length ? ` Showing a sample of ${rtts.names.length} of ${rtts.total.toLocaleString(LANGUAGE)} live members.` : null,
 ]);
 
 export const SaveRoundTrips = () => h(Export, { table: "round-trips", columns: ["a", "b", "rttMillis", "from"], rows: saved });
 
-const FoldAll = (zones) => zones.length < 2 ? null : h("span", { class: "folds" }, [["Fold all", true], ["Open all", false]].map(([label, folded]) => h("button", {
+const FoldAll = (zones) => zones.length < 2 ? null : h("span", { class: "folds" }, [["Collapse all", true], ["Expand all", false]].map(([label, folded]) => h("button", {
   type: "button",
   class: "plain",
   key: label,
@@ -165,24 +165,24 @@ export const Matrix = {
     return () => {
       const ordered = order();
       if (ordered.length < 2) {
-        return h("p", { class: "empty" }, rtts.problem || "There is no pair of living members.");
+        return h("p", { class: "empty" }, rtts.problem || "Round-trip times require at least two live members.");
       }
       const mean = meanRtt();
       const zones = zonesOf(ordered);
       const lines = zones.flatMap((zone) => zone.lines);
       const shown = searched(zones);
       if (!shown.length) {
-        return h("p", { class: "empty" }, "No member that matches is among those whose round trips are shown.");
+        return h("p", { class: "empty" }, "No matching member is included in the latency matrix.");
       }
       const before = (i) => shown.slice(0, i).reduce((sum, zone) => sum + zone.rows.length, 0);
       return h("div", [
-        h("div", { class: "scroll", tabindex: 0, role: "region", "aria-label": "Round trips" }, h("table", { class: "matrix", ...all }, [
-          h("caption", { class: "unseen" }, `Round trips between members in milliseconds, grouped by ${groupKey.value}; a folded group shows means`),
+        h("div", { class: "scroll", tabindex: 0, role: "region", "aria-label": "Round-trip times" }, h("table", { class: "matrix", ...all }, [
+          h("caption", { class: "unseen" }, `Round-trip times between members in milliseconds, grouped by ${groupKey.value}. Collapsed groups show averages.`),
           h("thead", h("tr", [h("td", { class: "corner" }, "ms"),
             lines.map((line) => h("th", { scope: "col", key: nameOf(line), class: { many: line.zone != null } }, line.zone == null ? h(Name, { name: line.member.name }) : h("bdi", { class: "id" }, zoneText(line.zone))))])),
           shown.map((zone, i) => Zone(zone, before(i), lines, mean, focus)),
         ])),
-        h("p", { class: "scale pointed" }, [pointed.value || "Point at a cell for its value; arrow keys go from cell to cell.", h("span", { class: "gap" }), FoldAll(zones)]),
+        h("p", { class: "scale pointed" }, [pointed.value || "Hover over a cell for details, or use the arrow keys.", h("span", { class: "gap" }), FoldAll(zones)]),
         Legend(mean),
       ]);
     };

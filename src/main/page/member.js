@@ -20,8 +20,8 @@ import { Witnesses } from "./witnesses.js";
 
 const FRESH_MILLIS = 5000;
 const UNSTABLE = 1; // a penalty from which on coming and going is worth a word
-const WAYS = { ping: "ping", indirect: "asked another to ping", tcp: "TCP ping", watch: "watch stream", connect: "connection" };
-const OUTCOMES = { silent: "no answer", nack: "no answer there either", refused: "refused", ended: "ended", answered: "answered" };
+const WAYS = { ping: "ping", indirect: "indirect ping", tcp: "TCP ping", watch: "monitoring connection", connect: "connection" };
+const OUTCOMES = { silent: "no response", nack: "no response to the relay", refused: "refused", ended: "closed", answered: "responded" };
 const MOMENT = /^\d{4}-\d\d-\d\d \d\d:\d\d:\d\d\.\d{3} /; // in front of the server's sentences
 
 /** What the server tells of one member beyond the list; asked for again when it changes, and now and then. */
@@ -74,14 +74,14 @@ const Copy = {
 const Fact = (label, content, title, key = label) => h("div", { class: "fact", key }, [h("dt", { title }, label), h("dd", content)]);
 
 /** Its part in decisions about maps, locks and counters. */
-const Vote = (part) => part && Fact("Votes", [part.votes ? `since ${shortTime(part.votes)}` : "yes", part.leads ? `, leads since ${shortTime(part.leads)}` : ""]);
+const Vote = (part) => part && Fact("Raft voter", [part.votes ? `since ${shortTime(part.votes)}` : "yes", part.leads ? `, leader since ${shortTime(part.leads)}` : ""]);
 
 /** In full, however long: nowhere else can they be read. */
 const Facts = (member) => h("dl", { class: "facts" }, [
   Fact("Address", [h("code", addressOf(member)), " ", h(Copy, { text: addressOf(member), what: "address" })]),
   member.version ? Fact("Version", member.version) : null,
-  rttOf(member) == null ? null : Fact("Round trip", `${member.rttMillis < 10 ? member.rttMillis.toFixed(2) : Math.round(member.rttMillis)} ms`, "how long its answer to the last ping took"),
-  Fact("Incarnation", member.incarnation.toLocaleString(LANGUAGE), "rises when it starts anew, changes its tags or objects to a suspicion; after a start by up to a thousand"),
+  rttOf(member) == null ? null : Fact("Round-trip time", `${member.rttMillis < 10 ? member.rttMillis.toFixed(2) : Math.round(member.rttMillis)} ms`, "Response time of the latest ping"),
+  Fact("Incarnation", member.incarnation.toLocaleString(LANGUAGE), "Increases when the member restarts (by up to 1,000), changes its tags or refutes a suspicion"),
   Fact("Protocol", member.dialect === "serf" ? "Serf" : member.dialect),
   Vote(partOf(member.name, signals.voting ?? undefined)),
   Object.entries(member.tags ?? {}).sort().map(([key, value]) => Fact(h("bdi", key), [h("bdi", value || "(empty)"), " ", h(Copy, { text: value, what: `tag ${key}` })], null, `tag ${key}`)),
@@ -95,16 +95,16 @@ function answer(member, events) {
     return { text: ["Failed since ", shortTime(member.since), ": ", cause, "."], next: next[0] };
   }
   if (member.state === "suspect") {
-    const over = member.suspicion == null ? "" : ` ${Math.round(100 * member.suspicion)} % of the time to do so is over.`;
-    return { text: `It does not answer since ${shortTime(member.since)}, and may still say that it lives.${over}`, next: "Wait some seconds: then it is alive or has failed." };
+    const over = member.suspicion == null ? "" : ` ${Math.round(100 * member.suspicion)}% of the suspicion timeout has elapsed.`;
+    return { text: `Suspect since ${shortTime(member.since)}: this member is not responding to probes.${over}`, next: "It will be declared failed unless it refutes the suspicion before the timeout." };
   }
   if (member.state === "left" || member.state === "leaving") {
-    return { text: `${member.state === "left" ? "It left" : "It is leaving"}, as it said itself. Nothing is wrong.` };
+    return { text: member.state === "left" ? "This member left the cluster or was marked as left." : "This member is leaving the cluster." };
   }
   const notes = [
-    member.away > peerNow() ? `Maintenance is announced until ${shortTime(member.away)}: its silence raises no alarm.` : "",
-    member.penalty >= UNSTABLE ? "It came and went several times lately." : "",
-    differing.value.has(member.name) ? "It sees the group differently than this peer." : "",
+    member.away > peerNow() ? `In maintenance until ${shortTime(member.away)}. Alerts for this member are suppressed.` : "",
+    member.penalty >= UNSTABLE ? "This member is flapping: its state has changed repeatedly." : "",
+    differing.value.has(member.name) ? "Its membership view differs from this peer's." : "",
   ].filter(Boolean);
   return notes.length ? { tone: "suspect", text: notes.join(" ") } : null;
 }
@@ -118,7 +118,7 @@ function Answer(member, events) {
 }
 
 const Attempts = (attempts) => h("div", { class: "scroll" }, h("table", { class: "plain-table attempts" }, [
-  h("thead", h("tr", ["At", "Way", "Through", "Outcome", "ms"].map((label) =>
+  h("thead", h("tr", ["Time", "Method", "Via", "Outcome", "ms"].map((label) =>
     h("th", { scope: "col", key: label, class: { number: label === "ms" } }, label)))),
   h("tbody", attempts.map((attempt, i) => h("tr", { key: i }, [
     h("td", { class: "at", title: exact(attempt.at) }, timeOfDay(attempt.at)),
@@ -139,14 +139,14 @@ const saveAttempts = (attempts) => h(Export, {
 function Step(event, sentence) {
   const look = eventLook(event);
   const { by, attempts = [] } = event.evidence ?? {};
-  const seenBy = by && by !== event.member.name ? ["seen by ", h(Name, { name: by })] : null;
+  const seenBy = by && by !== event.member.name ? ["reported by ", h(Name, { name: by })] : null;
   return h("li", { class: "event", key: `${event.run}:${event.seq}`, "data-type": event.type }, [
     h(Mark, { shape: look.shape, tone: look.tone }),
     h("div", { class: "what" }, [
       h("span", { class: "verb" }, look.verb), seenBy ? h("span", { class: "seen" }, [" · ", seenBy]) : null,
       event.reason && event.reason !== look.verb ? h("div", { class: "reason" }, event.reason) : null,
       sentence || attempts.length ? h("details", [
-        h("summary", attempts.length ? `${attempts.length} attempt${attempts.length > 1 ? "s" : ""} to reach it` : "In full"),
+        h("summary", attempts.length ? `${attempts.length} probe attempt${attempts.length > 1 ? "s" : ""}` : "Details"),
         sentence ? h("p", sentence) : null,
         attempts.length ? [Attempts(attempts), saveAttempts(attempts)] : null,
       ]) : null,
@@ -157,13 +157,13 @@ function Step(event, sentence) {
 
 function Steps({ why, problem }) {
   if (!why) {
-    return h("p", { class: "empty" }, problem || "Asking.");
+    return h("p", { class: "empty" }, problem || "Loading…");
   }
   const { events, sentences } = why;
   const told = sentences.length === events.length + 1 ? sentences.slice(1).map((text) => text.replace(MOMENT, "")) : [];
   return events.length
-    ? h("ol", { class: "log steps-of-one", tabindex: 0, "aria-label": "Its events, newest first" }, events.map((event, i) => Step(event, told[i])).reverse())
-    : h("p", { class: "empty" }, "Nothing has changed since this page's server started.");
+    ? h("ol", { class: "log steps-of-one", tabindex: 0, "aria-label": "Member events, newest first" }, events.map((event, i) => Step(event, told[i])).reverse())
+    : h("p", { class: "empty" }, "No events since the dashboard started.");
 }
 
 const Part = (title, beside, ...content) => h("section", { class: "panel", "aria-label": title, key: title },
@@ -210,7 +210,7 @@ export const MemberPage = {
       if (!member.value) {
         return cluster.listed ? h("div", { class: "member" }, [
           Head(props.name),
-          h("p", { class: "empty" }, "This peer knows no member of that name."),
+          h("p", { class: "empty" }, "Member not found."),
           events.length ? Part("History", null, Steps(told.value)) : null,
         ]) : null;
       }

@@ -47,9 +47,9 @@ const Badge = (text, title) => [" ", h("span", { class: "badge", title }, text)]
 const NameCell = (member) => [
   h("span", { class: "name" }, rowLink(member.name)),
   member.self ? Badge("this peer") : null,
-  member.dialect && self.value?.dialect !== member.dialect ? Badge(member.dialect, "speaks another protocol than this peer") : null,
-  away(member) ? Badge("maintenance", `until ${exact(member.away)}`) : null,
-  differing.value.has(member.name) ? Badge("differs", "it sees the group differently than this peer") : null,
+  member.dialect && self.value?.dialect !== member.dialect ? Badge(member.dialect, "Uses a different dialect from this peer") : null,
+  away(member) ? Badge("maintenance", `Until ${exact(member.away)}`) : null,
+  differing.value.has(member.name) ? Badge("differs", "Its membership view differs from this peer's") : null,
   h("code", { class: "address" }, addressOf(member)),
 ];
 
@@ -138,17 +138,17 @@ export const SaveMembers = () => h(Export, { table: "members", columns: () => [.
 
 function Empty() {
   if (!cluster.listed) {
-    return h("p", { class: "empty" }, "Waiting for the first list.");
+    return h("p", { class: "empty" }, "Loading members…");
   }
   return h("p", { class: "empty" }, [
-    "No member matches. ",
+    "No members match the filter. ",
     h("button", { type: "button", class: "plain", onClick: clearFilter }, "Show all"),
   ]);
 }
 
 const toggled = (key) => filter.columns.includes(key) ? filter.columns.filter((other) => other !== key) : [...filter.columns, key];
 
-const Columns = () => h(Menu, { kind: "columns", title: "What the table shows" }, {
+const Columns = () => h(Menu, { kind: "columns", title: "Choose columns" }, {
   label: () => "Columns",
   default: () => [...CHOSEN.map((key) => COLUMNS.find((column) => column.key === key)), ...tagKeys.value.slice(0, 20).map(tagColumn)].map(({ key, label, tag }) => {
     const usual = tag && commonTags.value.slice(0, TAG_COLUMNS).includes(tag);
@@ -201,7 +201,7 @@ const view = (name, label) => h("button", {
 function More() {
   const hidden = rows.value.length - TILES_AT_MOST;
   return filter.view === "tiles" && hidden > 0
-    ? h("button", { type: "button", class: "plain more", onClick: () => { filter.view = "table"; } }, `${hidden.toLocaleString(LANGUAGE)} more are in the table`)
+    ? h("button", { type: "button", class: "plain more", onClick: () => { filter.view = "table"; } }, `${hidden.toLocaleString(LANGUAGE)} more in the table view`)
     : null;
 }
 

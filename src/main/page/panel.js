@@ -32,7 +32,7 @@ const Group = (title, actions, close) => h("section", { class: "group", key: tit
 
 function Permit(close) {
   if (!session.known) {
-    return h("p", { class: "permit", role: "status" }, "Asking whether you may.");
+    return h("p", { class: "permit", role: "status" }, "Checking permissions…");
   }
   if (session.user) {
     return h("p", { class: "permit", role: "status" }, ["Logged in as ", h("strong", session.user), ". ", session.allowed ? "" : `${session.reason} `,
@@ -48,9 +48,9 @@ export const Actions = () => h(Menu, { kind: "actions", opens: askSession }, {
   default: (close) => h("section", { class: "actions", "aria-label": "Actions" }, [
     Permit(close),
     h("div", { class: "groups" }, [
-      Group(self.value ? `This peer, ${self.value.name}` : "This peer", [Join, Leave, Rejoin, Away, Tags, SetKey], close),
-      Group("The whole group", [UserEvent, Query, Keys, ...quorumLoss() ? [Recover] : []], close),
-      Group("A member that is gone", [ForceLeave, Prune], close),
+      Group(self.value ? `This peer (${self.value.name})` : "This peer", [Join, Leave, Rejoin, Away, Tags, SetKey], close),
+      Group("Cluster", [UserEvent, Query, Keys, ...quorumLoss() ? [Recover] : []], close),
+      Group("Failed or departed members", [ForceLeave, Prune], close),
     ]),
   ]),
 });
@@ -72,7 +72,7 @@ export const MemberActions = {
         title: refusalOf(action) || action.about,
         onClick: () => { close?.(); act(action, member.self ? {} : { name: member.name }); },
       }, action.label);
-      return session.known ? h("div", { class: "member-actions", role: "group", "aria-label": `Actions on ${member.name}` }, gone && !member.self
+      return session.known ? h("div", { class: "member-actions", role: "group", "aria-label": `Actions for ${member.name}` }, gone && !member.self
         ? actions.map((action) => Item("button")(action))
         : h(Menu, { kind: "more" }, { label: () => "More", default: (close) => actions.map((action) => Item("item")(action, close)) })) : null;
     };

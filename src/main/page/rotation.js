@@ -9,14 +9,14 @@ import { getKeys, post } from "./session.js";
 
 const KEY_BYTES = [16, 24, 32];
 const STEPS = [
-  { op: "install", title: "All learn the new key", verb: "Install it" },
-  { op: "use", title: "All encrypt with it", verb: "Use it" },
-  { op: "remove", title: "All forget the old ones", verb: "Remove the old" },
+  { op: "install", title: "Install the new key", verb: "Install" },
+  { op: "use", title: "Activate the new key", verb: "Activate" },
+  { op: "remove", title: "Remove the old keys", verb: "Remove" },
 ];
 const EFFECTS = {
-  install: (n) => `Each of the ${n} members can then read what is encrypted with the new key. Nothing is encrypted with it yet, so nobody is cut off.`,
-  use: (n) => `Each of the ${n} members encrypts with the new key from then on. A member that has not learnt it can read nothing any more.`,
-  remove: (n, old) => `Each of the ${n} members forgets ${old === 1 ? "the old key" : `the ${old} old keys`}. Whoever still uses one is cut off, and cannot come back with it.`,
+  install: (n) => `All ${n} members will accept traffic encrypted with the new key. They keep sending with the current key, so no member loses contact.`,
+  use: (n) => `All ${n} members will encrypt with the new key. A member that has not installed it loses contact with the cluster.`,
+  remove: (n, old) => `All ${n} members will remove ${old === 1 ? "the old key" : `the ${old} old keys`}. A member that still uses an old key loses contact and cannot rejoin with it.`,
 };
 
 const short = (key) => `${key.slice(0, 8)}…`;
@@ -27,9 +27,9 @@ function newKey() {
 
 function wrongKey(key, keys) {
   try {
-    return keys.includes(key) ? "The group has this key already." : KEY_BYTES.includes(atob(key).length) ? "" : "A key has 16, 24 or 32 bytes.";
+    return keys.includes(key) ? "This key is already installed." : KEY_BYTES.includes(atob(key).length) ? "" : "The key must be 16, 24 or 32 bytes long.";
   } catch {
-    return "A key is written in base64.";
+    return "The key must be Base64-encoded.";
   }
 }
 
@@ -76,12 +76,12 @@ function Coverage({ members, obeyed, errors }) {
   const silent = members - obeyed - said.length;
   return h("div", { class: "coverage" }, [
     h("p", { class: `tone-${obeyed === members ? "alive" : "failed"}` }, [
-      h(Mark, { shape: obeyed === members ? "alive" : "failed" }), h("strong", `${obeyed} of ${members}`), " members done"]),
+      h(Mark, { shape: obeyed === members ? "alive" : "failed" }), h("strong", `${obeyed} of ${members}`), " members confirmed"]),
     h("div", { class: "bar", "aria-hidden": "true" }, [
       h("span", { class: "share tone-alive", style: { flexGrow: obeyed } }),
       obeyed < members ? h("span", { class: "rest", style: { flexGrow: members - obeyed } }) : null]),
     said.length ? h("ul", said.map(([name, error]) => h("li", { key: name }, [h("strong", name), `: ${error}`]))) : null,
-    silent > 0 ? h("p", { class: "help" }, `${silent} did not answer in time. They may have obeyed: trying again does no harm.`) : null,
+    silent > 0 ? h("p", { class: "help" }, `${silent} did not respond in time and may have applied the change. It is safe to retry.`) : null,
   ]);
 }
 
@@ -91,15 +91,15 @@ function Current(state, step) {
   const n = state.listed.members || cluster.counts.alive;
   return h("div", { class: "step-body" }, [
     step.op === "install" ? h("div", { class: "with-button" }, [
-      Text(state, "key", "New key", { class: "code", help: "Base64 of 16, 24 or 32 bytes. Keep it: peers that start later need it." }),
-      h("button", { type: "button", class: "plain", onClick: () => { state.key = newKey(); } }, "Make another"),
+      Text(state, "key", "New key", { class: "code", help: "16, 24 or 32 bytes, Base64-encoded. Save this key: peers that start later need it." }),
+      h("button", { type: "button", class: "plain", onClick: () => { state.key = newKey(); } }, "Generate"),
     ]) : null,
     h("p", EFFECTS[step.op](n, state.old.length)),
     answer ? Coverage(answer) : null,
     h("p", { class: "wrong", role: "alert" }, state.wrong),
     state.busy ? h("progress", { "aria-label": "Waiting for the members" }) : h("div", { class: "step-buttons" }, [
-      h("button", { type: "button", class: ["go", { danger: step.op === "remove" }], onClick: () => run(state) }, partial ? "Try again" : `${step.verb} on ${n} members`),
-      partial ? h("button", { type: "button", class: "plain", onClick: () => { state.at += 1; } }, "Go on all the same") : null,
+      h("button", { type: "button", class: ["go", { danger: step.op === "remove" }], onClick: () => run(state) }, partial ? "Retry" : `${step.verb} on ${n} members`),
+      partial ? h("button", { type: "button", class: "plain", onClick: () => { state.at += 1; } }, "Continue anyway") : null,
     ]),
   ]);
 }
@@ -114,7 +114,7 @@ function Step(state, step, i) {
 }
 
 function Held({ keys, members }) {
-  return h("ul", { class: "held" }, Object.entries(keys).map(([key, n]) => h("li", { key }, [h("code", { title: key }, short(key)), ` held by ${n} of ${members} members`])));
+  return h("ul", { class: "held" }, Object.entries(keys).map(([key, n]) => h("li", { key }, [h("code", { title: key }, short(key)), ` installed on ${n} of ${members} members`])));
 }
 
 /** From the first step on until the dialog is closed: nobody can read it here any more after that. */
@@ -122,21 +122,21 @@ function NewKey(state) {
   const key = state.key.trim();
   const copy = async () => { state.copied = await copied(key); };
   return h("div", { class: "new-key" }, [
-    h("p", "The new key. Peers that start later need it: put it where they read theirs."),
+    h("p", "Add the new key to the configuration of peers that start later:"),
     h("pre", { class: "command" }, h("code", key)),
     h("button", { type: "button", class: "plain", onClick: copy }, state.copied ? "Copied" : "Copy"),
   ]);
 }
 
 /** Whoever has gone on all the same has left some behind. */
-const outcome = (removed) => whole(removed) ? "The new key is the only one."
-  : `${removed.members - removed.obeyed} of ${removed.members} members may still hold an old key.`;
+const outcome = (removed) => whole(removed) ? "Key rotation is complete."
+  : `${removed.members - removed.obeyed} of ${removed.members} members may still have an old key.`;
 
 /** What cannot be rotated, and why. */
 function Nothing({ listed, problem }) {
   const [error] = Object.values(listed?.errors ?? {});
   return h("p", { class: problem ? "wrong" : null, role: "alert" }, problem || (listed
-    ? `The group is not encrypted, so there is no key to rotate.${error ? ` The members say: ${error}.` : ""}` : "Asking all members which keys they hold."));
+    ? `Encryption is not enabled, so there is no key to rotate.${error ? ` Members reported: ${error}.` : ""}` : "Loading the installed keys…"));
 }
 
 export const KeyRotation = {
@@ -148,7 +148,7 @@ export const KeyRotation = {
     const finished = () => state.at === STEPS.length;
     return () => h("div", { class: "rotation" }, [
       h("div", { class: "body" }, ready.value ? [
-        h("p", { class: "about" }, "The group's packets are encrypted. Nobody is cut off if each step reaches all before the next one begins."),
+        h("p", { class: "about" }, "To avoid interruptions, let all members confirm each step before you start the next."),
         state.at === 0 ? Held(state.listed) : NewKey(state),
         h("ol", { class: "steps" }, STEPS.map((step, i) => Step(state, step, i))),
         h("p", { class: "finished", role: "status" }, finished() ? outcome(state.done[2]) : ""),

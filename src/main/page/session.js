@@ -8,8 +8,8 @@ const NOBODY = { user: "", role: "", reason: "", allowed: false, login: false, o
 export const session = reactive({ ...NOBODY, known: false, actions: "", reading: "open" });
 
 /** Why the one who looks may not do this; empty if they may, or can still prove that they may. */
-export const refusalOf = ({ forOwner }) => !session.allowed ? session.reason || "Asking whether you may."
-  : forOwner && session.role && !session.owner ? `Only an admin may do that, and ${session.user} is an ${session.role}.` : "";
+export const refusalOf = ({ forOwner }) => !session.allowed ? session.reason || "Checking permissions…"
+  : forOwner && session.role && !session.owner ? `This action requires the admin role; ${session.user} has the ${session.role} role.` : "";
 
 const KEPT = "gossip-token";
 const LINK = /^#token=([\w-]+)$/;
@@ -57,7 +57,7 @@ export class Refused extends Error {
 export async function askSession() {
   const answer = await fetch(`${API}/session`, { headers: withToken({}) }).then((response) => response.ok ? response.json() : null).catch(() => null);
   // A server that is away for a moment does not log anybody out.
-  Object.assign(session, NOBODY, answer ?? { reason: "The server does not answer.", mayRead: session.mayRead }, { known: true });
+  Object.assign(session, NOBODY, answer ?? { reason: "The server is not responding.", mayRead: session.mayRead }, { known: true });
 }
 
 takeToken(location.hash);
@@ -70,7 +70,7 @@ window.addEventListener("hashchange", (event) => {
 
 async function exchange(path, options) {
   const headers = withToken(options.headers);
-  return answered(await fetch(`${API}/${path}`, { ...options, headers }).catch(() => { throw new Refused(0, "The server does not answer."); }));
+  return answered(await fetch(`${API}/${path}`, { ...options, headers }).catch(() => { throw new Refused(0, "The server is not responding."); }));
 }
 
 async function answered(response) {
@@ -79,7 +79,7 @@ async function answered(response) {
     await askSession();
   }
   if (!response.ok) {
-    throw new Refused(response.status, body.detail ?? `The server answered ${response.status}.`);
+    throw new Refused(response.status, body.detail ?? `The server returned HTTP ${response.status}.`);
   }
   return body;
 }
@@ -91,7 +91,7 @@ export const post = (path, body = {}) =>
 export async function postAndHear(path, body, heard) {
   const headers = { "content-type": "application/json", accept: "text/event-stream" };
   const response = await fetch(`${API}/${path}`, { method: "POST", headers, body: JSON.stringify(body) })
-    .catch(() => { throw new Refused(0, "The server does not answer."); });
+    .catch(() => { throw new Refused(0, "The server is not responding."); });
   if (!response.ok) {
     return answered(response);
   }
@@ -100,7 +100,7 @@ export async function postAndHear(path, body, heard) {
   for (;;) {
     const { done, value } = await reader.read().catch(() => ({ done: true }));
     if (done) {
-      throw new Refused(0, "The connection was cut before all had come.");
+      throw new Refused(0, "The connection closed before the response was complete.");
     }
     const blocks = (rest + value).split("\n\n");
     rest = blocks.pop();

@@ -9,7 +9,7 @@ import { post, session } from "./session.js";
 import { Ago, clock, Dash, exact, isoOf, peerNow, span, timeOfDay } from "./time.js";
 
 const MINUTE = 60_000;
-const LASTING = [[0, "until deleted"], [MINUTE, "1 minute"], [5 * MINUTE, "5 minutes"], [60 * MINUTE, "1 hour"], [1440 * MINUTE, "1 day"], [10_080 * MINUTE, "7 days"]];
+const LASTING = [[0, "Never"], [MINUTE, "1 minute"], [5 * MINUTE, "5 minutes"], [60 * MINUTE, "1 hour"], [1440 * MINUTE, "1 day"], [10_080 * MINUTE, "7 days"]];
 const OF_THE_PEER = "gossip."; // such keys the peer writes by itself
 
 /** Counts what was written here, so that the table is asked for anew at once. */
@@ -52,29 +52,29 @@ function editable(value) {
 export const SetKey = {
   id: "state-set",
   label: "Set a state key",
-  about: "A value under a name that everybody can read and only this peer writes.",
+  about: "Publish a value that all members can read and only this peer can change.",
   start: ({ entry }) => ({
     key: entry?.key ?? "", value: entry ? editable(entry.value) : "", millis: 0, channel: entry?.channel ?? "", before: entry ? JSON.stringify(entry.value) : null,
   }),
   fields: (values) => [
     Text(values, "key", "Key", { placeholder: "load" }),
-    Lines(values, "value", "Value", { rows: 2, help: "JSON, such as 0.5 or {\"cpu\": 0.5}. Anything else is taken as text." }),
+    Lines(values, "value", "Value", { rows: 2, help: "JSON, such as 0.5 or {\"cpu\": 0.5}. Other input is stored as a string." }),
     h("div", { class: "two", key: "two" }, [
-      Choose(values, "millis", "It lasts", LASTING),
-      Text(values, "channel", "Channel", { placeholder: "none", help: "If named, only its members are shown the key." }),
+      Choose(values, "millis", "Expires after", LASTING),
+      Text(values, "channel", "Channel", { placeholder: "none", help: "Optional. Only members of this channel see the key." }),
     ]),
   ],
-  check: ({ key, value }) => !key.trim() ? "Name the key."
-    : key.trim().startsWith(OF_THE_PEER) ? `Keys that begin with ${OF_THE_PEER} are the peer's own.`
-      : value.trim() ? "" : "Give it a value; \"\" is an empty text.",
+  check: ({ key, value }) => !key.trim() ? "Enter a key."
+    : key.trim().startsWith(OF_THE_PEER) ? `The prefix "${OF_THE_PEER}" is reserved for internal keys.`
+      : value.trim() ? "" : "Enter a value. Use \"\" for an empty string.",
   effect: (values) => {
     const value = valueOf(values);
     const { key, channel, before } = values;
     return [
-      P(`${self.value?.name ?? "This peer"} tells ${others()} that `, Key(key.trim()), " is ", typeof value === "string" ? "the text " : "", h("code", JSON.stringify(value)),
-        channel.trim() ? [", for members of ", Key(channel.trim()), " alone"] : "", "."),
-      before == null ? null : P("It was ", h("code", before), "."),
-      P(Number(values.millis) ? `It is gone after ${span(Number(values.millis))} unless it is written again.` : "It stays until it is written again or deleted."),
+      P(Key(key.trim()), " will be set to ", typeof value === "string" ? "the string " : "", h("code", JSON.stringify(value)), ` and replicated to ${others()}`,
+        channel.trim() ? [", visible only in the channel ", Key(channel.trim())] : "", "."),
+      before == null ? null : P("Current value: ", h("code", before), "."),
+      P(Number(values.millis) ? `The key expires after ${span(Number(values.millis))} unless it is set again.` : "The key does not expire."),
     ];
   },
   verb: ({ key }) => `Set ${key.trim()}`,
@@ -85,8 +85,8 @@ export const SetKey = {
     ...values.channel.trim() ? { channel: values.channel.trim() } : {},
   }).then(noted),
   result: (values, { key, value, version, expiresAt }) => [
-    P(Key(key), " is ", h("code", JSON.stringify(value)), "."),
-    P(`Write number ${version.counter.toLocaleString(LANGUAGE)} of this process`, expiresAt ? [", gone at ", h("span", { title: exact(expiresAt) }, timeOfDay(expiresAt))] : "", "."),
+    P(Key(key), " was set to ", h("code", JSON.stringify(value)), "."),
+    P(`Version ${version.counter.toLocaleString(LANGUAGE)}`, expiresAt ? [", expires at ", h("span", { title: exact(expiresAt) }, timeOfDay(expiresAt))] : "", "."),
   ],
 };
 
@@ -95,27 +95,27 @@ const DeleteKey = {
   label: "Delete a state key",
   danger: true,
   effect: ({ entry }) => [
-    P(`${self.value?.name ?? "This peer"} tells ${others()} that `, Key(entry.key), " is gone. It is ", h("code", JSON.stringify(entry.value)), " now."),
-    P("Programs that read it find nothing any more."),
+    P(Key(entry.key), ` will be deleted on this peer and ${others()}. Current value: `, h("code", JSON.stringify(entry.value)), "."),
+    P("Applications will no longer find this key."),
   ],
   verb: ({ entry }) => `Delete ${entry.key}`,
   run: ({ entry }) => post("state/delete", { key: entry.key }).then(noted),
-  result: ({ entry }) => P(Key(entry.key), " is deleted."),
+  result: ({ entry }) => P(Key(entry.key), " was deleted."),
 };
 
 /** Keys that peers write by themselves. */
 export const ofThePeer = (key) => key.startsWith(OF_THE_PEER);
 
 const Badges = ({ channel, expiresAt, stale }) => [
-  channel ? h("span", { class: "badge", title: "only members of this channel are shown it" }, `for ${channel}`) : null,
-  expiresAt ? h("span", { class: "badge", title: `gone at ${exact(expiresAt)}` }, `gone in ${span(expiresAt - peerNow())}`) : null,
-  stale ? h("span", { class: "badge", title: "from an earlier run, and nobody has confirmed it since" }, "stale") : null,
+  channel ? h("span", { class: "badge", title: "Visible only to members of this channel" }, `channel ${channel}`) : null,
+  expiresAt ? h("span", { class: "badge", title: `Expires at ${exact(expiresAt)}` }, `expires in ${span(expiresAt - peerNow())}`) : null,
+  stale ? h("span", { class: "badge", title: "Restored from an earlier run and not confirmed since" }, "stale") : null,
 ];
 
 const Change = (entry) => ofThePeer(entry.key)
-  ? h("span", { class: "unknown", title: "the peer writes it" }, "–")
+  ? h("span", { class: "unknown", title: "Internal key (read-only)" }, "–")
   : h("span", { class: "changes" }, [
-    h("button", { type: "button", class: "plain", "aria-label": `Change ${entry.key}`, onClick: () => act(SetKey, { entry }) }, "Change"),
+    h("button", { type: "button", class: "plain", "aria-label": `Edit ${entry.key}`, onClick: () => act(SetKey, { entry }) }, "Edit"),
     h("button", { type: "button", class: "plain danger", "aria-label": `Delete ${entry.key}`, onClick: () => act(DeleteKey, { entry }) }, "Delete"),
   ]);
 
@@ -124,13 +124,13 @@ const changeable = (name) => session.allowed && clock.past == null && members.va
 
 export function SharedKeys(name, entries) {
   if (!entries.length) {
-    return h("p", { class: "empty" }, clock.past == null ? "It shares no keys." : "The history keeps no keys.");
+    return h("p", { class: "empty" }, clock.past == null ? "This member has no state keys." : "State keys are not recorded in the history.");
   }
   const own = changeable(name);
   return h("div", { class: "scroll" }, h("table", { class: "plain-table keys" }, [
     h("thead", h("tr", [
-      h("th", { scope: "col" }, "Key"), h("th", { scope: "col" }, "Value"), h("th", { scope: "col", class: "number" }, "For"),
-      own ? h("th", { scope: "col", class: "number" }, h("span", { class: "unseen" }, "Change it")) : null,
+      h("th", { scope: "col" }, "Key"), h("th", { scope: "col" }, "Value"), h("th", { scope: "col", class: "number" }, "Age"),
+      own ? h("th", { scope: "col", class: "number" }, h("span", { class: "unseen" }, "Actions")) : null,
     ])),
     h("tbody", entries.map((entry) => h("tr", { key: entry.key }, [
       h("th", { scope: "row" }, [entry.key, Badges(entry)]),

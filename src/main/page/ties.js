@@ -118,24 +118,24 @@ const listed = (names) => names.length < 2 ? names.join("") : `${names.slice(0, 
 function probes(member) {
   if (member.self) {
     const n = [...members.value.values()].filter(probed).length;
-    return `It has measured ${n.toLocaleString(LANGUAGE)} of ${(members.value.size - 1).toLocaleString(LANGUAGE)} others.`;
+    return `This peer has round-trip times for ${n.toLocaleString(LANGUAGE)} of ${(members.value.size - 1).toLocaleString(LANGUAGE)} other members.`;
   }
-  return rttOf(member) == null ? "No round-trip time is available." : `This peer's last probes of it took ${rttText(member.rttMillis)} ms.`;
+  return rttOf(member) == null ? "No round-trip time is available." : `Round-trip time from this peer: ${rttText(member.rttMillis)} ms.`;
 }
 
 function told() {
   const member = members.value.get(ties.of);
   if (!member) {
-    return "Point at a member, or go to it by the keyboard, to see who watches and probes whom.";
+    return "Hover over or focus a member to see its monitoring connections.";
   }
   if (ties.problem) {
     return ties.problem;
   }
   const { of, watchers, watches, watchedBy } = ties;
   const streams = watches.length || watchedBy.length
-    ? `${of} watches ${listed(watches) || "nobody"}; ${listed(watchedBy) || "nobody"} ${watchedBy.length > 1 ? "watch" : "watches"} it.`
-    : watchers === 0 ? "No member watches another: watchers is 0." : `${of} neither watches nor is watched: such streams are for announced members that are there.`;
-  return `${streams} Every member probes every other in turn. ${probes(member)}`;
+    ? `${of} monitors ${listed(watches) || "no member"} and is monitored by ${listed(watchedBy) || "no member"}.`
+    : watchers === 0 ? "Monitoring connections are disabled (watchers is 0)." : `${of} has no monitoring connections. Only live vertx-gossip peers have them.`;
+  return `${streams} All members also probe each other in turn. ${probes(member)}`;
 }
 
 const Sample = (kind, text) => h("span", { class: "key line", key: kind }, [
@@ -144,7 +144,7 @@ const Sample = (kind, text) => h("span", { class: "key line", key: kind }, [
 
 export const Caption = () => clock.past != null ? null : h("div", { class: "caption" }, [
   h("p", { class: "told", role: "status" }, told()),
-  h("p", { class: "scale" }, [Sample("watches", "it watches"), Sample("watched", "watches it"), Sample("probed", "probed from here")]),
+  h("p", { class: "scale" }, [Sample("watches", "monitors"), Sample("watched", "monitored by"), Sample("probed", "probed by this peer")]),
 ]);
 
 /** Of one member, for the table behind the drawing. */

@@ -17,11 +17,11 @@ import { Ago, isoOf } from "./time.js";
 const REFRESH_MILLIS = 5000;
 const DRAWN_AT_MOST = 40;
 const TOLD_AT_MOST = 12;
-const WORDS = { alive: "sees it alive", not: "does not see it alive", unknown: "has not said", itself: "itself" };
-const LIT = { "one-way": "one way", differs: "differs from most", "": "" };
+const WORDS = { alive: "alive", not: "not alive", unknown: "not reported", itself: "self" };
+const LIT = { "one-way": "one-way link", differs: "differs from the majority", "": "" };
 const SHAPES = { alive: "alive", not: "failed", unknown: "reap" };
 
-const told = shallowRef({ entries: [], problem: "Asking.", asked: false });
+const told = shallowRef({ entries: [], problem: "Loading…", asked: false });
 
 async function ask() {
   try {
@@ -64,7 +64,7 @@ function Cell(a, b, at) {
     key: b.name,
     class: [`holds-${holds}`, lit && `lit is-${lit}`],
     "data-lit": lit || null,
-    title: `${a.name} ${holds === "unknown" ? "has not said whether it sees" : holds === "alive" ? "sees" : "does not see"} ${b.name} alive${lit ? `: ${LIT[lit]}` : ""}`,
+    title: `${a.name} ${holds === "unknown" ? "has not reported whether it considers" : holds === "alive" ? "considers" : "does not consider"} ${b.name} alive${lit ? `: ${LIT[lit]}` : ""}`,
   }, [h(Mark, { shape: SHAPES[holds], tone: holds === "not" ? "failed" : "left" }), h("span", { class: "unseen" }, `${WORDS[holds]}${lit ? `, ${LIT[lit]}` : ""}`)]);
 }
 
@@ -75,24 +75,24 @@ const Row = ({ member, word, speaks }, subjects, at) => h("tr", { key: member.na
   ]),
   speaks
     ? subjects.map((subject) => Cell(member, subject, at))
-    : h("td", { class: "silent", colspan: subjects.length, title: "Serf and memberlist programs say nothing of their view, nor do peers that have just come" }, "says nothing"),
+    : h("td", { class: "silent", colspan: subjects.length, title: "Serf and memberlist members do not report their view. Peers that have just joined have not reported yet." }, "no report"),
 ]);
 
 function sentence({ a, b, lit }) {
-  const names = [h(MemberLink, { key: "a", name: a.name }), " does not see ", h(MemberLink, { key: "b", name: b.name }), " alive"];
+  const names = [h(MemberLink, { key: "a", name: a.name }), " does not consider ", h(MemberLink, { key: "b", name: b.name }), " alive"];
   return lit === "one-way"
-    ? [...names, ", but ", h("strong", h(Name, { name: b.name })), b.state === "alive" || b.state === "suspect" ? " sees it alive" : " still speaks and sees it alive", ": the way between them works in one direction."]
+    ? [...names, ", but ", h("strong", h(Name, { name: b.name })), b.state === "alive" || b.state === "suspect" ? " considers it alive" : " is still reporting and considers it alive", ". The link between them works in only one direction."]
     : null;
 }
 
 function differs({ a, b, holds }) {
-  return [h(MemberLink, { key: "a", name: a.name }), holds === "alive" ? " sees " : " does not see ", h(MemberLink, { key: "b", name: b.name }), " alive, unlike most."];
+  return [h(MemberLink, { key: "a", name: a.name }), holds === "alive" ? " considers " : " does not consider ", h(MemberLink, { key: "b", name: b.name }), " alive, unlike the majority."];
 }
 
 function Findings(pairs) {
   const first = [...pairs].sort((x, y) => (x.lit === "one-way" ? 0 : 1) - (y.lit === "one-way" ? 0 : 1)).slice(0, TOLD_AT_MOST);
   const rest = pairs.length - first.length;
-  return h("ul", { class: "sentences", "aria-label": "Contradictions" }, [
+  return h("ul", { class: "sentences", "aria-label": "Disagreements" }, [
     first.map((pair) => h("li", { key: `${pair.a.name} ${pair.b.name}`, "data-lit": pair.lit }, [
       h(Mark, { shape: pair.lit === "one-way" ? "leaving" : "suspect", tone: pair.lit === "one-way" ? "failed" : "suspect" }),
       h("span", sentence(pair) ?? differs(pair)),
@@ -105,21 +105,21 @@ function verdict({ pairs, told: anybody }) {
   const oneWay = pairs.filter(({ lit }) => lit === "one-way").length;
   const other = pairs.length - oneWay;
   if (members.value.size < 2) {
-    return "There is no other member.";
+    return "There are no other members.";
   }
   if (!pairs.length) {
-    return anybody ? [...members.value.values()].some(lostTogether) ? "All that can be heard agree. Those on the other side may see it otherwise." : "All agree." : "No other member has told of its view yet. Programs of Serf and memberlist never do.";
+    return anybody ? [...members.value.values()].some(lostTogether) ? "All reachable members agree. Members on the other side of the partition may have a different view." : "All views agree." : "No other member has reported its view yet. Serf and memberlist members never report one.";
   }
-  return [oneWay && `${oneWay} link${oneWay > 1 ? "s" : ""} one way only`, other && `${other} view${other > 1 ? "s" : ""} unlike most`].filter(Boolean).join(", ");
+  return [oneWay && `${oneWay} one-way link${oneWay > 1 ? "s" : ""}`, other && `${other} disagreement${other > 1 ? "s" : ""} with the majority`].filter(Boolean).join(", ");
 }
 
 const Legend = (left) => h("p", { class: "scale" }, [
-  h("span", { class: "key" }, [h(Mark, { shape: "alive", tone: "left" }), " seen alive"]),
-  h("span", { class: "key" }, [h(Mark, { shape: "failed", tone: "failed" }), " not seen alive"]),
-  h("span", { class: "key" }, [h(Mark, { shape: "reap", tone: "left" }), " not said since it changed"]),
-  h("span", { class: "key lit is-differs" }, "unlike most"),
-  h("span", { class: "key lit is-one-way" }, "one way only"),
-  left > 0 ? ` ${left.toLocaleString(LANGUAGE)} members without a contradiction are not drawn.` : null,
+  h("span", { class: "key" }, [h(Mark, { shape: "alive", tone: "left" }), " alive"]),
+  h("span", { class: "key" }, [h(Mark, { shape: "failed", tone: "failed" }), " not alive"]),
+  h("span", { class: "key" }, [h(Mark, { shape: "reap", tone: "left" }), " no report since the last change"]),
+  h("span", { class: "key lit is-differs" }, "differs from the majority"),
+  h("span", { class: "key lit is-one-way" }, "one-way link"),
+  left > 0 ? ` ${left.toLocaleString(LANGUAGE)} members without disagreements are hidden.` : null,
 ]);
 
 export const saveViews = () => h(Export, {
@@ -142,14 +142,14 @@ export const ViewOfViews = {
       return h("div", { class: "views" }, [
         h("p", { class: "verdict", role: "status" }, verdict(compared.value)),
         pairs.length ? Findings(pairs) : null,
-        members.value.size > 1 && observers.length && subjects.length ? h("div", { class: "scroll", tabindex: 0, role: "region", "aria-label": "View of views" }, h("table", { class: "matrix opinions" }, [
-          h("caption", { class: "unseen" }, "Rows: who says it. Columns: of whom."),
-          h("thead", h("tr", [h("td", { class: "corner" }, "row sees column"),
+        members.value.size > 1 && observers.length && subjects.length ? h("div", { class: "scroll", tabindex: 0, role: "region", "aria-label": "Membership views" }, h("table", { class: "matrix opinions" }, [
+          h("caption", { class: "unseen" }, "Each row shows one peer's view of the members in the columns."),
+          h("thead", h("tr", [h("td", { class: "corner" }, "observer / member"),
             subjects.map((subject) => h("th", { scope: "col", key: subject.name }, h(Name, { name: subject.name })))])),
           h("tbody", observers.map((observer) => Row(observer, subjects, at))),
         ])) : null,
         observers.some(({ word }) => word) ? Legend(left) : null,
-        !observers.length && left ? h("p", { class: "scale" }, `Of more than ${DRAWN_AT_MOST} members only those that contradict are drawn. Search for some to see their rows.`) : null,
+        !observers.length && left ? h("p", { class: "scale" }, `Above ${DRAWN_AT_MOST} members, only disagreements are shown. Search for members to see their rows.`) : null,
       ]);
     };
   },

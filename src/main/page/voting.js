@@ -15,7 +15,7 @@ const Lock = ({ name, member, fence, since }) => h("tr", { key: name }, [
   h("th", { scope: "row" }, h("bdi", name)),
   h("td", h(MemberLink, { name: member })),
   h("td", { title: exact(since) }, h(Ago, { at: since })),
-  h("td", { class: "number" }, fence.toLocaleString(LANGUAGE)),
+  h("td", { class: "number" }, String(fence)),
 ]);
 
 /** Nothing where the start is not known. */
@@ -34,8 +34,8 @@ function Deciders(voting) {
   const others = voters.filter((name) => name !== leader);
   return h("p", { class: "deciders" }, [
     undecided(voting) ? "Quorum lost: maps, locks and counters are unavailable." : !leader ? "The voters are electing a Raft leader." : [
-      h(MemberLink, { name: leader }), " decides about maps, locks and counters", Since(leaderSince), ` (term ${term.toLocaleString(LANGUAGE)})`,
-      others.length ? ", with " : "", others.map((name, i) => [between(i, others.length), h(MemberLink, { name, key: name }), Since(partOf(name, voting).votes)]), "."],
+      "Raft leader: ", h(MemberLink, { name: leader }), Since(leaderSince), ` (term ${term.toLocaleString(LANGUAGE)})`,
+      others.length ? ". Other voters: " : "", others.map((name, i) => [between(i, others.length), h(MemberLink, { name, key: name }), Since(partOf(name, voting).votes)]), "."],
     missing.length ? [" Unreachable: ", h(Names, { names: missing }), "."] : "",
     snapshotAt ? [" Last snapshot ", h(Ago, { at: snapshotAt }), " ago."] : "",
   ]);
@@ -47,7 +47,7 @@ export function Voting() {
   return voting ? h("section", { class: "voting", "aria-label": "Maps, locks and counters" }, [
     Deciders(voting),
     voting.locks.length ? h("div", { class: "scroll", tabindex: 0, role: "region", "aria-label": "Locks" }, h("table", { class: "plain-table locks" }, [
-      h("thead", h("tr", ["Lock", "Held by", "For", "Fencing number"].map((label) => h("th", { scope: "col", key: label, class: label.startsWith("Fencing") ? "number" : null }, label)))),
+      h("thead", h("tr", ["Lock", "Holder", "Held for", "Fencing token"].map((label) => h("th", { scope: "col", key: label, class: label.startsWith("Fencing") ? "number" : null }, label)))),
       h("tbody", voting.locks.map(Lock)),
     ])) : null,
   ]) : null;

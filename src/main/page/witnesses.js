@@ -8,7 +8,7 @@ import { Mark } from "./marks.js";
 import { sentence } from "./signals.js";
 import { exact, shortTime } from "./time.js";
 
-const VERBS = { alive: "sees it alive", suspect: "suspects it", leaving: "sees it leaving", left: "knows that it left", failed: "holds it for failed" };
+const VERBS = { alive: "reports it as alive", suspect: "reports it as suspect", leaving: "reports it as leaving", left: "reports it as left", failed: "reports it as failed" };
 
 const Word = ({ from, state, since, reason, evidence }, Attempts) => h("li", { key: from, class: "event", "data-from": from }, [
   h(Mark, { shape: state }),
@@ -17,7 +17,7 @@ const Word = ({ from, state, since, reason, evidence }, Attempts) => h("li", { k
     reason ? h("div", { class: "reason" }, reason) : null,
     evidence?.attempts?.length ? Attempts(evidence.attempts) : null,
   ]),
-  h("span", { class: "when", title: `${exact(since)}, by its clock` }, `since ${shortTime(since)}`),
+  h("span", { class: "when", title: `${exact(since)}, by the reporting member's clock` }, `since ${shortTime(since)}`),
 ]);
 
 /** What their attempts say together, of one that failed: this peer may not have tried itself. */
@@ -33,9 +33,9 @@ function Conclusion(answers) {
 function Told({ name, answers, silent }, Attempts) {
   return [
     members.value.get(name)?.state === "failed" ? Conclusion(answers) : null,
-    answers.length ? h("ol", { class: "log", "aria-label": "What other members say" }, answers.map((each) => Word(each, Attempts))) : null,
-    silent.length ? h("p", { class: "found" }, [h(Names, { names: silent }), " did not answer."]) : null,
-    answers.length || silent.length ? null : h("p", { class: "found" }, "There is no other member to ask."),
+    answers.length ? h("ol", { class: "log", "aria-label": "Reports from other members" }, answers.map((each) => Word(each, Attempts))) : null,
+    silent.length ? h("p", { class: "found" }, [h(Names, { names: silent }), " did not respond."]) : null,
+    answers.length || silent.length ? null : h("p", { class: "found" }, "There are no other members to query."),
   ];
 }
 
@@ -55,8 +55,8 @@ export const Witnesses = {
     watch(() => members.value.get(props.name)?.state, () => open && ask());
     onUnmounted(() => { closed = true; });
     return () => h("details", { class: "witnesses", onToggle: (event) => { open = event.target.open; open && ask(); } }, [
-      h("summary", "What other members know of it"),
-      !told.value ? h("p", { class: "found" }, "Asking some of them.") : told.value.problem ? h("p", { class: "found" }, told.value.problem) : Told(told.value, props.attempts),
+      h("summary", "Reports from other members"),
+      !told.value ? h("p", { class: "found" }, "Querying members…") : told.value.problem ? h("p", { class: "found" }, told.value.problem) : Told(told.value, props.attempts),
     ]);
   },
 };

@@ -137,37 +137,38 @@ class ActionsIT extends Operator {
     look.at("?member=ops-1");
     look.find(".set-key").click();
     look.page.keyboard().press("Enter");
-    assertThat(dialog().locator(".wrong")).hasText("Name the key.");
+    assertThat(dialog().locator(".wrong")).hasText("Enter a key.");
     field("Key").fill("limits");
     field("Value").fill("{\"cpu\": 0.5}");
-    field("It lasts").selectOption("1 hour");
+    field("Expires after").selectOption("1 hour");
     field("Channel").fill("ops");
     look.isAccessible();
     press("Continue");
     assertThat(dialog().locator(".effect"))
-        .containsText("other members that limits is {\"cpu\":0.5}, for members of ops alone.");
-    assertThat(dialog().locator(".effect")).containsText("It is gone after 1 h");
+        .containsText("limits will be set to {\"cpu\":0.5} and replicated to");
+    assertThat(dialog().locator(".effect")).containsText("visible only in the channel ops.");
+    assertThat(dialog().locator(".effect")).containsText("The key expires after 1 h");
     press("Set limits");
-    assertThat(dialog().locator(".result")).containsText("limits is {\"cpu\":0.5}.");
+    assertThat(dialog().locator(".result")).containsText("limits was set to {\"cpu\":0.5}.");
     press("Close");
     Locator row = look.find(".keys tbody tr", "limits");
-    assertThat(row).containsText("for ops");
+    assertThat(row).containsText("channel ops");
     look.shots("member-keys");
-    row.getByText("Change").click();
+    row.getByText("Edit").click();
     field("Value").fill("12e4567");
     press("Continue");
-    assertThat(dialog().locator(".effect")).containsText("the text \"12e4567\"");
+    assertThat(dialog().locator(".effect")).containsText("the string \"12e4567\"");
     press("Back");
     field("Value").fill("not so much");
     press("Continue");
-    assertThat(dialog().locator(".effect")).containsText("the text \"not so much\"");
+    assertThat(dialog().locator(".effect")).containsText("the string \"not so much\"");
     press("Set limits");
     press("Close");
     assertThat(row).containsText("\"not so much\"");
     row.getByText("Delete").click();
-    assertThat(dialog().locator(".effect")).containsText("that limits is gone");
+    assertThat(dialog().locator(".effect")).containsText("limits will be deleted");
     press("Delete limits");
-    assertThat(dialog().locator(".result")).containsText("limits is deleted.");
+    assertThat(dialog().locator(".result")).containsText("limits was deleted.");
     press("Close");
     assertThat(row).hasCount(0);
   }
@@ -176,15 +177,15 @@ class ActionsIT extends Operator {
   void tagsAreChangedAfterTheirEffectWasNamed() {
     choose("Change tags");
     look.page.keyboard().press("Enter");
-    assertThat(dialog().locator(".wrong")).hasText("Nothing is changed yet.");
+    assertThat(dialog().locator(".wrong")).hasText("No tags have changed.");
     press("Add a tag");
     field("Name of tag 2").fill("zone");
     field("Value of tag 2").fill("eu-1");
     look.isAccessible();
     look.shotsOfWindow("action-form");
     press("Continue");
-    assertThat(dialog().locator(".effect")).containsText("All members see other tags of ops-1");
-    assertThat(dialog().locator(".effect li")).hasText("zone is new: eu-1");
+    assertThat(dialog().locator(".effect")).containsText("The tags of ops-1 will change");
+    assertThat(dialog().locator(".effect li")).hasText("zone is added: eu-1");
     look.isAccessible();
     press("Change tags");
     assertThat(dialog().locator(".result")).containsText("zone=eu-1");
@@ -194,25 +195,25 @@ class ActionsIT extends Operator {
 
   @Test
   void aPeerLeavesAndRejoins() {
-    choose("Leave the group");
-    assertThat(dialog().locator(".effect")).containsText("ops-1 says goodbye to");
+    choose("Leave the cluster");
+    assertThat(dialog().locator(".effect")).containsText("ops-1 will notify");
     assertThat(button("Cancel")).isFocused();
     look.isAccessible();
     look.shotsOfWindow("action-confirm");
     press("Cancel");
     assertThat(dialog()).hasCount(0);
     assertThat(row("ops-1")).hasAttribute("data-state", "alive");
-    choose("Leave the group");
-    press("Leave the group");
-    assertThat(dialog().locator(".result")).containsText("ops-1 has left.");
+    choose("Leave the cluster");
+    press("Leave the cluster");
+    assertThat(dialog().locator(".result")).containsText("ops-1 has left the cluster.");
     press("Close");
     assertThat(row("ops-1")).hasAttribute("data-state", "left");
     look.find(".actions-button").click();
-    assertThat(look.find(".actions button", "Leave the group")).isDisabled();
-    assertThat(look.find("#about-leave")).hasText("ops-1 has left already.");
+    assertThat(look.find(".actions button", "Leave the cluster")).isDisabled();
+    assertThat(look.find("#about-leave")).hasText("ops-1 has already left.");
     choose("Rejoin");
     press("Rejoin");
-    assertThat(dialog().locator(".result")).containsText("ops-1 is back.");
+    assertThat(dialog().locator(".result")).containsText("ops-1 has rejoined the cluster.");
     press("Close");
     assertThat(row("ops-1")).hasAttribute("data-state", "alive");
   }
@@ -220,16 +221,16 @@ class ActionsIT extends Operator {
   @Test
   void aMaintenanceIsAnnouncedAndEnded() {
     choose("Announce maintenance");
-    field("How long").selectOption("1 hour");
+    field("Duration").selectOption("1 hour");
     press("Continue");
-    assertThat(dialog().locator(".effect")).containsText("that ops-1 may be absent until");
-    press("Announce it");
-    assertThat(dialog().locator(".result")).containsText("Announced for 1 h.");
+    assertThat(dialog().locator(".effect")).containsText("ops-1 will be in maintenance until");
+    press("Start maintenance");
+    assertThat(dialog().locator(".result")).containsText("Maintenance announced for 1 h.");
     press("Close");
     assertThat(row("ops-1")).containsText("maintenance");
     choose("Announce maintenance");
     press("Continue");
-    press("End it");
+    press("End maintenance");
     press("Close");
     assertThat(row("ops-1")).not().containsText("maintenance");
   }
@@ -240,11 +241,11 @@ class ActionsIT extends Operator {
     Registration listening = peers.client("api-1").onEvents(heard::tryComplete);
     choose("Send an event");
     field("Name").fill("deploy");
-    field("Text").fill("v2 für alle");
+    field("Payload").fill("v2 für alle");
     press("Continue");
-    assertThat(dialog().locator(".effect")).containsText("the event deploy with 12 bytes");
-    press("Send it");
-    assertThat(dialog().locator(".result")).containsText("The event deploy is on its way");
+    assertThat(dialog().locator(".effect")).containsText("with a payload of 12 bytes");
+    press("Send event");
+    assertThat(dialog().locator(".result")).containsText("The event deploy was sent");
     assertEquals("deploy", heard.future().await(10, TimeUnit.SECONDS).name());
     assertEquals("v2 für alle", heard.future().result().payload().text());
     listening.close();
@@ -257,10 +258,10 @@ class ActionsIT extends Operator {
     look.expects("status of 413");
     choose("Send an event");
     field("Name").fill("large");
-    field("Text").fill("x".repeat(2000));
+    field("Payload").fill("x".repeat(2000));
     press("Continue");
-    press("Send it");
-    assertThat(dialog().locator(".result")).containsText("It was not done");
+    press("Send event");
+    assertThat(dialog().locator(".result")).containsText("Action failed");
     assertThat(dialog().locator(".result")).containsText("must not exceed 1024 bytes");
     press("Back");
     assertThat(field("Name")).hasValue("large");
@@ -277,14 +278,14 @@ class ActionsIT extends Operator {
             .client("api-1")
             .onQuery("load", query -> Future.succeededFuture(Bytes.ofText("0.42 ü")));
     Registration answeringLate = peers.client("api-2").onQuery("load", query -> late.future());
-    choose("Ask a query");
+    choose("Send a query");
     field("Name").fill("load");
-    field("Wait for").selectOption("5 seconds");
+    field("Timeout").selectOption("5 seconds");
     press("Continue");
-    assertThat(dialog().locator(".effect")).containsText("are asked load");
-    press("Ask");
+    assertThat(dialog().locator(".effect")).containsText("The query load will be sent to");
+    press("Send query");
     assertThat(dialog().locator(".busy .answers tbody tr")).hasText("api-10.42 ü");
-    assertThat(dialog().locator(".busy")).containsText("heard it, 1 answer so far.");
+    assertThat(dialog().locator(".busy")).containsText("acknowledged, 1 response so far.");
     assertThat(dialog().locator("[role=timer]")).containsText("s left");
     late.complete(Bytes.ofText("9.8"));
     assertThat(dialog().locator(".busy .answers tbody tr").last()).hasText("api-29.8");
@@ -300,18 +301,18 @@ class ActionsIT extends Operator {
   @Test
   void joiningTellsWhatCameOfEachAddress() throws Exception {
     GossipVerticle other = peers.start(options("guest-1"));
-    choose("Join a group");
+    choose("Join a cluster");
     field("Addresses").fill("127.0.0.1:" + other.actualPort() + "\n127.0.0.1:1");
     press("Continue");
     assertThat(dialog().locator(".effect li")).hasCount(2);
     press("Join");
-    assertThat(dialog().locator(".result")).containsText("Joined through 1 of 2.");
+    assertThat(dialog().locator(".result")).containsText("Joined through 1 of 2 addresses.");
     assertThat(dialog().locator(".outcomes li").last()).containsText("127.0.0.1:1");
     press("Close");
     assertThat(row("guest-1")).hasAttribute("data-state", "alive");
     other.node().leaveGroup().await(10, TimeUnit.SECONDS);
     assertThat(row("guest-1")).hasAttribute("data-state", "left");
-    choose("Remove from the list");
+    choose("Remove member");
     press("Continue");
     assertThat(dialog().locator(".effect")).containsText("guest-1");
     press("Remove guest-1");
@@ -326,7 +327,7 @@ class ActionsIT extends Operator {
     lost.node().close().await(10, TimeUnit.SECONDS);
     look.at("?member=lost-1");
     assertThat(look.find(".member-name .now")).containsText("failed");
-    look.find(".member-actions button", "Mark as left for good").click();
+    look.find(".member-actions button", "Mark as left").click();
     press("Continue");
     assertThat(dialog().locator(".effect")).containsText("failed for");
     press("Mark lost-1 as left");
@@ -336,22 +337,23 @@ class ActionsIT extends Operator {
 
   @Test
   void theKeyIsRotatedInThreeStepsWithTheirCoverage() throws Exception {
-    choose("Rotate the key");
+    choose("Rotate the cluster key");
     assertThat(dialog().locator(".held li")).hasCount(1);
     look.isAccessible();
     String key = field("New key").inputValue();
     field("New key").fill("short");
-    press("Install it on");
-    assertThat(dialog().locator(".wrong")).containsText("A key");
+    press("Install on");
+    assertThat(dialog().locator(".wrong")).containsText("The key must be");
     field("New key").fill(key);
-    press("Install it on");
+    press("Install on");
     assertThat(dialog().locator(".step.is-past .coverage")).hasCount(1);
-    press("Use it on");
+    press("Activate on");
     assertThat(dialog().locator(".step.is-past .coverage")).hasCount(2);
-    assertThat(dialog().locator(".step.is-past .coverage").first()).containsText("members done");
+    assertThat(dialog().locator(".step.is-past .coverage").first())
+        .containsText("members confirmed");
     look.shotsOfWindow("action-keys-coverage");
-    press("Remove the old on");
-    assertThat(dialog().locator(".finished")).containsText("The new key is the only one.");
+    press("Remove on");
+    assertThat(dialog().locator(".finished")).containsText("Key rotation is complete.");
     assertThat(dialog().locator(".new-key code")).hasText(key);
     assertEquals(
         Set.of(key), peers.client("api-1").listKeys().await(10, TimeUnit.SECONDS).keys().keySet());
@@ -368,7 +370,7 @@ class ActionsIT extends Operator {
     for (int tabs = 0; tabs < 5 && look.find(".actions .do:focus").count() == 0; tabs++) {
       look.page.keyboard().press("Tab");
     }
-    assertThat(look.find(".actions button", "Join a group")).isFocused();
+    assertThat(look.find(".actions button", "Join a cluster")).isFocused();
     look.page.keyboard().press("Enter");
     assertThat(field("Addresses")).isFocused();
   }

@@ -172,7 +172,7 @@ class DashboardIT {
     page.locator(".search").fill("zone=eu-2 10.0.4.4");
     assertThat(rows()).hasCount(1);
     page.locator(".search").fill("nothing like it");
-    assertThat(page.locator(".members-part .empty")).containsText("No member matches.");
+    assertThat(page.locator(".members-part .empty")).containsText("No members match the filter.");
   }
 
   @Test
@@ -294,7 +294,7 @@ class DashboardIT {
     site = new Site(vertx, new WebOptions().setPort(port).setAddress("page"));
     assertThat(rows()).hasCount(1);
     assertThat(page.locator(".link-button")).containsText("live");
-    assertThat(page.locator(".event").first()).containsText("api-1 started anew");
+    assertThat(page.locator(".event").first()).containsText("api-1 restarted");
     assertThat(page.locator(".event")).hasCount(10);
   }
 

@@ -76,7 +76,6 @@ class GossipDashboardIT extends InTheBrowser {
       assertEquals(
           "h2",
           browser.page.evaluate("performance.getEntriesByType('navigation')[0].nextHopProtocol"));
-      browser.find(".entrance button").click();
       browser.find("#field-user").fill("ada");
       browser.find("#field-password").fill("secret");
       browser.page.keyboard().press("Enter");
@@ -102,7 +101,7 @@ class GossipDashboardIT extends InTheBrowser {
     browser.find(".actions-button").click();
     browser.find(".actions .do", "Leave the").click();
     browser.find("dialog .go").click();
-    assertThat(browser.find(".result")).containsText("api-1 has left.");
+    assertThat(browser.find(".result")).containsText("api-1 has left the cluster.");
     assertEquals(List.of("leave"), peer.commands());
   }
 }

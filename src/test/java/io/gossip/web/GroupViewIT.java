@@ -55,11 +55,11 @@ class GroupViewIT extends NineOnThePage {
     look.shots("cut-off");
     peer.happens(
         MemberEventType.LEAVE, FakePeer.changed(peer.known("api-1"), MemberState.LEFT), "");
-    assertThat(look.find(".link-button .word")).hasText("not in the group");
-    assertThat(look.find(".notice")).containsText("It hears nothing since");
+    assertThat(look.find(".link-button .word")).hasText("not in the cluster");
+    assertThat(look.find(".notice")).containsText("It no longer receives updates");
     assertThat(look.find("main.old")).hasCount(1);
     look.find(".notice button", "Rejoin").click();
-    assertThat(look.find("dialog .effect")).containsText("api-1 comes back into the group");
+    assertThat(look.find("dialog .effect")).containsText("api-1 will rejoin the cluster");
   }
 
   @Test
@@ -202,7 +202,7 @@ class GroupViewIT extends NineOnThePage {
     look.page.goBack();
     assertThat(look.find("tr.row")).hasCount(6);
     look.expects("status of 404").at("?member=nobody");
-    assertThat(look.find(".member")).containsText("knows no member of that name");
+    assertThat(look.find(".member")).containsText("Member not found.");
     look.find(".back").click();
     assertThat(look.find("tr.row")).hasCount(9);
   }
@@ -247,12 +247,13 @@ class GroupViewIT extends NineOnThePage {
     assertEquals(false, peer.commands().contains("why-others"));
     look.find(".witnesses summary").click();
     assertThat(look.find(".witnesses [data-from='api-4']"))
-        .containsText("api-4 holds it for failedits port <refuses>");
+        .containsText("api-4 reports it as failedits port <refuses>");
     assertThat(look.find(".witnesses [data-from='api-4'] td.outcome")).hasText("refused");
-    assertThat(look.find(".witnesses [data-from='api-7']")).containsText("api-7 sees it alive");
+    assertThat(look.find(".witnesses [data-from='api-7']"))
+        .containsText("api-7 reports it as alive");
     assertThat(look.find(".witnesses .next"))
         .containsText("Its port refuses connections. Its process is probably down.");
-    assertThat(look.find(".witnesses")).containsText("store-9 did not answer.");
+    assertThat(look.find(".witnesses")).containsText("store-9 did not respond.");
     look.isAccessible();
     look.shots("witnesses");
     look.page.setViewportSize(360, 800);

@@ -45,17 +45,17 @@ class HandsIT extends NineOnThePage {
   void theNewKeyIsThereUntilItsDialogIsClosedAndWhoKeepsTheOldOneIsTold() {
     keys(9);
     look.asOwner();
-    choose("Rotate the key");
-    look.find("dialog button", "Install it on").click();
+    choose("Rotate the cluster key");
+    look.find("dialog button", "Install on").click();
     Locator key = look.find("dialog .new-key code");
     assertThat(key).isVisible();
     look.page.mouse().click(3, 3);
     assertThat(key).isVisible();
-    look.find("dialog button", "Use it on").click();
+    look.find("dialog button", "Activate on").click();
     assertThat(look.find("dialog .step.is-past")).hasCount(2);
     keys(7);
-    look.find("dialog button", "Remove the old on").click();
-    look.find("dialog button", "Go on all the same").click();
+    look.find("dialog button", "Remove on").click();
+    look.find("dialog button", "Continue anyway").click();
     assertThat(look.find("dialog .finished")).containsText("2 of 9 members");
   }
 

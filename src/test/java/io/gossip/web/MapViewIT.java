@@ -20,12 +20,11 @@ import org.junit.jupiter.api.Timeout;
 /** Where members are: by tag, by distance, and the round trips of all pairs. */
 @Timeout(120)
 class MapViewIT extends InTheBrowser {
-  private static final Pattern MEAN_OF_FOUR =
-      Pattern.compile(" 30.16 ms, .*, mean of 4 round trips$");
+  private static final Pattern MEAN_OF_FOUR = Pattern.compile(" 30.16 ms, .*, mean of 4 pairs$");
 
   private static final String OF_API_3 =
-      "api-3 watches api-5 and store-8; api-1 and api-11 watch it. Every member probes every other"
-          + " in turn. This peer's last probes of it took 0.6 ms.";
+      "api-3 monitors api-5 and store-8 and is monitored by api-1 and api-11. All members also"
+          + " probe each other in turn. Round-trip time from this peer: 0.6 ms.";
 
   private final Vertx vertx = Vertx.vertx();
   private FakePeer peer;
@@ -79,7 +78,7 @@ class MapViewIT extends InTheBrowser {
             "api-3", 2, List.of("api-5", "store-8"), List.of("api-1", "api-11"), List.of());
     peer.answers("watches", answer.toJson());
     look.at("?view=map");
-    assertThat(look.find(".told")).containsText("Point at a member");
+    assertThat(look.find(".told")).containsText("Hover over or focus a member");
     spot("api-3").hover();
     assertThat(look.find(".told")).hasText(OF_API_3);
     assertThat(look.find(".ties .tie.is-watches[data-from='api-3']")).hasCount(2);
@@ -95,7 +94,7 @@ class MapViewIT extends InTheBrowser {
     look.isAccessible();
     look.shots("map-watches");
     look.find(".by select").selectOption("~rtt");
-    assertThat(look.find(".told")).containsText("Point at a member");
+    assertThat(look.find(".told")).containsText("Hover over or focus a member");
     spot("api-3").locator("a").focus();
     assertThat(look.find(".ties .tie")).hasCount(4); // api-11 has no place
     look.shots("space-watches");
@@ -105,7 +104,7 @@ class MapViewIT extends InTheBrowser {
   void nearMeansQuick() {
     look.at("?view=map&by=~rtt");
     assertThat(look.find(".space li")).hasCount(11);
-    assertThat(look.find(".scale").first()).containsText("1 member has no known round trips.");
+    assertThat(look.find(".scale").first()).containsText("1 member has no round-trip data.");
     double near = distance("api-1", "store-4");
     double far = distance("api-1", "api-2");
     assertTrue(near * 3 < far, near + " and " + far);
@@ -144,7 +143,7 @@ class MapViewIT extends InTheBrowser {
     assertThat(look.find(".pointed")).containsText("api-3 to store-12: 2.00 ms");
     look.isAccessible();
     look.shots("latency-folded");
-    look.find(".folds .plain", "Fold all").click();
+    look.find(".folds .plain", "Collapse all").click();
     assertThat(look.find(".matrix tbody td")).hasCount(9);
     look.page.reload();
     assertThat(look.find(".matrix tbody td")).hasCount(9);

@@ -30,7 +30,7 @@ class NeverFalseIT extends NineOnThePage {
     assertThat(look.find("tr.row")).hasCount(9);
     site.close();
     long closed = System.nanoTime();
-    assertThat(look.find("[role=alert]")).containsText("What you see is from");
+    assertThat(look.find("[role=alert]")).containsText("Showing data from");
     assertThat(look.page).hasTitle(Pattern.compile("^No connection · "));
     long seconds = (System.nanoTime() - closed) / 1_000_000_000;
     assertTrue(seconds < 10, seconds + " s");

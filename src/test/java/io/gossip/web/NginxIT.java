@@ -101,8 +101,7 @@ class NginxIT extends InTheBrowser {
     try (Nginx nginx = new Nginx(folder, server);
         Dashboard look = new Dashboard(chromium, "https://127.0.0.1:" + nginx.port + "/gossip")) {
       look.expects("status of 401").at("");
-      assertThat(look.find(".entrance")).containsText("This needs a login.");
-      look.find(".entrance button").click();
+      assertThat(look.find(".entrance #field-user")).isFocused();
       look.find("#field-user").fill("ada");
       look.find("#field-password").fill("lovelace");
       look.page.keyboard().press("Enter");
@@ -114,9 +113,9 @@ class NginxIT extends InTheBrowser {
           MemberEventType.JOIN, FakePeer.member("store-3", 3, MemberState.ALIVE, 0), "news");
       assertThat(look.find("tr.row")).hasCount(3); // the live stream passes
       look.find(".actions-button").click();
-      look.find(".actions .do", "Leave the group").click();
+      look.find(".actions .do", "Leave the cluster").click();
       look.find("dialog .go").click();
-      assertThat(look.find(".result")).containsText("api-1 has left.");
+      assertThat(look.find(".result")).containsText("api-1 has left the cluster.");
       assertEquals(List.of("leave"), peer.commands());
       look.at("?page=history");
       assertThat(look.find(".history")).containsText("made this peer leave the group");

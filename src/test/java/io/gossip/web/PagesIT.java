@@ -309,14 +309,15 @@ class PagesIT extends NineOnThePage {
     peer.stats(FakePeer.stats().put("voting", voting));
     share(new JsonArray());
     look.at("?page=members&view=shared");
-    assertThat(look.find(".deciders")).hasText(Pattern.compile("api-2 decides .* with api-1,? .*"));
+    assertThat(look.find(".deciders"))
+        .hasText(Pattern.compile("Raft leader: api-2 .* Other voters: api-1,? .*"));
     assertThat(look.find(".locks tbody tr"))
         .hasText(Pattern.compile("<cron>\\s*api-5\\s*2 min.*17"));
     look.isAccessible();
     look.shots("locks");
     look.at("?member=api-2");
-    assertThat(look.find(".facts .fact", "Votes"))
-        .hasText(Pattern.compile("Votessince .*\\d\\d:\\d\\d, leads since .*\\d\\d:\\d\\d"));
+    assertThat(look.find(".facts .fact", "Raft voter"))
+        .hasText(Pattern.compile("Raft votersince .*\\d\\d:\\d\\d, leader since .*\\d\\d:\\d\\d"));
     JsonArray missing = new JsonArray().add("api-1").add("api-5");
     peer.stats(FakePeer.stats().put("voting", voting.copy().put("missing", missing)));
     look.at("");

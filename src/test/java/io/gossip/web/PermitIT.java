@@ -76,9 +76,9 @@ class PermitIT extends InTheBrowser {
       assertThat(look.find("dialog")).hasCount(0);
       look.find(".actions-button").click();
       assertThat(look.find(".permit")).hasText("Logged in as ada. Log out");
-      look.find(".actions .do", "Leave the group").click();
+      look.find(".actions .do", "Leave the cluster").click();
       look.find("dialog .go").click();
-      assertThat(look.find(".result")).containsText("api-1 has left.");
+      assertThat(look.find(".result")).containsText("api-1 has left the cluster.");
       assertEquals(List.of("leave"), peer.commands());
       look.find("dialog button", "Close").click();
       look.find(".actions-button").click();
@@ -96,12 +96,14 @@ class PermitIT extends InTheBrowser {
     WebOptions closed = options().setActions("on").setReading("login").setUsers(users.toString());
     Site site = new Site(vertx, closed);
     try (Dashboard look = new Dashboard(chromium, site).expects("status of 401").at("")) {
-      assertThat(look.find(".entrance")).containsText("This needs a login.");
+      assertThat(look.find(".entrance #field-user")).isFocused();
       assertThat(look.find("body")).not().containsText("api-1");
       look.isAccessible();
-      look.shotsOfWindow("entrance");
-      look.find(".entrance button").click();
       look.find("#field-user").fill("ada");
+      look.find("#field-password").fill("wrong");
+      look.page.keyboard().press("Enter");
+      assertThat(look.find(".entrance .wrong")).not().isEmpty();
+      look.shotsOfWindow("entrance");
       look.find("#field-password").fill("lovelace");
       look.page.keyboard().press("Enter");
       assertThat(look.find("tr.row")).hasCount(3);
@@ -124,7 +126,6 @@ class PermitIT extends InTheBrowser {
     WebOptions closed = options().setActions("on").setReading("login").setUsers(users.toString());
     Site site = new Site(vertx, closed);
     try (Dashboard look = new Dashboard(chromium, site).expects("status of 401").at("")) {
-      look.find(".entrance button").click();
       look.find("#field-user").fill("ada");
       look.find("#field-password").fill("lovelace");
       look.page.keyboard().press("Enter");
@@ -149,10 +150,10 @@ class PermitIT extends InTheBrowser {
       look.page.setExtraHTTPHeaders(Map.of("X-User", "sso"));
       look.at("").find(".actions-button").click();
       assertThat(look.find(".permit")).hasText("Logged in as sso. ");
-      assertThat(look.find(".actions .do", "Leave the group")).isEnabled();
-      assertThat(look.find(".actions .do", "Rotate the key")).isDisabled();
+      assertThat(look.find(".actions .do", "Leave the cluster")).isEnabled();
+      assertThat(look.find(".actions .do", "Rotate the cluster key")).isDisabled();
       assertThat(look.find("#about-keys"))
-          .hasText("Only an admin may do that, and sso is an operator.");
+          .hasText("This action requires the admin role; sso has the operator role.");
       look.isAccessible();
     }
   }
@@ -162,21 +163,21 @@ class PermitIT extends InTheBrowser {
     peer.answers("keys", coverage(1, "api-2", "the keyring cannot be written"));
     try (Dashboard look = look(options()).asOwner()) {
       look.find(".actions-button").click();
-      look.find(".actions .do", "Rotate the key").click();
+      look.find(".actions .do", "Rotate the cluster key").click();
       look.find("dialog .go").click();
-      assertThat(look.find(".coverage")).containsText("1 of 3 members done");
+      assertThat(look.find(".coverage")).containsText("1 of 3 members confirmed");
       assertThat(look.find(".coverage li")).hasText("api-2: the keyring cannot be written");
-      assertThat(look.find(".coverage")).containsText("1 did not answer in time.");
+      assertThat(look.find(".coverage")).containsText("1 did not respond in time");
       look.isAccessible();
       look.shotsOfWindow("action-keys-partial");
       peer.answers("keys", coverage(3, null, null));
       look.find("dialog .go").click();
-      assertThat(look.find(".step.is-current h3")).hasText("All encrypt with it");
+      assertThat(look.find(".step.is-current h3")).hasText("Activate the new key");
       peer.answers("keys", coverage(2, "api-2", "no such key"));
       look.find("dialog .go").click();
-      look.find("dialog button", "Go on all the same").click();
-      assertThat(look.find(".step.is-current h3")).hasText("All forget the old ones");
-      assertThat(look.find(".step.is-past").last()).containsText("2 of 3 members done");
+      look.find("dialog button", "Continue anyway").click();
+      assertThat(look.find(".step.is-current h3")).hasText("Remove the old keys");
+      assertThat(look.find(".step.is-past").last()).containsText("2 of 3 members confirmed");
     }
   }
 
@@ -186,21 +187,21 @@ class PermitIT extends InTheBrowser {
     Site site = new Site(vertx, options()).following();
     try (Dashboard look = new Dashboard(chromium, site).at("")) {
       look.find(".actions-button").click();
-      look.find(".actions .do", "Rotate the key").click();
+      look.find(".actions .do", "Rotate the cluster key").click();
       String command = look.find("dialog .command").textContent();
       look.find("#field-token").fill("x".repeat(43));
       look.page.keyboard().press("Enter");
-      assertThat(look.find("dialog .wrong")).containsText("This is not the token of this peer.");
+      assertThat(look.find("dialog .wrong")).containsText("Invalid token.");
       look.isAccessible();
       look.shotsOfWindow("unlock");
       String token = Files.readString(Path.of(command.substring("cat ".length())));
       look.find("#field-token").fill(token.strip());
       look.page.keyboard().press("Enter");
-      assertThat(look.find(".held")).containsText("held by 3 of 3 members");
+      assertThat(look.find(".held")).containsText("installed on 3 of 3 members");
       look.at("");
       look.find(".actions-button").click();
-      look.find(".actions .do", "Mark as left for good").click();
-      assertThat(look.find("dialog h2")).hasText("Mark as left for good");
+      look.find(".actions .do", "Mark as left").click();
+      assertThat(look.find("dialog h2")).hasText("Mark as left");
     }
   }
 
@@ -210,8 +211,8 @@ class PermitIT extends InTheBrowser {
     Site site = new Site(vertx, options()).following();
     try (Dashboard look = new Dashboard(chromium, site).asOwner()) {
       look.find(".actions-button").click();
-      look.find(".actions .do", "Rotate the key").click();
-      assertThat(look.find(".held")).containsText("held by 3 of 3 members");
+      look.find(".actions .do", "Rotate the cluster key").click();
+      assertThat(look.find(".held")).containsText("installed on 3 of 3 members");
       assertEquals(site.verticle.url() + "/", look.page.url());
     }
   }
@@ -221,8 +222,8 @@ class PermitIT extends InTheBrowser {
     peer.answers("keys", new JsonObject("{\"members\":2,\"obeyed\":0,\"keys\":{},\"errors\":{}}"));
     try (Dashboard look = look(options()).asOwner()) {
       look.find(".actions-button").click();
-      look.find(".actions .do", "Rotate the key").click();
-      assertThat(look.find("dialog .body")).containsText("The group is not encrypted");
+      look.find(".actions .do", "Rotate the cluster key").click();
+      assertThat(look.find("dialog .body")).containsText("Encryption is not enabled");
     }
   }
 

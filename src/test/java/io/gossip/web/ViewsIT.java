@@ -41,7 +41,7 @@ class ViewsIT extends NineOnThePage {
     assertThat(legend("packets", "sent")).hasText("40 /s");
     assertThat(legend("bytes", "packets sent")).hasText("22.0 kB/s");
     assertThat(chart("out").locator(".legend li")).hasCount(6);
-    assertThat(chart("out").locator(".legend li").last()).containsText("2 other kinds");
+    assertThat(chart("out").locator(".legend li").last()).containsText("2 other types");
     chart("packets").locator(".plot svg").focus();
     look.page.keyboard().press("Home");
     assertThat(chart("packets").locator("h3 .when")).not().hasText("now");
@@ -60,24 +60,25 @@ class ViewsIT extends NineOnThePage {
   void theViewOfViewsLightsWhatContradictsAndNothingElse() throws Exception {
     agreeing("store-9", 60);
     look.at("?view=views");
-    assertThat(look.find(".views .verdict")).hasText("All agree.");
+    assertThat(look.find(".views .verdict")).hasText("All views agree.");
     assertThat(look.find(".opinions tbody tr")).hasCount(9);
     assertThat(look.find(".opinions [data-lit]")).hasCount(0);
-    assertThat(look.find("tr[data-observer='store-9'] .silent")).hasText("says nothing");
-    assertThat(opinion("api-4", 0)).containsText("sees it alive");
+    assertThat(look.find("tr[data-observer='store-9'] .silent")).hasText("no report");
+    assertThat(opinion("api-4", 0)).hasText("alive");
     Member dead = FakePeer.changed(peer.known("api-7"), MemberState.DEAD);
     peer.happens(MemberEventType.FAILED, dead, "not refuted in 4 s");
-    assertThat(opinion("api-1", 4)).containsText("does not see it alive");
+    assertThat(opinion("api-1", 4)).hasText("not alive");
     assertThat(look.find(".opinions [data-lit]")).hasCount(0);
     contradicting();
-    assertThat(look.find(".views .verdict")).hasText("1 link one way only, 1 view unlike most");
+    assertThat(look.find(".views .verdict"))
+        .hasText("1 one-way link, 1 disagreement with the majority");
     assertThat(look.find(".opinions td.is-one-way")).hasCount(1);
     assertThat(look.find(".views .sentences li").first())
         .hasText(
-            "api-4 does not see api-5 alive, but api-5 sees it alive: the way between"
-                + " them works in one direction.");
+            "api-4 does not consider api-5 alive, but api-5 considers it alive. The link between"
+                + " them works in only one direction.");
     assertThat(look.find(".views .sentences li").last())
-        .hasText("api-8 sees api-7 alive, unlike most.");
+        .hasText("api-8 considers api-7 alive, unlike the majority.");
     look.isAccessible();
     look.shots("views");
   }
@@ -89,8 +90,8 @@ class ViewsIT extends NineOnThePage {
     }
     agreeing("store-9", 60);
     look.at("?page=views");
-    assertThat(look.find(".views .verdict")).hasText("All agree.");
-    assertThat(look.find(".views")).containsText("Search for some to see their rows.");
+    assertThat(look.find(".views .verdict")).hasText("All views agree.");
+    assertThat(look.find(".views")).containsText("Search for members to see their rows.");
     look.find(".search").fill("more-1");
     assertThat(look.find(".opinions tbody tr")).hasCount(10);
     peer.parts(
@@ -99,7 +100,7 @@ class ViewsIT extends NineOnThePage {
             .put("since", System.currentTimeMillis())
             .put("thereCount", 1)
             .put("there", new JsonArray().add("api-4")));
-    assertThat(look.find(".views .verdict")).containsText("All that can be heard agree.");
+    assertThat(look.find(".views .verdict")).containsText("All reachable members agree.");
   }
 
   @Test
