@@ -10,7 +10,6 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Random;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -86,10 +85,12 @@ final class Witnesses {
         others.add(entry);
       }
     }
-    Collections.shuffle(others, new Random(core.random().nextLong()));
     Set<Entry> selected = new LinkedHashSet<>(Ring.predecessors(core, target, Inquests.WATCHERS));
-    selected.addAll(others.subList(0, Math.min(RELAYS, others.size())));
-    return selected.stream().limit(RELAYS).toList();
+    for (int i = 0; i < others.size() && selected.size() < RELAYS; i++) {
+      Collections.swap(others, i, i + core.random().nextInt(others.size() - i));
+      selected.add(others.get(i));
+    }
+    return List.copyOf(selected);
   }
 
   private Encoded question(Witness witness, Entry member) {

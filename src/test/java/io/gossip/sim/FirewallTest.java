@@ -111,7 +111,7 @@ class FirewallTest {
 
   @Test
   void refusalsProveNothingOnOverloadedHosts() {
-    for (long seed = 1; seed <= 4 * SEEDS; seed++) {
+    for (long seed = 1; seed <= 4L * SEEDS; seed++) {
       Trial trial = new Trial(seed, 7, ProtocolConfig.lan());
       trial.overload();
       trial.firewall(5, Rejection.RESET, 40);

@@ -98,7 +98,7 @@ class RepeatedOutagesTest {
   void theFifthHangIsDetectedAsFastAsBySerf() {
     long serf = 0;
     long ours = 0;
-    for (long seed = 1; seed <= 4 * SEEDS; seed++) {
+    for (long seed = 1; seed <= 4L * SEEDS; seed++) {
       serf += hang(after(seed, ProtocolConfig.lan().memberlistRules(), Outage.HANG, 4));
       ours += hang(after(seed, ProtocolConfig.lan(), Outage.HANG, 4));
     }
