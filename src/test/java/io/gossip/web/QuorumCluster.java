@@ -42,16 +42,7 @@ final class QuorumCluster {
       if (i == 3) {
         options.setStorage(store(folder, "node.db"));
       }
-      GossipClusterManager manager = new GossipClusterManager(options);
-      voters.add(manager);
-      nodes.add(
-          await(
-              Vertx.builder()
-                  .with(
-                      new VertxOptions()
-                          .setEventBusOptions(new EventBusOptions().setHost("127.0.0.1")))
-                  .withClusterManager(manager)
-                  .buildClustered()));
+      startNode(options);
     }
     await(agent.deployVerticle(new StorageVerticle(store(folder, "agent.db"))));
     GossipVerticle peer =
@@ -65,6 +56,19 @@ final class QuorumCluster {
         survivor(),
         stats -> gauge(stats, "voting.voters") == 3 && gauge(stats, "voting.locks") == 1);
     awaitStats(agent, stats -> gauge(stats, "voting.quorum") == 1);
+  }
+
+  private void startNode(GossipClusterOptions options) throws Exception {
+    GossipClusterManager manager = new GossipClusterManager(options);
+    voters.add(manager);
+    nodes.add(
+        await(
+            Vertx.builder()
+                .with(
+                    new VertxOptions()
+                        .setEventBusOptions(new EventBusOptions().setHost("127.0.0.1")))
+                .withClusterManager(manager)
+                .buildClustered()));
   }
 
   private static StorageOptions store(Path folder, String file) {
@@ -92,6 +96,17 @@ final class QuorumCluster {
 
   void crashSurvivor() throws Exception {
     await(voters.get(2).peer().close());
+  }
+
+  /** Starts a node under a new name, closes the survivor, and returns the new node. */
+  Vertx replaceSurvivor() throws Exception {
+    GossipClusterOptions options = managers.options();
+    options.getGossip().setSeeds(List.of("127.0.0.1:" + agentPort));
+    startNode(options);
+    Vertx added = nodes.get(nodes.size() - 1);
+    awaitStats(added, stats -> stats.containsKey(QuorumLoss.FIELD));
+    await(survivor().close());
+    return added;
   }
 
   Object read() throws Exception {
