@@ -52,7 +52,7 @@ public record ProtocolConfig(
     public Probing {
       if (timeoutMillis <= 0 || timeoutMillis >= intervalMillis) {
         throw new IllegalArgumentException(
-            "probeTimeoutMillis must lie between 0 and probeIntervalMillis ("
+            "probeTimeoutMillis must be between 0 and probeIntervalMillis ("
                 + intervalMillis
                 + " ms), was "
                 + timeoutMillis
@@ -90,7 +90,7 @@ public record ProtocolConfig(
       Setting.GOSSIP_TO_THE_DEAD.checked(toTheDeadMillis);
       if (packetBytes < 512 || packetBytes > 1_400) {
         throw new IllegalArgumentException(
-            "packetBytes must lie between 512 and 1400, was " + packetBytes);
+            "packetBytes must be between 512 and 1400, was " + packetBytes);
       }
     }
   }

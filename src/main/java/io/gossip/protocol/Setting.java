@@ -119,7 +119,7 @@ public enum Setting {
    */
   public long checked(long given) {
     if (given < min || given > max) {
-      String range = max == Range.ANY ? "be at least " + min : "lie between " + min + " and " + max;
+      String range = max == Range.ANY ? "be at least " + min : "be between " + min + " and " + max;
       String rule = toggle ? "be 0 or 1" : range;
       throw new IllegalArgumentException(option + " must " + rule + ", was " + given);
     }

@@ -87,8 +87,7 @@ public final class PlainCall {
     } catch (IOException e) {
       throw new ProbeFailure(Trouble.CLOSED, "connection lost");
     } catch (DecodeException e) {
-      throw new ProbeFailure(
-          Trouble.of(e.reason()), "cannot decode the response: " + e.getMessage());
+      throw ProbeFailure.undecodable(e);
     }
   }
 

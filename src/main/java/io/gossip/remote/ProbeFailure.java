@@ -1,5 +1,6 @@
 package io.gossip.remote;
 
+import io.gossip.wire.DecodeException;
 import io.vertx.core.VertxException;
 
 /** A peer that did not answer as hoped; the text is one line without the peer's name. */
@@ -18,6 +19,17 @@ public final class ProbeFailure extends VertxException {
     return problem instanceof ProbeFailure failure
         ? failure
         : new ProbeFailure(Trouble.UNREACHABLE, problem.toString());
+  }
+
+  /** Describes a response that could not be decrypted or decoded. */
+  static ProbeFailure undecodable(DecodeException problem) {
+    String cause =
+        switch (problem.reason()) {
+          case NO_KEY -> "it is encrypted, but no key was given";
+          case WRONG_KEY -> "it is encrypted with a different key";
+          default -> problem.getMessage();
+        };
+    return new ProbeFailure(Trouble.of(problem.reason()), "cannot decode the response: " + cause);
   }
 
   /** The same told of one of several peers or addresses. */

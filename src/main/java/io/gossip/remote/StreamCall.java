@@ -77,7 +77,7 @@ final class StreamCall {
     try {
       reader.feed(chunk.getBytes()).ifPresent(this::answered);
     } catch (DecodeException e) {
-      fail(Trouble.of(e.reason()), "cannot decode the response: " + e.getMessage());
+      result.tryFail(ProbeFailure.undecodable(e));
     }
   }
 

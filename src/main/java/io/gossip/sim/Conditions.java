@@ -90,7 +90,7 @@ public record Conditions(
 
   private static void share(String name, double value) {
     if (!(value >= 0 && value <= 1)) {
-      throw new IllegalArgumentException(name + " must lie between 0 and 1, was " + value);
+      throw new IllegalArgumentException(name + " must be between 0 and 1, was " + value);
     }
   }
 }

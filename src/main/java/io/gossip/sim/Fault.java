@@ -32,7 +32,7 @@ public sealed interface Fault {
   record Partition(long atMillis, long forMillis, double share) implements Fault {
     public Partition {
       if (!(share > 0 && share < 1)) {
-        throw new IllegalArgumentException("share must lie between 0 and 1, was " + share);
+        throw new IllegalArgumentException("share must be between 0 and 1, was " + share);
       }
     }
   }
@@ -93,7 +93,7 @@ public sealed interface Fault {
   record Skew(long atMillis, int count, double rate) implements Fault {
     public Skew {
       if (!(rate >= 0.1 && rate <= 10)) {
-        throw new IllegalArgumentException("rate must lie between 0.1 and 10, was " + rate);
+        throw new IllegalArgumentException("rate must be between 0.1 and 10, was " + rate);
       }
     }
   }
@@ -112,7 +112,7 @@ public sealed interface Fault {
     public Forge {
       if (perSecond < 1 || perSecond > 1_000) {
         throw new IllegalArgumentException(
-            "perSecond must lie between 1 and 1000, was " + perSecond);
+            "perSecond must be between 1 and 1000, was " + perSecond);
       }
     }
   }

@@ -30,7 +30,7 @@ public record Overload(
                   .formatted(workMillis, waitMillis, longWaitMillis, togetherMillis));
     }
     if (!(longShare >= 0 && longShare <= 1)) {
-      throw new IllegalArgumentException("longShare must lie between 0 and 1, was " + longShare);
+      throw new IllegalArgumentException("longShare must be between 0 and 1, was " + longShare);
     }
   }
 

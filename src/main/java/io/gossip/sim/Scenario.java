@@ -37,7 +37,7 @@ public record Scenario(
   public Scenario {
     faults = List.copyOf(faults);
     if (peers < 2 || peers > 20_000) {
-      throw new IllegalArgumentException("peers must lie between 2 and 20000, was " + peers);
+      throw new IllegalArgumentException("peers must be between 2 and 20000, was " + peers);
     }
     if (formMillis < 0 || runMillis < 1) {
       throw new IllegalArgumentException(

@@ -62,7 +62,7 @@ class PredictCommandTest {
         "--peers 1 | --peers must be between 2 and 20000, was 1",
         "--loss 1 | --loss must be between 0.0 and 0.9, was 1.0",
         "--profile moon | profile must be lan, wan or local",
-        "--set gossipNodes=0 | gossipNodes must lie between 1 and 64, was 0",
+        "--set gossipNodes=0 | gossipNodes must be between 1 and 64, was 0",
         "--set gossipNodes=x | x",
       })
   void whatIsWrongIsNamedInOneLine(String flags, String words) {

@@ -91,10 +91,10 @@ class SerfAgentsIT {
       assertEquals(1, asked.exit());
       assertEquals(1, asked.err().lines().count(), asked.err());
       assertTrue(asked.err().contains(one.address() + " over TCP: "), asked.err());
-      assertTrue(asked.err().contains("no key opens it"), asked.err());
+      assertTrue(asked.err().contains("encrypted with a different key"), asked.err());
       Console plain = Jar.run(folder, "members", "--peer", one.address(), "--json");
       assertEquals(1, plain.exit());
-      assertTrue(plain.err().contains("encrypted, and no key here"), plain.err());
+      assertTrue(plain.err().contains("encrypted, but no key was given"), plain.err());
     }
   }
 

@@ -85,7 +85,7 @@ class SimulateCommandTest {
         "--delay exp:5:2 | mean delay must be at least min delay",
         "--profile moon | profile must be lan, wan or local, was \"moon\"",
         "--set nothing=1 | \"nothing\" is no setting of the protocol",
-        "--set probeTimeoutMillis=5000 | probeTimeoutMillis must lie between 0 and probeIntervalMillis",
+        "--set probeTimeoutMillis=5000 | probeTimeoutMillis must be between 0 and probeIntervalMillis",
         "--set tcpPings=2 | tcpPings must be 0 or 1, was 2",
         "--kill 0 | --kill 0: peers must be between 1 and 99, was 0",
         "--kill 100 | --kill 100: peers must be between 1 and 99, was 100",

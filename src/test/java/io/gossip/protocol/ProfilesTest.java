@@ -36,7 +36,7 @@ class ProfilesTest {
     String message =
         assertThrows(IllegalArgumentException.class, () -> Setting.WATCHERS.checked(9))
             .getMessage();
-    assertEquals("watchers must lie between 0 and 8, was 9", message);
+    assertEquals("watchers must be between 0 and 8, was 9", message);
     assertEquals(1, Setting.EVIDENCE.checked(1));
     assertEquals(0, Setting.EVIDENCE.checked(0));
   }

@@ -329,7 +329,7 @@ class AgentSettingsTest {
         "{\"bind\":\"a:99999\"} | \"bind\" in | between 0 and 65535",
         "{\"profile\":\"moon\"} | \"profile\" in | lan, wan, local",
         "{\"gossip\":{\"x\":1}} | \"gossip\" in | x is not a known option",
-        "{\"gossip\":{\"gossipNodes\":0}} | \"gossip\" in | gossipNodes must lie between 1 and 64",
+        "{\"gossip\":{\"gossipNodes\":0}} | \"gossip\" in | gossipNodes must be between 1 and 64",
         "{\"web\":\"localhost\"} | \"web\" in | port",
         "{\"webActions\":\"all\"} | \"webActions\" in | one of loopback, on, off, was all",
         "[] | --config | must be a JSON object, was an array",

@@ -69,7 +69,7 @@ class ScenarioFilesTest {
         "'network':7 | x: network must be an object, was 7",
         "'profile':7 | x: profile must be a string, was 7",
         "'protocol':{'gossipNodes':'3'} | x: protocol.gossipNodes must be a number, was \"3\"",
-        "'protocol':{'gossipNodes':65} | x: gossipNodes must lie between 1 and 64, was 65",
+        "'protocol':{'gossipNodes':65} | x: gossipNodes must be between 1 and 64, was 65",
         "'faults':{} | x: faults must be an array",
         "'faults':[7] | x: faults[0] must be an object, was 7",
         "'faults':[{'fault':'flood'}] | x: faults[0].fault must be one of [bad-line, churn",
