@@ -50,14 +50,14 @@ final class KeyringFile {
       if (options.getEncrypt() != null && !keyring.toBase64().contains(canonical(options))) {
         throw Rule.broken(
             "encrypt",
-            "be left out once the keyring " + path + " exists, or be one of its keys",
-            "another one");
+            "be omitted once the keyring " + path + " exists, or be one of its keys",
+            "a different key");
       }
       return new NodeKeys(keyring, this);
     }
     if (options.getEncrypt() == null) {
       throw Rule.broken(
-          "keyring", "name a file that exists, unless encrypt gives its first key", path);
+          "keyring", "be an existing file, unless encrypt provides its first key", path);
     }
     Keyring keyring = given(options);
     write(keyring.toBase64());
@@ -104,7 +104,9 @@ final class KeyringFile {
       TextFile.renew(Path.of(path), new JsonArray(keys).encodePrettily() + "\n");
     } catch (IOException e) {
       LOG.warn(
-          "cannot write the keyring {}: a restart would take its old keys: {}", path, e.toString());
+          "Cannot write the keyring {}, so a restart would load the old keys: {}",
+          path,
+          e.toString());
       throw new IllegalStateException("cannot write the keyring " + path + ": " + e, e);
     }
   }

@@ -48,8 +48,8 @@ final class SigningKey {
     } catch (IllegalArgumentException e) {
       throw Rule.broken(
           "signing key",
-          "be base64 of a key pair of 64 bytes",
-          "a text of " + text.length() + " characters");
+          "be a Base64-encoded key pair of 64 bytes",
+          "a string of " + text.length() + " characters");
     }
   }
 

@@ -127,7 +127,8 @@ final class BatchWriter {
     written += batch.rows();
     pause = batchMillis;
     if (!problem.isEmpty()) {
-      LOG.info("the store writes again; {} events were dropped meanwhile", queue.dropped());
+      LOG.info(
+          "The store is writable again; {} events were dropped in the meantime", queue.dropped());
       problem = "";
     }
   }
@@ -138,7 +139,7 @@ final class BatchWriter {
     pause = Math.min(MAX_PAUSE_MILLIS, pause * 2);
     if (problem.isEmpty()) {
       LOG.warn(
-          "the store cannot write, keeps things in memory and tries again: {}",
+          "Cannot write to the store, keeping changes in memory and retrying: {}",
           refused.getMessage());
     }
     problem = "cannot write: " + refused.getMessage();

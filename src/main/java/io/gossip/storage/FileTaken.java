@@ -14,15 +14,15 @@ final class FileTaken extends IOException {
   static FileTaken here(Path file) {
     return new FileTaken(
         file
-            + " is in use by another peer of this process: give each peer a file of its own,"
-            + " or deploy StorageVerticle only once (one instance)");
+            + " is in use by another peer in this process: give each peer its own file,"
+            + " or deploy only one instance of StorageVerticle");
   }
 
   static FileTaken elsewhere(Path file, Path lock) {
     return new FileTaken(
         file
-            + " is in use by another peer (it holds "
+            + " is in use by another peer (which has locked "
             + lock.getFileName()
-            + "): give each peer a file of its own");
+            + "): give each peer its own file");
   }
 }

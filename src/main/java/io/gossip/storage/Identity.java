@@ -43,7 +43,7 @@ record Identity(String name, long reserved, String signingKey) {
             .orElseThrow(
                 () ->
                     FailureCode.BAD_REQUEST.failure(
-                        "name must be given the first time: this store holds none yet"));
+                        "name is required because the store is new and has no name yet"));
     if (stored.isPresent() && !stored.get().name().equals(name)) {
       throw FailureCode.CONFLICT.failure(
           "this store belongs to " + stored.get().name() + ", not to " + name);
@@ -51,7 +51,7 @@ record Identity(String name, long reserved, String signingKey) {
     long next = stored.map(Identity::reserved).orElse(0L) + 1;
     if (next > MAX_INCARNATION) {
       throw FailureCode.CONFLICT.failure(
-          "the incarnations of " + name + " are used up; take another name and another file");
+          "the incarnations of " + name + " are exhausted; use a new name and a new store");
     }
     return new Identity(name, next + block, stored.map(Identity::signingKey).orElse(""));
   }

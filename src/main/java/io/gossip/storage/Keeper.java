@@ -218,7 +218,7 @@ final class Keeper {
 
   private static JsonObject list(List<MemberEvent> events) {
     if (events.isEmpty()) {
-      throw FailureCode.NOT_FOUND.failure("nothing is remembered up to then");
+      throw FailureCode.NOT_FOUND.failure("no history is stored up to that time");
     }
     MemberEvent last = events.get(events.size() - 1);
     return MemberJson.encodeList(last.run(), last.seq(), Film.members(events));
@@ -289,7 +289,7 @@ final class Keeper {
         .transform((stored, refused) -> store.prune(before, options.getHistoryMaxEvents()))
         .otherwise(
             refused -> {
-              LOG.warn("old events could not be removed: {}", refused.getMessage());
+              LOG.warn("Cannot delete old events from the store: {}", refused.getMessage());
               return null;
             });
   }
@@ -317,7 +317,7 @@ final class Keeper {
         .map(peers -> peers.stream().filter(peer -> !peer.name().equals(self)).toList())
         .otherwise(
             refused -> {
-              LOG.warn("the remembered peers cannot be read: {}", refused.getMessage());
+              LOG.warn("Cannot read the known members from the store: {}", refused.getMessage());
               return List.of();
             });
   }
@@ -327,7 +327,7 @@ final class Keeper {
         .state()
         .otherwise(
             refused -> {
-              LOG.warn("the remembered state cannot be read: {}", refused.getMessage());
+              LOG.warn("Cannot read the shared state from the store: {}", refused.getMessage());
               return List.of();
             });
   }

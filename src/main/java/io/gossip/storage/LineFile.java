@@ -46,13 +46,13 @@ final class LineFile {
       return;
     }
     if (!Files.isRegularFile(path)) {
-      throw new NotOurs(path, Files.isDirectory(path) ? "a folder" : "no regular file");
+      throw new NotOurs(path, Files.isDirectory(path) ? "a directory" : "not a regular file");
     }
     byte[] wanted = (head + "\n").getBytes(StandardCharsets.UTF_8);
     try (InputStream in = Files.newInputStream(path)) {
       byte[] found = in.readNBytes(wanted.length);
       if (found.length > 0 && !Arrays.equals(found, wanted)) {
-        throw new NotOurs(path, "no store of this peer (it begins otherwise)");
+        throw new NotOurs(path, "not a vertx-gossip store (unknown header)");
       }
     }
   }

@@ -53,9 +53,9 @@ final class LineStoreOpener implements StoreOpener.Kind {
           path
               + " "
               + e.getMessage()
-              + "; kept as "
+              + "; renamed it to "
               + aside.getFileName()
-              + ", starts with an empty one";
+              + " and created an empty store";
       LOG.warn(said);
       return open(owner, said);
     } catch (IOException | RuntimeException e) {
@@ -97,7 +97,7 @@ final class LineStoreOpener implements StoreOpener.Kind {
         memory.write(batch);
         memory.keep(audit);
       } catch (RuntimeException e) { // whatever a broken line makes the readers throw
-        throw new Damaged("is damaged in line " + line, e);
+        throw new Damaged("is corrupt at line " + line, e);
       }
     }
   }

@@ -47,16 +47,16 @@ final class Needs {
       throw new IllegalStateException(
           "StorageVerticle needs "
               + missing
-              + " on the class path or module path; kind file or memory needs nothing more");
+              + " on the class path or module path; alternatively, use the storage kind file or memory");
     }
   }
 
   /** The same for a class that only a library of a library has. */
   static IllegalStateException of(NoClassDefFoundError missing) {
     return new IllegalStateException(
-        "StorageVerticle needs a library that is not there, the one with the class "
+        "StorageVerticle cannot load the class "
             + String.valueOf(missing.getMessage()).replace('/', '.')
-            + "; do not exclude what its dependencies name",
+            + "; do not exclude transitive dependencies of vertx-jdbc-client or sqlite-jdbc",
         missing);
   }
 }

@@ -17,7 +17,7 @@ final class NotOurs extends IOException {
         file
             + " is "
             + what
-            + " and was left as it is: name another file for this peer's store"
-            + " (option file, or --db of the agent), or move that one away");
+            + " and was left unchanged: choose another path for the store"
+            + " (option file, or --db of the agent), or move the existing one");
   }
 }

@@ -34,7 +34,7 @@ final class Readings {
     if (open >= MAX_OPEN) {
       return Future.failedFuture(
           FailureCode.TOO_MANY.failure(
-              "at most " + MAX_OPEN + " requests read the history at a time: ask again"));
+              "at most " + MAX_OPEN + " requests can read the history at a time; try again"));
     }
     open++;
     Promise<JsonObject> answer = Promise.promise();

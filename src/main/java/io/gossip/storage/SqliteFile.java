@@ -96,7 +96,7 @@ final class SqliteFile {
       return;
     }
     if (!Files.isRegularFile(file)) {
-      throw new NotOurs(file, Files.isDirectory(file) ? "a folder" : "no regular file");
+      throw new NotOurs(file, Files.isDirectory(file) ? "a directory" : "not a regular file");
     }
     if (Files.size(file) == 0) {
       return;
@@ -112,7 +112,7 @@ final class SqliteFile {
         file,
         look.damage().isEmpty()
             ? "the database of another application (with " + some(look.tables()) + ")"
-            : "no database of this peer (" + look.damage() + ")");
+            : "not a vertx-gossip database (" + look.damage() + ")");
   }
 
   /**
@@ -127,11 +127,11 @@ final class SqliteFile {
     if (!damage.isEmpty()) {
       said =
           file
-              + " is damaged ("
+              + " is corrupt ("
               + damage
-              + "); kept as "
+              + "); renamed it to "
               + setAside(damage).getFileName()
-              + ", starts with an empty one";
+              + " and created an empty store";
       LOG.warn(said);
     }
     SecretFile.create(file); // SQLite gives its logs the mode of the database.
@@ -299,9 +299,9 @@ final class SqliteFile {
     } catch (SQLException e) {
       throw new IOException(
           file
-              + " is damaged ("
+              + " is corrupt ("
               + damage
-              + ") and cannot be set aside while another program has it open ("
+              + ") and cannot be renamed while another program has it open ("
               + e.getMessage()
               + ")",
           e);
@@ -320,7 +320,7 @@ final class SqliteFile {
 
   private static String some(List<String> tables) {
     return tables.isEmpty()
-        ? "no table yet"
+        ? "no tables"
         : (tables.size() == 1 ? "the table " : "the tables ")
             + String.join(", ", tables.subList(0, Math.min(3, tables.size())))
             + (tables.size() > 3 ? " …" : "");

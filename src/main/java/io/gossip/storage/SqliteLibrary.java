@@ -43,15 +43,15 @@ final class SqliteLibrary {
     try {
       if (!loaded()) {
         throw new IOException(
-            "SQLite's library can be loaded neither from "
+            "cannot load the SQLite native library from "
                 + System.getProperty("java.io.tmpdir")
-                + " nor from "
+                + " or "
                 + folder
-                + ": name a folder that allows it with -D"
+                + ": choose a directory that is not mounted noexec with -D"
                 + FOLDER);
       }
       LOG.info(
-          "{} allows no code, so SQLite's library was loaded from {}: all is well",
+          "Cannot load native code from {}; loaded SQLite from {}",
           System.getProperty("java.io.tmpdir"),
           folder);
     } finally {

@@ -78,7 +78,7 @@ final class SqliteReader {
       try {
         read.add(row.apply(next));
       } catch (RuntimeException e) {
-        LOG.warn("leaves out a row of the store that cannot be read: {}", e.getMessage());
+        LOG.warn("Skipping an unreadable row of the store: {}", e.getMessage());
       }
     }
     return read;

@@ -280,7 +280,11 @@ final class SqliteStore implements PeerStore {
               if (more.get() && !closing) {
                 int next = Math.min(PRUNE_STEP, 2 * most);
                 pruneEvents(before, maxEvents, next, connection -> Future.succeededFuture())
-                    .onFailure(e -> LOG.warn("old events stay for now: {}", e.getMessage()));
+                    .onFailure(
+                        e ->
+                            LOG.warn(
+                                "Cannot delete old events from the store, will retry later: {}",
+                                e.getMessage()));
               }
             });
   }

@@ -113,7 +113,7 @@ final class StandIn implements PeerStore {
               current = real;
               there = new Batch(Optional.empty(), List.of(), List.of());
               problem = "";
-              LOG.info("the store can be used now; what was kept in memory is written");
+              LOG.info("The store is available; wrote the changes that were kept in memory");
             })
         .recover(refused -> real.close(0).transform((done, no) -> Future.failedFuture(refused)))
         .onComplete(ended -> moved.complete());

@@ -9,17 +9,20 @@ import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.List;
 
-/** What a store can be told. Setters check one value and name the field, the rule and the value. */
+/**
+ * Options of {@link StorageVerticle}. Setters reject an invalid value with {@link
+ * IllegalArgumentException}.
+ */
 @DataObject
 @JsonGen(publicConverter = false)
 public final class StorageOptions {
-  /** A file of SQLite. */
+  /** Storage kind: a SQLite database. */
   public static final String SQLITE = "sqlite";
 
-  /** A file of JSON lines. */
+  /** Storage kind: a JSON Lines file. */
   public static final String FILE = "file";
 
-  /** Nothing outlives the process. */
+  /** Storage kind: no persistence. */
   public static final String MEMORY = "memory";
 
   public static final String DEFAULT_ADDRESS = Addresses.DEFAULT_PREFIX;
@@ -40,10 +43,10 @@ public final class StorageOptions {
   private int queueLimit = DEFAULT_QUEUE_LIMIT;
   private int incarnationBlock = DEFAULT_INCARNATION_BLOCK;
 
-  /** The defaults. */
+  /** Creates the default options. */
   public StorageOptions() {}
 
-  /** A copy. */
+  /** Copies other options. */
   public StorageOptions(StorageOptions other) {
     address = other.address;
     kind = other.kind;
@@ -56,10 +59,9 @@ public final class StorageOptions {
   }
 
   /**
-   * The defaults, changed by what the JSON says.
+   * Creates options from JSON. Missing fields keep their defaults.
    *
-   * @throws IllegalArgumentException if a value breaks its rule, or if a key is no option or its
-   *     value of another type
+   * @throws IllegalArgumentException if a field is unknown, has the wrong type or is out of range
    */
   public StorageOptions(JsonObject json) {
     OptionRule.allKnown(json, StorageOptions.class);
@@ -76,7 +78,7 @@ public final class StorageOptions {
     return address;
   }
 
-  /** Prefix of the bus addresses, the same as the peer's; default {@code gossip}. */
+  /** Prefix of the event bus addresses, which must match the peer's. Defaults to {@code gossip}. */
   public StorageOptions setAddress(String address) {
     this.address = new Addresses(address).prefix();
     return this;
@@ -86,7 +88,10 @@ public final class StorageOptions {
     return kind;
   }
 
-  /** {@code sqlite} (default), {@code file} (JSON lines, held in memory too) or {@code memory}. */
+  /**
+   * Backend: {@code sqlite} (default), {@code file} (JSON Lines, also held in memory) or {@code
+   * memory}.
+   */
   public StorageOptions setKind(String kind) {
     this.kind = OptionRule.oneOf("kind", kind, List.of(SQLITE, FILE, MEMORY));
     return this;
@@ -97,8 +102,8 @@ public final class StorageOptions {
   }
 
   /**
-   * Path of the database or file, default {@code gossip.db}; missing folders are made. One peer
-   * each.
+   * Path of the database or file. Each peer needs its own. Missing directories are created.
+   * Defaults to {@code gossip.db}.
    */
   public StorageOptions setFile(String file) {
     if (file == null || file.isBlank()) {
@@ -107,8 +112,7 @@ public final class StorageOptions {
     try {
       Path.of(file);
     } catch (InvalidPathException e) { // without a locale no name may have letters beyond ASCII
-      throw OptionRule.broken(
-          "file", "be a path of this system (" + e.getReason() + ")", '"' + file + '"');
+      throw OptionRule.broken("file", "be a valid path (" + e.getReason() + ")", '"' + file + '"');
     }
     this.file = file;
     return this;
@@ -118,7 +122,7 @@ public final class StorageOptions {
     return historyDays;
   }
 
-  /** Days after which events are forgotten, 1 to 36,500; default 30. */
+  /** Retention period of events in days, from 1 to 36,500. Defaults to 30. */
   public StorageOptions setHistoryDays(int historyDays) {
     this.historyDays = OptionRule.range("historyDays", historyDays, 1, 36_500);
     return this;
@@ -128,7 +132,10 @@ public final class StorageOptions {
     return historyMaxEvents;
   }
 
-  /** Events that are kept at most, some 800 bytes each; 0 to 100,000,000, default 100,000. */
+  /**
+   * Maximum number of stored events, from 0 to 100,000,000. An event takes about 800 bytes.
+   * Defaults to 100,000.
+   */
   public StorageOptions setHistoryMaxEvents(int historyMaxEvents) {
     this.historyMaxEvents = OptionRule.range("historyMaxEvents", historyMaxEvents, 0, 100_000_000);
     return this;
@@ -139,8 +146,8 @@ public final class StorageOptions {
   }
 
   /**
-   * How long writes are gathered, 1 to 60,000 ms; default 250. Larger: fewer commits; smaller: less
-   * is lost in a crash.
+   * How long changes are collected before they are written, from 1 to 60,000 ms. Larger values
+   * cause fewer commits; smaller values lose less in a crash. Defaults to 250.
    */
   public StorageOptions setBatchMillis(int batchMillis) {
     this.batchMillis = OptionRule.range("batchMillis", batchMillis, 1, 60_000);
@@ -151,7 +158,7 @@ public final class StorageOptions {
     return queueLimit;
   }
 
-  /** Rows that wait at most while the disk is slow, 10 to 1,000,000; default 10,000. */
+  /** Maximum number of rows waiting to be written, from 10 to 1,000,000. Defaults to 10,000. */
   public StorageOptions setQueueLimit(int queueLimit) {
     this.queueLimit = OptionRule.range("queueLimit", queueLimit, 10, 1_000_000);
     return this;
@@ -162,8 +169,8 @@ public final class StorageOptions {
   }
 
   /**
-   * Incarnations reserved ahead, 2 to 1,000,000; default 1000. Each start skips to the next block;
-   * smaller blocks are written more often while the peer has to refute.
+   * Number of incarnations reserved at a time, from 2 to 1,000,000. Each start skips to the next
+   * block. Smaller blocks cause more writes while the peer refutes suspicions. Defaults to 1,000.
    */
   public StorageOptions setIncarnationBlock(int incarnationBlock) {
     this.incarnationBlock = OptionRule.range("incarnationBlock", incarnationBlock, 2, 1_000_000);

@@ -68,7 +68,7 @@ public final class StorageVerticle extends VerticleBase {
     // Vert.x does not stop a verticle that it undeploys while it starts, but ends its context.
     if (!here.closeFuture()
         .add(end -> opened.future().transform((ready, no) -> stopOnce()).onComplete(end))) {
-      return Future.failedFuture("closed before it started");
+      return Future.failedFuture("the store was closed during startup");
     }
     new StoreOpener(vertx, options)
         .open()

@@ -125,7 +125,7 @@ final class StoreOpener {
   }
 
   private static String problem(Path file, Throwable refused) {
-    return file + " cannot be used, nothing is kept until it can: " + reason(refused);
+    return file + " cannot be opened, so changes are kept in memory only: " + reason(refused);
   }
 
   /** Of a driver's failure the first cause says more, such as what keeps its library away. */

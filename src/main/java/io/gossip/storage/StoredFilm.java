@@ -67,7 +67,7 @@ final class StoredFilm {
   private JsonObject json(
       long start, long until, List<MemberEvent> last, List<MemberEvent> events, boolean truncated) {
     if (last.isEmpty() && events.isEmpty()) {
-      throw FailureCode.NOT_FOUND.failure("nothing is remembered of that time");
+      throw FailureCode.NOT_FOUND.failure("no history is stored for that time");
     }
     // Before the first event there is nothing to be seen.
     long from = last.isEmpty() ? events.get(0).at() : start;

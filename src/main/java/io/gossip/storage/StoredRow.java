@@ -48,7 +48,11 @@ final class StoredRow {
     }
     if (value != null && !type.isInstance(value)) {
       throw new IllegalStateException(
-          column + " holds a " + value.getClass().getSimpleName() + ", no " + type.getSimpleName());
+          column
+              + " contains a "
+              + value.getClass().getSimpleName()
+              + ", expected "
+              + type.getSimpleName());
     }
     return type.cast(value);
   }

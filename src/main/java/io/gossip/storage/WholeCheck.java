@@ -50,7 +50,7 @@ final class WholeCheck {
           running.cancel();
         }
       } catch (SQLException e) {
-        LOG.debug("the check of {} goes on: {}", file, e.getMessage());
+        LOG.debug("Cannot cancel the integrity check of {}: {}", file, e.getMessage());
       }
     }
     return ended.transform((done, failed) -> Future.succeededFuture());
@@ -61,7 +61,8 @@ final class WholeCheck {
     String damage = damage();
     if (!damage.isEmpty()) {
       mark();
-      problem = file + " is damaged (" + damage + "): the next start sets it aside";
+      problem =
+          file + " is corrupt (" + damage + "); it will be renamed and replaced at the next start";
       LOG.warn(problem);
     }
     return problem;
@@ -92,7 +93,7 @@ final class WholeCheck {
         Statement statement = connection.createStatement()) {
       statement.execute("pragma user_version = " + SqliteFile.DAMAGED);
     } catch (SQLException e) {
-      LOG.debug("{} cannot be marked as damaged: {}", file, e.getMessage());
+      LOG.debug("Cannot mark {} as corrupt: {}", file, e.getMessage());
     }
   }
 }

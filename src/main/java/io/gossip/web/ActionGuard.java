@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
 final class ActionGuard {
   private static final int FORBIDDEN = 403;
   private static final int UNSUPPORTED_TYPE = 415;
-  private static final String OFF = "Actions are off (option actions).";
+  private static final String OFF = "Actions are disabled (option actions).";
   private static final List<String> PROXY_MARKS = List.of("forwarded", "x-forwarded-for", "via");
 
   private final String actions;
@@ -212,16 +212,15 @@ final class ActionGuard {
   private static String notFromHere(HttpServerRequest request) {
     String host = Source.host(request);
     if (!fromLoopback(request)) {
-      return "Actions are taken from this machine only (option actions).";
+      return "Actions are allowed only from the local machine (option actions).";
     }
     if (looksLikeNginx(request)) {
       // So asks nginx unless told otherwise, which then gives no other sign of itself. A client
       // that speaks HTTP/1.0, as our command line, need not say that it closes.
-      return "Actions are not taken by way of a proxy, as this request seems to come: set actions to"
-          + " on or off.";
+      return "This request appears to come through a proxy. Behind a proxy, set actions to on or off.";
     }
     if (!Loopback.is(HostGuard.withoutPort(host))) {
-      return "Actions need a Host of loopback, was " + host + ".";
+      return "Actions require a loopback Host header, was " + host + ".";
     }
     String scheme = request.isSSL() ? "https://" : "http://";
     return anotherSite(request, List.of(scheme + host));
@@ -242,11 +241,11 @@ final class ActionGuard {
   private static String anotherSite(HttpServerRequest request, List<String> own) {
     String origin = request.getHeader("origin");
     if (origin != null && own.stream().noneMatch(origin::equalsIgnoreCase)) {
-      return "Actions are not taken from pages of " + origin + ".";
+      return "Actions are not allowed from the origin " + origin + ".";
     }
     String site = request.getHeader("sec-fetch-site");
     boolean same = site == null || site.equals("same-origin") || site.equals("none");
-    return same ? null : "Actions are not taken from pages of another site.";
+    return same ? null : "Cross-site actions are not allowed.";
   }
 
   private static boolean json(String contentType) {

@@ -20,13 +20,13 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tokens of programs. They stand in the file of users beside the people, as a hash, so that one
- * file says who may do what. Everything here blocks.
+ * An API token. The users file stores its hash together with the users' password hashes. The static
+ * methods block, and preserve the owner, group and mode of an existing file.
  *
- * @param name of the program
- * @param role what it may do: {@code reader}, {@code operator} or {@code admin}
- * @param made the day on which it was made
- * @param until the last day on which it is taken; {@code null} if it has no end
+ * @param name the token's name, which appears in the audit log
+ * @param role {@code reader}, {@code operator} or {@code admin}
+ * @param made the creation date, in UTC
+ * @param until the last day on which it is valid, in UTC; {@code null} if it does not expire
  */
 public record ApiToken(String name, String role, LocalDate made, @Nullable LocalDate until) {
   /** Tells people and scanners for secrets what a text is that they have found. */
@@ -82,12 +82,12 @@ public record ApiToken(String name, String role, LocalDate made, @Nullable Local
   }
 
   /**
-   * Makes a token and adds its hash to the file, which is made if there is none.
+   * Creates a token and adds its hash to the file. Creates the file if necessary.
    *
-   * @param name that nobody in the file has
-   * @param days for which it is taken; 0 for no end
-   * @return the token, which is kept nowhere
-   * @throws IllegalArgumentException if the name, the role or the file breaks a rule
+   * @param name must not be in use in the file
+   * @param days the validity period; 0 for no expiry
+   * @return the token, which is not stored
+   * @throws IllegalArgumentException if the name, the role or the file is invalid
    */
   public static String add(Path users, String name, String role, int days, Clock clock)
       throws IOException {
@@ -107,7 +107,7 @@ public record ApiToken(String name, String role, LocalDate made, @Nullable Local
     return token;
   }
 
-  /** The tokens in a file, in its order. */
+  /** Lists the tokens in file order. */
   public static List<ApiToken> list(Path users) {
     List<ApiToken> tokens = new ArrayList<>();
     new UsersFile(users)
@@ -121,7 +121,7 @@ public record ApiToken(String name, String role, LocalDate made, @Nullable Local
   }
 
   /**
-   * Takes a token out of the file: from then on it is refused.
+   * Revokes a token by removing it from the file.
    *
    * @throws IllegalArgumentException if the file has no token of that name
    */
@@ -141,7 +141,7 @@ public record ApiToken(String name, String role, LocalDate made, @Nullable Local
       byte[] sum = MessageDigest.getInstance("SHA-256").digest(utf8(token));
       return Base64.getEncoder().withoutPadding().encodeToString(sum);
     } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException("every Java has SHA-256", e);
+      throw new IllegalStateException("SHA-256 is not available", e);
     }
   }
 

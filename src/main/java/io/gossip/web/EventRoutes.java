@@ -49,7 +49,7 @@ final class EventRoutes {
     boolean live = ServerSent.wanted(rc);
     String from = source.of(rc.request());
     if (live && !streams.roomFor(from)) {
-      Problem.send(rc, UNAVAILABLE, "Too many streams are open (option maxStreams).");
+      Problem.send(rc, UNAVAILABLE, "Too many event streams are open (option maxStreams).");
     } else if (live) {
       streams.add(from, rc.response(), place(rc.request()), watch, guard.stillLooks(rc));
     } else {
@@ -98,7 +98,7 @@ final class EventRoutes {
   private static long number(String field, String text) {
     if (!text.matches("\\d{1,18}")) {
       throw FailureCode.BAD_REQUEST.failure(
-          field + " must be the number of an event, 0 or more, was " + text);
+          field + " must be an event sequence number (0 or more), was " + text);
     }
     return Long.parseLong(text);
   }

@@ -74,7 +74,7 @@ final class Login {
     this.source = new Source(proxies);
     this.userHeader = options.getUserHeader();
     this.passwords = options.getUsers() != null;
-    this.needed = forReading(options) ? "This needs a login." : "Actions need a login.";
+    this.needed = forReading(options) ? "Login required." : "Actions require a login.";
     this.lifetime = lifetime;
     this.cookie = COOKIE + (port == 0 ? UUID.randomUUID() : port);
     this.store = LocalSessionStore.create(vertx, "gossip-sessions-" + UUID.randomUUID());
@@ -105,12 +105,12 @@ final class Login {
     }
     if (options.getUserHeader() != null && options.getTrustedProxies().isEmpty()) {
       throw new IllegalArgumentException(
-          "userHeader needs trustedProxies, which names none: anybody could send that header");
+          "userHeader requires trustedProxies; otherwise any client could send that header");
     }
     if (options.getUsers() == null
         && (acting || forReading(options) && options.getUserHeader() == null)) {
       throw new IllegalArgumentException(
-          "users must name a file of those who may log in when "
+          "users must be the path of a users file when "
               + (acting ? "actions is on" : "reading is login")
               + ", was null");
     }
@@ -127,7 +127,7 @@ final class Login {
     }
     if (!mounted && !Loopback.is(options.getHost()) && !TlsFiles.wanted(options)) {
       LOG.warn(
-          "passwords come in unencrypted on {}: set tlsCertificate, or put a proxy with TLS before",
+          "Accepting passwords without TLS on {}. Set tlsCertificate, or use a proxy that terminates TLS",
           options.getHost());
     }
     String file = options.getUsers();
@@ -235,7 +235,8 @@ final class Login {
               if (role.isPresent()) {
                 return Future.succeededFuture(new Caller(user, role.get(), hash));
               }
-              LOG.info("the session of {} is over: the file of users has changed", user);
+              LOG.info(
+                  "Ended the session of {}: the user was removed or the password changed", user);
               return ended(session);
             });
   }

@@ -42,22 +42,20 @@ final class LoginFailure extends VertxException {
 
   /** Why somebody may not do what needs a role. */
   static String why(Caller caller, Role needed) {
-    return "Only an %s may do that, and %s is %s %s."
-        .formatted(
-            needed.text(),
-            caller.name(),
-            caller.role() == Role.READER ? "a" : "an",
-            caller.role().text());
+    return "This requires the %s role, but %s has the %s role."
+        .formatted(needed.text(), caller.name(), caller.role().text());
   }
 
   static LoginFailure wrongToken() {
-    return new LoginFailure(UNAUTHORIZED, "The token is wrong, revoked or too old.", 0);
+    return new LoginFailure(UNAUTHORIZED, "The token is invalid, revoked or expired.", 0);
   }
 
   /** The proxy in front lets pass what a client has sent. */
   static LoginFailure wrongHeader(String header) {
     return new LoginFailure(
-        UNAUTHORIZED, "The proxy must send " + header + " once, with a name without a colon.", 0);
+        UNAUTHORIZED,
+        "The proxy must send " + header + " exactly once, with a user name that contains no colon.",
+        0);
   }
 
   /**
@@ -68,34 +66,39 @@ final class LoginFailure extends VertxException {
   static LoginFailure notTheOwner(Optional<Path> file) {
     String where =
         file.map(path -> ": send the token in " + path + " (Authorization: Bearer)")
-            .orElse(", and no folder takes a token: set actions to on");
+            .orElse(", which could not be written to any directory: set actions to on");
     return new LoginFailure(
         UNAUTHORIZED,
-        "Only the user who runs this peer may do that" + where + ".",
+        "This requires the owner token" + where + ".",
         0,
         file.map(Path::toString).orElse(""));
   }
 
   static LoginFailure wrongPassword() {
-    return new LoginFailure(UNAUTHORIZED, "Name or password is wrong.", 0);
+    return new LoginFailure(UNAUTHORIZED, "Invalid user name or password.", 0);
   }
 
   static LoginFailure slow(long millis) {
     long seconds = (millis + 999) / 1000;
     return new LoginFailure(
-        TOO_MANY, "Too many wrong passwords from here: try again in " + seconds + " s.", seconds);
+        TOO_MANY,
+        "Too many failed logins from this address. Try again in " + seconds + " s.",
+        seconds);
   }
 
   static LoginFailure busy() {
-    return new LoginFailure(UNAVAILABLE, "Too many log in at once: try again in a second.", 1);
+    return new LoginFailure(UNAVAILABLE, "Too many concurrent logins. Try again in a second.", 1);
   }
 
   static LoginFailure full() {
-    return new LoginFailure(UNAVAILABLE, "Too many are logged in.", 60);
+    return new LoginFailure(UNAVAILABLE, "Too many active sessions. Try again later.", 60);
   }
 
   static LoginFailure unusable() {
-    return new LoginFailure(UNAVAILABLE, "Nobody can log in: see the log of the peer.", 0);
+    return new LoginFailure(
+        UNAVAILABLE,
+        "Login is unavailable because the users file is invalid or unreadable. See the peer's log.",
+        0);
   }
 
   /** Whether it counts as a guess. */

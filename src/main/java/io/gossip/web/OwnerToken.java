@@ -72,7 +72,8 @@ final class OwnerToken {
   /** Writes the file once the port is ours, and takes away what a crash has left of it. */
   synchronized void listening(int port) {
     if (file(port).isEmpty()) {
-      LOG.warn("no folder takes the token of this peer's user: set actions to on for keys");
+      LOG.warn(
+          "Cannot write the owner token: no writable directory. To manage keys and remove members, set actions to on");
     }
   }
 
@@ -127,7 +128,7 @@ final class OwnerToken {
       removeOlder(folder, made);
       return Optional.of(made);
     } catch (IOException e) {
-      LOG.debug("no token in {}", folder, e);
+      LOG.debug("Cannot write the owner token to {}", folder, e);
       return Optional.empty();
     }
   }
@@ -148,7 +149,7 @@ final class OwnerToken {
     try {
       Files.deleteIfExists(file);
     } catch (IOException e) {
-      LOG.debug("{} stays", file, e);
+      LOG.debug("Cannot delete {}", file, e);
     }
   }
 }

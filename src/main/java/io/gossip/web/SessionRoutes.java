@@ -119,7 +119,8 @@ final class SessionRoutes {
 
   private void onlyWithLogin() {
     if (login == null || !login.withPasswords()) {
-      throw FailureCode.CONFLICT.failure("there is no login: the option actions is " + actions);
+      throw FailureCode.CONFLICT.failure(
+          "password login is not enabled: the option actions is " + actions);
     }
   }
 
@@ -128,6 +129,6 @@ final class SessionRoutes {
     if (body.getValue(field) instanceof String text && !text.isEmpty()) {
       return text;
     }
-    throw FailureCode.BAD_REQUEST.failure(field + " must be a text that is not empty");
+    throw FailureCode.BAD_REQUEST.failure(field + " must be a non-empty string");
   }
 }

@@ -91,11 +91,13 @@ class FullDiskIT {
       agent.exitCode(PATIENCE);
       assertEquals(
           1,
-          agent.lines().stream().filter(line -> line.contains("the store cannot write")).count(),
+          agent.lines().stream().filter(line -> line.contains("Cannot write to the store")).count(),
           "one line, however often it is tried");
       assertEquals(
           1,
-          agent.lines().stream().filter(line -> line.contains("the store writes again")).count());
+          agent.lines().stream()
+              .filter(line -> line.contains("The store is writable again"))
+              .count());
     }
   }
 

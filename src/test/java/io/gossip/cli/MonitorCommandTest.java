@@ -94,11 +94,11 @@ class MonitorCommandTest {
 
   @Test
   void anAgentThatRefusesIsNotCalledAbsent() {
-    agent.status(401).answers("events", "{\"detail\":\"This needs a login.\"}");
+    agent.status(401).answers("events", "{\"detail\":\"Login required.\"}");
     Console done = Console.run("monitor", "--web", agent.web());
     assertEquals(1, done.exit());
     assertEquals(
-        "gossip monitor: This needs a login."
+        "gossip monitor: Login required."
             + " (authenticate with --user NAME and GOSSIP_PASSWORD, or with --token-file)\n",
         done.err());
   }

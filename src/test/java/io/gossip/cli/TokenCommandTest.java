@@ -105,7 +105,7 @@ class TokenCommandTest {
       vertx.deployVerticle(verticle).await(20, TimeUnit.SECONDS);
       String web = "127.0.0.1:" + verticle.actualPort();
       assertEquals(
-          "gossip rtt: This needs a login. (authenticate with --user NAME and GOSSIP_PASSWORD, or with --token-file)\n",
+          "gossip rtt: Login required. (authenticate with --user NAME and GOSSIP_PASSWORD, or with --token-file)\n",
           Console.run("rtt", "a", "b", "--web", web).err());
       assertEquals(
           "gossip rtt: The peer is not started: no handler is registered for gossip.rtt in this Vert.x instance.\n",

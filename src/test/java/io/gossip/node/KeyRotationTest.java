@@ -97,13 +97,14 @@ class KeyRotationTest {
     GossipVerticle again = peers.start(kept("a").setEncrypt(OLD));
     await(peers.vertx().undeploy(again.deploymentID()));
     Exception refused = assertThrows(Exception.class, () -> peers.start(kept("a").setEncrypt(NEW)));
-    assertTrue(refused.getMessage().startsWith("encrypt must be left out"), refused.getMessage());
+    assertTrue(refused.getMessage().startsWith("encrypt must be omitted"), refused.getMessage());
   }
 
   @Test
   void aMissingFileNeedsAFirstKey() {
     Exception refused = assertThrows(Exception.class, () -> peers.start(kept("a")));
-    assertTrue(refused.getMessage().startsWith("keyring must name a file"), refused.getMessage());
+    assertTrue(
+        refused.getMessage().startsWith("keyring must be an existing file"), refused.getMessage());
   }
 
   @ParameterizedTest

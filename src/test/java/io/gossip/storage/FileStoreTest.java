@@ -98,7 +98,8 @@ class FileStoreTest extends PeerStoreContract {
       Files.writeString(file(), bad);
       StoreOpener.Opened opened = await(new StoreOpener(vertx, options()).open());
       assertEquals("", opened.problem());
-      assertTrue(opened.setAside().contains("kept as gossip.json.damaged-"), opened.setAside());
+      assertTrue(
+          opened.setAside().contains("renamed it to gossip.json.damaged-"), opened.setAside());
       assertEquals(List.of(), await(opened.store().peers()));
       await(opened.store().close(1));
       try (Stream<Path> files = Files.list(file().getParent())) {

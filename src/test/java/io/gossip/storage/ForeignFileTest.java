@@ -38,14 +38,14 @@ class ForeignFileTest {
   @ValueSource(strings = {"sqlite", "file"})
   void aTextFileIsRefused(String kind) throws Exception {
     Files.writeString(file(), "my shopping list\n");
-    assertRefused(kind, "is no ");
+    assertRefused(kind, "is not a vertx-gossip ");
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"sqlite", "file"})
   void aConfigurationFileIsRefused(String kind) throws Exception {
     Files.writeString(file(), "{\"name\": \"a\", \"join\": [\"10.0.0.1\"]}".repeat(500));
-    assertRefused(kind, "is no ");
+    assertRefused(kind, "is not a vertx-gossip ");
   }
 
   @ParameterizedTest
@@ -53,14 +53,15 @@ class ForeignFileTest {
   void aFolderIsRefused(String kind) throws Exception {
     Files.createDirectory(file());
     Files.writeString(file().resolve("inside"), "something");
-    assertRefused(kind, "is a folder");
+    assertRefused(kind, "is a directory");
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"sqlite", "file"})
   void theDatabaseOfAnotherApplicationIsRefused(String kind) throws Exception {
     other("create table bills (amount integer)", "insert into bills values (42)");
-    assertRefused(kind, kind.equals("sqlite") ? "with the table bills" : "is no store");
+    assertRefused(
+        kind, kind.equals("sqlite") ? "with the table bills" : "is not a vertx-gossip store");
   }
 
   @Test
@@ -83,7 +84,7 @@ class ForeignFileTest {
     byte[] bytes = Files.readAllBytes(file());
     Arrays.fill(bytes, 100, bytes.length, (byte) 0);
     Files.write(file(), bytes);
-    assertRefused("sqlite", "is no database of this peer");
+    assertRefused("sqlite", "is not a vertx-gossip database");
   }
 
   /** Its only table is still in the log, and the file itself looks unused. */
@@ -136,7 +137,7 @@ class ForeignFileTest {
     String said = refused.getMessage();
     assertTrue(said.startsWith(file() + " is "), said);
     assertTrue(said.contains(why), said);
-    assertTrue(said.contains("was left as it is"), said);
+    assertTrue(said.contains("was left unchanged"), said);
     assertFalse(before.isEmpty());
     assertEquals(before, everything());
   }

@@ -98,10 +98,10 @@ class SqliteStoreTest extends PeerStoreContract {
     String found =
         Waiting.until(
             vertx, 20, () -> Future.succeededFuture(used.problem()), said -> !said.isEmpty());
-    assertTrue(found.contains("is damaged ("), found);
+    assertTrue(found.contains("is corrupt ("), found);
     await(used.close(1));
     String aside = file.prepare();
-    assertTrue(aside.contains("kept as gossip.db.damaged-"), aside);
+    assertTrue(aside.contains("renamed it to gossip.db.damaged-"), aside);
     assertEquals("", file.prepare());
     store = openStore();
   }
@@ -114,7 +114,7 @@ class SqliteStoreTest extends PeerStoreContract {
     String place = "select (rootpage - 1) * 4096 from sqlite_master where name = 'identity'";
     overwrite(path, Long.parseLong(rows(path, place).get(0)));
     String aside = new SqliteFile(path, 1_000).prepare();
-    assertTrue(aside.contains("kept as gossip.db.damaged-"), aside);
+    assertTrue(aside.contains("renamed it to gossip.db.damaged-"), aside);
     store = openStore();
   }
 

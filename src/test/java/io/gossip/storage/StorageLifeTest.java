@@ -59,7 +59,7 @@ class StorageLifeTest {
           new Path[] {file(), folder.resolve("../" + folder.getFileName() + "/gossip.db"), link}) {
         Exception refused =
             assertThrows(Exception.class, () -> rig.deploy(options(same).setAddress("other")));
-        assertTrue(refused.getMessage().contains("of this process"), refused.getMessage());
+        assertTrue(refused.getMessage().contains("in this process"), refused.getMessage());
       }
       assertTrue(FileOwnerTest.isOwned(file()), "for another process");
     }
@@ -70,7 +70,7 @@ class StorageLifeTest {
     Files.createDirectory(folder.resolve("gossip.db-wal")); // no log can be made
     try (StorageRig rig = new StorageRig()) {
       String id = rig.deploy(options(file()).setBatchMillis(60_000));
-      assertTrue(rig.open("a").problem().contains("cannot be used"));
+      assertTrue(rig.open("a").problem().contains("cannot be opened"));
       FileOwner.of(file()).release();
       rig.undeploy(id);
     }

@@ -195,7 +195,7 @@ class StorageTroubleTest {
       statement.execute("begin exclusive");
       rig.clock(() -> AT).deploy(options(file()));
       String problem = rig.open("a").problem();
-      assertTrue(problem.contains("cannot be used"), problem);
+      assertTrue(problem.contains("cannot be opened"), problem);
       assertFalse(problem.contains("damaged"), problem);
       statement.execute("rollback");
     }

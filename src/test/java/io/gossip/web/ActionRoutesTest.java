@@ -219,7 +219,7 @@ class ActionRoutesTest {
             "evil.example",
             "origin",
             "http://evil.example");
-    assertProblem(403, "Actions need a Host of loopback, was evil.example.", rebound);
+    assertProblem(403, "Actions require a loopback Host header, was evil.example.", rebound);
     assertEquals(200, everywhere.postJson("/api/v1/leave", "{}").status());
   }
 
@@ -228,7 +228,7 @@ class ActionRoutesTest {
     WebOptions options = new WebOptions().setPort(0).setAddress("actions").setActions("off");
     Site readOnly = new Site(vertx, options);
     Site.Answer answer = readOnly.postJson("/api/v1/leave", "{}");
-    assertProblem(403, "Actions are off (option actions).", answer);
+    assertProblem(403, "Actions are disabled (option actions).", answer);
     assertEquals(200, readOnly.get("/api/v1/members").status());
   }
 

@@ -133,10 +133,10 @@ class AuditTrailTest {
     Files.write(users, List.of("ope:" + hash + ":operator", "rea:" + hash + ":reader"));
     Site site = new Site(vertx, options().setActions("on").setUsers(users.toString()));
     assertEquals(200, site.get("/api/v1/members").status(), "all may look");
-    assertProblem(401, "Actions need a login.", site.get("/api/v1/audit"));
+    assertProblem(401, "Actions require a login.", site.get("/api/v1/audit"));
     assertProblem(
         403,
-        "Only an operator may do that, and rea is a reader.",
+        "This requires the operator role, but rea has the reader role.",
         site.get("/api/v1/audit", "authorization", basic("rea")));
     site.post("/api/v1/leave", "{}", "content-type", JSON, "authorization", basic("rea"));
     assertEquals(

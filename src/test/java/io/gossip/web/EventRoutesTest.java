@@ -71,7 +71,7 @@ class EventRoutesTest {
   void aWrongNumberIsNamed() throws Exception {
     assertProblem(
         400,
-        "since must be the number of an event, 0 or more, was x",
+        "since must be an event sequence number (0 or more), was x",
         site.get("/api/v1/events?since=x"));
     assertEquals(400, site.get("/api/events?since=-1", "accept", "text/event-stream").status());
   }
@@ -180,7 +180,7 @@ class EventRoutesTest {
     Site small = new Site(vertx, one);
     small.stream("/api/v1/events").next("now");
     Site.Answer answer = small.get("/api/v1/events", "accept", "text/event-stream");
-    assertProblem(503, "Too many streams are open (option maxStreams).", answer);
+    assertProblem(503, "Too many event streams are open (option maxStreams).", answer);
   }
 
   @Test
@@ -195,7 +195,7 @@ class EventRoutesTest {
     for (String source : new String[] {"198.51.100.7", "198.51.100.8"}) {
       Site.Answer more =
           small.get("/api/v1/events", "accept", "text/event-stream", "x-forwarded-for", source);
-      assertProblem(503, "Too many streams are open (option maxStreams).", more);
+      assertProblem(503, "Too many event streams are open (option maxStreams).", more);
     }
     small.stream("/api/v1/events", "x-forwarded-for", "198.51.100.9").next("now");
   }

@@ -67,7 +67,7 @@ class GuardsTest {
   void whoComesByAPlainForwarderReadsNoKeyAndRemovesNobody() throws Exception {
     Site site = site(new WebOptions());
     int port = forwarder(site.verticle.actualPort());
-    String reason = "Only the user who runs this peer may do that: send the token in ";
+    String reason = "This requires the owner token: send the token in ";
     for (String request :
         List.of(
             "GET /api/v1/keys HTTP/1.1\r\nHost: localhost\r\n\r\n",
@@ -143,7 +143,7 @@ class GuardsTest {
     String cookie = login.headers().get("set-cookie").replaceFirst(";.*", "");
     assertEquals(200, site.get("/api/v1/keys", "cookie", cookie).status());
     Files.write(folder.resolve("users"), List.of(line("ada")));
-    String gone = "Actions need a login.";
+    String gone = "Actions require a login.";
     assertProblem(401, gone, site.get("/api/v1/keys", "cookie", cookie));
     assertProblem(
         401, gone, site.post("/api/v1/tags", "{}", "content-type", JSON, "cookie", cookie));
@@ -153,11 +153,11 @@ class GuardsTest {
   void whoGuessesWaitsAndStandsOnRecord() throws Exception {
     Site site = withPeople();
     for (int i = 0; i < 5; i++) {
-      assertProblem(401, "Name or password is wrong.", guess(site, "no" + i));
+      assertProblem(401, "Invalid user name or password.", guess(site, "no" + i));
     }
     Site.Answer refused = guess(site, "right");
     assertEquals(429, refused.status(), refused.body());
-    assertTrue(refused.body().contains("Too many wrong passwords from here: try again in "));
+    assertTrue(refused.body().contains("Too many failed logins from this address. Try again in "));
     for (int i = 0; i < 6; i++) {
       String line = audit.poll(10, TimeUnit.SECONDS);
       String status = i < 5 ? "401" : "429";
@@ -173,7 +173,8 @@ class GuardsTest {
   void guessersFromManyPlacesShutNobodyOut() throws Exception {
     Site site = withPeople();
     for (int i = 0; i < NameLimit.FREE_FAILURES + 2; i++) {
-      assertProblem(401, "Name or password is wrong.", guess(site, "no" + i, "198.51.100." + i));
+      assertProblem(
+          401, "Invalid user name or password.", guess(site, "no" + i, "198.51.100." + i));
     }
     assertEquals(200, guess(site, "right", "192.0.2.1").status());
   }
@@ -230,7 +231,7 @@ class GuardsTest {
     site.stream("/api/v1/events", "x-forwarded-for", "203.0.113.2").next("now");
     assertProblem(
         503,
-        "Too many streams are open (option maxStreams).",
+        "Too many event streams are open (option maxStreams).",
         site.get(
             "/api/v1/events", "accept", "text/event-stream", "x-forwarded-for", "203.0.113.1"));
   }

@@ -54,7 +54,7 @@ class LoginTest {
 
   @Test
   void whoeverLogsInMayActUntilTheyLogOut() throws Exception {
-    assertProblem(401, "Actions need a login.", site.postJson("/api/v1/leave", "{}"));
+    assertProblem(401, "Actions require a login.", site.postJson("/api/v1/leave", "{}"));
     Site.Answer login = site.postJson("/api/v1/login", RIGHT);
     assertEquals("{\"user\":\"ada\"}", login.body());
     String cookie = cookie(login);
@@ -99,7 +99,7 @@ class LoginTest {
   void scriptsUseBasic() throws Exception {
     assertEquals(200, basic("ada:lovelace ü").status());
     for (String wrong : List.of("ada:guess", "bob:lovelace ü", "ada", ":")) {
-      assertProblem(401, "Name or password is wrong.", basic(wrong));
+      assertProblem(401, "Invalid user name or password.", basic(wrong));
     }
     Site.Answer bearer =
         site.post("/api/v1/leave", "{}", "content-type", JSON, "authorization", "Bearer x");
@@ -121,7 +121,7 @@ class LoginTest {
   void readingNeedsNoLoginExceptForKeys() throws Exception {
     assertEquals(200, site.get("/api/v1/members").status());
     assertEquals(401, site.get("/api/v1/keys").status());
-    assertEquals("Actions need a login.", session().getString("reason"));
+    assertEquals("Actions require a login.", session().getString("reason"));
     assertTrue(session().getBoolean("login"));
     assertNull(site.get("/api/v1/session").headers().get("set-cookie"));
   }
@@ -158,7 +158,7 @@ class LoginTest {
   @Test
   void whoeverGuessesIsSlowedAndOthersAreNot() throws Exception {
     for (int i = 0; i < LoginLimit.FREE_FAILURES; i++) {
-      assertProblem(401, "Name or password is wrong.", loginFrom("198.51.100.7", WRONG));
+      assertProblem(401, "Invalid user name or password.", loginFrom("198.51.100.7", WRONG));
     }
     Site.Answer slowed = loginFrom("198.51.100.7", RIGHT);
     assertEquals(429, slowed.status());
@@ -210,7 +210,9 @@ class LoginTest {
     assertEquals(401, site.postJson("/api/v1/login", RIGHT).status());
     Files.writeString(file, "nonsense");
     assertProblem(
-        503, "Nobody can log in: see the log of the peer.", site.postJson("/api/v1/login", RIGHT));
+        503,
+        "Login is unavailable because the users file is invalid or unreadable. See the peer's log.",
+        site.postJson("/api/v1/login", RIGHT));
   }
 
   @Test
@@ -220,7 +222,7 @@ class LoginTest {
     Files.writeString(file, line + "bob" + line.substring(line.indexOf(':')));
     assertEquals(200, as(cookie, "leave").status(), "others may come");
     Files.writeString(file, "bob" + line.substring(line.indexOf(':')));
-    assertProblem(401, "Actions need a login.", as(cookie, "leave"));
+    assertProblem(401, "Actions require a login.", as(cookie, "leave"));
     assertEquals(401, site.get("/api/v1/keys", "cookie", cookie).status());
     assertFalse(session("cookie", cookie).getBoolean("allowed"));
     Files.writeString(file, line);
@@ -291,8 +293,7 @@ class LoginTest {
 
   @Test
   void onWithoutUsersDoesNotStart() {
-    assertRefused(
-        "users must name a file of those who may log in when actions is on, was null", null);
+    assertRefused("users must be the path of a users file when actions is on, was null", null);
     assertRefused("users: cannot read ", folder.resolve("none"));
   }
 
@@ -301,7 +302,7 @@ class LoginTest {
     Site loopback = Site.on(vertx, "login");
     assertProblem(
         409,
-        "there is no login: the option actions is loopback",
+        "password login is not enabled: the option actions is loopback",
         loopback.postJson("/api/v1/login", RIGHT));
   }
 

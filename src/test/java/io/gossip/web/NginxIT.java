@@ -131,8 +131,7 @@ class NginxIT extends InTheBrowser {
     String bare = "server { listen PORT; location / { proxy_pass " + site.verticle.url() + "; } }";
     try (Nginx nginx = new Nginx(folder, bare)) {
       String refused =
-          "Actions are not taken by way of a proxy, as this request seems to come: set actions to"
-              + " on or off.";
+          "This request appears to come through a proxy. Behind a proxy, set actions to on or off.";
       assertEquals(refused, detail(nginx, "keys", null));
       assertEquals(refused, detail(nginx, "tags", "{\"tags\":{\"by\":\"stranger\"}}"));
       assertEquals(refused, detail(nginx, "audit", null));

@@ -50,9 +50,7 @@ class OwnerRoutesTest {
     String file = answer.json().getString("tokenFile");
     assertProblem(
         401,
-        "Only the user who runs this peer may do that: send the token in "
-            + file
-            + " (Authorization: Bearer).",
+        "This requires the owner token: send the token in " + file + " (Authorization: Bearer).",
         answer);
     assertEquals(
         "Bearer realm=\"gossip\", charset=\"UTF-8\"", answer.headers().get("www-authenticate"));

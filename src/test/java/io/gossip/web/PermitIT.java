@@ -46,7 +46,7 @@ class PermitIT extends InTheBrowser {
   void whatMayNotBeDoneIsNotOfferedAndTheReasonIsGiven() throws Exception {
     try (Dashboard look = look(options().setActions("off"))) {
       look.find(".actions-button").click();
-      assertThat(look.find(".permit")).hasText("Actions are off (option actions).");
+      assertThat(look.find(".permit")).hasText("Actions are disabled (option actions).");
       for (Locator button : look.find(".actions .do").all()) {
         assertThat(button).isDisabled();
       }
@@ -61,13 +61,13 @@ class PermitIT extends InTheBrowser {
     try (Dashboard look = look(options().setActions("on").setUsers(users.toString()))) {
       look.expects("status of 401");
       look.find(".actions-button").click();
-      assertThat(look.find(".permit")).hasText("Actions need a login. Log in");
+      assertThat(look.find(".permit")).hasText("Actions require a login. Log in");
       assertThat(look.find(".actions .do").first()).isDisabled();
       look.find(".permit button").click();
       look.find("#field-user").fill("ada");
       look.find("#field-password").fill("byron");
       look.page.keyboard().press("Enter");
-      assertThat(look.find("dialog .wrong")).containsText("Name or password is wrong.");
+      assertThat(look.find("dialog .wrong")).containsText("Invalid user name or password.");
       assertThat(look.find("#field-password")).isFocused();
       look.find("#field-password").fill("lovelace");
       look.isAccessible();
@@ -84,7 +84,7 @@ class PermitIT extends InTheBrowser {
       look.find(".actions-button").click();
       assertEquals("", look.page.evaluate("document.cookie"), "no script reads the cookie");
       look.find(".permit button").click();
-      assertThat(look.find(".permit")).hasText("Actions need a login. Log in");
+      assertThat(look.find(".permit")).hasText("Actions require a login. Log in");
     }
   }
 
@@ -109,7 +109,8 @@ class PermitIT extends InTheBrowser {
       assertThat(look.find("tr.row")).hasCount(3);
       look.find(".actions-button").click();
       assertThat(look.find(".permit"))
-          .hasText("Logged in as ada. Only an operator may do that, and ada is a reader. Log out");
+          .hasText(
+              "Logged in as ada. This requires the operator role, but ada has the reader role. Log out");
       assertThat(look.find(".actions .do").first()).isDisabled();
       look.find(".permit button").click();
       assertThat(look.find(".entrance")).isVisible();

@@ -100,7 +100,7 @@ class RolesTest {
     Site site = new Site(vertx, options());
     for (String api : List.of("/api/v1/", "/api/")) {
       for (String read : READS) {
-        assertProblem(401, "This needs a login.", site.get(api + read));
+        assertProblem(401, "Login required.", site.get(api + read));
       }
     }
     assertEquals(401, site.get("/metrics").status());
@@ -119,13 +119,13 @@ class RolesTest {
   @Test
   void eachRoleMayDoWhatItsNameSaysAndIsToldWhyNoMore() throws Exception {
     Site site = new Site(vertx, options());
-    String reader = "Only an operator may do that, and rea is a reader.";
+    String reader = "This requires the operator role, but rea has the reader role.";
     assertProblem(403, reader, site.post("/api/v1/leave", "{}", as("rea")));
     assertEquals(200, site.post("/api/v1/leave", "{}", as("ope")).status());
     for (String action : FOR_ADMINS) {
       assertProblem(
           403,
-          "Only an admin may do that, and ope is an operator.",
+          "This requires the admin role, but ope has the operator role.",
           site.post("/api/v1/" + action, "{}", as("ope")));
       assertEquals(200, site.post("/api/v1/" + action, "{}", as("old")).status(), action);
     }
@@ -148,7 +148,7 @@ class RolesTest {
     String cookie = login.headers().get("set-cookie").replaceFirst(";.*", "");
     assertEquals(200, site.get("/api/v1/members", "cookie", cookie).status());
     assertProblem(
-        403, "Actions are off (option actions).", site.post("/api/v1/leave", "{}", as("old")));
+        403, "Actions are disabled (option actions).", site.post("/api/v1/leave", "{}", as("old")));
     JsonObject session = session(site, "cookie", cookie);
     assertTrue(session.getBoolean("mayRead"));
     assertFalse(session.getBoolean("allowed"));
@@ -164,7 +164,7 @@ class RolesTest {
     assertEquals(200, site.post("/api/v1/leave", "{}", bearer).status());
     assertEquals(200, site.get("/api/v1/members", bearer).status());
     assertEquals(403, site.get("/api/v1/keys", bearer).status());
-    String refused = "The token is wrong, revoked or too old.";
+    String refused = "The token is invalid, revoked or expired.";
     assertProblem(401, refused, site.get("/api/v1/keys", "authorization", "Bearer " + old));
     assertProblem(401, refused, site.get("/api/v1/keys", "authorization", "Bearer " + token + "x"));
     String asPassword =
@@ -198,11 +198,11 @@ class RolesTest {
     assertEquals(200, site.get("/api/v1/members", "x-user", "guest").status());
     assertProblem(
         403,
-        "Only an operator may do that, and guest is a reader.",
+        "This requires the operator role, but guest has the reader role.",
         site.post("/api/v1/leave", "{}", with("x-user", "guest")));
     assertProblem(
         401,
-        "The proxy must send X-User once, with a name without a colon.",
+        "The proxy must send X-User exactly once, with a user name that contains no colon.",
         site.get("/api/v1/members", "x-user", "a:b"));
     JsonObject session = session(site, "x-user", "sso");
     assertEquals("sso", session.getString("user"));
@@ -259,10 +259,10 @@ class RolesTest {
         "actions must be on or off when reading is login, was loopback",
         options().setActions("loopback"));
     assertRefused(
-        "userHeader needs trustedProxies, which names none: anybody could send that header",
+        "userHeader requires trustedProxies; otherwise any client could send that header",
         options().setUserHeader("X-User"));
     assertRefused(
-        "users must name a file of those who may log in when reading is login, was null",
+        "users must be the path of a users file when reading is login, was null",
         options().setActions("off").setUsers(null));
   }
 

@@ -54,7 +54,7 @@ class SessionRoutesTest {
     Site site = new Site(vertx, new WebOptions().setPort(0).setActions("off"));
     JsonObject session = asked(site);
     assertFalse(session.getBoolean("allowed"));
-    assertEquals("Actions are off (option actions).", session.getString("reason"));
+    assertEquals("Actions are disabled (option actions).", session.getString("reason"));
   }
 
   private static JsonObject asked(Site site, String... headers) throws Exception {
