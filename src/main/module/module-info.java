@@ -49,6 +49,7 @@ open module io.gossip {
   exports io.gossip.cli.sim;
   exports io.gossip.cli.top;
   exports io.gossip.client;
+  exports io.gossip.health;
   exports io.gossip.integration;
   exports io.gossip.integration.cluster;
   exports io.gossip.integration.cluster.raft;

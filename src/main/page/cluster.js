@@ -29,6 +29,9 @@ export const outside = computed(() => ["leaving", "left"].includes(self.value?.s
 
 export const total = computed(() => STATES.reduce((sum, state) => sum + cluster.counts[state], 0));
 
+/** Members that have not left. */
+export const expected = computed(() => total.value - cluster.counts.left);
+
 function noCounts() {
   return Object.fromEntries(STATES.map((state) => [state, 0]));
 }
@@ -104,7 +107,7 @@ function textOf(type, body) {
     return "the latest writes may be lost";
   }
   if (type === "conflict") {
-    return body.lost ? `this peer gives way to ${body.rival}` : `${body.rival} claims it, ${body.address} has it`;
+    return body.lost ? `this peer lost the name to ${body.rival}` : `claimed by both ${body.address} and ${body.rival}`;
   }
   const bytes = Uint8Array.from(atob(body.payload ?? ""), (char) => char.charCodeAt(0));
   return new TextDecoder().decode(bytes);

@@ -2,7 +2,7 @@
 import { computed, onMounted, onUnmounted, reactive, watch } from "./lib/vue.js";
 import { caughtUp, cluster, happened, outside, refreshed, relisted, said, total } from "./cluster.js";
 import { askSession, Refused, session } from "./session.js";
-import { measured, parted, signals } from "./signals.js";
+import { measured, signals } from "./signals.js";
 import { adjustClock, clock } from "./time.js";
 
 const API = "api/v1";
@@ -10,7 +10,7 @@ const SILENCE_MILLIS = 8000; // the server speaks every 5 s
 const RENEWAL_MILLIS = 3000; // a connection that is only renewed is back by then
 const REFRESH_MILLIS = 15_000;
 const PATIENCE_MILLIS = 35_000; // the server itself gives up after 30 s
-const HEALED_MILLIS = 500;
+const HEALTH_GAP_MILLIS = 250; // between health requests during a burst of events
 const REFRESHED_AT_MOST = 1000; // members
 const LEAST_WAIT_MILLIS = 1000;
 const LONGEST_WAIT_MILLIS = 10_000;
@@ -45,7 +45,8 @@ let failures = 0;
 let retryTimer = 0;
 let startedAt = 0;
 let starts = 0;
-let healing = 0;
+let assessing = false;
+let assessAgain = false;
 let openedAt = 0;
 let caught = false; // all that was missed has come
 
@@ -124,8 +125,7 @@ function open() {
   stream.onopen = () => {
     Object.assign(link, { open: true, resting: false });
     heard();
-    clearTimeout(healing);
-    healing = setTimeout(healed, HEALED_MILLIS); // a partition that lasts is told at once
+    assess();
     catchUp();
   };
   stream.onmessage = (message) => {
@@ -133,13 +133,14 @@ function open() {
     if (!happened(JSON.parse(message.data))) {
       relist();
     }
+    assess();
   };
   stream.addEventListener("relist", relist);
   stream.addEventListener("now", (message) => told(JSON.parse(message.data)));
-  stream.addEventListener("partition", (message) => { heard(); stopHealing(); parted(JSON.parse(message.data)); });
+  stream.addEventListener("partition", () => { heard(); assess(); });
   stream.addEventListener("foreign", () => { heard(); measure(); });
   for (const type of ["user-event", "conflict", "recovery"]) {
-    stream.addEventListener(type, (message) => { heard(); said(type, JSON.parse(message.data)); });
+    stream.addEventListener(type, (message) => { heard(); said(type, JSON.parse(message.data)); type === "user-event" || assess(); });
   }
   stream.onerror = () => {
     link.resting = false;
@@ -163,23 +164,12 @@ async function catchUp() {
   }
 }
 
-function stopHealing() {
-  clearTimeout(healing);
-  healing = 0;
-}
-
-function healed() {
-  stopHealing();
-  parted({ type: "healed" });
-}
-
 /**
  * Browsers open six connections to a server over plain HTTP, and each stream takes one: a page that nobody looks at
  * gives its own back, and looks in now and then.
  */
 function rest() {
   if (document.hidden && stream && caught) {
-    healing && healed();
     close();
     link.resting = true;
     retryTimer = setTimeout(lookIn, REST_MILLIS);
@@ -210,7 +200,6 @@ function heard() {
 }
 
 function close() {
-  stopHealing();
   link.resting = false;
   stream?.close();
   stream = null;
@@ -231,10 +220,28 @@ function watchSilence() {
 
 /** What the peer counts, and what is wrong with it although it serves, such as a full disk. */
 async function measure() {
+  assess();
   const stats = await get("stats").catch(() => null); // the stream will tell what is wrong
   if (stats && !link.paused) {
     measured(stats);
   }
+}
+
+/** Fetches the health result. Calls during a request cause one more request, so the last change is never missed. */
+async function assess() {
+  assessAgain = true;
+  if (assessing) {
+    return;
+  }
+  assessing = true;
+  while (assessAgain && !link.paused) {
+    assessAgain = false;
+    const result = await get("health").then((health) => ({ health, healthProblem: "" }),
+      (failure) => ({ health: null, healthProblem: `Health is unknown. ${failure.message}` }));
+    link.paused || Object.assign(signals, result);
+    await new Promise((next) => { setTimeout(next, HEALTH_GAP_MILLIS); });
+  }
+  assessing = false;
 }
 
 /** Nothing was asked for while nobody looked. */
@@ -283,14 +290,14 @@ export async function get(path) {
   const patience = new AbortController();
   const timer = setTimeout(() => patience.abort(), PATIENCE_MILLIS);
   const response = await fetch(`${API}/${path}`, { headers: { accept: "application/json" }, signal: patience.signal })
-    .catch(() => { throw new Refused(0, "The server does not answer."); })
+    .catch(() => { throw new Refused(0, "The server is not responding."); })
     .finally(() => clearTimeout(timer));
   if (!response.ok) {
     const problem = await response.json().catch(() => ({}));
     if (response.status === 401) {
       await askSession(); // it may be over while the stream goes on
     }
-    throw new Refused(response.status, problem.detail ?? `The server answered ${response.status}.`);
+    throw new Refused(response.status, problem.detail ?? `The server returned status ${response.status}.`);
   }
   return response.json();
 }

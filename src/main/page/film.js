@@ -5,6 +5,7 @@ export const MAX_BYTES = 32 * 1024 * 1024;
 const MAX_MEMBERS = 20_000;
 const MAX_EVENTS = 50_000;
 const LISTED = 1000;
+const LATEST_DATE = 8.64e15;
 
 const isText = (value) => typeof value === "string" && value.length > 0 && value.length <= 255;
 const isNumber = (value) => Number.isSafeInteger(value) && value >= 0;
@@ -12,26 +13,45 @@ const isPlain = (value) => value !== null && typeof value === "object" && !Array
 
 function need(ok, what) {
   if (!ok) {
-    throw new Error(`This is no recording: ${what}.`);
+    throw new Error(`Invalid recording: ${what}.`);
   }
 }
 
 function checkMember(member, where) {
-  need(isPlain(member), `${where} is no member`);
-  need(isText(member.name), `${where} has no name of 1 to 255 letters`);
-  need(STATES.includes(member.state), `${where} has the state ${JSON.stringify(member.state)?.slice(0, 40)}`);
+  need(isPlain(member), `${where} is not a member`);
+  need(isText(member.name), `${where} must have a name of 1 to 255 characters`);
+  need(STATES.includes(member.state), `${where} has the unknown state ${JSON.stringify(member.state)?.slice(0, 40)}`);
   need(isText(member.host) && isNumber(member.port) && member.port < 65_536, `${where} has no address`);
   need(isNumber(member.incarnation) && isNumber(member.since), `${where} has no incarnation or time`);
   const tags = member.tags ?? {};
-  need(isPlain(tags) && Object.values(tags).every((value) => typeof value === "string"), `${where} has tags that are no texts`);
+  need(isPlain(tags) && Object.values(tags).every((value) => typeof value === "string"), `${where} has tags that are not strings`);
 }
 
 function checkEvent(event, where) {
-  need(isPlain(event) && isText(event.type) && isText(event.run) && isNumber(event.seq), `${where} is no event`);
+  need(isPlain(event) && isText(event.type) && isText(event.run) && isNumber(event.seq), `${where} is not an event`);
   need(isNumber(event.at), `${where} has no time`);
-  need(event.reason === undefined || typeof event.reason === "string", `${where} has a reason that is no text`);
+  need(event.reason === undefined || typeof event.reason === "string", `${where} has a reason that is not a string`);
   checkMember(event.member, `the member of ${where}`);
 }
+
+const isString = (value) => typeof value === "string";
+const isTime = (value) => isNumber(value) && value <= LATEST_DATE;
+const every = (list, test) => Array.isArray(list) && list.every((item) => isPlain(item) && test(item));
+const isNames = (list) => Array.isArray(list) && list.every(isString);
+
+const isHealth = (health) => isPlain(health) && isString(health.headline) && isNumber(health.alive) && isNumber(health.expected)
+  && every(health.findings, (finding) => [finding.code, finding.title, finding.text, finding.advice].every(isString)
+    && isNames(finding.members) && isNumber(finding.count) && isTime(finding.since ?? 0));
+
+const isSentence = (sentence) => isString(sentence?.text) && Array.isArray(sentence.parts)
+  && sentence.parts.every((part) => isString(part) || isNames(part) || isString(part?.quote));
+
+const isHistory = (history) => isPlain(history) && isTime(history.from) && isTime(history.until) && every(history.summary, isSentence)
+  && every(history.incidents, ({ at, sentences }) => isTime(at) && every(sentences, isSentence))
+  && every(history.steps, ({ kind, at, until, sentence }) => isString(kind) && isTime(at) && isTime(until) && isSentence(sentence));
+
+/** The health that the server computed for a moment; null for a recording from an earlier release. */
+export const healthAt = (film, at) => film.health?.findLast((each) => each.at <= at)?.health ?? null;
 
 /** A clock that was put right turned time back: what came after an event is never shown before it. */
 function inOrder(film) {
@@ -45,16 +65,18 @@ function inOrder(film) {
 
 /** What somebody else may have written, if it is a film; throws what is wrong with it. */
 export function checked(film) {
-  need(isPlain(film) && film.film === 1, "it does not begin with \"film\": 1");
-  need(isNumber(film.from) && isNumber(film.until) && film.from <= film.until, "from and until are no span of time");
-  need(isText(film.run) && isNumber(film.seq), "it has no run and number of an event");
-  need(Array.isArray(film.members) && film.members.length <= MAX_MEMBERS, `members is no list of at most ${MAX_MEMBERS}`);
-  need(Array.isArray(film.events) && film.events.length <= MAX_EVENTS, `events is no list of at most ${MAX_EVENTS}`);
+  need(isPlain(film) && film.film === 1, "the field \"film\" must be 1");
+  need(isNumber(film.from) && isNumber(film.until) && film.from <= film.until, "from and until must form a time range");
+  need(isText(film.run) && isNumber(film.seq), "run or seq is missing");
+  need(Array.isArray(film.members) && film.members.length <= MAX_MEMBERS, `members must be an array of at most ${MAX_MEMBERS} entries`);
+  need(Array.isArray(film.events) && film.events.length <= MAX_EVENTS, `events must be an array of at most ${MAX_EVENTS} entries`);
   film.members.forEach((member, i) => checkMember(member, `member ${i + 1}`));
   film.events.forEach((event, i) => checkEvent(event, `event ${i + 1}`));
   const apart = film.disagreements ?? [];
-  need(Array.isArray(apart) && apart.length <= LISTED, `disagreements is no list of at most ${LISTED}`);
-  apart.forEach((each, i) => need(isPlain(each) && isText(each.name) && isNumber(each.since) && isNumber(each.until) && each.since <= each.until, `disagreement ${i + 1} has no name and span of time`));
+  need(Array.isArray(apart) && apart.length <= LISTED, `disagreements must be an array of at most ${LISTED} entries`);
+  apart.forEach((each, i) => need(isPlain(each) && isText(each.name) && isNumber(each.since) && isNumber(each.until) && each.since <= each.until, `disagreement ${i + 1} must have a name and a time range`));
+  need(film.health === undefined || every(film.health, (each) => isNumber(each.at) && isHealth(each.health)), "health is malformed");
+  need(film.history === undefined || isHistory(film.history), "history is malformed");
   return inOrder(film);
 }
 

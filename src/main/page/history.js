@@ -1,30 +1,29 @@
-// One span of time told in sentences, with a link and a file to hand on.
-import { computed, h, onUnmounted, ref, shallowRef, watch } from "./lib/vue.js";
-import { actionsOf, recoveriesOf } from "./audit.js";
+// Presents the history that the server computes for a period, with a link and a text export.
+import { h, onUnmounted, ref, shallowRef, watch } from "./lib/vue.js";
 import { copied } from "./clipboard.js";
-import { cluster, events, self } from "./cluster.js";
+import { cluster, self } from "./cluster.js";
 import { save } from "./exports.js";
 import { get, link, whileLookedAt } from "./feed.js";
 import { filter } from "./filter.js";
-import { explanations } from "./groups.js";
 import { LANGUAGE } from "./language.js";
 import { About, Names } from "./links.js";
 import { elsewhere, recording } from "./machine.js";
 import { Mark } from "./marks.js";
-import { plain, storyOf } from "./story.js";
+import { askSession, session } from "./session.js";
 import { clock, dayOf, exact, longTime, peerNow } from "./time.js";
 
 const SPANS = [["15 min", 900_000], ["1 h", 3_600_000], ["24 h", 86_400_000]];
 const USUAL = SPANS[1][1];
 const FRESH_MILLIS = 5000;
 const TOLD = 500; // sentences
+const INCIDENTS = 10;
 const LOOKS = {
-  silent: ["suspect", "suspect"], failed: ["failed", "failed"], answered: ["alive", "alive"], back: ["alive", "alive"], joined: ["join", "alive"], leaving: ["leaving", "leaving"],
-  left: ["left", "left"], removed: ["reap", "left"], changed: ["update", "leaving"], differed: ["suspect", "suspect"], "user-event": ["said", "said"], action: ["said", "said"], "no-action": ["said", "suspect"], conflict: ["failed", "failed"], recovery: ["restart", "suspect"],
+  started: ["restart", "left"], restarted: ["restart", "left"], joined: ["join", "alive"], suspect: ["suspect", "suspect"], responded: ["alive", "alive"], refuted: ["alive", "alive"],
+  failed: ["failed", "failed"], "found-failed": ["failed", "failed"], back: ["alive", "alive"], leaving: ["leaving", "leaving"], left: ["left", "left"], "found-left": ["left", "left"],
+  "force-left": ["left", "failed"], removed: ["reap", "left"], changed: ["update", "leaving"], maintenance: ["update", "leaving"], differed: ["suspect", "suspect"],
+  partition: ["failed", "failed"], "partition-ended": ["alive", "alive"], "user-event": ["said", "said"], conflict: ["failed", "failed"], recovery: ["restart", "suspect"],
+  action: ["said", "said"], "no-action": ["said", "suspect"],
 };
-
-const AND = new Intl.ListFormat("en-GB");
-const OF_PEOPLE = ["user-event", "conflict", "action", "no-action"]; // their names are no members
 
 const length = ref(USUAL);
 
@@ -42,27 +41,45 @@ const Moment = (label, at, begin, put) => h("label", { class: "moment-field" }, 
   onChange: (event) => { const chosen = new Date(event.target.value).getTime(); chosen && put(chosen); },
 })]);
 
-const Sentence = (parts) => parts.map((part, i) => Array.isArray(part) ? h(Names, { key: i, names: part, most: 5 }) : part);
+const Sentence = ({ parts }) => parts.map((part, i) => Array.isArray(part) ? h(Names, { key: i, names: part, most: 5 })
+  : typeof part === "string" ? part : h("strong", { key: i }, h("bdi", part.quote)));
 
-const Step = (step) => h("li", { key: `${step.kind} ${step.at}`, class: "event", "data-kind": step.kind }, [
+const Sentences = (list) => list.flatMap((sentence) => [Sentence(sentence), " "]);
+
+const When = (at, shown) => h("a", { class: "when", href: `?at=${Math.round(shown)}`, title: `${exact(at)}: replay from this moment` }, longTime(at));
+
+const Step = (step, i) => h("li", { key: i, class: "event", "data-kind": step.kind }, [
   h(Mark, { shape: LOOKS[step.kind]?.[0], tone: LOOKS[step.kind]?.[1] }),
-  h("p", { class: "what" }, OF_PEOPLE.includes(step.kind)
-    ? step.sentence.map((part) => Array.isArray(part) ? h("strong", h("bdi", part.join(", "))) : part) : Sentence(step.sentence)),
-  h("a", { class: "when", href: `?at=${Math.round(step.until)}`, title: `${exact(step.at)}: show the whole page as it stood then` }, longTime(step.at)),
+  h("p", { class: "what" }, Sentence(step.sentence)),
+  When(step.at, step.until),
 ]);
 
-function textOf(story, { from, until }) {
-  const lines = [`${self.value ? `${self.value.name}: ` : ""}${new Date(from).toISOString()} to ${new Date(until).toISOString()}`, location.href, ""];
-  story.summary.forEach((sentence) => lines.push(plain(sentence)));
-  lines.push("");
-  story.steps.forEach((step) => lines.push(`${new Date(step.at).toISOString()}  ${plain(step.sentence)}`));
-  return `${lines.join("\n")}\n`;
+const Incident = ({ at, sentences }, i) => h("p", { key: i, class: "incident" }, [When(at, at), " ", ...Sentences(sentences)]);
+
+function Summary({ summary, incidents }) {
+  const omitted = incidents.length - INCIDENTS;
+  return h("div", { class: "summary", role: "status" }, [
+    h("p", [Sentences(summary), omitted > 0 ? `The last ${INCIDENTS} incidents are shown.` : null]),
+    incidents.slice(-INCIDENTS).map(Incident),
+  ]);
 }
 
-/** What those that were lost have in common, as a sentence of the summary. */
-function common({ lost, members }) {
-  const [found] = explanations(lost, members);
-  return found ? [[`${found.whole ? "These were all members" : "All of them were"} of ${found.key} ${AND.format(found.values)}.`]] : [];
+function textOf({ summary, incidents, steps }, { from, until }) {
+  const line = (at, sentences) => `${new Date(at).toISOString()}  ${sentences.map(({ text }) => text).join(" ")}`;
+  return [
+    `${self.value ? `${self.value.name}: ` : ""}${new Date(from).toISOString()} to ${new Date(until).toISOString()}`, location.href, "",
+    ...summary.map(({ text }) => text), ...incidents.map(({ at, sentences }) => line(at, sentences)), "",
+    ...steps.map(({ at, sentence }) => line(at, [sentence])), "",
+  ].join("\n");
+}
+
+/** Actions are included for users who may read the audit log. */
+async function historyOf(from, until) {
+  const period = `from=${Math.floor(from)}&until=${Math.ceil(until)}`;
+  session.known || await askSession();
+  const audited = session.allowed || ["operator", "admin"].includes(session.role);
+  return audited ? get(`history/audited?${period}`).catch((failure) => [401, 403].includes(failure.status) ? get(`history?${period}`) : Promise.reject(failure))
+    : get(`history?${period}`);
 }
 
 /** The address names the span, so that whoever opens it reads the same. */
@@ -79,14 +96,13 @@ const Link = {
       done.value = await copied(location.href);
       setTimeout(() => { done.value = false; }, 2000);
     };
-    return () => h("button", { type: "button", class: "button", title: "The address of this page then names this span of time", onClick: copy }, done.value ? "Copied" : "Copy link");
+    return () => h("button", { type: "button", class: "button", title: "Copy a link to this period", onClick: copy }, done.value ? "Copied" : "Copy link");
   },
 };
 
 export const History = {
   setup() {
-    const film = shallowRef(null);
-    const actions = shallowRef([]);
+    const story = shallowRef(null);
     const problem = ref("");
     let closed = false;
     let asked = 0;
@@ -97,29 +113,22 @@ export const History = {
       asked += 1;
       const mine = asked; // a longer span may be answered after a shorter one that was chosen later
       try {
-        const [found, ...done] = elsewhere() ? [recording(), []]
-          : await Promise.all([get(`film?from=${Math.floor(from)}&until=${Math.ceil(until)}`), actionsOf(from, until), recoveriesOf(from, until)]);
+        const found = elsewhere() ? recording().history ?? null : await historyOf(from, until);
         if (!closed && mine === asked) {
-          actions.value = done.flat();
-          film.value = found;
-          problem.value = "";
+          story.value = found;
+          problem.value = found ? "" : "This recording was saved by an earlier release and contains no history. The Events page lists its events.";
         }
       } catch (failure) {
         if (mine === asked) {
           problem.value = failure.message;
-          film.value = null;
+          story.value = null;
         }
       }
     }
-    watch(() => [filter.from, filter.until, length.value, cluster.seq, cluster.listed], () => cluster.listed && !(film.value && filter.until) && ask(), { immediate: true });
+    watch(() => [filter.from, filter.until, length.value, cluster.seq, cluster.listed], () => cluster.listed && !(story.value && filter.until) && ask(), { immediate: true });
     watch(() => [filter.from, filter.until], ask);
     whileLookedAt(() => filter.until || ask(), FRESH_MILLIS, () => link.paused && clock.past == null);
     onUnmounted(() => { closed = true; });
-    const story = computed(() => {
-      const stored = (live) => actions.value.some(({ type, at }) => type === live.type && at === live.at);
-      const told = film.value && storyOf(film.value, [...events.value.filter((event) => event.run === "said" && !stored(event)), ...actions.value]);
-      return told && { ...told, summary: [...told.summary, ...common(told), ...told.steps.filter(({ kind }) => kind === "recovery").slice(-1).map(({ sentence }) => sentence)] };
-    });
     return () => {
       const chosen = span();
       return h("section", { class: "panel history", "aria-label": "History" }, [
@@ -127,8 +136,8 @@ export const History = {
           h("h2", "History"),
           About(),
           h("span", { class: "gap" }),
-          Moment("from", chosen.from, begin, (from) => hold({ from, until: Math.max(from + 60_000, before.until) })),
-          Moment("to", chosen.until, begin, (until) => hold({ from: Math.min(before.from, until - 60_000), until })),
+          Moment("From", chosen.from, begin, (from) => hold({ from, until: Math.max(from + 60_000, before.until) })),
+          Moment("To", chosen.until, begin, (until) => hold({ from: Math.min(before.from, until - 60_000), until })),
           h("div", { class: "choices", role: "group", "aria-label": "Time span" }, SPANS.map(([label, millis]) => h("button", {
             type: "button", key: label, class: "choice", "aria-pressed": String(!filter.from && length.value === millis),
             onClick: () => { length.value = millis; Object.assign(filter, { from: 0, until: 0 }); },
@@ -138,11 +147,11 @@ export const History = {
             type: "button", class: "button", onClick: () => save(`history-${new Date(chosen.from).toISOString().slice(0, 16).replaceAll(":", "-")}.txt`, "text/plain;charset=utf-8", textOf(story.value, chosen)),
           }, "Save as text") : null,
         ]),
-        !story.value ? h("p", { class: "empty" }, problem.value || "Asking.") : [
-          h("p", { class: "summary", role: "status" }, story.value.summary.flatMap((sentence) => [Sentence(sentence), " "])),
-          film.value.from > chosen.from + 60_000 && film.value.truncated ? h("p", { class: "found" }, `Nothing is known of the time before ${dayOf(film.value.from)}, ${longTime(film.value.from)}.`) : null,
-          h("ol", { class: "log", "aria-label": "What happened, in order" }, story.value.steps.slice(0, TOLD).map(Step)),
-          story.value.steps.length > TOLD ? h("p", { class: "found" }, `${(story.value.steps.length - TOLD).toLocaleString(LANGUAGE)} more: choose a shorter time.`) : null,
+        !story.value ? h("p", { class: "empty" }, problem.value || "Loading…") : [
+          Summary(story.value),
+          story.value.from > chosen.from + 60_000 && story.value.truncated ? h("p", { class: "found" }, `Events before ${dayOf(story.value.from)}, ${longTime(story.value.from)} are omitted. Select a shorter period to see them.`) : null,
+          h("ol", { class: "log", "aria-label": "Changes, oldest first" }, story.value.steps.slice(0, TOLD).map(Step)),
+          story.value.steps.length > TOLD ? h("p", { class: "found" }, `${(story.value.steps.length - TOLD).toLocaleString(LANGUAGE)} more entries. Select a shorter period to see them.`) : null,
         ],
       ]);
     };

@@ -4,9 +4,9 @@ import { recalled, shown } from "./cluster.js";
 import { save } from "./exports.js";
 import { get, pause } from "./feed.js";
 import { filter } from "./filter.js";
-import { checked, countUntil, density, eventsOf, MAX_BYTES, stateAt } from "./film.js";
+import { checked, countUntil, density, eventsOf, healthAt, MAX_BYTES, stateAt } from "./film.js";
 import { LANGUAGE } from "./language.js";
-import { put, taken } from "./signals.js";
+import { put, signals, taken } from "./signals.js";
 import { clock, dayOf, exact, shortTime, timeOfDay } from "./time.js";
 
 const FRAME_MILLIS = 100;
@@ -29,14 +29,14 @@ export const elsewhere = () => machine.open && machine.source !== "";
 export async function enter(at = 0) {
   machine.problem = "";
   try {
-    const newest = await get("film");
-    const stored = at && at < newest.from && newest.truncated ? await get(`film?until=${at}`).catch(() => newest) : newest;
+    const newest = await get("film?explain=true");
+    const stored = at && at < newest.from && newest.truncated ? await get(`film?explain=true&until=${at}`).catch(() => newest) : newest;
     begin(checked(stored), "");
     if (at) {
       seek(at);
     }
     if (at && at < film.value.from) {
-      machine.problem = `Nothing is known of ${dayOf(at)}, ${timeOfDay(at)}. The history begins at ${dayOf(film.value.from)}, ${timeOfDay(film.value.from)}: this is what you see.`;
+      machine.problem = `No history is available for ${dayOf(at)}, ${timeOfDay(at)}. Showing the start of the history: ${dayOf(film.value.from)}, ${timeOfDay(film.value.from)}.`;
     }
   } catch (failure) {
     machine.problem = failure.message;
@@ -71,6 +71,7 @@ export function leave() {
 export function seek(at) {
   const { from, until } = film.value;
   clock.past = Math.max(from, Math.min(until, at));
+  signals.health = healthAt(film.value, clock.past);
   shown({ ...stateAt(film.value, clock.past), listed: true });
   clearTimeout(settling);
   settling = setTimeout(() => { filter.at = elsewhere() ? 0 : Math.round(clock.past); }, SETTLED_MILLIS);
@@ -153,7 +154,7 @@ async function openFile(event) {
     try {
       json = JSON.parse(await file.text());
     } catch {
-      throw new Error("This is no recording: it is not JSON.");
+      throw new Error("Invalid recording: the file is not JSON.");
     }
     begin(checked(json), file.name);
   } catch (failure) {
@@ -173,7 +174,7 @@ const FileChoice = {
   setup() {
     const input = ref(null);
     return () => [
-      Button("Open a recording", () => input.value.click(), { title: "Show a recording that was saved here or elsewhere" }),
+      Button("Open a recording", () => input.value.click(), { title: "Replay a recording from a file" }),
       h("input", { ref: input, type: "file", class: "unseen", accept: "application/json,.json", tabindex: -1, "aria-label": "Recording", onChange: openFile }),
     ];
   },
@@ -190,7 +191,7 @@ function Slider() {
     }))),
     h("input", {
       type: "range",
-      "aria-label": "Moment that is shown",
+      "aria-label": "Replay position",
       "aria-valuetext": exact(clock.past),
       min: from,
       max: until,
@@ -212,21 +213,21 @@ function Slider() {
 const Bar = () => [
   h("div", { class: "toolbar" }, [
     h("h2", [h("span", { class: "day" }, dayOf(clock.past)), h("time", { class: "moment", datetime: new Date(clock.past).toISOString(), title: exact(clock.past) }, timeOfDay(clock.past))]),
-    h("span", { class: "found" }, machine.source ? `recording ${machine.source}` : film.value.truncated ? `the history begins at ${shortTime(film.value.from)}` : ""),
+    h("span", { class: "found" }, machine.source ? `recording ${machine.source}` : film.value.truncated ? `history begins at ${shortTime(film.value.from)}` : ""),
     h("span", { class: "gap" }),
-    Button("‹", () => { stop(); step(-1); }, { "aria-label": "Event before", title: "Event before" }),
+    Button("‹", () => { stop(); step(-1); }, { "aria-label": "Previous event", title: "Previous event" }),
     Button(machine.playing ? "Stop" : "Play", play, { "aria-pressed": String(machine.playing) }),
-    Button("›", () => { stop(); step(1); }, { "aria-label": "Event after", title: "Event after" }),
+    Button("›", () => { stop(); step(1); }, { "aria-label": "Next event", title: "Next event" }),
     h("div", { class: "choices", role: "group", "aria-label": "Speed" }, SPEEDS.map((speed) => h("button", {
       type: "button", key: speed, class: "choice", "aria-pressed": String(machine.speed === speed), onClick: () => { machine.speed = speed; },
     }, `${speed}×`))),
-    Button("Back to live", leave, { class: "button live", title: "Back to the present" }),
+    Button("Back to live", leave, { class: "button live", title: "Stop the replay and show current data" }),
   ]),
   Slider(),
   h("div", { class: "toolbar films" }, [
-    Button("Save recording", saveFilm, { title: "One file with the members at its start and each event since, for a bug report" }),
+    Button("Save recording", saveFilm, { title: "Download the member list and all events as one file, for example for a bug report" }),
     h(FileChoice),
-    h("span", { class: "found" }, `${film.value.events.length.toLocaleString(LANGUAGE)} events. The history keeps members and events, not round trips, keys or numbers.`),
+    h("span", { class: "found" }, `${film.value.events.length.toLocaleString(LANGUAGE)} events. Recordings do not include round-trip times, shared state or metrics.`),
   ]),
 ];
 
@@ -239,5 +240,5 @@ export const TimeMachine = {
 };
 
 /** In place of a view of which the history knows nothing. */
-export const NotKept = ({ what }) => h("p", { class: "empty" }, `The history keeps no ${what}. "Back to live" leads to the present.`);
+export const NotKept = ({ what }) => h("p", { class: "empty" }, `Recordings do not include ${what}. Select "Back to live" to see current data.`);
 NotKept.props = ["what"];

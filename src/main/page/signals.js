@@ -5,7 +5,7 @@ import { computed, reactive } from "./lib/vue.js";
 export const signals = reactive(nothing());
 
 function nothing() {
-  return { known: false, agreement: null, problems: [], notReady: "", foreign: [], partition: null, voting: null, quorumLoss: null };
+  return { known: false, agreement: null, problems: [], notReady: "", health: null, healthProblem: "", voting: null, quorumLoss: null };
 }
 
 /** The same set as long as it holds the same names. */
@@ -14,16 +14,12 @@ export const differing = computed((before) => {
   return before?.size === names.length && names.every((name) => before.has(name)) ? before : new Set(names);
 });
 
-/** What is wrong between this peer and its group, as it says itself; empty if its view can be relied on. */
-export const doubt = computed(() => signals.problems.includes(signals.agreement?.why) ? signals.agreement.why : "");
-
 /** The answer of `stats`. */
 export function measured(stats) {
   signals.known = true;
   signals.agreement = stats.agreement ?? null;
   signals.problems = stats.problems ?? [];
   signals.notReady = stats.notReady ?? "";
-  signals.foreign = stats.foreign ?? [];
   signals.voting = stats.voting ?? null;
   signals.quorumLoss = stats.quorumLoss ?? null;
 }
@@ -37,11 +33,6 @@ export function taken() {
 
 export function put(known) {
   Object.assign(signals, known);
-}
-
-/** A good part of the group was lost at once, or is back. */
-export function parted(news) {
-  signals.partition = news.type === "healed" ? null : news;
 }
 
 export const sentence = (text) => `${text[0].toUpperCase()}${text.slice(1)}${text.endsWith(".") ? "" : "."}`;

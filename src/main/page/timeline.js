@@ -100,8 +100,8 @@ export const SavedEvents = (list) => h(Export, {
     ({ at: isoOf(at), type, name: member.name, state: member.state, incarnation: member.incarnation, reason, run, seq })),
 });
 
-const nothing = () => !cluster.listed ? "Waiting for the first list."
-  : filter.text ? "No event of these members." : "Nothing has changed since this page's server started.";
+const nothing = () => !cluster.listed ? "Loading…"
+  : filter.text ? "No events match the filter." : "No events since the server started.";
 
 /** Beside the members, or on a page of their own. */
 export const Events = ({ whole }) => h("section", { class: "panel events", "aria-label": "Events" }, [

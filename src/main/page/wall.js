@@ -1,13 +1,13 @@
 // A page for a screen on the wall: readable from afar, without a hand on it, and never green without news.
 import { h, onMounted, onUnmounted } from "./lib/vue.js";
-import { cluster, members, self, total } from "./cluster.js";
-import { watchDrift } from "./drift.js";
+import { members, self } from "./cluster.js";
 import { link, linkState } from "./feed.js";
 import { turnTo } from "./filter.js";
 import { findings, verdict } from "./health.js";
 import { LANGUAGE } from "./language.js";
 import { Mark } from "./marks.js";
 import { Name } from "./names.js";
+import { signals } from "./signals.js";
 import { clock, peerNow, span, timeOfDay } from "./time.js";
 
 const NAMED = 6;
@@ -24,7 +24,6 @@ function Concerned() {
 export const Wall = {
   setup() {
     const escape = (event) => event.key === "Escape" && turnTo("");
-    watchDrift();
     onMounted(() => {
       document.documentElement.classList.add("on-wall");
       addEventListener("keydown", escape);
@@ -35,20 +34,20 @@ export const Wall = {
     });
     return () => {
       const { name, age } = linkState.value;
-      const told = name === "live";
+      const { health } = signals;
+      const told = name === "live" && health != null;
       const { tone, text } = verdict.value;
-      const { alive } = cluster.counts;
       return h("section", { class: ["wall", `tone-${told ? tone : "left"}`], "aria-label": "Wall" }, [
         h("div", { class: "state-of-all" }, [
           h(Mark, { shape: told ? tone : "suspect", tone: told ? tone : "left" }),
-          h("p", { class: "many" }, told ? [h("strong", alive.toLocaleString(LANGUAGE)), h("span", `of ${total.value.toLocaleString(LANGUAGE)} alive`)] : h("strong", "?")),
+          h("p", { class: "many" }, told ? [h("strong", health.alive.toLocaleString(LANGUAGE)), h("span", `of ${health.expected.toLocaleString(LANGUAGE)} alive`)] : h("strong", "?")),
         ]),
-        h("h1", { class: "verdict" }, h("span", { role: "status" }, told ? text : name === "outside" ? "This peer is not in the group" : link.heardAt ? ["No news", h("span", { "aria-hidden": "true" }, ` for ${span(age)}`)] : "Waiting for the first list")),
+        h("h1", { class: "verdict" }, h("span", { role: "status" }, ["live", "outside"].includes(name) ? text : link.heardAt ? ["Disconnected", h("span", { "aria-hidden": "true" }, ` for ${span(age)}`)] : "Loading…")),
         told && findings.value.length > 1 ? h("p", { class: "more-findings" }, `and ${findings.value.length - 1} more`) : null,
         told ? Concerned() : null,
-        h("p", { class: "foot" }, [`${timeOfDay(clock.now + clock.offset)}, seen from `, self.value ? h(Name, { name: self.value.name }) : "nobody"]),
+        h("p", { class: "foot" }, [timeOfDay(clock.now + clock.offset), self.value ? [", as seen by ", h(Name, { name: self.value.name })] : null]),
         // Drawn by the browser alone, and begun anew with all news: it covers the page also when the script hangs.
-        h("div", { class: "cover", key: link.heardAt, "aria-hidden": "true" }, "No news"),
+        h("div", { class: "cover", key: link.heardAt, "aria-hidden": "true" }, "Disconnected"),
       ]);
     };
   },

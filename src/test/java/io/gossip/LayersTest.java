@@ -46,14 +46,15 @@ class LayersTest {
           entry("client", Set.of("bus", "member")),
           entry("testing", Set.of("client", "bus", "member")),
           entry("sim", Set.of("peer", "protocol", "serf", "state", "message", "member", "wire")),
-          entry("web", Set.of("client", "bus", "member")),
+          entry("health", Set.of("bus", "member")),
+          entry("web", Set.of("client", "health", "bus", "member")),
           entry("integration", Set.of("client", "bus", "member")),
           entry(CLUSTER, Set.of("node", "storage", "web", "bus", "member")),
           entry("bench", Set.of(CLUSTER, "node", "client", "bus", "member")),
           entry(
               "cli",
               Set.of(
-                  "node", "storage", "web", "client", "remote", "sim", "bench", "bus", "member")));
+                  "node", "storage", "web", "health", "client", "remote", "sim", "bench", "bus", "member")));
 
   private static final Set<String> PURE =
       Set.of("member", "message", "protocol", "serf", "state", "peer");
@@ -61,6 +62,7 @@ class LayersTest {
   private static final Set<String> VERTX =
       Set.of(
           "bus",
+          "health",
           "node",
           "remote",
           "storage",

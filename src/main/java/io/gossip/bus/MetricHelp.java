@@ -17,6 +17,8 @@ final class MetricHelp {
     say("member.events", "Member events published");
     say("agreement.differing", "Members whose view differs from this peer's");
     say("problems", "Current problems, listed in the problems field of gossip.stats");
+    say("cluster.health", "Overall health: 1 for the current status, 0 for the others");
+    say("cluster.findings", "Current health findings, by code and severity");
     say("partitions", "Partitions suspected and healed");
     say("conflicts", "Name conflicts with other peers");
     say("names.lost", "Name conflict votes lost by this peer");

@@ -67,7 +67,7 @@ final class AuditTrail implements Consumer<AuditEntry> {
     return new JsonObject().put("entries", entries);
   }
 
-  private Future<JsonObject> told(RoutingContext rc) {
+  Future<JsonObject> told(RoutingContext rc) {
     FilmRequest span = FilmRoute.span(rc);
     return peer.audit(span)
         .recover(

@@ -1,5 +1,8 @@
 package io.gossip.web;
 
+import io.gossip.health.HealthTimeline;
+import io.gossip.health.History;
+import io.gossip.bus.HistoryNote;
 import io.gossip.bus.FailureCode;
 import io.gossip.bus.Film;
 import io.gossip.bus.FilmRequest;
@@ -23,16 +26,18 @@ import java.util.Map;
 final class FilmRoute {
   private final PeerRequests peer;
   private final EventLog log;
+  private final RecentNotes notes;
   private final SharedAnswers shared = new SharedAnswers();
   private final long since = System.currentTimeMillis();
 
-  FilmRoute(PeerRequests peer, EventLog log) {
+  FilmRoute(PeerRequests peer, EventLog log, RecentNotes notes) {
+    this.notes = notes;
     this.peer = peer;
     this.log = log;
   }
 
   void mount(Router router, String api) {
-    router.get(api + "/film").handler(rc -> shared.answer(rc, () -> film(rc)));
+    router.get(api + "/film").handler(rc -> shared.answer(rc, () -> requested(rc)));
   }
 
   /** Of what came before this route, or before the first event that is left, nothing is known. */
@@ -79,7 +84,26 @@ final class FilmRoute {
     return FilmRequest.of(body);
   }
 
-  private Future<JsonObject> film(RoutingContext rc) {
+  private Future<JsonObject> requested(RoutingContext rc) {
+    String explain = rc.request().getParam("explain", "false");
+    if (!explain.matches("true|false")) {
+      throw FailureCode.BAD_REQUEST.failure("explain must be true or false, was \"" + explain + "\"");
+    }
+    return explain.equals("true")
+        ? film(rc).compose(json -> rc.vertx().executeBlocking(() -> explained(json), false))
+        : film(rc);
+  }
+
+  /** Adds what the dashboard needs to replay a recording without a server. */
+  private static JsonObject explained(JsonObject json) {
+    Film film = Film.ofJson(json);
+    List<HistoryNote> notes = HistoryNote.in(json);
+    return json.put("health", HealthTimeline.toJson(HealthTimeline.of(film, notes)))
+        .put("history", History.of(film, notes, List.of()).toJson());
+  }
+
+  /** The recording of the period that a request names. */
+  Future<JsonObject> film(RoutingContext rc) {
     FilmRequest asked = span(rc);
     return peer.film(asked.toJson()).recover(problem -> withoutStore(rc, asked, problem));
   }
@@ -99,7 +123,8 @@ final class FilmRoute {
     long seq = log.seq();
     boolean truncated = log.floor() > 0;
     return rc.vertx()
-        .executeBlocking(() -> ofLog(asked, list, EventLog.read(events), seq, truncated), false);
+        .executeBlocking(() -> ofLog(asked, list, EventLog.read(events), seq, truncated), false)
+        .map(film -> HistoryNote.addTo(film, notes.between(asked.from(), asked.until())));
   }
 
   /**
@@ -112,7 +137,7 @@ final class FilmRoute {
     long beginning = beginning(heard);
     if (asked.until() < beginning) {
       throw FailureCode.NOT_FOUND.failure(
-          "nothing is remembered of that time: the history begins at "
+          "no history is available for that period: the history begins at "
               + Instant.ofEpochMilli(beginning).truncatedTo(ChronoUnit.SECONDS));
     }
     List<MemberEvent> events =

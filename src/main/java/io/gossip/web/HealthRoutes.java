@@ -1,5 +1,7 @@
 package io.gossip.web;
 
+import io.vertx.core.json.JsonArray;
+import io.gossip.health.Health;
 import io.vertx.core.json.JsonObject;
 import io.vertx.ext.web.Router;
 import io.vertx.ext.web.RoutingContext;
@@ -13,6 +15,7 @@ final class HealthRoutes {
 
   private final PeerRequests peer;
   private final PeerWatch watch;
+  private final HealthMonitor monitor;
   private final boolean told;
 
   /**
@@ -20,15 +23,30 @@ final class HealthRoutes {
    *
    * @param told whether whoever asks may know the reasons, which name members and addresses
    */
-  HealthRoutes(PeerRequests peer, PeerWatch watch, boolean told) {
+  HealthRoutes(PeerRequests peer, PeerWatch watch, HealthMonitor monitor, boolean told) {
+    this.monitor = monitor;
     this.told = told;
     this.peer = peer;
     this.watch = watch;
   }
 
   void mount(Router router) {
+    router.get("/health").handler(this::cluster);
     router.get("/health/live").handler(HealthRoutes::up);
     router.get("/health/ready").handler(this::ready);
+  }
+
+  /** Adds the same result to the API, where readers are authenticated if that is required. */
+  void mount(Router router, String api) {
+    router.get(api + "/health").handler(rc -> PeerRoutes.answer(rc, monitor.current().map(Health::toJson)));
+  }
+
+  private void cluster(RoutingContext rc) {
+    monitor
+        .current()
+        .onComplete(
+            health -> rc.json(told ? health.toJson() : new JsonObject().put("status", health.status().text())),
+            why -> down(rc, Problem.text(why)));
   }
 
   private void ready(RoutingContext rc) {
@@ -46,10 +64,9 @@ final class HealthRoutes {
       return;
     }
     JsonObject up = new JsonObject().put("status", "UP");
-    rc.json(
-        told && stats.containsKey("problems")
-            ? up.put("problems", stats.getJsonArray("problems"))
-            : up);
+    JsonArray problems = stats.getJsonArray("problems", new JsonArray()).copy();
+    monitor.serverFindings().forEach(finding -> problems.add(finding.text()));
+    rc.json(told && !problems.isEmpty() ? up.put("problems", problems) : up);
   }
 
   private static void up(RoutingContext rc) {

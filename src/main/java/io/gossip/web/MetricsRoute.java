@@ -1,5 +1,8 @@
 package io.gossip.web;
 
+import io.gossip.bus.MetricValue;
+import java.util.List;
+import io.vertx.core.Future;
 import io.vertx.core.json.JsonObject;
 import io.vertx.ext.web.Router;
 import io.vertx.ext.web.RoutingContext;
@@ -13,9 +16,11 @@ final class MetricsRoute {
   private static final Logger LOG = LoggerFactory.getLogger(MetricsRoute.class);
 
   private final PeerRequests peer;
+  private final HealthMonitor monitor;
   private final ActionCounts counts;
 
-  MetricsRoute(PeerRequests peer, ActionCounts counts) {
+  MetricsRoute(PeerRequests peer, HealthMonitor monitor, ActionCounts counts) {
+    this.monitor = monitor;
     this.counts = counts;
     this.peer = peer;
   }
@@ -24,20 +29,28 @@ final class MetricsRoute {
     if (present()) {
       router.get(PATH).handler(this::metrics);
     } else {
-      LOG.debug("no /metrics: micrometer-registry-prometheus is not on the class path");
+      LOG.debug("Not serving /metrics: micrometer-registry-prometheus is not on the class path");
     }
   }
 
   /** A peer that is silent is a fact to be shown, not an error of this page. */
   private void metrics(RoutingContext rc) {
     peer.stats()
-        .transform((stats, silent) -> rc.vertx().<String>executeBlocking(() -> text(stats)))
+        .transform(
+            (stats, silent) ->
+                health(stats).compose(health -> rc.vertx().<String>executeBlocking(() -> text(stats, health))))
         .onSuccess(text -> rc.response().putHeader("content-type", PrometheusText.TYPE).end(text))
         .onFailure(rc::fail);
   }
 
-  private String text(JsonObject stats) {
-    return stats == null ? PrometheusText.down(counts) : PrometheusText.of(stats, counts);
+  private Future<List<MetricValue>> health(JsonObject stats) {
+    return stats == null
+        ? Future.succeededFuture(List.of())
+        : monitor.current(stats).map(HealthMetrics::of).otherwise(List.of());
+  }
+
+  private String text(JsonObject stats, List<MetricValue> health) {
+    return stats == null ? PrometheusText.down(counts) : PrometheusText.of(stats, health, counts);
   }
 
   private static boolean present() {

@@ -1,5 +1,7 @@
 package io.gossip.web;
 
+import java.util.HashSet;
+import java.util.Set;
 import io.gossip.client.GossipClient;
 import io.gossip.client.MemberFollower;
 import io.gossip.client.MemberView;
@@ -15,7 +17,9 @@ final class PeerWatch implements MemberFollower {
   private final EventLog log;
   private final Runnable changed;
   private Registration following;
-  private String problem = "The peer was not heard of yet.";
+  private String problem = "The peer has not responded yet.";
+  private final Set<String> refusing = new HashSet<>();
+  private long changedAt;
   private boolean gone;
   private String nameLost = "";
 
@@ -41,6 +45,16 @@ final class PeerWatch implements MemberFollower {
   /** Why the peer must not be used although it answers; empty if it may. */
   String nameLost() {
     return nameLost;
+  }
+
+  /** The failed members whose hosts refused connections. */
+  Set<String> refusing() {
+    return Set.copyOf(refusing);
+  }
+
+  /** The time of the last member event; 0 if there was none. */
+  long changedAt() {
+    return changedAt;
   }
 
   /** Another node has our name: the peer goes, until it is told to come back. */
@@ -70,6 +84,7 @@ final class PeerWatch implements MemberFollower {
     if (!log.run().equals(view.run())) {
       nameLost = "";
     }
+    refusing.removeIf(name -> view.member(name).isEmpty());
     log.listed(view.run(), view.seq());
     changed.run();
   }
@@ -79,6 +94,12 @@ final class PeerWatch implements MemberFollower {
     if (event.member().self() && event.type() == MemberEventType.JOIN) {
       nameLost = "";
     }
+    if (event.type() == MemberEventType.FAILED && event.evidence().refused()) {
+      refusing.add(event.member().name());
+    } else {
+      refusing.remove(event.member().name());
+    }
+    changedAt = event.at();
     log.add(event);
     changed.run();
   }

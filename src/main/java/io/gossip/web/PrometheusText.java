@@ -1,5 +1,6 @@
 package io.gossip.web;
 
+import java.util.ArrayList;
 import io.gossip.bus.MetricValue;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.FunctionCounter;
@@ -23,8 +24,10 @@ final class PrometheusText {
   private PrometheusText() {}
 
   /** The text of a peer that answers. */
-  static String of(JsonObject stats, ActionCounts counts) {
-    return text(MetricValue.of(stats), Histograms.of(stats), counts);
+  static String of(JsonObject stats, List<MetricValue> health, ActionCounts counts) {
+    List<MetricValue> values = new ArrayList<>(MetricValue.of(stats));
+    values.addAll(health);
+    return text(values, Histograms.of(stats), counts);
   }
 
   /** The text of a peer that does not: there is nothing to say but this. */

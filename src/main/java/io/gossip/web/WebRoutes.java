@@ -1,5 +1,8 @@
 package io.gossip.web;
 
+import io.gossip.health.Severity;
+import io.gossip.health.Finding;
+import io.gossip.bus.HistoryNote;
 import io.gossip.bus.Addresses;
 import io.gossip.bus.LocalBus;
 import io.gossip.client.GossipClient;
@@ -28,6 +31,7 @@ final class WebRoutes {
   private final EventStreams streams;
   private final PeerWatch watch;
   private final WebProblems problems;
+  private final RecentNotes notes = new RecentNotes();
   private final Router router;
 
   private WebRoutes(Vertx vertx, WebOptions options, @Nullable Login login) {
@@ -108,6 +112,7 @@ final class WebRoutes {
     LocalBus bus = new LocalBus(vertx);
     Addresses addresses = new Addresses(options.getAddress());
     streams.start(watch);
+    HistoryNote.listen(bus, addresses, System::currentTimeMillis, notes::add);
     bus.listen(addresses.events(), event -> streams.note("user-event", event));
     bus.listen(addresses.partition(), streams::parted);
     bus.listen(addresses.recovery(), recovery -> streams.note("recovery", recovery));
@@ -133,6 +138,10 @@ final class WebRoutes {
     ActionCounts counts = new ActionCounts();
     AuditTrail trail = new AuditTrail(peer, counts, audit);
     boolean closed = Login.forReading(options);
+    HealthMonitor monitor = new HealthMonitor(vertx, peer, watch, notes);
+    monitor.include(() -> problems.current().stream().map(problem -> Finding.of("web", Severity.WARNING, "HTTP server problem", problem)).toList());
+    HealthRoutes health = new HealthRoutes(peer, watch, monitor, !closed);
+    FilmRoute films = new FilmRoute(peer, log, notes);
     Route all = router.route().handler(new Audit(source, trail)).handler(new SecurityHeaders());
     if (mounted && Loopback.is(options.getHost())) {
       all.handler(new LocalClientGuard());
@@ -145,17 +154,19 @@ final class WebRoutes {
       }
       new PeerRoutes(peer, watch, log).mount(router, api);
       new SampleRoute(sampler).mount(router, api);
-      new FilmRoute(peer, log).mount(router, api);
+      health.mount(router, api);
+      films.mount(router, api);
+      new HistoryRoutes(films, trail).mount(router, api, guard);
       new EventRoutes(log, watch, streams, source, guard).mount(router, api);
       new ActionRoutes(peer, guard).mount(router, api);
       trail.mount(router, api, guard);
     }
-    new HealthRoutes(peer, watch, !closed).mount(router);
+    health.mount(router);
     DocRoutes.mount(vertx, router);
     if (closed) {
       guard.guardLooking(router.route(MetricsRoute.PATH));
     }
-    new MetricsRoute(peer, counts).mount(router);
+    new MetricsRoute(peer, monitor, counts).mount(router);
     PageAssets.mount(vertx, router, mounted);
     Methods.headLikeGet(router);
     Problem.answerFailuresOf(router);

@@ -44,7 +44,7 @@ class DoctorCommandTest {
   void aPeerInGoodHealthPassesEveryCheck() throws Exception {
     GossipVerticle peer = peers.start("a");
     Map<String, String> found = examine(0, peer.actualPort());
-    assertTrue(out.contains("a in a group of 1, dialect serf, protocol 2 (supports 1 to 5)"), out);
+    assertTrue(out.contains("a in a cluster of 1, dialect serf, protocol 2 (supports 1 to 5)"), out);
     for (String check :
         List.of(
             "tcp",
@@ -58,7 +58,7 @@ class DoctorCommandTest {
             "versions")) {
       assertEquals("ok", found.get(check), check + ": " + out);
     }
-    assertTrue(out.contains("uses the faster ways"), out);
+    assertTrue(out.contains("supports the protocol extensions"), out);
   }
 
   @Test
@@ -71,9 +71,9 @@ class DoctorCommandTest {
     assertEquals(null, found.get("group"));
     Console words = Console.run("doctor", "--peer", "127.0.0.1:" + port, "--timeout", "300ms");
     assertEquals(
-        "gossip doctor: 127.0.0.1:" + port + " is not well: tcp, udp failed, see above\n",
+        "gossip doctor: checks failed for 127.0.0.1:" + port + ": tcp, udp\n",
         words.err());
-    assertTrue(words.out().contains("-> Is the peer running and bound"), words.out());
+    assertTrue(words.out().contains("-> Check that the peer is running and bound"), words.out());
   }
 
   @Test
@@ -96,16 +96,16 @@ class DoctorCommandTest {
     int encrypted = peers.start(secret).actualPort();
     int labelled = peers.start(LoopbackPeers.quick("labelled").setLabel("blue")).actualPort();
 
-    blames(encrypted, "you gave no key");
-    blames(encrypted, "with a key that you did not give", ENCRYPT, OTHER_KEY);
+    blames(encrypted, "no key was given");
+    blames(encrypted, "uses a different encryption key", ENCRYPT, OTHER_KEY);
     assertEquals("ok", examine(0, encrypted, ENCRYPT, KEY).get("udp-back"));
-    blames(plain, "does not encrypt, you gave a key", ENCRYPT, KEY);
-    assertTrue(out.contains("a in") || out.contains("plain in a group of 1"), out);
-    blames(labelled, "Its group has a label");
-    blames(labelled, "has another label", LABEL, "red");
+    blames(plain, "the cluster is not encrypted", ENCRYPT, KEY);
+    assertTrue(out.contains("a in") || out.contains("plain in a cluster of 1"), out);
+    blames(labelled, "requires a label");
+    blames(labelled, "uses a different label", LABEL, "red");
     assertEquals("ok", examine(0, labelled, LABEL, "blue").get("udp"));
-    blames(plain, "has no label, you gave one", LABEL, "red");
-    blames(encrypted, "has no label, you gave one", LABEL, "red", ENCRYPT, KEY);
+    blames(plain, "a label was given, but the cluster has none", LABEL, "red");
+    blames(encrypted, "a label was given, but the cluster has none", LABEL, "red", ENCRYPT, KEY);
   }
 
   @Test
@@ -114,7 +114,7 @@ class DoctorCommandTest {
     http.connectHandler(
         socket -> socket.end(io.vertx.core.buffer.Buffer.buffer("HTTP/1.1 400\r\n")));
     int port = http.listen(0, "127.0.0.1").await(5, TimeUnit.SECONDS).actualPort();
-    blames(port, "no gossip peer");
+    blames(port, "does not speak the gossip protocol");
   }
 
   @Test
@@ -136,7 +136,7 @@ class DoctorCommandTest {
     relay.listen(port, "127.0.0.1").await(5, TimeUnit.SECONDS);
     Map<String, String> found = examine(1, port);
     assertEquals("failed", found.get("packet-size"), out);
-    assertTrue(out.contains("packets of 1200 bytes arrive, those of 1400 do not"), out);
+    assertTrue(out.contains("packets of 1200 bytes are delivered, but packets of 1400 bytes are lost"), out);
   }
 
   @Test
@@ -146,7 +146,7 @@ class DoctorCommandTest {
     assertEquals("ok", found.get("udp-back"), "all of 127/8 is this host");
     found = examine(1, peer.actualPort(), "--advertise", "192.0.2.1");
     assertEquals("failed", found.get("udp-back"), out);
-    assertTrue(out.contains("does not reach this host over UDP at 192.0.2.1"), out);
+    assertTrue(out.contains("cannot reach this host over UDP at 192.0.2.1"), out);
   }
 
   @Test

@@ -70,7 +70,7 @@ class ListIT {
     if (secrecy != Secrecy.PLAIN) {
       Console blind = Console.run(command.toArray(String[]::new));
       assertEquals(1, blind.exit(), blind.out());
-      assertTrue(blind.out().contains("is encrypted, you gave no key"), blind.out());
+      assertTrue(blind.out().contains("is encrypted, but no key was given"), blind.out());
       command.addAll(List.of("--encrypt", Secrecy.KEY));
     }
     Console doctor = Console.run(command.toArray(String[]::new));
@@ -79,7 +79,7 @@ class ListIT {
         List.of(
             "a packet of 1400 bytes arrives",
             "the peer reaches this host over UDP at 127.0.0.1",
-            agent.name() + " in a group of 2, dialect serf",
+            agent.name() + " in a cluster of 2, dialect serf",
             "whether the peer reaches this host over TCP: it does not say",
             "the peer does not tell its time",
             "newcomer is free",

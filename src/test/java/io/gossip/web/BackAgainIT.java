@@ -29,10 +29,13 @@ class BackAgainIT extends NineOnThePage {
   @Test
   void aPartitionThatHealedMeanwhileIsOver() {
     look.at("");
+    Member lost = peer.known("api-2");
+    peer.happens(MemberEventType.SUSPECT, FakePeer.changed(lost, MemberState.SUSPECT), "");
     parts("suspected");
     assertThat(look.find(".verdict")).containsText("Partition");
     look.find(".link-button").click();
     look.find(".pause").click();
+    peer.happens(MemberEventType.ALIVE, lost, "");
     parts("healed");
     look.find(".resume").click();
     assertThat(look.find(".verdict")).hasText("All 9 members are alive.");

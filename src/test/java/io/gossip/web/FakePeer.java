@@ -1,5 +1,9 @@
 package io.gossip.web;
 
+import io.gossip.member.PartitionNews;
+import io.gossip.member.Condition;
+import io.gossip.bus.PartitionJson;
+import io.gossip.bus.ConditionJson;
 import io.gossip.bus.Addresses;
 import io.gossip.bus.ClusterStatus;
 import io.gossip.bus.FailureCode;
@@ -44,6 +48,7 @@ final class FakePeer {
   private final List<MessageConsumer<?>> consumers = new ArrayList<>();
   private final Map<String, JsonObject> answers = new ConcurrentHashMap<>();
   private volatile ToDoubleBiFunction<String, String> distances;
+  private volatile List<Condition> conditions = List.of();
   private long seq;
   private volatile JsonObject stats = stats();
 
@@ -52,7 +57,7 @@ final class FakePeer {
     this.addresses = new Addresses(prefix);
     this.run = run;
     consumers.add(bus.serve(addresses.list(), body -> Future.succeededFuture(list())));
-    consumers.add(bus.serve(addresses.stats(), body -> Future.succeededFuture(stats)));
+    consumers.add(bus.serve(addresses.stats(), body -> Future.succeededFuture(ConditionJson.addTo(stats.copy(), conditions))));
     consumers.add(
         bus.serve(
             addresses.agreement(),
@@ -208,6 +213,8 @@ final class FakePeer {
 
   /** Publishes that a good part of the group is lost at once, or is back. */
   void parts(JsonObject partition) {
+    PartitionNews news = PartitionJson.decode(partition);
+    conditions = news.healed() ? List.of() : List.of(new Condition(Condition.PARTITION, "a partition", news.there(), news.since()));
     bus.publish(addresses.partition(), partition);
   }
 

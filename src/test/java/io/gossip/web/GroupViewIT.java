@@ -30,11 +30,11 @@ class GroupViewIT extends NineOnThePage {
     assertThat(look.find(".health .verdict")).hasText("All 9 members are alive and agree.");
     peer.stats(stats(List.of("api-4", "store-9")));
     peer.hearsStrangers(source("10.9.0.7", "key", 2));
-    assertThat(look.find(".health .verdict")).hasText("2 of 9 members see the group differently");
+    assertThat(look.find(".health .verdict")).hasText("2 of 9 members have a different view of the cluster");
     assertThat(finding("agreement")).containsText("api-4 and store-9");
     assertThat(row("api-4")).containsText("differs");
     assertThat(row("api-5")).not().containsText("differs");
-    finding("agreement").locator("a", containing("see who sees whom")).click();
+    finding("agreement").locator("a", containing("Compare views")).click();
     assertThat(look.page).hasURL(Pattern.compile("\\?page=views$"));
   }
 
@@ -47,9 +47,9 @@ class GroupViewIT extends NineOnThePage {
     peer.stats(stats);
     look.at("");
     assertThat(finding("problem")).containsText("N" + problem.substring(1) + ".");
-    assertThat(finding("problem")).containsText("Ask another member before you act");
+    assertThat(finding("problem")).containsText("Check another member before acting");
     assertThat(look.find(".link-button")).hasClass(Pattern.compile("troubled"));
-    assertThat(look.find(".verdict")).hasText("This peer may not know the truth");
+    assertThat(look.find(".verdict")).hasText("This peer's view may be wrong");
     assertThat(look.find(".health.tone-alive")).hasCount(0);
     look.isAccessible();
     look.shots("cut-off");
@@ -72,7 +72,7 @@ class GroupViewIT extends NineOnThePage {
       fail(name);
     }
     assertThat(look.find(".verdict"))
-        .hasText("All of zone eu-3 fell silent at once: 3 of 9 members");
+        .hasText("Outage in zone eu-3: 3 of 9 members are unreachable");
     assertThat(finding("failed").locator(".lost")).hasCount(2);
     assertThat(finding("failed").locator(".next")).hasCount(1);
     JsonObject parted = partition("suspected");
@@ -81,13 +81,13 @@ class GroupViewIT extends NineOnThePage {
     peer.conflicts(
         new JsonObject(
             "{\"name\":\"api-1\",\"address\":\"10.0.4.1:7946\",\"rival\":\"10.0.0.9:7946\",\"lost\":false}"));
-    assertThat(look.find(".verdict")).hasText("Partition: 3 of 9 members were lost at once");
+    assertThat(look.find(".verdict")).hasText("Partition: 3 of 9 members are unreachable");
     assertThat(finding("partition")).containsText("api-2, api-5 and api-8");
-    assertThat(finding("partition")).containsText("These are all members of zone eu-3.");
+    assertThat(finding("partition")).containsText("This includes every member with zone=eu-3.");
     assertThat(finding("failed")).containsText("2 of 9 members have failed");
-    assertThat(finding("conflict")).containsText("10.0.0.9:7946 claims it");
-    assertThat(finding("foreign").locator("h3")).containsText("come from 2 addresses");
-    assertThat(finding("foreign").locator(".source").first()).hasText("10.9.0.3 label × 1,204");
+    assertThat(finding("conflict")).containsText("claimed by both 10.0.4.1:7946 and 10.0.0.9:7946");
+    assertThat(finding("foreign").locator("h3")).containsText("traffic from 2 addresses");
+    assertThat(finding("foreign")).containsText("10.9.0.3 (label mismatch, 1,204 dropped)");
     look.isAccessible();
     look.shots("overview");
     look.page.reload();
@@ -109,14 +109,14 @@ class GroupViewIT extends NineOnThePage {
     assertThat(look.find(".verdict")).hasText("2 of 9 members have failed");
     fail("api-8");
     assertThat(look.find(".verdict"))
-        .hasText("All of zone eu-3 fell silent at once: 3 of 9 members");
-    assertThat(finding("outage")).containsText("the network between them and this peer");
+        .hasText("Outage in zone eu-3: 3 of 9 members are unreachable");
+    assertThat(finding("outage")).containsText("suggests a network or power failure");
     assertThat(finding("outage").locator(".next")).containsText("firewalls");
     assertThat(finding("failed")).hasCount(0);
     look.isAccessible();
     look.shots("silent-zone");
     finding("outage").locator("a", containing("api-5")).click();
-    assertThat(look.find(".answer")).containsText("all of zone eu-3 fell silent at once");
+    assertThat(look.find(".answer")).containsText("unreachable in a zone outage");
     Evidence.Attempt refused =
         new Evidence.Attempt(
             System.currentTimeMillis(), Evidence.Way.CONNECT, "", Evidence.Outcome.REFUSED, 0.3);
@@ -129,7 +129,7 @@ class GroupViewIT extends NineOnThePage {
         Evidence.NONE.with(List.of(refused)));
     look.find(".back").click();
     assertThat(look.find(".verdict")).hasText("3 of 9 members have failed");
-    assertThat(finding("failed")).containsText("These are all members of zone eu-3.");
+    assertThat(finding("failed")).containsText("This includes every member with zone=eu-3.");
   }
 
   @Test
@@ -140,7 +140,7 @@ class GroupViewIT extends NineOnThePage {
     for (String name : List.of("api-2", "api-5", "api-8", "api-4")) {
       peer.happens(MemberEventType.SUSPECT, state(name, MemberState.SUSPECT), "no ack");
     }
-    assertThat(look.find(".verdict")).hasText("4 of 9 members do not answer");
+    assertThat(look.find(".verdict")).hasText("4 of 9 members are not responding");
     assertThat(look.find(".health")).hasClass(Pattern.compile("tone-failed"));
     assertThat(finding("failed")).containsText("store-6");
   }
@@ -163,9 +163,9 @@ class GroupViewIT extends NineOnThePage {
     assertThat(finding("drift")).hasCount(0);
     peer.answers("drift", drift);
     look.page.reload();
-    assertThat(look.find(".verdict")).hasText("2 of 9 members have other settings");
-    assertThat(finding("drift")).containsText("api-4 probeIntervalMillis");
-    assertThat(finding("drift")).containsText("store-9 by its version's defaults");
+    assertThat(look.find(".verdict")).hasText("Configuration differs on 2 of 9 members");
+    assertThat(finding("drift")).containsText("Settings: probeIntervalMillis.");
+    assertThat(finding("drift")).containsText("api-4 and store-9");
     assertThat(finding("drift")).containsText("Versions: 1.1 (8), 1.0 (1)");
     look.isAccessible();
     look.shots("drift");
@@ -192,7 +192,7 @@ class GroupViewIT extends NineOnThePage {
     fail("api-5");
     assertThat(look.find(".member-name .now")).containsText("failed for");
     assertThat(look.find(".answer")).containsText("Failed since");
-    assertThat(look.find(".answer .next")).containsText("rejoins by itself");
+    assertThat(look.find(".answer .next")).containsText("rejoins automatically");
     assertThat(look.find(".log .event").first()).containsText("failed");
     assertThat(look.find(".log .event")).hasCount(4);
     look.isAccessible();
@@ -225,7 +225,7 @@ class GroupViewIT extends NineOnThePage {
     fail("store-3");
     peer.parts(partition("suspected").put("there", new JsonArray(List.of("api-5", "store-3"))));
     look.at("?member=api-5");
-    assertThat(look.find(".answer")).containsText("it was lost at once with 1 other.");
+    assertThat(look.find(".answer")).containsText("partition, together with 1 other member.");
   }
 
   @Test
@@ -252,7 +252,7 @@ class GroupViewIT extends NineOnThePage {
     assertThat(look.find(".witnesses [data-from='api-7']"))
         .containsText("api-7 reports it as alive");
     assertThat(look.find(".witnesses .next"))
-        .containsText("Its port refuses connections. Its process is probably down.");
+        .containsText("Connection refused. The process is probably down.");
     assertThat(look.find(".witnesses")).containsText("store-9 did not respond.");
     look.isAccessible();
     look.shots("witnesses");

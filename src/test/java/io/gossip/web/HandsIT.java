@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 
 /** What people do with their hands is not undone by the page, and what it tells them then is so. */
 class HandsIT extends NineOnThePage {
-  private static final Pattern FILM = Pattern.compile(".*/api/v1/film\\?.*");
+  private static final Pattern HISTORY = Pattern.compile(".*/api/v1/history(/audited)?\\?.*");
 
   @Test
   void theKeyboardStaysWhereItIsOnAMembersPage() {
@@ -68,7 +68,7 @@ class HandsIT extends NineOnThePage {
                 + "\"settings\":[{\"name\":\"watchers\",\"here\":\"3\",\"there\":\"0\"}]}]}"));
     for (String page : List.of("", "?page=events", "?page=wall")) {
       look.at(page);
-      assertThat(look.find(".verdict")).hasText("1 of 9 members has other settings");
+      assertThat(look.find(".verdict")).hasText("Configuration differs on 1 of 9 members");
     }
   }
 
@@ -78,13 +78,13 @@ class HandsIT extends NineOnThePage {
     Locator summary = look.find(".history .log");
     assertThat(summary).containsText("store-6");
     List<Route> held = new ArrayList<>();
-    look.page.route(FILM, held::add);
+    look.page.route(HISTORY, held::add);
     look.find(".history .choice", "24 h").click();
     look.page.waitForCondition(() -> !held.isEmpty());
-    look.page.unroute(FILM);
+    look.page.unroute(HISTORY);
     look.find(".history .choice", "15 min").click();
     assertThat(summary).not().containsText("store-6");
-    Response late = look.page.waitForResponse(FILM, () -> held.forEach(Route::resume));
+    Response late = look.page.waitForResponse(HISTORY, () -> held.forEach(Route::resume));
     late.finished();
     look.page.evaluate("new Promise((drawn) => requestAnimationFrame(() => setTimeout(drawn)))");
     assertFalse(summary.textContent().contains("store-6"), summary.textContent());
@@ -110,9 +110,9 @@ class HandsIT extends NineOnThePage {
     Locator verdict = look.find(".wall .verdict [role=status]");
     assertThat(verdict).hasText("All 9 members are alive.");
     site.close();
-    assertThat(verdict).hasText(Pattern.compile("No news for \\d+ s"));
+    assertThat(verdict).hasText(Pattern.compile("Disconnected for \\d+ s"));
     assertEquals(
-        "No news",
+        "Disconnected",
         verdict.evaluate(
             "(all) => { const read = all.cloneNode(true);"
                 + " read.querySelectorAll('[aria-hidden=true]').forEach((part) => part.remove());"

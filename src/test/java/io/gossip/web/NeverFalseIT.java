@@ -45,9 +45,9 @@ class NeverFalseIT extends NineOnThePage {
     assertThat(look.find(".verdict")).hasText("1 of 10 members has failed");
     look.find(".link-button").click();
     look.find(".past").click();
-    look.find("[aria-label='Event before']").click(); // to its failure
+    look.find("[aria-label='Previous event']").click(); // to its failure
     assertThat(look.find(".events .event").first()).containsText("old-1 failed");
-    look.find("[aria-label='Event before']").click();
+    look.find("[aria-label='Previous event']").click();
     assertThat(look.find(".verdict")).hasText("All 10 members are alive.");
     assertThat(look.find("tr.row[data-member='old-1']")).hasAttribute("data-state", "alive");
   }
@@ -81,7 +81,7 @@ class NeverFalseIT extends NineOnThePage {
   void aLinkToAMomentBeforeTheHistorySaysSo() {
     look.at("?at=1000");
     assertThat(look.find(".machine .notice"))
-        .containsText(Pattern.compile("Nothing is known of 1 Jan 1970, .* The history begins at"));
+        .containsText(Pattern.compile("No history is available for 1 Jan 1970, .* Showing the start"));
     assertThat(look.find(".machine .moment")).not().hasText(Pattern.compile("00:00:01$"));
   }
 

@@ -118,7 +118,7 @@ class NginxIT extends InTheBrowser {
       assertThat(look.find(".result")).containsText("api-1 has left the cluster.");
       assertEquals(List.of("leave"), peer.commands());
       look.at("?page=history");
-      assertThat(look.find(".history")).containsText("made this peer leave the group");
+      assertThat(look.find(".history")).containsText("made this peer leave the cluster");
       look.find("nav a", "Members").click();
       assertThat(look.find("tr.row")).hasCount(3);
     }

@@ -59,7 +59,7 @@ class OpenApiTest {
     for (Operation operation : contract.operations()) {
       described.add(operation.getHttpMethod() + " " + operation.getOpenAPIPath());
     }
-    assertEquals(mounted("/api/v1/", "/health/", "/metrics"), described);
+    assertEquals(mounted("/api/v1/", "/health", "/metrics"), described);
   }
 
   @Test

@@ -89,7 +89,7 @@ class PagesIT extends NineOnThePage {
         Pattern.compile(".*/api/v1/film.*"),
         route -> route.fulfill(new Route.FulfillOptions().setStatus(500).setBody("{}")));
     look.expects("status of 500").at("?at=" + System.currentTimeMillis());
-    assertThat(look.find(".machine .notice")).hasText("The server answered 500.");
+    assertThat(look.find(".machine .notice")).hasText("The server returned status 500.");
     look.find(".machine button", "Close").click();
     assertThat(look.find(".machine")).hasCount(0);
     assertThat(look.page).hasURL(Pattern.compile("/$"));
@@ -131,25 +131,24 @@ class PagesIT extends NineOnThePage {
     changes("api-2", MemberEventType.FAILED, MemberState.DEAD, "no answer", 0);
     changes("api-5", MemberEventType.ALIVE, MemberState.ALIVE, "", 0);
     look.at("?page=history");
-    assertThat(look.find(".summary")).containsText("2 of 9 members failed. The first was api-5.");
-    assertThat(look.find(".summary")).containsText("1 is still down: api-2.");
-    assertThat(look.find(".summary")).containsText("before, the event deploy was sent.");
-    assertThat(look.find(".history .event", "api-5 did not answer.")).hasCount(1);
-    assertThat(look.find(".history .event", "api-5 and api-2 failed")).hasCount(1);
-    assertThat(look.find(".history .event", "api-5 is back")).hasCount(1);
+    assertThat(look.find(".summary")).containsText("api-5 and api-2 were declared failed.");
+    assertThat(look.find(".summary")).containsText("api-2 had not come back by the end of this period. api-5 came back.");
+    assertThat(look.find(".summary")).containsText("The event deploy (v2) was received, ");
+    assertThat(look.find(".history .event", "api-5 became suspect.")).hasCount(1);
+    assertThat(look.find(".history .event", "api-5 was declared failed after being suspect")).hasCount(1);
+    assertThat(look.find(".history .event", "api-5 came back")).hasCount(1);
     assertThat(look.find(".history .event[data-kind=action]"))
-        .containsText("Somebody on this machine changed the tags of this peer.");
+        .containsText("A local user changed the tags of this peer.");
     assertThat(look.find(".history .event[data-kind=no-action]"))
         .containsText(
-            "Somebody from 127.0.0.1 wanted to make this peer leave the group, and was refused,"
-                + " 2 times.");
+            "A client at 127.0.0.1 tried to make this peer leave the cluster, but was refused (2 times).");
     look.isAccessible();
     look.shots("history");
     look.find(".history button", "Copy link").click();
     assertThat(look.page).hasURL(Pattern.compile("page=history&from=\\d{13}&until=\\d{13}$"));
     changes("api-8", MemberEventType.FAILED, MemberState.DEAD, "", 0);
     look.page.reload();
-    assertThat(look.find(".summary")).containsText("2 of 9 members failed.");
+    assertThat(look.find(".summary")).containsText("api-5 and api-2 were declared failed.");
   }
 
   @Test
@@ -158,9 +157,9 @@ class PagesIT extends NineOnThePage {
       changes(name, MemberEventType.FAILED, MemberState.DEAD, "no answer", 0);
     }
     look.at("?page=history");
-    assertThat(look.find(".summary")).containsText("These were all members of zone eu-3.");
+    assertThat(look.find(".summary")).containsText("This includes every member with zone=eu-3.");
     changes("store-6", MemberEventType.FAILED, MemberState.DEAD, "no answer", 0);
-    assertThat(look.find(".summary")).containsText("4 of 9 members failed.");
+    assertThat(look.find(".summary")).containsText("api-8 and store-6 were declared failed.");
     assertThat(look.find(".summary")).not().containsText("zone");
   }
 
@@ -175,7 +174,7 @@ class PagesIT extends NineOnThePage {
     assertThat(look.find(".history .event[data-kind=differed]"))
         .hasText(
             Pattern.compile(
-                "^api-4 and api-7 saw the group differently than this peer for \\d+ seconds?\\."));
+                "^api-4 and api-7 had a different view of the cluster for \\d+ seconds?\\."));
     peer.stop(); // a store waits for the last word of a peer that still answers
     vertx.undeploy(store).await(10, TimeUnit.SECONDS);
   }
@@ -201,7 +200,7 @@ class PagesIT extends NineOnThePage {
     look.at("?page=views");
     assertThat(look.find(".views")).hasText("There is no other member.");
     look.at("");
-    assertThat(look.find(".verdict")).hasText("This peer is alone");
+    assertThat(look.find(".verdict")).hasText("This peer is the only member");
     assertThat(look.find(".next")).containsText("gossip agent --join 10.0.4.1:7946");
   }
 
@@ -216,7 +215,7 @@ class PagesIT extends NineOnThePage {
     look.page.evaluate("document.querySelector('.cover').getAnimations()[0].finish()");
     assertThat(look.find(".cover")).hasCSS("opacity", "1");
     site.close();
-    assertThat(look.find(".wall .verdict")).containsText("No news for");
+    assertThat(look.find(".wall .verdict")).containsText("Disconnected for");
     assertThat(look.find(".wall")).not().hasClass(Pattern.compile("tone-alive"));
     look.page.keyboard().press("Escape");
     assertThat(look.find(".pages")).isVisible();

@@ -113,8 +113,8 @@ class ViewsIT extends NineOnThePage {
     past();
     assertThat(look.find(".link-button .word")).hasText("past");
     assertThat(look.find(".verdict")).hasText("All 9 members are alive.");
-    button("Event before").click();
-    button("Event before").click();
+    button("Previous event").click();
+    button("Previous event").click();
     assertThat(look.find(".verdict")).hasText("1 of 9 members has failed");
     changes("api-2", MemberEventType.FAILED, MemberState.DEAD, 0);
     assertThat(look.find("tr.row[data-member='api-5']")).hasAttribute("data-state", "failed");
@@ -155,17 +155,21 @@ class ViewsIT extends NineOnThePage {
     broken.getJsonArray("events").getJsonObject(2).getJsonObject("member").put("state", "<b>");
     choose("broken.json", broken.encode());
     assertThat(look.find(".machine .notice"))
-        .hasText("This is no recording: the member of event 3 has the state \"<b>\".");
+        .hasText("Invalid recording: the member of event 3 has the unknown state \"<b>\".");
     JsonObject last = film.getJsonArray("events").getJsonObject(3);
     last.put("at", last.getLong("at") - 3_600_000); // a clock that was put right
     choose("film.json", film.encode());
     assertThat(look.find(".machine .found").first()).hasText("recording film.json");
     assertThat(look.find(".machine .notice")).hasCount(0);
+    assertThat(look.find(".verdict")).hasText("All 9 members are alive.");
+    look.find("nav.pages a", "History").click();
+    assertThat(look.find(".summary")).containsText("api-5 was declared failed. It was back");
+    look.find("nav.pages a", "Overview").click();
     look.find("tr.row[data-member='api-5'] a").click();
     assertThat(look.find(".log .event")).hasCount(4);
     look.find(".back").click();
     look.find("nav.pages a", "Metrics").click();
-    assertThat(look.find(".charts-part .empty")).containsText("keeps no numbers");
+    assertThat(look.find(".charts-part .empty")).containsText("do not include numbers");
     look.find("nav.pages a", "Overview").click();
     slide("max");
     look.page.context().setOffline(false);

@@ -33,24 +33,24 @@ final class CallBackCheck {
     if (!call.done() && call.trouble() == null) {
       findings.failed(
           BACK,
-          "this host cannot listen for it: " + call.problem(),
-          "Choose a free port with --bind, or stop what uses it.");
+          "cannot listen on this host: " + call.problem(),
+          "Choose a free port with --bind, or stop the process that uses this one.");
     } else if (!call.done() || !call.value().answered()) {
-      findings.unknown(BACK, "whether the peer reaches this host over TCP: it does not say");
+      findings.unknown(BACK, "the member did not respond to the inbound TCP test");
     } else if (call.value().reached()) {
       findings.ok(BACK, "the peer reaches this host over TCP");
     } else {
       findings.failed(
           BACK,
-          "the peer does not reach this host over TCP",
-          "Let TCP in to the port that your peer will bind (--bind tries a certain one): members"
-              + " exchange their lists over it, both ways.");
+          "the peer cannot reach this host over TCP",
+          "Allow inbound TCP to the gossip port, and test that port with --bind. Members"
+              + " exchange state over TCP in both directions.");
     }
     if (call.done() && call.value().answered()) {
       clock(call.value().clockAheadMillis());
       quorum(call.value().quorum());
     } else {
-      findings.unknown(CLOCK, "the peer does not tell its time");
+      findings.unknown(CLOCK, "the member does not report its time");
     }
   }
 
@@ -67,19 +67,19 @@ final class CallBackCheck {
 
   private void clock(long ahead) {
     String text =
-        "its clock is "
+        "the member's clock is "
             + (ahead < 0
                 ? DurationWords.of(-ahead) + " behind"
                 : DurationWords.of(ahead) + " ahead")
-            + (Math.abs(ahead) < BAD_MILLIS ? ", or what the answer took" : "");
+            + (Math.abs(ahead) < BAD_MILLIS ? ", including network delay" : "");
     if (Math.abs(ahead) < BAD_MILLIS) {
       findings.ok(CLOCK, text);
     } else {
       findings.warning(
           CLOCK,
           text,
-          "Set both by a time server: the protocol compares no clocks, but times in events and"
-              + " histories, and the end of a maintenance, will be off by as much.");
+          "Synchronize both clocks with NTP. Failure detection is not affected, but event times and"
+              + " maintenance windows are off by this amount.");
     }
   }
 

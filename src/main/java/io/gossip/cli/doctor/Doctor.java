@@ -1,5 +1,7 @@
 package io.gossip.cli.doctor;
 
+import io.gossip.remote.RemoteMembers;
+import io.gossip.remote.RemoteGossipClient;
 import io.gossip.cli.common.GroupFlags;
 import io.gossip.cli.doctor.DoctorCommand.OwnPlace;
 import io.gossip.member.HostAndPort;
@@ -39,7 +41,7 @@ final class Doctor {
     this.probe = PeerProbe.create(vertx, options);
   }
 
-  Findings examine(HostAndPort asked) {
+  Findings examine(HostAndPort asked, boolean estimateHealth) {
     if (!found(asked)) {
       return findings;
     }
@@ -62,7 +64,21 @@ final class Doctor {
       new TableCheck(findings, peer, own.name()).run(nodes, new Identity(probe, peer).of(nodes));
     }
     announced(udp);
+    if (estimateHealth && udp.done() && udp.value().announced()) {
+      estimateHealth(check.options());
+    }
     return findings;
+  }
+
+  /** Only the list over UDP includes members that failed some time ago. */
+  private void estimateHealth(RemoteOptions accepted) {
+    HostAndPort address = new HostAndPort(peer.host(), peer.port());
+    Tried<RemoteMembers> list = Tried.of(RemoteGossipClient.create(vertx, accepted).listOverUdp(address));
+    if (list.done()) {
+      new HealthCheck(findings).estimate(list.value().members());
+    } else {
+      new HealthCheck(findings).unchecked();
+    }
   }
 
   private boolean found(HostAndPort asked) {
@@ -70,19 +86,19 @@ final class Doctor {
     if (!addresses.done()) {
       findings.failed(
           "address",
-          "the name " + asked.host() + " leads to no address",
-          "Check the spelling and this host's name service, or give the IP address.");
+          "cannot resolve " + asked.host(),
+          "Check the spelling and the DNS configuration, or use an IP address.");
       return false;
     }
     peer = addresses.value().get(0);
     int more = addresses.value().size() - 1;
     if (more == 0) {
-      findings.ok("address", asked + " is " + peer);
+      findings.ok("address", asked + " resolves to " + peer);
     } else {
       findings.warning(
           "address",
-          asked + " has " + (more + 1) + " addresses; this examines " + peer,
-          "Examine the others by their IP addresses.");
+          asked + " has " + (more + 1) + " addresses; testing " + peer,
+          "Run the command again with each of the other IP addresses.");
     }
     return true;
   }
@@ -90,14 +106,14 @@ final class Doctor {
   private boolean connects() {
     Tried<Double> connected = Tried.of(probe.connect(peer));
     if (connected.done()) {
-      findings.ok("tcp", "connects in " + millis(connected.value()));
+      findings.ok("tcp", "connected in " + millis(connected.value()));
     } else {
       findings.failed(
           "tcp",
-          "no TCP connection: " + connected.problem(),
-          "Is the peer running and bound to this address? If so, open TCP port "
+          "cannot connect over TCP: " + connected.problem(),
+          "Check that the peer is running and bound to this address, and that firewalls allow TCP port "
               + peer.port()
-              + " in the firewalls between; without it the peer cannot be joined.");
+              + ". Joining requires TCP.");
     }
     return connected.done();
   }
@@ -105,7 +121,7 @@ final class Doctor {
   private Tried<Echo> pings(boolean tcp, boolean understood) {
     if (tcp && !understood) {
       // The peer would only log more of what it cannot read.
-      findings.unknown(UDP, "not tried: no answer can be expected while the group check fails");
+      findings.unknown(UDP, "skipped because the group check failed");
       return new Tried<>(null, null, "not tried");
     }
     Tried<Echo> udp = Tried.of(probe.pingOverUdp(peer, 0));
@@ -114,23 +130,22 @@ final class Doctor {
     } else {
       findings.failed(
           UDP,
-          "pings are not answered over UDP, though TCP works: " + udp.problem(),
+          "TCP works, but UDP pings get no response: " + udp.problem(),
           "Open UDP port "
               + peer.port()
-              + " in the firewalls between, both ways. A peer that only TCP reaches is"
-              + " suspected again and again.");
+              + " in both directions. A member that is reachable only over TCP is suspected repeatedly.");
     }
     return udp;
   }
 
   private void report(String check, Tried<Echo> ping) {
     if (ping.done()) {
-      findings.ok(check, "a ping is answered in " + millis(ping.value().millis()));
+      findings.ok(check, "ping acknowledged in " + millis(ping.value().millis()));
     } else {
       findings.failed(
           check,
-          "a ping is not answered: " + ping.problem(),
-          "Is the peer running, and is port " + peer.port() + " open to this host?");
+          "no response to a ping: " + ping.problem(),
+          "Check that the peer is running and that port " + peer.port() + " is open to this host.");
     }
   }
 
@@ -138,13 +153,13 @@ final class Doctor {
     for (int size : SIZES) {
       if (Tried.of(probe.pingOverUdp(peer, size)).done()) {
         if (size == SIZES[0]) {
-          findings.ok(SIZE, "a packet of " + size + " bytes arrives");
+          findings.ok(SIZE, "packets of " + size + " bytes are delivered");
         } else {
           findings.failed(
               SIZE,
-              "packets of " + size + " bytes arrive, those of " + SIZES[0] + " do not",
-              "The path has a small MTU (a tunnel or VPN?) and loses fragments: raise the MTU or"
-                  + " let fragments through. Members send packets of up to "
+              "packets of " + size + " bytes are delivered, but packets of " + SIZES[0] + " bytes are lost",
+              "The path has a small MTU, as with a tunnel or VPN, and drops fragments. Raise the MTU or"
+                  + " allow IP fragments. Members send packets of up to "
                   + SIZES[0]
                   + " bytes.");
         }
@@ -153,22 +168,21 @@ final class Doctor {
     }
     findings.failed(
         SIZE,
-        "only small packets arrive: none of " + SIZES[SIZES.length - 1] + " bytes did",
-        "Packets are lost or cut by size; look at the MTU of each link and tunnel between.");
+        "packets of " + SIZES[SIZES.length - 1] + " bytes or more are lost",
+        "Check the MTU of each link and tunnel on the path.");
   }
 
   private void mirror(Echo echo) {
     String own = probe.ownAddress(peer).await();
     if (echo.seenAt() == null) {
-      findings.unknown(MIRROR, "where the peer sees this host: a stranger does not say");
+      findings.unknown(MIRROR, "Serf and memberlist members do not report the source address");
     } else if (echo.seenAt().host().equals(own)) {
-      findings.ok(MIRROR, "the peer sees this host at " + own + ", as this host does");
+      findings.ok(MIRROR, "the peer sees this host at " + "its local address " + own);
     } else {
       findings.warning(
           MIRROR,
-          "this host takes itself for " + own + ", the peer sees it at " + echo.seenAt().host(),
-          "An address is translated between: start your peer with --advertise and an address that"
-              + " leads to it from outside.");
+          "the local address is " + own + ", but the peer sees this host at " + echo.seenAt().host(),
+          "The path uses NAT. Start your peer with --advertise and its externally reachable address.");
     }
   }
 
@@ -179,26 +193,26 @@ final class Doctor {
     if (!back.done()) {
       findings.failed(
           BACK,
-          "this host cannot listen for it: " + back.problem(),
-          "Choose a free port with --bind, or stop what uses it.");
+          "cannot listen on this host: " + back.problem(),
+          "Choose a free port with --bind, or stop the process that uses this one.");
     } else if (back.value()) {
       findings.ok(BACK, "the peer reaches this host over UDP at " + place);
     } else {
       findings.failed(
           BACK,
-          "the peer does not reach this host over UDP at " + place,
-          "Let UDP in to the port that your peer will bind (--bind tries a certain one); behind"
-              + " an address translation give the outer address with --advertise.");
+          "the peer cannot reach this host over UDP at " + place,
+          "Allow inbound UDP to the gossip port, and test that port with --bind. Behind NAT,"
+              + " pass the external address with --advertise.");
     }
   }
 
   private void announced(Tried<Echo> udp) {
     if (!udp.done()) {
-      findings.unknown("announced", "only an answer over UDP would show it");
+      findings.unknown("announced", "cannot identify the implementation without a UDP response");
     } else if (udp.value().announced()) {
-      findings.ok("announced", "it is a peer of this project and uses the faster ways");
+      findings.ok("announced", "the member is a vertx-gossip peer and supports the protocol extensions");
     } else {
-      findings.ok("announced", "it is not of this project (Serf, memberlist): plain rules apply");
+      findings.ok("announced", "the member runs Serf or memberlist; protocol extensions are not used");
     }
   }
 

@@ -1,5 +1,10 @@
 package io.gossip.cli.doctor;
 
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Spec;
+import java.util.Map;
+import io.gossip.health.Health;
+import io.gossip.cli.common.AgentApi;
 import io.gossip.cli.common.Answer;
 import io.gossip.cli.common.CommandFailed;
 import io.gossip.cli.common.DurationText;
@@ -21,9 +26,10 @@ import picocli.CommandLine.Option;
 @Command(
     name = "doctor",
     description = {
-      "Try every way to a running peer and back, without joining its group, and say in plain words"
-          + " what is wrong and what to do.",
-      "A check that failed makes the exit code 1; warnings do not."
+      "Test connectivity to and from a running member without joining its cluster, and suggest a"
+          + " fix for each problem.",
+      "With --web, also includes the health report of that agent.",
+      "Exits with 1 if a check fails. Warnings do not affect the exit code."
     },
     mixinStandardHelpOptions = true)
 public final class DoctorCommand implements Callable<Integer> {
@@ -36,25 +42,25 @@ public final class DoctorCommand implements Callable<Integer> {
       names = "--peer",
       paramLabel = "HOST[:PORT]",
       required = true,
-      description = "The peer to examine (default port: " + DEFAULT_PORT + ").")
+      description = "Gossip address of the member to test (default port: " + DEFAULT_PORT + ").")
   private String peer;
 
   @Option(
       names = "--name",
-      description = "Tell whether a peer of this name may join: whether the group has it already.")
+      description = "Check whether this member name is available.")
   private String name;
 
   @Option(
       names = "--bind",
       paramLabel = "PORT",
       defaultValue = "0",
-      description = "Port of this host that the peer shall reach, over UDP and TCP (any).")
+      description = "Local port for the inbound UDP and TCP tests (default: any free port).")
   private int port;
 
   @Option(
       names = "--advertise",
       paramLabel = "IP",
-      description = "Where the peer shall reach this host (the address that the route to it has).")
+      description = "Address at which the member should reach this host (default: the local address of the route).")
   private String advertise;
 
   @Option(
@@ -62,30 +68,45 @@ public final class DoctorCommand implements Callable<Integer> {
       paramLabel = "TIME",
       defaultValue = "2s",
       converter = DurationText.class,
-      description = "Longest wait for each answer (${DEFAULT-VALUE}).")
+      description = "Timeout for each response (default: ${DEFAULT-VALUE}).")
   private Duration timeout;
 
   @Mixin private GroupFlags group;
+  @Mixin private AgentApi agent;
+  @Spec private CommandSpec command;
 
   @Override
   public Integer call() throws Exception {
     HostAndPort asked = asked();
     check();
-    Findings findings = examine(asked);
+    // GOSSIP_WEB alone does not count: it may name a different agent than --peer.
+    boolean web = command.commandLine().getParseResult().hasMatchedOption("--web");
+    Findings findings = examine(asked, !web);
+    if (web) {
+      reportHealth(new HealthCheck(findings));
+    }
     answer.print(findings.json(asked.toString()), findings.words());
     List<String> failures = findings.failures();
     if (!failures.isEmpty()) {
       throw new CommandFailed(
-          asked + " is not well: " + String.join(", ", failures) + " failed, see above");
+          "checks failed for " + asked + ": " + String.join(", ", failures));
     }
     return 0;
   }
 
-  private Findings examine(HostAndPort asked) throws Exception {
+  private void reportHealth(HealthCheck check) throws InterruptedException {
+    try {
+      check.report(Health.ofJson(agent.get("health", Map.of())));
+    } catch (CommandFailed e) {
+      check.unavailable(String.valueOf(e.getMessage()));
+    }
+  }
+
+  private Findings examine(HostAndPort asked, boolean estimateHealth) throws Exception {
     RemoteOptions options = group.applyTo(RemoteOptions.plain(timeout.toMillis()));
     Vertx vertx = SmallVertx.create(1);
     try {
-      return new Doctor(vertx, options, group, new OwnPlace(advertise, port, name)).examine(asked);
+      return new Doctor(vertx, options, group, new OwnPlace(advertise, port, name)).examine(asked, estimateHealth);
     } finally {
       vertx.close().await(1, TimeUnit.MINUTES);
     }
@@ -101,7 +122,7 @@ public final class DoctorCommand implements Callable<Integer> {
 
   private void check() {
     if (timeout.toMillis() < 1 || timeout.toMillis() > MAX_TIMEOUT_MILLIS) {
-      throw new WrongUsage("--timeout must lie between 1ms and 1m, was " + timeout.toMillis());
+      throw new WrongUsage("--timeout must be between 1ms and 1m, was " + timeout.toMillis() + "ms");
     }
     if (port < 0 || port > 65_535) {
       throw new WrongUsage("--bind must be a port between 0 and 65535, was " + port);

@@ -45,8 +45,8 @@ final class GroupCheck {
     if (given.trouble() == null || !Doctor.misunderstood(given.trouble())) {
       findings.failed(
           CHECK,
-          "it takes the connection and does not answer: " + given.problem(),
-          "Is that port a gossip peer's? If so it is overloaded, or a firewall cuts the stream.");
+          "the connection was accepted, but there was no response: " + given.problem(),
+          "Check that this is the gossip port. If it is, the member is overloaded or a firewall drops the traffic.");
       return null;
     }
     return lessThanGiven(given);
@@ -59,14 +59,14 @@ final class GroupCheck {
       RemoteOptions unlabelled = options.withLabel("");
       Tried<List<RemoteNode>> bare = ask(unlabelled);
       if (bare.trouble() != Trouble.CLOSED) {
-        findings.failed(CHECK, "the peer's group has no label, you gave one", "Leave --label out.");
+        findings.failed(CHECK, "a label was given, but the cluster has none", "Omit --label.");
         options = unlabelled;
         return bare.done() ? bare.value() : keys(bare);
       }
       findings.failed(
           CHECK,
-          "the peer closes without a word, with your label and without one",
-          "Its group has another label: give that with --label. (Or it is no gossip peer.)");
+          "the member closes the connection, both with the given label and without one",
+          "The cluster uses a different label, or this is not a gossip port. Check --label.");
       return null;
     }
     return keys(given);
@@ -76,8 +76,8 @@ final class GroupCheck {
     if (refused.trouble() == Trouble.NOT_ENCRYPTED) {
       findings.failed(
           CHECK,
-          "the peer's group does not encrypt, you gave a key",
-          "Leave --encrypt and --keyring out, or give the group that key.");
+          "a key was given, but the cluster is not encrypted",
+          "Omit --encrypt and --keyring, or enable encryption in the cluster.");
       RemoteOptions clear = options.withKeys(List.of());
       Tried<List<RemoteNode>> bare = ask(clear);
       options = bare.done() ? clear : options;
@@ -92,31 +92,31 @@ final class GroupCheck {
       case NO_KEY ->
           findings.failed(
               CHECK,
-              "the peer's group is encrypted, you gave no key",
-              "Give the key of the group with --encrypt or --keyring.");
+              "the cluster is encrypted, but no key was given",
+              "Pass the cluster key with --encrypt or --keyring.");
       case WRONG_KEY ->
           findings.failed(
               CHECK,
-              "the peer's group is encrypted with a key that you did not give",
-              "Get the group's present key (gossip keys list on a member).");
+              "the cluster uses a different encryption key",
+              "Run 'gossip keys list' on a member to get the current key.");
       case CLOSED ->
           findings.failed(
               CHECK,
-              "the peer closes without a word: " + refused.problem(),
-              "Its group has a label: give it with --label. (Or it is no gossip peer.)");
+              "the member closed the connection without responding: " + refused.problem(),
+              "The cluster requires a label, or this is not a gossip port. Pass the label with --label.");
       case REFUSED ->
           findings.failed(
-              CHECK, "the peer refuses: " + refused.problem(), "Its own log says more.");
+              CHECK, "the member rejected the request: " + refused.problem(), "See the member's log for details.");
       default ->
           findings.failed(
               CHECK,
-              "what answers there is no gossip peer: " + refused.problem(),
-              "Check the port; a peer's HTTP port is another one.");
+              "the server does not speak the gossip protocol: " + refused.problem(),
+              "Use the gossip port, not the HTTP port.");
     }
   }
 
   private String understood() {
-    return "key and label are those of the group ("
+    return "key and label match the cluster ("
         + (group.encrypted() ? "encrypted" : "not encrypted")
         + ", "
         + (group.labelled() ? "label " + group.label() : "no label")

@@ -38,12 +38,12 @@ final class TableCheck {
   private void identity(List<RemoteNode> nodes, RemoteNode itself) {
     long present = nodes.stream().filter(node -> node.member().state().present()).count();
     if (itself == null) {
-      findings.unknown(IDENTITY, "which of its " + present + " members it is was not found out");
+      findings.unknown(IDENTITY, "cannot identify the member among the " + present + " that it lists");
       return;
     }
     String who =
         itself.member().name()
-            + " in a group of "
+            + " in a cluster of "
             + present
             + ", dialect "
             + itself.member().dialect().text()
@@ -54,9 +54,9 @@ final class TableCheck {
     } else {
       findings.warning(
           IDENTITY,
-          who + "; it advertises " + itself.member().address() + ", you reach it at " + peer,
-          "Others will use the advertised address: make sure that they reach it, or start the"
-              + " peer with --advertise.");
+          who + "; it advertises " + itself.member().address() + " but was reached at " + peer,
+          "Other members use the advertised address. Make sure that it is reachable, or correct it"
+              + " with --advertise.");
     }
   }
 
@@ -73,17 +73,16 @@ final class TableCheck {
     if (!misfits.isEmpty()) {
       findings.failed(
           VERSIONS,
-          "versions that this program does not speak: " + String.join(", ", misfits),
-          "Such members refuse to merge with ours; bring them to a version in between.");
+          "incompatible protocol versions: " + String.join(", ", misfits),
+          "These members reject vertx-gossip peers. Run a version with a compatible protocol on them.");
     } else if (dialects.size() > 1) {
       findings.warning(
           VERSIONS,
-          "members of both dialects: " + dialects,
-          "Members of one dialect refuse a join by those of the other: start all with the same"
-              + " --dialect.");
+          "the cluster mixes dialects: " + dialects,
+          "Members reject joins from the other dialect. Start all members with the same --dialect.");
     } else {
       String dialect = dialects.isEmpty() ? "serf" : dialects.keySet().iterator().next();
-      findings.ok(VERSIONS, "all fit ours; a peer joins with --dialect " + dialect);
+      findings.ok(VERSIONS, "all protocol versions are compatible; join with --dialect " + dialect);
     }
   }
 
@@ -105,8 +104,8 @@ final class TableCheck {
     if (!shared.isEmpty()) {
       findings.warning(
           NAMES,
-          "one address under several names: " + String.join("; ", shared),
-          "A peer was renamed or two peers advertise one address; force-leave the old name.");
+          "several members share an address: " + String.join("; ", shared),
+          "If a member was renamed, run 'gossip force-leave' on the old name. Otherwise, check --advertise.");
     }
     nodes.stream()
         .map(RemoteNode::member)
@@ -117,20 +116,20 @@ final class TableCheck {
 
   private void taken(Member member) {
     String text =
-        ownName + " is in the group, " + member.state().text() + " at " + member.address();
+        ownName + " is listed as " + member.state().text() + " at " + member.address();
     if (member.state().present()) {
       findings.failed(
-          NAMES, text, "Unless that is your peer, choose another --name: names must be unique.");
+          NAMES, text, "Names must be unique. Unless this is your own peer, choose a different --name.");
     } else {
-      findings.ok(NAMES, text + ": the name may be taken again");
+      findings.ok(NAMES, text + ", so the name can be reused");
     }
   }
 
   private void free(boolean unique) {
     if (ownName != null) {
-      findings.ok(NAMES, ownName + " is free");
+      findings.ok(NAMES, "the name " + ownName + " is available");
     } else if (unique) {
-      findings.ok(NAMES, "each name has an address of its own");
+      findings.ok(NAMES, "no two members share an address");
     }
   }
 }

@@ -16,16 +16,16 @@ import picocli.CommandLine.Spec;
 @Command(
     name = "top",
     description = {
-      "Show the group as a running agent sees it, on the whole screen, until q.",
-      "Keys: q ends, s sorts by the next column, / filters, Esc drops the filter.",
-      "Without a terminal, or with --once, one picture is printed."
+      "Show a live, full-screen view of an agent's cluster.",
+      "Keys: q quits, s changes the sort column, / sets a filter, Esc clears it.",
+      "With --once, or without a terminal, prints one snapshot."
     },
     mixinStandardHelpOptions = true)
 public final class TopCommand implements Callable<Integer> {
   @Mixin private AgentApi agent;
   @Spec private CommandSpec command;
 
-  @Option(names = "--once", description = "Print one picture and end.")
+  @Option(names = "--once", description = "Print one snapshot and exit.")
   private boolean once;
 
   @Option(
@@ -33,26 +33,26 @@ public final class TopCommand implements Callable<Integer> {
       paramLabel = "TIME",
       defaultValue = "1s",
       converter = DurationText.class,
-      description = "How often the agent is asked (${DEFAULT-VALUE}).")
+      description = "Refresh interval (default: ${DEFAULT-VALUE}).")
   private Duration interval;
 
   @Option(
       names = "--sort",
       defaultValue = "state",
-      description = "First order: ${COMPLETION-CANDIDATES} (${DEFAULT-VALUE}).")
+      description = "Initial sort column: ${COMPLETION-CANDIDATES} (default: ${DEFAULT-VALUE}).")
   private TopView.Sort sort;
 
   @Option(
       names = "--filter",
       paramLabel = "TEXT",
       defaultValue = "",
-      description = "Only members whose name, state, address or tags contain it.")
+      description = "Show only members whose name, state, address or tags contain TEXT.")
   private String filter;
 
   @Override
   public Integer call() throws Exception {
     if (interval.toMillis() < 100 || interval.toMillis() > 3_600_000) {
-      throw new WrongUsage("--interval must lie between 100ms and 1h, was " + interval.toMillis());
+      throw new WrongUsage("--interval must be between 100ms and 1h, was " + interval.toMillis() + "ms");
     }
     TopView view = TopView.start(sort, filter);
     try (TopSource source = new TopSource(agent)) {

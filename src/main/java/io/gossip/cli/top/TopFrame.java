@@ -1,9 +1,8 @@
 package io.gossip.cli.top;
 
-import io.gossip.bus.QuorumLoss;
+import io.gossip.health.Finding;
 import io.gossip.cli.common.MemberTable;
 import io.gossip.member.Printable;
-import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.time.Instant;
 import java.time.ZoneOffset;
@@ -84,16 +83,16 @@ final class TopFrame {
             .orElse("?");
     line("gossip top  " + self + " at " + shot.web() + "  " + time(shot.at()) + " UTC");
     counts();
-    line(agreement());
+    health();
     line(
         String.format(
             Locale.ROOT,
-            "health %.0f  queue %.0f  %.1f packets/s  %.1f kB/s",
+            "local health score %.0f  queue %.0f  %.1f packets/s  %.1f kB/s",
             shot.gauge("health.score"),
             shot.gauge("queue"),
             shot.packetsPerSecond(),
             shot.bytesPerSecond() / 1_000));
-    status();
+    line("");
     int events = Math.min(shot.events().size(), whole ? MOST_EVENTS : (height - 8) / 3);
     table(
         whole ? shot.members().size() : height - lines.size() - 2 - events - (events > 0 ? 1 : 0));
@@ -104,18 +103,31 @@ final class TopFrame {
     line(footer());
   }
 
-  /** One line for the most urgent problem; empty if there is none. */
-  private void status() {
-    JsonArray problems = shot.stats().getJsonArray("problems", new JsonArray());
+  /** The overall status, then one line per finding as far as there is room. */
+  private void health() {
     if (!shot.problem().isEmpty()) {
-      line("NO ANSWER: " + shot.problem());
-    } else if (shot.stats().getValue(QuorumLoss.FIELD) instanceof JsonObject loss) {
-      coloured(
-          "QUORUM LOST (see gossip recover --help), unreachable voters: "
-              + String.join(", ", QuorumLoss.ofJson(loss).missing()),
-          "failed");
-    } else {
-      line(problems.isEmpty() ? "" : "PROBLEM: " + problems.getString(0));
+      coloured("DISCONNECTED: " + shot.problem(), "failed");
+      return;
+    }
+    List<Finding> findings = shot.health().findings();
+    if (findings.isEmpty()) {
+      line("OK: " + shot.health().headline());
+    }
+    int room = whole ? findings.size() : Math.max(1, (height - SMALLEST_HEIGHT) / 4);
+    int shown = Math.min(room, findings.size());
+    for (int i = 0; i < shown; i++) {
+      Finding finding = findings.get(i);
+      String more = i == shown - 1 && shown < findings.size() ? " (+" + (findings.size() - shown) + " more)" : "";
+      String look =
+          switch (finding.severity()) {
+            case CRITICAL -> "failed";
+            case WARNING -> "suspect";
+            case NOTICE, OK -> "alive";
+          };
+      coloured(finding.severity() + more + ": " + finding.line(), look);
+      if (whole && !finding.advice().isEmpty()) {
+        line("  -> " + finding.advice());
+      }
     }
   }
 
@@ -126,23 +138,6 @@ final class TopFrame {
       text.append(text.length() == 0 ? "" : "  ").append(state).append(' ').append(count);
     }
     line(text.toString());
-  }
-
-  private String agreement() {
-    JsonObject agreement = shot.stats().getJsonObject("agreement");
-    if (agreement == null) {
-      return "agreement unknown";
-    }
-    JsonArray differing = agreement.getJsonArray("differing", new JsonArray());
-    if (agreement.getBoolean("agreed", differing.isEmpty())) {
-      return "all views agree";
-    }
-    String names = differing.stream().map(String::valueOf).collect(Collectors.joining(", "));
-    String why = agreement.getString("why", "");
-    if (names.isEmpty()) {
-      return "NO agreement: " + (why.isEmpty() ? "no reason given" : why);
-    }
-    return "views DIFFER: " + names + (why.isEmpty() ? "" : " (" + why + ")");
   }
 
   /** Fills so many lines. */
@@ -195,8 +190,8 @@ final class TopFrame {
   }
 
   private static String rtt(JsonObject member) {
-    Double millis = member.getDouble("rttMillis");
-    return millis == null ? "-" : String.format(Locale.ROOT, "%.1f ms", millis);
+    double millis = TopView.rtt(member);
+    return millis < 0 ? "-" : String.format(Locale.ROOT, "%.1f ms", millis);
   }
 
   /** In one unit, so that columns stay narrow. */
@@ -225,11 +220,11 @@ final class TopFrame {
 
   private String footer() {
     return view.typing()
-        ? "/" + view.filter() + "_   Enter keeps the filter, Esc drops it"
+        ? "/" + view.filter() + "_   Enter: apply   Esc: clear"
         : "q quit   s sort: "
             + view.sort().text()
             + "   / filter"
-            + (view.filter().isEmpty() ? "" : ": " + view.filter() + " (Esc drops it)");
+            + (view.filter().isEmpty() ? "" : ": " + view.filter() + " (Esc to clear)");
   }
 
   private void line(String text) {

@@ -1,5 +1,7 @@
 package io.gossip.cli.top;
 
+import io.gossip.health.Observation;
+import io.gossip.health.Health;
 import io.gossip.member.Printable;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
@@ -12,6 +14,7 @@ import java.util.List;
  * @param web where it was asked
  * @param members as the HTTP API lists them
  * @param stats of the same moment
+ * @param health as the agent reports it
  * @param events the last ones, the latest last
  * @param packetsPerSecond received and sent, since the shot before; 0 for the first
  * @param bytesPerSecond of those packets
@@ -23,27 +26,30 @@ record TopShot(
     String web,
     List<JsonObject> members,
     JsonObject stats,
+    Health health,
     List<JsonObject> events,
     double packetsPerSecond,
     double bytesPerSecond,
     String problem) {
   static TopShot nothing(String web) {
-    return new TopShot(0, web, List.of(), new JsonObject(), List.of(), 0, 0, "");
+    Health unknown = Health.of(Observation.of(0, List.of(), new JsonObject()));
+    return new TopShot(0, web, List.of(), new JsonObject(), unknown, List.of(), 0, 0, "");
   }
 
   TopShot failed(String why) {
     return new TopShot(
-        at, web, members, stats, events, packetsPerSecond, bytesPerSecond, Printable.of(why));
+        at, web, members, stats, health, events, packetsPerSecond, bytesPerSecond, Printable.of(why));
   }
 
   /** The shot after this one. */
-  TopShot next(long now, JsonObject list, JsonObject newStats, JsonObject page) {
+  TopShot next(long now, JsonObject list, JsonObject newStats, Health newHealth, JsonObject page) {
     double seconds = at == 0 ? 0 : Math.max(0.001, (now - at) / 1_000.0);
     return new TopShot(
         now,
         web,
         objects(list.getJsonArray("members")),
         newStats,
+        newHealth,
         objects(page.getJsonArray("events", new JsonArray())),
         rate(newStats, "packets.", seconds),
         rate(newStats, "bytes.", seconds),

@@ -1,5 +1,8 @@
 package io.gossip.cli.top;
 
+import io.gossip.bus.MemberJson;
+import io.gossip.health.Observation;
+import io.gossip.health.Health;
 import io.gossip.cli.common.AgentApi;
 import io.gossip.cli.common.CommandFailed;
 import io.vertx.core.json.JsonObject;
@@ -39,8 +42,18 @@ final class TopSource implements AutoCloseable {
     long since = Math.max(0, list.getLong("seq") - EVENTS);
     JsonObject page =
         agent.get("events", Map.of("run", list.getString("run"), "since", Long.toString(since)));
-    shot = shot.next(System.currentTimeMillis(), list, stats, page);
+    long now = System.currentTimeMillis();
+    shot = shot.next(now, list, stats, health(now, list, stats), page);
     return shot;
+  }
+
+  /** An agent of an earlier release has no such route, so the same rules are applied here. */
+  private Health health(long now, JsonObject list, JsonObject stats) throws InterruptedException {
+    try {
+      return Health.ofJson(agent.get("health", Map.of()));
+    } catch (CommandFailed unavailable) {
+      return Health.of(Observation.of(now, MemberJson.decode(list.getJsonArray("members")), stats));
+    }
   }
 
   /** Goes on asking. */

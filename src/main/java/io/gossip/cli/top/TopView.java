@@ -113,8 +113,10 @@ record TopView(Sort sort, String filter, boolean typing, boolean ended) {
     return member.getString("name");
   }
 
-  private static double rtt(JsonObject member) {
-    return member.getDouble("rttMillis", -1.0);
+  /** Negative if unknown. The last measurement of a member that is gone is not shown. */
+  static double rtt(JsonObject member) {
+    boolean gone = List.of("failed", "left").contains(member.getString("state"));
+    return gone ? -1 : member.getDouble("rttMillis", -1.0);
   }
 
   private static long since(JsonObject member) {

@@ -4,6 +4,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.gossip.bus.MemberJson;
+import io.gossip.health.Severity;
+import io.gossip.health.Observation;
+import io.gossip.health.Health;
 import io.gossip.cli.Console;
 import io.gossip.cli.Main;
 import io.gossip.cli.StubAgent;
@@ -37,6 +41,7 @@ class TopTest {
         .put("port", 7946)
         .put("state", state)
         .put("incarnation", 1)
+        .put("dialect", "serf")
         .put("tags", new JsonObject().put("zone", name.equals("web-1") ? "west" : "east"))
         .put("since", NOW - ageMillis)
         .put("self", name.equals("a"));
@@ -73,16 +78,17 @@ class TopTest {
   }
 
   private static TopShot shot(JsonObject... members) {
+    Health health = Health.of(Observation.of(NOW, MemberJson.decode(list(members).getJsonArray("members")), stats(15)));
     return TopShot.nothing("host:1")
-        .next(NOW - 1_000, list(), stats(10), page())
-        .next(NOW, list(members), stats(15, "c"), page());
+        .next(NOW - 1_000, list(), stats(10), health, page())
+        .next(NOW, list(members), stats(15), health, page());
   }
 
   private static TopShot three() {
     return shot(
         member("a", "alive", 90_000).put("rttMillis", 1.25),
         member("b", "suspect", 2_000),
-        member("web-1", "failed", 7_200_000));
+        member("web-1", "failed", 7_200_000).put("rttMillis", 3.0));
   }
 
   @Test
@@ -90,18 +96,28 @@ class TopTest {
     List<String> frame = TopFrame.of(three(), BY_STATE, 120, 24, false);
     assertEquals("gossip top  a at host:1  22:13:20 UTC", frame.get(0));
     assertEquals("alive 1  suspect 1  leaving 0  left 0  failed 1", frame.get(1));
-    assertEquals("views DIFFER: c", frame.get(2));
-    assertEquals("health 1  queue 4  10.0 packets/s  1.0 kB/s", frame.get(3));
+    assertEquals("CRITICAL: 1 of 3 members has failed (web-1)", frame.get(2));
+    assertEquals("WARNING: 1 of 3 members is not responding (b)", frame.get(3));
+    assertEquals("local health score 1  queue 4  10.0 packets/s  1.0 kB/s", frame.get(4));
+    assertEquals("CRITICAL (+1 more): 1 of 3 members has failed (web-1)", TopFrame.of(three(), BY_STATE, 120, 12, false).get(2));
     assertTrue(frame.get(frame.size() - 1).startsWith("q quit   s sort: state"));
   }
 
   @Test
-  void whyThereIsNoAgreementIsSaid() {
-    JsonObject stats = stats(15);
-    stats.getJsonObject("agreement").put("agreed", false).put("why", "nobody hears it");
-    TopShot alone = TopShot.nothing("host:1").next(NOW, list(), stats, page());
-    assertEquals(
-        "NO agreement: nobody hears it", TopFrame.of(alone, BY_STATE, 120, 24, false).get(2));
+  void showsTheAgentsHealthAndComputesItForAnEarlierRelease() throws IOException {
+    try (StubAgent agent = agent()) {
+      JsonObject stats = stats(15).put("problems", new JsonArray().add("nobody hears it"));
+      stats.getJsonObject("agreement").put("agreed", false).put("why", "nobody hears it");
+      agent.answers("stats", stats.encode());
+      String old = run(agent, List.of("--once")).out();
+      assertTrue(old.contains("\nCRITICAL: This peer's view may be wrong. Nobody hears it."), old);
+      assertTrue(old.contains("\nCRITICAL: 1 of 3 members has failed (web-1)"), old);
+
+      agent.answers("health", new Health(Severity.OK, "As reported.", 3, 3, List.of()).toJson().encode());
+      String current = run(agent, List.of("--once")).out();
+      assertTrue(current.contains("\nOK: As reported.\n"), current);
+      assertFalse(current.contains("CRITICAL"), current);
+    }
   }
 
   @Test
@@ -146,13 +162,13 @@ class TopTest {
   @Test
   void aSilentAgentLeavesTheLastPictureWithTheReason() {
     List<String> frame = TopFrame.of(three().failed("nobody there"), BY_STATE, 80, 24, false);
-    assertEquals("NO ANSWER: nobody there", line(frame, "NO ANSWER"));
+    assertEquals("DISCONNECTED: nobody there", line(frame, "DISCONNECTED"));
     assertTrue(line(frame, "suspect   b").contains("suspect"));
   }
 
   @Test
   void anAgentThatStartedAgainHasNoNegativeRate() {
-    TopShot again = three().next(NOW + 1_000, list(), stats(1), page());
+    TopShot again = three().next(NOW + 1_000, list(), stats(1), three().health(), page());
     assertEquals(0, again.packetsPerSecond());
   }
 
@@ -193,7 +209,7 @@ class TopTest {
         assertEquals(0, run.exit(), run.err());
         assertTrue(run.out().contains("\nsuspect   b "), run.out());
         assertTrue(run.out().contains("EVENTS\n22:13:19  member-suspect  b: no ack"), run.out());
-        assertEquals(12, run.out().lines().count(), run.out());
+        assertEquals(15, run.out().lines().count(), run.out());
       }
       String name = "a-name-" + "x".repeat(240);
       agent.answers("members", list(member(name, "alive", 0)).encode());
@@ -238,7 +254,7 @@ class TopTest {
         press(process, "s");
         await(process, seen, "s sort: name");
         press(process, "/west\r");
-        await(process, seen, "/ filter: west (Esc drops it)");
+        await(process, seen, "/ filter: west (Esc to clear)");
         press(process, "q");
         await(process, seen, "\u001b[?1049l");
         assertTrue(process.waitFor(10, TimeUnit.SECONDS), "it does not end: " + seen);

@@ -1,0 +1,66 @@
+package io.gossip.health;
+
+import io.gossip.member.SomeNames;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
+import java.util.List;
+
+/**
+ * One thing that affects the health of the cluster.
+ *
+ * @param code the kind of finding
+ * @param title a headline without a final period
+ * @param text details in complete sentences; may be empty
+ * @param advice what the operator should do; may be empty
+ * @param members the members concerned
+ * @param since epoch milliseconds of the start; 0 if unknown
+ */
+public record Finding(
+    String code,
+    Severity severity,
+    String title,
+    String text,
+    String advice,
+    List<String> members,
+    long since) {
+  private static final int NAMES_PER_LINE = 8;
+
+  public Finding {
+    members = List.copyOf(members);
+  }
+
+  /** A finding about this peer itself, from a log-style message. */
+  public static Finding of(String code, Severity severity, String title, String message) {
+    return new Finding(code, severity, title, Words.sentence(message), "", List.of(), 0);
+  }
+
+  /** The title, members and text on one line. */
+  public String line() {
+    String names = members.isEmpty() ? "" : " (" + SomeNames.of(members, NAMES_PER_LINE) + ")";
+    return title + names + (text.isEmpty() ? "" : ". " + text);
+  }
+
+  JsonObject toJson(int maxMembers) {
+    JsonObject json =
+        new JsonObject()
+            .put("code", code)
+            .put("severity", severity.text())
+            .put("title", title)
+            .put("text", text)
+            .put("advice", advice)
+            .put("members", new JsonArray(members.stream().limit(maxMembers).toList()))
+            .put("count", members.size());
+    return since > 0 ? json.put("since", since) : json;
+  }
+
+  static Finding ofJson(JsonObject json) {
+    return new Finding(
+        json.getString("code"),
+        Severity.ofText(json.getString("severity")),
+        json.getString("title"),
+        json.getString("text"),
+        json.getString("advice"),
+        Words.texts(json.getJsonArray("members")),
+        json.getLong("since", 0L));
+  }
+}

@@ -1,0 +1,125 @@
+package io.gossip.health;
+
+import io.gossip.bus.AuditEntry;
+import io.gossip.bus.Disagreement;
+import io.gossip.bus.Film;
+import io.gossip.bus.HistoryNote;
+import io.gossip.bus.Recovery;
+import io.gossip.health.Step.Kind;
+import io.gossip.member.Member;
+import io.gossip.member.MemberState;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+
+/**
+ * What one peer observed during a period, in sentences ({@code schema/history.json}).
+ *
+ * @param from epoch milliseconds
+ * @param until epoch milliseconds
+ * @param truncated whether earlier events were omitted because there were too many
+ * @param summary statements about the whole period
+ * @param incidents oldest first
+ * @param steps oldest first
+ */
+public record History(
+    long from, long until, boolean truncated, List<Sentence> summary, List<Incident> incidents, List<Step> steps) {
+
+  /**
+   * Describes a recording.
+   *
+   * @param notes the notes of the same period, oldest first
+   * @param actions the audit entries of the same period that the reader may see
+   */
+  public static History of(Film film, List<HistoryNote> notes, List<AuditEntry> actions) {
+    MemberFacts members = new MemberFacts(film);
+    List<Fact> facts = new ArrayList<>();
+    actions.stream()
+        .filter(entry -> !entry.action().equals(Recovery.ACTION))
+        .forEach(entry -> facts.add(ActionFacts.of(entry)));
+    facts.addAll(ofNotes(notes, members.facts()));
+    facts.addAll(members.facts());
+    film.disagreements().forEach(each -> facts.add(differed(each, film.from())));
+    facts.sort(Comparator.comparingLong(Fact::at));
+    List<Incident> incidents = Incidents.of(facts, members.members());
+    List<Step> steps = Steps.of(facts);
+    List<Sentence> summary = new ArrayList<>(List.of(overall(incidents, steps)));
+    Set<String> inIncidents = new HashSet<>();
+    incidents.forEach(incident -> inIncidents.addAll(incident.members().keySet()));
+    List<String> earlier =
+        members.members().stream()
+            .filter(member -> member.state() == MemberState.DEAD)
+            .map(Member::name)
+            .filter(name -> !inIncidents.contains(name))
+            .toList();
+    if (!earlier.isEmpty()) {
+      summary.add(Sentence.about(earlier).words(" had failed before this period and had not come back by its end."));
+    }
+    steps.stream()
+        .filter(step -> step.kind() == Kind.RECOVERY)
+        .reduce((first, second) -> second)
+        .ifPresent(step -> summary.add(step.sentence()));
+    return new History(film.from(), film.until(), film.truncated(), summary, incidents, steps);
+  }
+
+  private static Sentence overall(List<Incident> incidents, List<Step> steps) {
+    int n = incidents.size();
+    if (n > 0) {
+      return Sentence.of(Words.number(n) + Words.choose(n, " incident was", " incidents were") + " recorded in this period.");
+    }
+    return Sentence.of(steps.isEmpty() ? "No changes were recorded in this period." : "No member was declared failed in this period.");
+  }
+
+  private static Fact differed(Disagreement each, long from) {
+    return new Fact(Kind.DIFFERED, Math.max(from, each.since()), List.of(each.name()), each.until() - each.since(), Sentence.EMPTY, false);
+  }
+
+  private static List<Fact> ofNotes(List<HistoryNote> notes, List<Fact> ofMembers) {
+    List<Long> restarts = ofMembers.stream().filter(fact -> fact.kind() == Kind.RESTARTED).map(Fact::at).toList();
+    List<Fact> facts = new ArrayList<>();
+    long detectedAt = Fact.UNKNOWN;
+    for (HistoryNote note : notes) {
+      long since = detectedAt;
+      boolean ongoing = since != Fact.UNKNOWN && restarts.stream().noneMatch(at -> since <= at && at <= note.at());
+      switch (note.type()) {
+        case HistoryNote.PARTITION -> {
+          detectedAt = ongoing ? since : note.at();
+          Sentence sentence = Sentence.of("A network partition was suspected: no response from ").members(note.names());
+          facts.add(new Fact(Kind.PARTITION, note.at(), note.names(), Fact.UNKNOWN, sentence, false));
+        }
+        case HistoryNote.PARTITION_ENDED -> {
+          detectedAt = Fact.UNKNOWN;
+          long millis = ongoing ? note.at() - since : Fact.UNKNOWN;
+          String time = ongoing ? " " + Words.duration(millis) + " after it was detected" : "";
+          facts.add(new Fact(Kind.PARTITION_ENDED, note.at(), List.of(), millis, Sentence.of("The partition ended" + time), false));
+        }
+        case HistoryNote.USER_EVENT -> {
+          Sentence event = Sentence.of("The event ").quote(String.join(", ", note.names()));
+          Sentence payload = note.text().isEmpty() ? event : event.words(" (").quote(note.text()).words(")");
+          facts.add(Fact.of(Kind.USER_EVENT, note.at(), payload.words(" was received")).asChange());
+        }
+        case HistoryNote.CONFLICT -> {
+          Sentence sentence = Sentence.of("The name ").members(note.names()).words(" was " + note.text());
+          facts.add(Fact.of(Kind.CONFLICT, note.at(), sentence));
+        }
+        case HistoryNote.RECOVERY -> facts.add(Fact.of(Kind.RECOVERY, note.at(), Sentence.of(note.text())));
+        default -> {} // written by a later release
+      }
+    }
+    return facts;
+  }
+
+  public JsonObject toJson() {
+    return new JsonObject()
+        .put("from", from)
+        .put("until", until)
+        .put("truncated", truncated)
+        .put("summary", new JsonArray(summary.stream().map(Sentence::toJson).toList()))
+        .put("incidents", new JsonArray(incidents.stream().map(Incident::toJson).toList()))
+        .put("steps", new JsonArray(steps.stream().map(Step::toJson).toList()));
+  }
+}

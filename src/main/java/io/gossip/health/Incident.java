@@ -1,0 +1,44 @@
+package io.gossip.health;
+
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.OptionalLong;
+
+/**
+ * Failures that were detected close together, and their outcome.
+ *
+ * @param at epoch milliseconds at which the first failure was detected
+ * @param members what became of each failed member, in the order of their failures
+ * @param partition whether a partition was suspected
+ * @param millis from the first failure until the last member was back; empty if some did not come
+ *     back, or if this peer restarted in between
+ */
+public record Incident(
+    long at, Map<String, Outcome> members, boolean partition, OptionalLong millis, List<Sentence> sentences) {
+  /** How a member's failure ended. */
+  public enum Outcome {
+    /** It had not ended by the end of the period. */
+    FAILED,
+    BACK,
+    FORCE_LEFT,
+    /** Reported as left, for an unknown reason. */
+    LEFT,
+    /** Dropped from the member list while failed. */
+    REMOVED;
+
+    String text() {
+      return name().toLowerCase(Locale.ROOT).replace('_', '-');
+    }
+  }
+
+  JsonObject toJson() {
+    JsonObject outcomes = new JsonObject();
+    members.forEach((name, outcome) -> outcomes.put(name, outcome.text()));
+    JsonObject json = new JsonObject().put("at", at).put("members", outcomes).put("partition", partition);
+    millis.ifPresent(value -> json.put("millis", value));
+    return json.put("sentences", new JsonArray(sentences.stream().map(Sentence::toJson).toList()));
+  }
+}

@@ -1,0 +1,153 @@
+package io.gossip.health;
+
+import io.gossip.health.Incident.Outcome;
+import io.gossip.health.Step.Kind;
+import io.gossip.member.Member;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.OptionalLong;
+import org.jspecify.annotations.Nullable;
+
+/** Groups failures into incidents and follows each failed member to its outcome. */
+final class Incidents {
+  /** A failure belongs to an unresolved incident whose last failure is at most this old. */
+  private static final long TOGETHER_MILLIS = 60_000;
+
+  /** A change is mentioned if it precedes an incident by at most this long. */
+  private static final long CHANGE_MILLIS = 600_000;
+
+  private final List<Draft> drafts = new ArrayList<>();
+  private final Map<String, Draft> failedIn = new HashMap<>();
+  private final Map<String, Long> suspectedAt = new HashMap<>();
+  private List<String> partitioned = List.of();
+  private @Nullable Fact lastChange;
+
+  private static final class Draft {
+    final long at;
+    final Map<String, Outcome> members = new LinkedHashMap<>();
+    @Nullable Fact change;
+    long lastFailure;
+    long lastReturn;
+    boolean timed = true;
+    boolean partition;
+
+    Draft(long at) {
+      this.at = at;
+    }
+  }
+
+  private Incidents() {}
+
+  /** The incidents, oldest first, among these facts and with these members at the end. */
+  static List<Incident> of(List<Fact> facts, Collection<Member> members) {
+    Incidents incidents = new Incidents();
+    facts.forEach(incidents::apply);
+    return incidents.drafts.stream().map(draft -> describe(draft, members)).toList();
+  }
+
+  private void apply(Fact fact) {
+    switch (fact.kind()) {
+      case SUSPECT -> suspectedAt.put(fact.members().get(0), fact.at());
+      case FAILED, FOUND_FAILED -> failed(fact);
+      case BACK, JOINED, RESPONDED -> resolved(fact, Outcome.BACK);
+      case FORCE_LEFT -> resolved(fact, Outcome.FORCE_LEFT);
+      case LEFT, FOUND_LEFT -> resolved(fact, Outcome.LEFT);
+      case REMOVED -> resolved(fact, Outcome.REMOVED);
+      case PARTITION -> {
+        partitioned = fact.members();
+        partitioned.stream().filter(failedIn::containsKey).map(failedIn::get).forEach(draft -> draft.partition = true);
+      }
+      case PARTITION_ENDED -> partitioned = List.of();
+      case RESTARTED -> {
+        partitioned = List.of();
+        suspectedAt.clear();
+        failedIn.values().forEach(draft -> draft.timed = false);
+      }
+      default -> lastChange = fact.change() ? fact : lastChange;
+    }
+  }
+
+  private void failed(Fact fact) {
+    String name = fact.members().get(0);
+    boolean observed = fact.kind() == Kind.FAILED;
+    Draft draft = drafts.isEmpty() ? null : drafts.get(drafts.size() - 1);
+    if (draft == null || !draft.members.containsValue(Outcome.FAILED) || fact.at() - draft.lastFailure > TOGETHER_MILLIS) {
+      draft = new Draft(fact.at());
+      drafts.add(draft);
+      // A change made after the member stopped responding is a reaction, not a possible cause.
+      long began = suspectedAt.getOrDefault(name, fact.at());
+      if (observed && lastChange != null && lastChange.at() <= began && fact.at() - lastChange.at() <= CHANGE_MILLIS) {
+        draft.change = lastChange;
+      }
+    }
+    lastChange = null;
+    draft.members.put(name, Outcome.FAILED);
+    draft.lastFailure = fact.at();
+    draft.timed &= observed;
+    draft.partition |= partitioned.contains(name);
+    failedIn.put(name, draft);
+  }
+
+  private void resolved(Fact fact, Outcome outcome) {
+    String name = fact.members().get(0);
+    suspectedAt.remove(name);
+    Draft draft = failedIn.remove(name);
+    if (draft != null) {
+      draft.members.put(name, outcome);
+      draft.lastReturn = fact.at();
+    }
+  }
+
+  private static Incident describe(Draft draft, Collection<Member> all) {
+    int n = draft.members.size();
+    List<Sentence> sentences = new ArrayList<>();
+    sentences.add(
+        Sentence.about(draft.members.keySet())
+            .words(Words.choose(n, " was", " were") + " declared failed")
+            .words(draft.partition ? " during a suspected network partition." : "."));
+    List<Member> listed = all.stream().filter(member -> draft.members.containsKey(member.name())).toList();
+    String shared = listed.size() == n ? SharedTags.describe(listed, all) : "";
+    if (!shared.isEmpty()) {
+      sentences.add(Sentence.of(shared));
+    }
+    boolean recovered = draft.members.values().stream().allMatch(Outcome.BACK::equals);
+    OptionalLong millis = recovered && draft.timed ? OptionalLong.of(draft.lastReturn - draft.at) : OptionalLong.empty();
+    if (recovered) {
+      String time = millis.isPresent() ? " " + Words.duration(millis.getAsLong()) + " later." : ".";
+      sentences.add(Sentence.of(Words.choose(n, "It was back", "All were back") + time));
+    } else {
+      outcomes(draft, sentences);
+    }
+    if (draft.change != null) {
+      sentences.add(preceding(draft.change, draft.at));
+    }
+    return new Incident(draft.at, draft.members, draft.partition, millis, sentences);
+  }
+
+  private static void outcomes(Draft draft, List<Sentence> sentences) {
+    for (Outcome outcome : Outcome.values()) {
+      List<String> names = draft.members.keySet().stream().filter(name -> draft.members.get(name) == outcome).toList();
+      String was = Words.choose(names.size(), " was", " were");
+      String predicate =
+          switch (outcome) {
+            case FAILED -> " had not come back by the end of this period.";
+            case BACK -> " came back.";
+            case FORCE_LEFT -> was + " removed with force-leave.";
+            case LEFT -> was + " later reported as left.";
+            case REMOVED -> was + " dropped from the member list without coming back.";
+          };
+      if (!names.isEmpty()) {
+        sentences.add(Sentence.about(names).words(predicate));
+      }
+    }
+  }
+
+  private static Sentence preceding(Fact change, long at) {
+    Sentence what = change.kind() == Kind.CHANGED ? Sentence.about(change.members()).words(" changed").then(change.detail()) : change.detail();
+    return what.words(", " + Words.duration(at - change.at()) + " before this incident.");
+  }
+}

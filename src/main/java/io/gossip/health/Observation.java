@@ -1,0 +1,37 @@
+package io.gossip.health;
+
+import io.gossip.bus.HistoryNote;
+import io.gossip.member.Member;
+import io.vertx.core.json.JsonObject;
+import java.util.List;
+import java.util.Set;
+
+/**
+ * What a peer knows at one moment: the input of {@link Health#of}.
+ *
+ * @param now epoch milliseconds
+ * @param members the member list, including this peer
+ * @param stats the reply of {@code gossip.stats}; empty if unknown
+ * @param drift the reply of {@code gossip.drift}; empty if unknown
+ * @param notes recent name conflicts and recoveries, oldest first
+ * @param refusing failed members whose hosts refused connections
+ * @param changedAt epoch milliseconds of the last member event; 0 if unknown
+ * @param serverFindings problems of the HTTP server itself
+ */
+public record Observation(
+    long now,
+    List<Member> members,
+    JsonObject stats,
+    JsonObject drift,
+    List<HistoryNote> notes,
+    Set<String> refusing,
+    long changedAt,
+    List<Finding> serverFindings) {
+
+  /** An observation that consists of a member list and statistics only. */
+  public static Observation of(long now, List<Member> members, JsonObject stats) {
+    long changedAt = members.stream().mapToLong(Member::since).max().orElse(0);
+    return new Observation(
+        now, members, stats, new JsonObject(), List.of(), Set.of(), changedAt, List.of());
+  }
+}

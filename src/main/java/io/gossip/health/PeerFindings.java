@@ -1,0 +1,254 @@
+package io.gossip.health;
+
+import io.gossip.bus.ConditionJson;
+import io.gossip.bus.HistoryNote;
+import io.gossip.bus.QuorumLoss;
+import io.gossip.member.Condition;
+import io.gossip.member.Member;
+import io.gossip.member.MemberState;
+import io.gossip.member.SomeNames;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/** The rules for what a peer reports about itself and about the cluster as a whole. */
+final class PeerFindings {
+  /** How long a name conflict or a recovery is reported. */
+  static final long RECENT_MILLIS = 600_000;
+
+  /** Views differ briefly after every change. */
+  static final long SPREADING_MILLIS = 10_000;
+
+  private static final int LISTED = 4;
+  private static final String UNRELIABLE = "Check another member before acting on this peer's view.";
+  private static final String RENAME = "Give one of the two members a different name and restart it.";
+
+  private final Observation seen;
+  private final JsonObject stats;
+  private final int expected;
+
+  PeerFindings(Observation seen, int expected) {
+    this.seen = seen;
+    this.stats = seen.stats();
+    this.expected = expected;
+  }
+
+  /** A peer that has left receives no updates, so it has nothing else to report. */
+  List<Finding> left() {
+    return self().filter(self -> self.state() == MemberState.LEFT || self.state() == MemberState.LEAVING).stream()
+        .map(
+            self ->
+                new Finding(
+                    "left",
+                    Severity.WARNING,
+                    "This peer has left the cluster",
+                    "Its member list is no longer updated.",
+                    "Run 'gossip rejoin' to join again.",
+                    List.of(),
+                    self.since()))
+        .toList();
+  }
+
+  List<Finding> quorum() {
+    JsonObject report = stats.getJsonObject(QuorumLoss.FIELD, object(stats, "voting"));
+    List<String> missing = texts(report, "missing");
+    int voters = texts(report, "voters").size();
+    if (!stats.containsKey(QuorumLoss.FIELD) && (voters == 0 || 2 * missing.size() < voters)) {
+      return List.of();
+    }
+    return List.of(
+        new Finding(
+            "quorum",
+            Severity.CRITICAL,
+            "Quorum lost: maps, locks and counters are unavailable",
+            missing.size() + " of " + voters + " Raft voters " + Words.choose(missing.size(), "is", "are") + " unreachable.",
+            "If they are still running, restore the network: no data is lost. Keep the remaining nodes running, because they may hold the last copy. If the voters are permanently down, run 'gossip recover'. Restarting them under the same names or marking them as left also starts a recovery. The latest writes may be lost.",
+            missing,
+            0));
+  }
+
+  /** One finding per problem. A problem without a code, as from an earlier release, is kept too. */
+  List<Finding> problems() {
+    Map<String, String> codes = new HashMap<>();
+    ConditionJson.of(stats).forEach(condition -> codes.put(condition.text(), condition.code()));
+    String quorumReason = object(stats, QuorumLoss.FIELD).getString("reason", "");
+    List<Finding> findings = new ArrayList<>();
+    for (String problem : texts(stats, "problems")) {
+      String code = codes.getOrDefault(problem, isStorage(problem) ? "storage" : "problem");
+      boolean ofQuorum = !quorumReason.isEmpty() && problem.endsWith(quorumReason);
+      if (!ofQuorum && !code.equals(Condition.PARTITION)) {
+        findings.add(problem(code, problem));
+      }
+    }
+    String notReady = stats.getString("notReady", "");
+    if (!notReady.isEmpty() && findings.stream().noneMatch(each -> each.severity() == Severity.CRITICAL)) {
+      findings.add(Finding.of("not-ready", Severity.WARNING, "This peer is not ready", notReady));
+    }
+    return findings;
+  }
+
+  private boolean isStorage(String problem) {
+    JsonObject storage = object(stats, "storage");
+    return Stream.of("problem", "setAside")
+        .anyMatch(field -> storage.containsKey(field) && problem.endsWith(storage.getString(field)));
+  }
+
+  private Finding problem(String code, String text) {
+    return switch (code) {
+      case Condition.ISOLATED -> critical(code, "This peer is isolated", text, UNRELIABLE);
+      case Condition.NOT_JOINED -> critical(code, "This peer cannot join the cluster", text, "");
+      case Condition.REFUSED -> critical(code, "The cluster refuses this peer", text, UNRELIABLE);
+      case Condition.CONFLICT -> critical(code, "Name conflict", text, "");
+      case Condition.SEED -> Finding.of(code, Severity.WARNING, "A seed cannot be resolved", text);
+      case "storage" -> Finding.of(code, Severity.WARNING, "Storage problem", text);
+      default ->
+          text.equals(object(stats, "agreement").getString("why"))
+              ? critical(code, "This peer's view may be wrong", text, UNRELIABLE)
+              : Finding.of(code, Severity.WARNING, "This peer has a problem", text);
+    };
+  }
+
+  private static Finding critical(String code, String title, String text, String advice) {
+    return new Finding(code, Severity.CRITICAL, title, Words.sentence(text), advice, List.of(), 0);
+  }
+
+  List<Finding> others() {
+    return Stream.of(recovery(), conflict(), disagreement(), drift(), foreign())
+        .flatMap(Optional::stream)
+        .toList();
+  }
+
+  private Optional<Finding> recovery() {
+    return recent(HistoryNote.RECOVERY)
+        .map(
+            note ->
+                new Finding(
+                    "recovery",
+                    Severity.WARNING,
+                    "Recovered from quorum loss",
+                    Words.sentence(note.text()),
+                    "Check the data that your application wrote shortly before the outage.",
+                    List.of(),
+                    note.at()));
+  }
+
+  private Optional<Finding> conflict() {
+    if (ConditionJson.of(stats).stream().anyMatch(each -> each.code().equals(Condition.CONFLICT))) {
+      return Optional.empty();
+    }
+    return recent(HistoryNote.CONFLICT)
+        .map(
+            note ->
+                new Finding(
+                    Condition.CONFLICT, Severity.CRITICAL, "Name conflict", "The name was " + note.text() + ".", RENAME, note.names(), note.at()));
+  }
+
+  private Optional<HistoryNote> recent(String type) {
+    return seen.notes().stream()
+        .filter(note -> note.type().equals(type) && seen.now() - note.at() < RECENT_MILLIS)
+        .reduce((earlier, later) -> later);
+  }
+
+  private Optional<Finding> disagreement() {
+    List<String> names = texts(object(stats, "agreement"), "differing");
+    if (names.isEmpty() || seen.now() - seen.changedAt() < SPREADING_MILLIS) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        new Finding(
+            "agreement",
+            Severity.WARNING,
+            Words.share(names.size(), expected) + Words.choose(names.size(), " has", " have") + " a different view of the cluster",
+            "",
+            "Views normally converge within seconds. If this persists, look for a broken link between members.",
+            names,
+            0));
+  }
+
+  private Optional<Finding> drift() {
+    int differ = seen.drift().getInteger("differ", 0);
+    List<JsonObject> differing = objects(seen.drift(), "differing");
+    List<JsonObject> versions = objects(seen.drift(), "versions");
+    if (differ == 0 && versions.size() < 2) {
+      return Optional.empty();
+    }
+    List<String> sentences = new ArrayList<>();
+    List<String> settings =
+        differing.stream()
+            .flatMap(member -> objects(member, "settings").stream())
+            .map(setting -> setting.getString("name"))
+            .distinct()
+            .toList();
+    if (!settings.isEmpty()) {
+      sentences.add("Settings: " + SomeNames.of(settings, LISTED) + ".");
+    }
+    if (versions.size() > 1) {
+      sentences.add(
+          versions.stream()
+              .map(each -> each.getString("version") + " (" + each.getInteger("members") + ")")
+              .collect(Collectors.joining(", ", "Versions: ", ".")));
+    }
+    return Optional.of(
+        new Finding(
+            "drift",
+            Severity.WARNING,
+            differ > 0 ? "Configuration differs on " + Words.share(differ, expected) : versions.size() + " versions are running",
+            String.join(" ", sentences),
+            "Roll out the same configuration and version to all members, one at a time.",
+            differing.stream().map(member -> member.getString("member")).toList(),
+            0));
+  }
+
+  private Optional<Finding> foreign() {
+    List<JsonObject> traffic = new ArrayList<>(objects(stats, "foreign"));
+    if (traffic.isEmpty()) {
+      return Optional.empty();
+    }
+    Collections.reverse(traffic);
+    List<String> sources =
+        traffic.stream()
+            .map(each -> each.getString("source") + " (" + each.getString("kind") + " mismatch, " + Words.number(each.getLong("count")) + " dropped)")
+            .toList();
+    long hosts = traffic.stream().map(each -> each.getString("source")).distinct().count();
+    return Optional.of(
+        new Finding(
+            "foreign",
+            Severity.WARNING,
+            "Dropping traffic from " + hosts + Words.choose(hosts, " address", " addresses"),
+            "Sources: " + SomeNames.of(sources, LISTED) + ".",
+            "If these hosts belong to this cluster, compare their label, encryption key and dialect with this peer's.",
+            List.of(),
+            0));
+  }
+
+  Finding alone() {
+    String address = self().map(self -> self.address().toString()).orElse("HOST:PORT");
+    return new Finding(
+        "alone", Severity.NOTICE, "This peer is the only member", "", "To add a member, run 'gossip agent --join " + address + "'.", List.of(), 0);
+  }
+
+  private Optional<Member> self() {
+    return seen.members().stream().filter(Member::self).findFirst();
+  }
+
+  private static JsonObject object(JsonObject parent, String field) {
+    return parent.getJsonObject(field, new JsonObject());
+  }
+
+  private static List<String> texts(JsonObject parent, String field) {
+    return Words.texts(parent.getJsonArray(field, new JsonArray()));
+  }
+
+  private static List<JsonObject> objects(JsonObject parent, String field) {
+    JsonArray array = parent.getJsonArray(field, new JsonArray());
+    return IntStream.range(0, array.size()).mapToObj(array::getJsonObject).toList();
+  }
+}

@@ -1,0 +1,60 @@
+package io.gossip.health;
+
+import io.gossip.member.Member;
+import io.gossip.member.MemberState;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+
+/** Finds a tag that distinguishes the affected members from the rest, which hints at the cause. */
+final class SharedTags {
+  /** Tags that name a failure domain, most specific convention first. */
+  static final List<String> PLACES = List.of("zone", "az", "rack", "dc", "datacenter", "region");
+
+  private SharedTags() {}
+
+  /** One sentence, or empty if the members have nothing distinctive in common. */
+  static String describe(List<Member> affected, Collection<Member> all) {
+    if (affected.size() < 2) {
+      return "";
+    }
+    Set<String> names = affected.stream().map(Member::name).collect(Collectors.toSet());
+    List<Member> others =
+        all.stream()
+            .filter(member -> member.state() != MemberState.LEFT && !names.contains(member.name()))
+            .toList();
+    String partial = "";
+    for (String key : keysOfAll(affected)) {
+      Set<String> values = new TreeSet<>();
+      affected.forEach(member -> values.add(member.tags().getOrDefault(key, "")));
+      long spared = others.stream().filter(member -> values.contains(member.tags().getOrDefault(key, ""))).count();
+      if (spared == 0 && !others.isEmpty() && 2 * values.size() <= affected.size()) {
+        return "This includes every member with " + pairs(key, values) + ".";
+      }
+      boolean minority = 2 * (affected.size() + spared) <= affected.size() + others.size();
+      if (partial.isEmpty() && values.size() == 1 && minority) {
+        partial = "All of them have " + pairs(key, values) + ".";
+      }
+    }
+    return partial;
+  }
+
+  private static List<String> keysOfAll(List<Member> members) {
+    return members.get(0).tags().keySet().stream()
+        .filter(key -> !key.isEmpty())
+        .filter(key -> members.stream().noneMatch(member -> member.tags().getOrDefault(key, "").isEmpty()))
+        .sorted(Comparator.comparingInt(SharedTags::rank))
+        .toList();
+  }
+
+  private static int rank(String key) {
+    return PLACES.contains(key) ? PLACES.indexOf(key) : PLACES.size() + (key.equals("role") ? 0 : 1);
+  }
+
+  private static String pairs(String key, Set<String> values) {
+    return values.stream().map(value -> key + "=" + value).collect(Collectors.joining(" or "));
+  }
+}

@@ -1,0 +1,11 @@
+/**
+ * The health of a cluster and its history, as pure functions of what one peer has observed. The
+ * dashboard, the HTTP API, the metrics and the command line present these results and have no rules
+ * of their own.
+ *
+ * <p>May import {@code bus}, {@code member} and the JSON classes of vertx-core.
+ */
+@NullMarked
+package io.gossip.health;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,44 @@
+package io.gossip.web;
+
+import io.gossip.bus.AuditEntry;
+import io.gossip.bus.Film;
+import io.gossip.bus.HistoryNote;
+import io.gossip.health.History;
+import io.vertx.core.Future;
+import io.vertx.core.json.JsonObject;
+import io.vertx.ext.web.Router;
+import io.vertx.ext.web.RoutingContext;
+import java.util.List;
+
+/** The history of a period in sentences, with or without the actions from the audit log. */
+final class HistoryRoutes {
+  private final FilmRoute films;
+  private final AuditTrail trail;
+  private final SharedAnswers shared = new SharedAnswers();
+
+  HistoryRoutes(FilmRoute films, AuditTrail trail) {
+    this.films = films;
+    this.trail = trail;
+  }
+
+  void mount(Router router, String api, ActionGuard guard) {
+    router.get(api + "/history").handler(rc -> shared.answer(rc, () -> history(rc, List.of())));
+    guard
+        .guardRecord(router.get(api + "/history/audited"))
+        .handler(rc -> shared.answer(rc, () -> actions(rc).compose(actions -> history(rc, actions))));
+  }
+
+  private Future<List<AuditEntry>> actions(RoutingContext rc) {
+    return trail.told(rc).map(list -> list.getJsonArray("entries").stream().map(AuditEntry::of).toList());
+  }
+
+  private Future<JsonObject> history(RoutingContext rc, List<AuditEntry> actions) {
+    return films
+        .film(rc)
+        .compose(
+            film ->
+                rc.vertx()
+                    .executeBlocking(
+                        () -> History.of(Film.ofJson(film), HistoryNote.in(film), actions).toJson(), false));
+  }
+}

@@ -1,0 +1,107 @@
+package io.gossip.health;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.gossip.bus.ConditionJson;
+import io.gossip.bus.HistoryNote;
+import io.gossip.bus.QuorumLoss;
+import io.gossip.bus.SampleMembers;
+import io.gossip.bus.Schemas;
+import io.gossip.member.Condition;
+import io.gossip.member.Member;
+import io.gossip.member.MemberDetails;
+import io.gossip.member.MemberState;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalDouble;
+import java.util.OptionalLong;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class HealthTest {
+  private static final long CHANGED = 1_700_000_000_000L;
+
+  private final List<Member> members = new ArrayList<>(List.of(SampleMembers.self("a", 1), member("b", MemberState.ALIVE)));
+  private final JsonObject stats = new JsonObject().put("gauges", new JsonObject());
+  private List<HistoryNote> notes = List.of();
+  private long now = CHANGED + 60_000;
+
+  private static Member member(String name, MemberState state) {
+    return SampleMembers.plain(name, state, 1);
+  }
+
+  private Health health() {
+    Health health = Health.of(new Observation(now, members, stats, new JsonObject(), notes, Set.of(), CHANGED, List.of()));
+    Schemas.assertValid("cluster-health", health.toJson());
+    assertEquals(health, Health.ofJson(new JsonObject(health.toJson().encode())));
+    return health;
+  }
+
+  private List<String> findings() {
+    return health().findings().stream().map(each -> each.severity().text() + " " + each.code()).toList();
+  }
+
+  @Test
+  void membersThatLeftAreNotCounted() {
+    members.add(member("old", MemberState.LEFT));
+    assertEquals(new Health(Severity.OK, "All 2 members are alive.", 2, 2, List.of()), health());
+    members.add(member("c", MemberState.DEAD));
+    assertEquals("1 of 3 members has failed", health().headline());
+  }
+
+  @Test
+  void anUnseenMemberIsNeverGreen() {
+    stats.put("unseen", new JsonArray().add("c"));
+    assertEquals("1 of 3 members has not been seen since this peer restarted", health().headline());
+    assertEquals(Severity.WARNING, health().status());
+  }
+
+  @Test
+  void maintenanceIsANoticeUntilItsWindowEnds() {
+    Member c = member("c", MemberState.DEAD);
+    MemberDetails away = new MemberDetails(OptionalLong.of(now + 1), OptionalDouble.empty(), OptionalDouble.empty(), Optional.empty());
+    members.add(new Member("c", c.address(), c.state(), 1, c.tags(), c.since(), false, c.dialect(), away));
+    assertEquals(List.of("notice maintenance"), findings());
+    now++;
+    assertEquals(List.of("critical failed"), findings());
+  }
+
+  @ParameterizedTest
+  @CsvSource({"isolated, critical", "not-joined, critical", "refused, critical", "conflict, critical", "seed, warning"})
+  void eachConditionIsOneFinding(String code, String severity) {
+    ConditionJson.addTo(stats.put("problems", new JsonArray().add("text")), List.of(new Condition(code, "text", List.of(), 0)));
+    assertEquals(List.of(severity + " " + code), findings());
+  }
+
+  @Test
+  void quorumLossComesFirstAndNoProblemIsDropped() {
+    members.add(member("c", MemberState.DEAD));
+    stats.put("storage", new JsonObject().put("problem", "disk full"));
+    stats.put("problems", new JsonArray().add("store: disk full").add("something new"));
+    new QuorumLoss("b", List.of("b", "c"), List.of("c"), "too few voters").addTo(stats);
+    assertEquals(List.of("critical quorum", "critical failed", "warning storage", "warning problem"), findings());
+  }
+
+  @Test
+  void viewsMayDifferForTenSecondsAfterAChange() {
+    stats.put("agreement", new JsonObject().put("differing", new JsonArray().add("b")));
+    now = CHANGED + 9_999;
+    assertEquals(List.of(), findings());
+    now++;
+    assertEquals(List.of("warning agreement"), findings());
+  }
+
+  @Test
+  void aRecoveryIsReportedForTenMinutes() {
+    notes = List.of(new HistoryNote(now, HistoryNote.RECOVERY, List.of("b"), "recovered"));
+    now += 599_999;
+    assertEquals(List.of("warning recovery"), findings());
+    now++;
+    assertEquals(List.of(), findings());
+  }
+}
