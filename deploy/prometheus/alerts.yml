@@ -5,12 +5,17 @@ groups:
         expr: gossip_up == 0 or up{job=~"gossip.*"} == 0
         for: 1m
         annotations:
-          summary: "{{ $labels.instance }} answers no statistics: its peer has stopped or left"
+          summary: "{{ $labels.instance }} is not responding. Check that the process and its peer are running"
       - alert: GossipMembersFailed
         expr: max(gossip_members{state="failed"}) > 0
         for: 5m
         annotations:
-          summary: "{{ $value }} members are dead and did not leave"
+          summary: "Failed members: {{ $value }}. Run gossip why NAME, or gossip force-leave NAME for a decommissioned member"
+      - alert: GossipClusterCritical
+        expr: max by (job, code) (gossip_cluster_findings{severity="critical", code!~"failed|quorum"}) > 0
+        for: 2m
+        annotations:
+          summary: "Critical health finding: {{ $labels.code }}. See /api/v1/health or gossip top"
       - alert: GossipQuorumLost
         expr: min by (job) (gossip_voting_quorum) == 0
         for: 30s
@@ -25,34 +30,34 @@ groups:
         expr: gossip_agreement_differing > 0
         for: 5m
         annotations:
-          summary: "{{ $labels.instance }}: {{ $value }} members see another group than it does"
+          summary: "{{ $labels.instance }} has a different view of the cluster than {{ $value }} members. Run gossip doctor between them"
       - alert: GossipPeerSlow
         expr: avg_over_time(gossip_health_score[10m]) > 2
         annotations:
-          summary: "{{ $labels.instance }} is slow or badly connected: health score {{ $value }}"
+          summary: "{{ $labels.instance }} has a health score of {{ $value }}. Check for CPU starvation, GC pauses and packet loss"
       - alert: GossipFlapping
         expr: increase(gossip_member_events_total{type="member-suspect"}[10m]) > 20
         annotations:
-          summary: "{{ $labels.instance }} saw {{ $value }} suspicions in ten minutes"
+          summary: "{{ $labels.instance }} saw {{ $value }} suspicions in ten minutes. Check for packet loss and overloaded members"
       - alert: GossipStoreFails
         expr: increase(gossip_storage_failed_total[10m]) > 0
         annotations:
-          summary: "{{ $labels.instance }}: the disk refuses what its store writes"
+          summary: "{{ $labels.instance }} cannot write to its store. Check the disk space, permissions and log"
       - alert: GossipFault
-        # A counter that begins with its first fault has no increase yet.
+        # The counter first appears with the value 1, so increase() misses the first error.
         expr: increase(gossip_errors_total[1h]) > 0 or (gossip_errors_total unless gossip_errors_total offset 1h) > 0
         annotations:
-          summary: "{{ $labels.instance }}: a fault in the step {{ $labels.step }}, worth a report"
+          summary: "{{ $labels.instance }} had an internal error in step {{ $labels.step }}. Report it with the stack trace from the log"
       - alert: GossipPacketsLost
         expr: increase(gossip_drops_total{reason="buffer-full"}[10m]) > 0
         annotations:
-          summary: "{{ $labels.instance }} stood still, and Linux dropped its packets: see its pauses, and net.core.rmem_max"
+          summary: "{{ $labels.instance }} dropped packets because its receive buffer was full. Check for process stalls, and net.core.rmem_max"
       - alert: GossipPeerInTrouble
         expr: gossip_problems > 0
         for: 2m
         annotations:
-          summary: "{{ $labels.instance }} says that something is wrong with it: see problems in /api/v1/stats"
+          summary: "{{ $labels.instance }} reports a problem. See /api/v1/health for details"
       - alert: GossipGuesses
         expr: increase(gossip_logins_total{outcome="refused"}[10m]) > 20
         annotations:
-          summary: "{{ $labels.instance }}: somebody guesses passwords; the log gossip.audit says from where"
+          summary: "{{ $labels.instance }} has many failed logins. The gossip.audit log shows the client addresses"

@@ -1,11 +1,11 @@
-# For a Prometheus in the namespace of deploy/kubernetes; from another one the name is gossip.NAMESPACE.svc.
+# For a Prometheus in the same namespace as deploy/kubernetes. From another namespace, use gossip.NAMESPACE.svc.
 global:
   scrape_interval: 15s
 
 rule_files: [alerts.yml]
 
 scrape_configs:
-  # Each pod behind the headless service, those that are not ready too.
+  # Scrapes every pod of the headless service, including pods that are not ready.
   - job_name: gossip
     metrics_path: /metrics
     dns_sd_configs:

@@ -2,7 +2,7 @@
 import { createApp, h, watch, watchEffect } from "./lib/vue.js";
 import { Rejoin } from "./actions.js";
 import { Charts } from "./charts.js";
-import { cluster, outside, self, total } from "./cluster.js";
+import { cluster, expected, outside, self, total } from "./cluster.js";
 import { ClusterPage } from "./clusterpage.js";
 import { ActionDialog, act } from "./dialog.js";
 import { Entrance } from "./entrance.js";
@@ -144,7 +144,7 @@ const App = {
 watchEffect(() => {
   const { alive, failed } = cluster.counts;
   const cut = linkState.value.name === "stale" ? "No connection · " : findings.value.some(({ id }) => id === "partition") ? "Partition · " : "";
-  document.title = !session.mayRead ? "gossip" : cut + (filter.member ? `${filter.member} · gossip` : self.value ? `${failed ? `${failed} failed · ` : ""}${alive}/${total.value} alive · ${self.value.name}` : "gossip");
+  document.title = !session.mayRead ? "gossip" : cut + (filter.member ? `${filter.member} · gossip` : self.value ? `${failed ? `${failed} failed · ` : ""}${alive}/${expected.value} alive · ${self.value.name}` : "gossip");
 });
 
 createApp(App).mount("#app");

@@ -72,8 +72,9 @@ function Concerned({ members: names, count, since }) {
 
 const Finding = (finding, i) => h("li", { key: `${finding.code} ${i}`, class: ["finding", `is-${finding.code}`, `tone-${finding.tone}`] }, [
   i ? h("h3", [h(Mark, { shape: finding.tone }), h("span", finding.title)]) : null,
-  finding.text ? h("p", { class: finding.count ? "shared" : "say" }, finding.text) : null,
-  finding.code === "failed" ? h("div", { class: "advised" }, [FailedMembers(finding), Advice(finding)]) : [Concerned(finding), Advice(finding)],
+  finding.code === "failed" ? FailedMembers(finding) : Concerned(finding),
+  finding.text ? h("p", { class: "say" }, finding.text) : null,
+  Advice(finding),
 ]);
 
 /** The headline as a link to the overview, for all other pages. */

@@ -13,7 +13,7 @@ tests:
         eval_time: 6m
         exp_alerts:
           - exp_labels: {instance: a, step: timer}
-            exp_annotations: {summary: "a: a fault in the step timer, worth a report"}
+            exp_annotations: {summary: "a had an internal error in step timer. Report it with the stack trace from the log"}
       - {alertname: GossipFault, eval_time: 2h}
       - {alertname: GossipPeerSilent, eval_time: 2h}
 
@@ -34,28 +34,28 @@ tests:
         exp_alerts:
           - exp_labels: {instance: a, outcome: refused}
             exp_annotations:
-              summary: "a: somebody guesses passwords; the log gossip.audit says from where"
+              summary: "a has many failed logins. The gossip.audit log shows the client addresses"
       - {alertname: GossipPacketsLost, eval_time: 15m}
       - alertname: GossipPacketsLost
         eval_time: 25m
         exp_alerts:
           - exp_labels: {instance: a, reason: buffer-full}
             exp_annotations:
-              summary: "a stood still, and Linux dropped its packets: see its pauses, and net.core.rmem_max"
+              summary: "a dropped packets because its receive buffer was full. Check for process stalls, and net.core.rmem_max"
       - {alertname: GossipFault, eval_time: 80m}
       - alertname: GossipFault
         eval_time: 93m
         exp_alerts:
           - exp_labels: {instance: a, step: timer}
-            exp_annotations: {summary: "a: a fault in the step timer, worth a report"}
+            exp_annotations: {summary: "a had an internal error in step timer. Report it with the stack trace from the log"}
       - {alertname: GossipPeerSilent, eval_time: 10m}
       - alertname: GossipPeerSilent
         eval_time: 13m
         exp_alerts:
           - exp_labels: {instance: a}
-            exp_annotations: {summary: "a answers no statistics: its peer has stopped or left"}
+            exp_annotations: {summary: "a is not responding. Check that the process and its peer are running"}
           - exp_labels: {instance: b, job: gossip}
-            exp_annotations: {summary: "b answers no statistics: its peer has stopped or left"}
+            exp_annotations: {summary: "b is not responding. Check that the process and its peer are running"}
 
   # One alert per job, and none for a brief loss.
   - interval: 1m
@@ -81,3 +81,18 @@ tests:
           - exp_labels: {job: new}
             exp_annotations: {summary: "Maps, locks and counters were recovered after a quorum loss. The latest writes may be lost"}
       - {alertname: GossipQuorumRecovered, eval_time: 3h}
+  - interval: 1m
+    input_series:
+      - series: 'gossip_cluster_findings{job="gossip", instance="a", code="partition", severity="critical"}'
+        values: "1x10"
+      - series: 'gossip_cluster_findings{job="gossip", instance="a", code="failed", severity="critical"}'
+        values: "1x10"
+      - series: 'gossip_cluster_findings{job="gossip", instance="a", code="drift", severity="warning"}'
+        values: "1x10"
+    alert_rule_test:
+      - {alertname: GossipClusterCritical, eval_time: 1m}
+      - alertname: GossipClusterCritical
+        eval_time: 5m
+        exp_alerts:
+          - exp_labels: {job: gossip, code: partition}
+            exp_annotations: {summary: "Critical health finding: partition. See /api/v1/health or gossip top"}

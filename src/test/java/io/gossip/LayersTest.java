@@ -54,7 +54,8 @@ class LayersTest {
           entry(
               "cli",
               Set.of(
-                  "node", "storage", "web", "health", "client", "remote", "sim", "bench", "bus", "member")));
+                  "node", "storage", "web", "health", "client", "remote", "sim", "bench", "bus",
+                  "member")));
 
   private static final Set<String> PURE =
       Set.of("member", "message", "protocol", "serf", "state", "peer");

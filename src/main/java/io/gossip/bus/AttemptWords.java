@@ -70,12 +70,12 @@ final class AttemptWords {
   private static String through(Attempt first, List<String> others) {
     String names = names(others);
     if (first.way() == Way.CONNECT) {
-      return names + (others.size() == 1 ? " was" : " were") + " refused there as well";
+      return names + " also reported a refused connection";
     }
     return switch (first.outcome()) {
-      case NACK -> names + " tried in our place and had no answer either";
-      case ANSWERED -> names + " tried in our place and was answered";
-      default -> names + " had been asked to try in our place and said nothing";
+      case NACK -> "indirect pings through " + names + " got no response";
+      case ANSWERED -> "indirect pings through " + names + " succeeded";
+      default -> names + " did not reply to the request for an indirect ping";
     };
   }
 
@@ -83,9 +83,9 @@ final class AttemptWords {
     String what =
         switch (attempt.way()) {
           case PING -> "a ping";
-          case INDIRECT -> "a ping, others' among them,";
-          case TCP -> "a ping over TCP";
-          case WATCH -> "the connection that we watched";
+          case INDIRECT -> "an indirect ping";
+          case TCP -> "a TCP ping";
+          case WATCH -> "the monitoring connection";
           case CONNECT -> "a connection";
         };
     return what + outcome(attempt);
@@ -94,11 +94,11 @@ final class AttemptWords {
   private static String outcome(Attempt attempt) {
     String millis = duration(attempt.millis());
     return switch (attempt.outcome()) {
-      case SILENT -> " had no answer within " + millis;
-      case NACK -> " had no answer";
+      case SILENT -> " got no response within " + millis;
+      case NACK -> " got no response";
       case REFUSED -> " was refused after " + millis;
-      case ENDED -> attempt.way() == Way.WATCH ? " ended" : " broke after " + millis;
-      case ANSWERED -> " was answered after " + millis;
+      case ENDED -> attempt.way() == Way.WATCH ? " closed" : " was reset after " + millis;
+      case ANSWERED -> " succeeded after " + millis;
     };
   }
 }

@@ -1,5 +1,6 @@
 package io.gossip.bus;
 
+import io.gossip.member.EventReasons;
 import io.gossip.member.Evidence;
 import io.gossip.member.Evidence.Accusation;
 import io.gossip.member.Member;
@@ -11,6 +12,7 @@ import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /** Tells a member's events in plain sentences, a moment each. Times are UTC. */
 final class Story {
@@ -30,7 +32,7 @@ final class Story {
   List<String> of(List<MemberEvent> events) {
     List<String> sentences = new ArrayList<>();
     Member last = events.get(events.size() - 1).member();
-    sentences.add(present(last, death(events)));
+    sentences.add(present(last, departure(events)));
     events.forEach(event -> sentences.add(moment(event.at()) + " " + told(event)));
     return sentences;
   }
@@ -38,50 +40,64 @@ final class Story {
   /** The present of one whose past is not known. */
   List<String> of(Member member) {
     return List.of(
-        present(member, Evidence.NONE),
-        "No event of it is stored, so what led to that is not known. It is listed at "
+        present(member, Optional.empty()),
+        "No events are stored for this member. It is listed at "
             + member.address()
             + incarnation(member)
             + ".");
   }
 
-  private static Evidence death(List<MemberEvent> events) {
-    Evidence death = Evidence.NONE;
-    for (MemberEvent event : events) {
-      death = event.type() == MemberEventType.FAILED ? event.evidence() : death;
-    }
-    return death;
+  /** The last event with which the member failed or left. */
+  private static Optional<MemberEvent> departure(List<MemberEvent> events) {
+    return events.stream()
+        .filter(
+            event ->
+                event.type() == MemberEventType.FAILED
+                    || event.type() == MemberEventType.LEAVE
+                    || event.reason().equals(EventReasons.REPLACED))
+        .reduce((earlier, later) -> later);
   }
 
-  private String present(Member member, Evidence death) {
+  private String present(Member member, Optional<MemberEvent> departure) {
     String because =
         switch (member.state()) {
-          case DEAD -> cause(death);
-          case LEFT -> ": it went with a word, nothing is wrong";
-          case SUSPECT -> ": it did not answer, and may still refute that";
-          case LEAVING -> ": it has said that it is about to leave";
+          case DEAD -> departure.map(this::cause).orElse("");
+          case LEFT -> departure.map(Story::causeOfLeave).orElse("");
+          case SUSPECT -> ": it did not respond, and can still refute the suspicion";
+          case LEAVING -> ": a leave has been announced";
           case ALIVE -> "";
         };
     String name = member.self() ? member.name() + " (this peer)" : member.name();
     return name + became(member.state()) + moment(member.since()) + " UTC" + because + ".";
   }
 
-  private String cause(Evidence death) {
-    if (death.accusation().isPresent()) {
-      return ": it was suspected and did not refute that in time";
+  private String cause(MemberEvent failure) {
+    Evidence evidence = failure.evidence();
+    if (failure.reason().equals(EventReasons.AFTER_RESTART)) {
+      return ": it has not been seen since this peer restarted";
     }
-    if (!death.attempts().isEmpty()) {
-      return ": it did not answer and its port refuses, so its process is gone";
+    if (evidence.accusation().isPresent()) {
+      return ": it did not refute a suspicion in time";
     }
-    return death.by().isEmpty() || death.by().equals(self)
+    if (!evidence.attempts().isEmpty()) {
+      return ": it did not respond and its port refused connections, so its process has probably exited";
+    }
+    return evidence.by().isEmpty() || evidence.by().equals(self)
         ? ""
-        : ": " + death.by() + " declared it dead";
+        : ": reported by " + evidence.by();
+  }
+
+  private static String causeOfLeave(MemberEvent leave) {
+    if (leave.evidence().by().equals(leave.member().name())) {
+      return ": it left gracefully";
+    }
+    return leave.reason().equals("left") ? "" : reason(leave);
   }
 
   private static String became(MemberState state) {
     return switch (state) {
-      case DEAD -> " failed at ";
-      case LEFT -> " left at ";
+      case DEAD -> " was declared failed at ";
+      case LEFT -> " was marked as left at ";
       default -> " has been " + state.text() + " since ";
     };
   }
@@ -92,17 +108,18 @@ final class Story {
       case JOIN -> joined(event);
       case SUSPECT -> suspected(event);
       case ALIVE -> event.member().self() ? weRefuted(event) : back(event);
-      case UPDATE -> event.member().name() + " changed" + reason(event) + heard(evidence) + ".";
+      case UPDATE -> event.member().name() + " was updated" + reason(event) + heard(evidence) + ".";
       case LEAVE -> left(event);
       case FAILED -> failed(event);
-      case REAP -> event.member().name() + " was forgotten" + reason(event) + ".";
+      case REAP ->
+          event.member().name() + " was dropped from the member list" + reason(event) + ".";
     };
   }
 
   private String joined(MemberEvent event) {
     Member member = event.member();
     return member.self()
-        ? "This peer started at " + member.address() + "" + incarnation(member) + "."
+        ? "This peer started at " + member.address() + incarnation(member) + "."
         : member.name()
             + " joined at "
             + member.address()
@@ -131,7 +148,7 @@ final class Story {
     // memberlist's rule: what a whole state says counts as the reader's own suspicion.
     boolean ofState = evidence.by().equals(self) && evidence.via().isPresent();
     return ofState
-        ? "The whole state of another held " + name + " for suspect or failed" + heard(evidence)
+        ? "A state exchange listed " + name + " as suspect or failed" + heard(evidence)
         : accuser(evidence.by())
             + " suspected "
             + name
@@ -140,20 +157,27 @@ final class Story {
   }
 
   private static String usual(double millis) {
-    return " Its last round trip had taken " + AttemptWords.duration(millis) + ".";
+    return " Its last round-trip time was " + AttemptWords.duration(millis) + ".";
   }
 
   private static String limit(Accusation accusation) {
     return " It had up to "
         + AttemptWords.duration(accusation.limitMillis())
-        + " to refute that, less the more others confirm.";
+        + " to refute the suspicion; confirmations shorten this time.";
   }
 
   private String failed(MemberEvent event) {
     Evidence evidence = event.evidence();
     String name = event.member().name();
+    if (event.reason().equals(EventReasons.AFTER_RESTART)) {
+      return "This peer did not find "
+          + name
+          + " after restarting and listed it as failed"
+          + heard(evidence)
+          + ".";
+    }
     StringBuilder told = new StringBuilder(accuser(evidence.by()));
-    told.append(" declared ").append(name).append(" dead").append(heard(evidence));
+    told.append(" declared ").append(name).append(" failed").append(heard(evidence));
     if (evidence.accusation().isPresent()) {
       Accusation accusation = evidence.accusation().get();
       told.append(": ").append(course(accusation, event.at())).append(" and not refuted");
@@ -163,15 +187,13 @@ final class Story {
     if (evidence.attempts().isEmpty()) {
       return told.append(onlyItKnows(evidence.by())).append(".").toString();
     }
-    told.append(" at once: ").append(AttemptWords.of(evidence.attempts())).append(".");
+    told.append(" immediately: ").append(AttemptWords.of(evidence.attempts())).append(".");
     return told.append(health(evidence)).toString();
   }
 
   /** Accusations travel without their evidence: it stays with whoever gathered it. */
   private String onlyItKnows(String by) {
-    return by.isEmpty() || by.equals(self)
-        ? ""
-        : "; what " + by + " had tried is not told with it: ask " + by + " why";
+    return by.isEmpty() || by.equals(self) ? "" : "; use --others to see the probes of " + by;
   }
 
   private String back(MemberEvent event) {
@@ -181,7 +203,7 @@ final class Story {
       return member.name() + " is back" + incarnation(member) + heard(evidence) + ".";
     }
     return member.name()
-        + " itself refuted the suspicion"
+        + " refuted the suspicion"
         + incarnation(member)
         + heard(evidence)
         + ": it was "
@@ -202,8 +224,8 @@ final class Story {
       return "This peer left.";
     }
     return evidence.by().equals(member.name())
-        ? member.name() + " itself said that it leaves" + heard(evidence) + "."
-        : member.name() + " was taken for one that left" + reason(event) + heard(evidence) + ".";
+        ? member.name() + " announced that it left" + heard(evidence) + "."
+        : member.name() + " was marked as left" + reason(event) + heard(evidence) + ".";
   }
 
   /** Who suspected it, for how long, and who agreed. */
@@ -220,13 +242,15 @@ final class Story {
   private static String own(Evidence evidence) {
     return evidence.attempts().isEmpty()
         ? ""
-        : " Our own attempts: " + AttemptWords.of(evidence.attempts()) + ".";
+        : " Probes by this peer: " + AttemptWords.of(evidence.attempts()) + ".";
   }
 
   private static String health(Evidence evidence) {
     return evidence.health() == 0
-        ? " Our own health was good."
-        : " Our own health was " + evidence.health() + " (0 is good): we may have been slow.";
+        ? " This peer was healthy."
+        : " This peer's health score was "
+            + evidence.health()
+            + " (0 is best), so it may have been slow itself.";
   }
 
   private String called(String name) {
@@ -234,11 +258,11 @@ final class Story {
   }
 
   private String accuser(String by) {
-    return by.isEmpty() ? "Somebody" : by.equals(self) ? "This peer" : by;
+    return by.isEmpty() ? "An unknown member" : by.equals(self) ? "This peer" : by;
   }
 
   private static String heard(Evidence evidence) {
-    return evidence.via().map(via -> " (told by " + via + ")").orElse("");
+    return evidence.via().map(via -> " (received from " + via + ")").orElse("");
   }
 
   private static String incarnation(Member member) {

@@ -95,7 +95,7 @@ public record Why(
   public Why withProblems(JsonObject stats) {
     List<String> problems = new ArrayList<>();
     for (Object problem : stats.getJsonArray("problems", new JsonArray())) {
-      problems.add("It says itself: " + problem + ".");
+      problems.add("Reported problem: " + problem + ".");
     }
     return behindThePresent(problems, vote);
   }
@@ -138,9 +138,9 @@ public record Why(
 
   private static ReplyException nothing(WhyRequest request) {
     return FailureCode.NOT_FOUND.failure(
-        "nothing is remembered of "
+        "no history is available for "
             + request.name()
-            + (request.at().isPresent() ? " up to then" : ""));
+            + (request.at().isPresent() ? " up to that time" : ""));
   }
 
   public JsonObject toJson() {

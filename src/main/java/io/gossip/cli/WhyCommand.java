@@ -21,25 +21,24 @@ import picocli.CommandLine.Parameters;
 /** {@code gossip why}: what the agent's view of a member rests on. */
 @Command(
     name = "why",
-    description = "Tell why a member is what the agent takes it for: who saw what, and when.",
+    description = "Explain a member's current state and the evidence for it.",
     mixinStandardHelpOptions = true)
 final class WhyCommand implements Callable<Integer> {
   @Mixin private AgentApi agent;
   @Mixin private Answer answer;
 
-  @Parameters(index = "0", paramLabel = "NAME", description = "A member, here or gone.")
+  @Parameters(index = "0", paramLabel = "NAME", description = "Name of a current or former member.")
   private String name;
 
   @Option(
       names = "--at",
       paramLabel = "TIME",
       converter = MomentText.class,
-      description = "As of then: 2026-01-31T12:00:00Z, epoch milliseconds, or 10m for 10 min ago.")
+      description =
+          "Explain the state at this time: an instant (2026-01-31T12:00:00Z), epoch milliseconds, or an age (10m).")
   private Long at;
 
-  @Option(
-      names = "--others",
-      description = "Ask up to five other members, too, what they know of it now.")
+  @Option(names = "--others", description = "Also ask up to five other members for their evidence.")
   private boolean others;
 
   @Override

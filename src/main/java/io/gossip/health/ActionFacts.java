@@ -24,12 +24,15 @@ final class ActionFacts {
   private static final Phrase LIST_KEYS = new Phrase("listed", "list", " the encryption keys");
   private static final Map<String, Phrase> PHRASES =
       Map.ofEntries(
-          entry("join", new Phrase("made", "make", " this peer join a cluster", " this peer join ")),
+          entry(
+              "join", new Phrase("made", "make", " this peer join a cluster", " this peer join ")),
           entry("leave", new Phrase("made", "make", " this peer leave the cluster")),
           entry("rejoin", new Phrase("made", "make", " this peer rejoin the cluster")),
           entry("away", new Phrase("changed", "change", " the maintenance window of this peer")),
           entry("tags", new Phrase("changed", "change", " the tags of this peer")),
-          entry("everywhere", new Phrase("waited", "wait", " for this peer's updates to reach all members")),
+          entry(
+              "everywhere",
+              new Phrase("waited", "wait", " for this peer's updates to reach all members")),
           entry("event", new Phrase("sent", "send", " an event", " the event ")),
           entry("query", new Phrase("sent", "send", " a query", " the query ")),
           entry("force-leave", new Phrase("ran", "run", " force-leave", " force-leave on ")),
@@ -39,9 +42,19 @@ final class ActionFacts {
           entry("state/delete", new Phrase("deleted", "delete", " a state key", " the state key ")),
           entry("keys", LIST_KEYS),
           entry("keys/list", LIST_KEYS),
-          entry("keys/install", new Phrase("installed", "install", " an encryption key", " the encryption key ")),
-          entry("keys/use", new Phrase("changed", "change", " the primary encryption key", " the primary encryption key to ")),
-          entry("keys/remove", new Phrase("removed", "remove", " an encryption key", " the encryption key ")),
+          entry(
+              "keys/install",
+              new Phrase("installed", "install", " an encryption key", " the encryption key ")),
+          entry(
+              "keys/use",
+              new Phrase(
+                  "changed",
+                  "change",
+                  " the primary encryption key",
+                  " the primary encryption key to ")),
+          entry(
+              "keys/remove",
+              new Phrase("removed", "remove", " an encryption key", " the encryption key ")),
           entry("login", new Phrase("logged", "log", " in")),
           entry("logout", new Phrase("logged", "log", " out")));
 
@@ -54,13 +67,18 @@ final class ActionFacts {
     Phrase phrase =
         PHRASES.getOrDefault(entry.action(), new Phrase("called", "call", " " + entry.action()));
     Sentence object =
-        entry.about().isEmpty() ? Sentence.of(phrase.object()) : Sentence.of(phrase.beforeTarget()).quote(entry.about());
+        entry.about().isEmpty()
+            ? Sentence.of(phrase.object())
+            : Sentence.of(phrase.beforeTarget()).quote(entry.about());
     boolean done = entry.outcome().equals("done");
     boolean partial = entry.outcome().equals("partial");
     Sentence sentence =
         done
             ? actor(entry).words(" " + phrase.past()).then(object)
-            : actor(entry).words(" tried to " + phrase.infinitive()).then(object).words(outcome(entry));
+            : actor(entry)
+                .words(" tried to " + phrase.infinitive())
+                .then(object)
+                .words(outcome(entry));
     Fact fact = Fact.of(done ? Kind.ACTION : Kind.NO_ACTION, entry.at(), sentence);
     return (done || partial) && !READ_ONLY.contains(entry.action()) ? fact.asChange() : fact;
   }

@@ -11,7 +11,8 @@ import java.util.List;
  * @param detail the end of a member's sentence, or the whole sentence for any other kind
  * @param change whether it is a deliberate change that could explain a later failure
  */
-record Fact(Kind kind, long at, List<String> members, long millis, Sentence detail, boolean change) {
+record Fact(
+    Kind kind, long at, List<String> members, long millis, Sentence detail, boolean change) {
   static final long UNKNOWN = -1;
 
   static Fact of(Kind kind, long at, Sentence sentence) {

@@ -60,7 +60,10 @@ public record Health(
     }
     boolean agreed =
         seen.stats().getJsonObject("agreement", new JsonObject()).getBoolean("agreed", false);
-    return "All " + Words.number(counts.alive()) + " members are alive" + (agreed ? " and agree." : ".");
+    return "All "
+        + Words.number(counts.alive())
+        + " members are alive"
+        + (agreed ? " and agree." : ".");
   }
 
   public JsonObject toJson() {
@@ -73,7 +76,9 @@ public record Health(
         .put("headline", headline)
         .put("alive", alive)
         .put("expected", expected)
-        .put("findings", new JsonArray(findings.stream().map(each -> each.toJson(maxMembers)).toList()));
+        .put(
+            "findings",
+            new JsonArray(findings.stream().map(each -> each.toJson(maxMembers)).toList()));
   }
 
   /** Reads what {@link #toJson()} writes. */

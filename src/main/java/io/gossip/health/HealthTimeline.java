@@ -51,7 +51,9 @@ public final class HealthTimeline {
   public static JsonArray toJson(NavigableMap<Long, Health> timeline) {
     JsonArray json = new JsonArray();
     timeline.forEach(
-        (at, health) -> json.add(new JsonObject().put("at", at).put("health", health.toJson(MEMBERS_PER_FINDING))));
+        (at, health) ->
+            json.add(
+                new JsonObject().put("at", at).put("health", health.toJson(MEMBERS_PER_FINDING))));
     return json;
   }
 
@@ -142,9 +144,17 @@ public final class HealthTimeline {
             .put("unseen", new JsonArray(List.copyOf(unseen)))
             .put("agreement", new JsonObject().put("differing", new JsonArray(differing)));
     if (!partitioned.isEmpty()) {
-      ConditionJson.addTo(stats, List.of(new Condition(Condition.PARTITION, "", List.copyOf(partitioned), 0)));
+      ConditionJson.addTo(
+          stats, List.of(new Condition(Condition.PARTITION, "", List.copyOf(partitioned), 0)));
     }
     return new Observation(
-        at, new ArrayList<>(members.values()), stats, new JsonObject(), List.copyOf(latest.values()), refusing, changedAt, List.of());
+        at,
+        new ArrayList<>(members.values()),
+        stats,
+        new JsonObject(),
+        List.copyOf(latest.values()),
+        refusing,
+        changedAt,
+        List.of());
   }
 }

@@ -27,7 +27,12 @@ import java.util.Set;
  * @param steps oldest first
  */
 public record History(
-    long from, long until, boolean truncated, List<Sentence> summary, List<Incident> incidents, List<Step> steps) {
+    long from,
+    long until,
+    boolean truncated,
+    List<Sentence> summary,
+    List<Incident> incidents,
+    List<Step> steps) {
 
   /**
    * Describes a recording.
@@ -57,7 +62,9 @@ public record History(
             .filter(name -> !inIncidents.contains(name))
             .toList();
     if (!earlier.isEmpty()) {
-      summary.add(Sentence.about(earlier).words(" had failed before this period and had not come back by its end."));
+      summary.add(
+          Sentence.about(earlier)
+              .words(" had failed before this period and had not come back by its end."));
     }
     steps.stream()
         .filter(step -> step.kind() == Kind.RECOVERY)
@@ -69,44 +76,72 @@ public record History(
   private static Sentence overall(List<Incident> incidents, List<Step> steps) {
     int n = incidents.size();
     if (n > 0) {
-      return Sentence.of(Words.number(n) + Words.choose(n, " incident was", " incidents were") + " recorded in this period.");
+      return Sentence.of(
+          Words.number(n)
+              + Words.choose(n, " incident was", " incidents were")
+              + " recorded in this period.");
     }
-    return Sentence.of(steps.isEmpty() ? "No changes were recorded in this period." : "No member was declared failed in this period.");
+    return Sentence.of(
+        steps.isEmpty()
+            ? "No changes were recorded in this period."
+            : "No member was declared failed in this period.");
   }
 
   private static Fact differed(Disagreement each, long from) {
-    return new Fact(Kind.DIFFERED, Math.max(from, each.since()), List.of(each.name()), each.until() - each.since(), Sentence.EMPTY, false);
+    return new Fact(
+        Kind.DIFFERED,
+        Math.max(from, each.since()),
+        List.of(each.name()),
+        each.until() - each.since(),
+        Sentence.EMPTY,
+        false);
   }
 
   private static List<Fact> ofNotes(List<HistoryNote> notes, List<Fact> ofMembers) {
-    List<Long> restarts = ofMembers.stream().filter(fact -> fact.kind() == Kind.RESTARTED).map(Fact::at).toList();
+    List<Long> restarts =
+        ofMembers.stream().filter(fact -> fact.kind() == Kind.RESTARTED).map(Fact::at).toList();
     List<Fact> facts = new ArrayList<>();
     long detectedAt = Fact.UNKNOWN;
     for (HistoryNote note : notes) {
       long since = detectedAt;
-      boolean ongoing = since != Fact.UNKNOWN && restarts.stream().noneMatch(at -> since <= at && at <= note.at());
+      boolean ongoing =
+          since != Fact.UNKNOWN
+              && restarts.stream().noneMatch(at -> since <= at && at <= note.at());
       switch (note.type()) {
         case HistoryNote.PARTITION -> {
           detectedAt = ongoing ? since : note.at();
-          Sentence sentence = Sentence.of("A network partition was suspected: no response from ").members(note.names());
-          facts.add(new Fact(Kind.PARTITION, note.at(), note.names(), Fact.UNKNOWN, sentence, false));
+          Sentence sentence =
+              Sentence.of("A network partition was suspected: no response from ")
+                  .members(note.names());
+          facts.add(
+              new Fact(Kind.PARTITION, note.at(), note.names(), Fact.UNKNOWN, sentence, false));
         }
         case HistoryNote.PARTITION_ENDED -> {
           detectedAt = Fact.UNKNOWN;
           long millis = ongoing ? note.at() - since : Fact.UNKNOWN;
           String time = ongoing ? " " + Words.duration(millis) + " after it was detected" : "";
-          facts.add(new Fact(Kind.PARTITION_ENDED, note.at(), List.of(), millis, Sentence.of("The partition ended" + time), false));
+          facts.add(
+              new Fact(
+                  Kind.PARTITION_ENDED,
+                  note.at(),
+                  List.of(),
+                  millis,
+                  Sentence.of("The partition ended" + time),
+                  false));
         }
         case HistoryNote.USER_EVENT -> {
           Sentence event = Sentence.of("The event ").quote(String.join(", ", note.names()));
-          Sentence payload = note.text().isEmpty() ? event : event.words(" (").quote(note.text()).words(")");
+          Sentence payload =
+              note.text().isEmpty() ? event : event.words(" (").quote(note.text()).words(")");
           facts.add(Fact.of(Kind.USER_EVENT, note.at(), payload.words(" was received")).asChange());
         }
         case HistoryNote.CONFLICT -> {
-          Sentence sentence = Sentence.of("The name ").members(note.names()).words(" was " + note.text());
+          Sentence sentence =
+              Sentence.of("The name ").members(note.names()).words(" was " + note.text());
           facts.add(Fact.of(Kind.CONFLICT, note.at(), sentence));
         }
-        case HistoryNote.RECOVERY -> facts.add(Fact.of(Kind.RECOVERY, note.at(), Sentence.of(note.text())));
+        case HistoryNote.RECOVERY ->
+            facts.add(Fact.of(Kind.RECOVERY, note.at(), Sentence.of(note.text())));
         default -> {} // written by a later release
       }
     }

@@ -14,10 +14,14 @@ import java.util.OptionalLong;
  * @param members what became of each failed member, in the order of their failures
  * @param partition whether a partition was suspected
  * @param millis from the first failure until the last member was back; empty if some did not come
- *     back, or if this peer restarted in between
+ *     back, or if this peer was down for a part of the incident
  */
 public record Incident(
-    long at, Map<String, Outcome> members, boolean partition, OptionalLong millis, List<Sentence> sentences) {
+    long at,
+    Map<String, Outcome> members,
+    boolean partition,
+    OptionalLong millis,
+    List<Sentence> sentences) {
   /** How a member's failure ended. */
   public enum Outcome {
     /** It had not ended by the end of the period. */
@@ -37,7 +41,8 @@ public record Incident(
   JsonObject toJson() {
     JsonObject outcomes = new JsonObject();
     members.forEach((name, outcome) -> outcomes.put(name, outcome.text()));
-    JsonObject json = new JsonObject().put("at", at).put("members", outcomes).put("partition", partition);
+    JsonObject json =
+        new JsonObject().put("at", at).put("members", outcomes).put("partition", partition);
     millis.ifPresent(value -> json.put("millis", value));
     return json.put("sentences", new JsonArray(sentences.stream().map(Sentence::toJson).toList()));
   }

@@ -33,6 +33,7 @@ final class Incidents {
     long lastFailure;
     long lastReturn;
     boolean timed = true;
+    boolean foundAfterRestart = true;
     boolean partition;
 
     Draft(long at) {
@@ -59,7 +60,10 @@ final class Incidents {
       case REMOVED -> resolved(fact, Outcome.REMOVED);
       case PARTITION -> {
         partitioned = fact.members();
-        partitioned.stream().filter(failedIn::containsKey).map(failedIn::get).forEach(draft -> draft.partition = true);
+        partitioned.stream()
+            .filter(failedIn::containsKey)
+            .map(failedIn::get)
+            .forEach(draft -> draft.partition = true);
       }
       case PARTITION_ENDED -> partitioned = List.of();
       case RESTARTED -> {
@@ -75,12 +79,17 @@ final class Incidents {
     String name = fact.members().get(0);
     boolean observed = fact.kind() == Kind.FAILED;
     Draft draft = drafts.isEmpty() ? null : drafts.get(drafts.size() - 1);
-    if (draft == null || !draft.members.containsValue(Outcome.FAILED) || fact.at() - draft.lastFailure > TOGETHER_MILLIS) {
+    if (draft == null
+        || !draft.members.containsValue(Outcome.FAILED)
+        || fact.at() - draft.lastFailure > TOGETHER_MILLIS) {
       draft = new Draft(fact.at());
       drafts.add(draft);
       // A change made after the member stopped responding is a reaction, not a possible cause.
       long began = suspectedAt.getOrDefault(name, fact.at());
-      if (observed && lastChange != null && lastChange.at() <= began && fact.at() - lastChange.at() <= CHANGE_MILLIS) {
+      if (observed
+          && lastChange != null
+          && lastChange.at() <= began
+          && fact.at() - lastChange.at() <= CHANGE_MILLIS) {
         draft.change = lastChange;
       }
     }
@@ -88,6 +97,7 @@ final class Incidents {
     draft.members.put(name, Outcome.FAILED);
     draft.lastFailure = fact.at();
     draft.timed &= observed;
+    draft.foundAfterRestart &= !observed;
     draft.partition |= partitioned.contains(name);
     failedIn.put(name, draft);
   }
@@ -107,15 +117,23 @@ final class Incidents {
     List<Sentence> sentences = new ArrayList<>();
     sentences.add(
         Sentence.about(draft.members.keySet())
-            .words(Words.choose(n, " was", " were") + " declared failed")
-            .words(draft.partition ? " during a suspected network partition." : "."));
-    List<Member> listed = all.stream().filter(member -> draft.members.containsKey(member.name())).toList();
+            .words(
+                Words.choose(n, " was", " were")
+                    + (draft.foundAfterRestart
+                        ? " found to have failed after this peer restarted"
+                        : " declared failed"))
+            .words(draft.partition ? ", during a suspected network partition." : "."));
+    List<Member> listed =
+        all.stream().filter(member -> draft.members.containsKey(member.name())).toList();
     String shared = listed.size() == n ? SharedTags.describe(listed, all) : "";
     if (!shared.isEmpty()) {
       sentences.add(Sentence.of(shared));
     }
     boolean recovered = draft.members.values().stream().allMatch(Outcome.BACK::equals);
-    OptionalLong millis = recovered && draft.timed ? OptionalLong.of(draft.lastReturn - draft.at) : OptionalLong.empty();
+    OptionalLong millis =
+        recovered && draft.timed
+            ? OptionalLong.of(draft.lastReturn - draft.at)
+            : OptionalLong.empty();
     if (recovered) {
       String time = millis.isPresent() ? " " + Words.duration(millis.getAsLong()) + " later." : ".";
       sentences.add(Sentence.of(Words.choose(n, "It was back", "All were back") + time));
@@ -130,7 +148,10 @@ final class Incidents {
 
   private static void outcomes(Draft draft, List<Sentence> sentences) {
     for (Outcome outcome : Outcome.values()) {
-      List<String> names = draft.members.keySet().stream().filter(name -> draft.members.get(name) == outcome).toList();
+      List<String> names =
+          draft.members.keySet().stream()
+              .filter(name -> draft.members.get(name) == outcome)
+              .toList();
       String was = Words.choose(names.size(), " was", " were");
       String predicate =
           switch (outcome) {
@@ -147,7 +168,10 @@ final class Incidents {
   }
 
   private static Sentence preceding(Fact change, long at) {
-    Sentence what = change.kind() == Kind.CHANGED ? Sentence.about(change.members()).words(" changed").then(change.detail()) : change.detail();
+    Sentence what =
+        change.kind() == Kind.CHANGED
+            ? Sentence.about(change.members()).words(" changed").then(change.detail())
+            : change.detail();
     return what.words(", " + Words.duration(at - change.at()) + " before this incident.");
   }
 }

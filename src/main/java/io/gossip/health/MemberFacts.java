@@ -35,7 +35,11 @@ final class MemberFacts {
     film.members().forEach(member -> members.put(member.name(), member));
     // The observer's own entry is never older than its run.
     long runningSince =
-        film.members().stream().filter(Member::self).mapToLong(Member::since).max().orElse(Long.MAX_VALUE);
+        film.members().stream()
+            .filter(Member::self)
+            .mapToLong(Member::since)
+            .max()
+            .orElse(Long.MAX_VALUE);
     film.members().stream()
         .filter(member -> member.since() >= runningSince && member.since() > 0)
         .forEach(member -> timed.add(member.name()));
@@ -69,9 +73,7 @@ final class MemberFacts {
     } else {
       members.put(member.name(), member);
     }
-    if (event.reason().equals(EventReasons.AFTER_RESTART)) {
-      timed.remove(member.name());
-    } else if (before == null || before.state() != member.state()) {
+    if (before == null || before.state() != member.state()) {
       timed.add(member.name());
     }
   }
@@ -94,7 +96,11 @@ final class MemberFacts {
       case UPDATE -> updated(event, before);
       case REAP -> {
         boolean replaced = event.reason().equals(EventReasons.REPLACED);
-        add(Kind.REMOVED, event, Fact.UNKNOWN, Sentence.of(replaced ? " (no longer known to the cluster)" : ""));
+        add(
+            Kind.REMOVED,
+            event,
+            Fact.UNKNOWN,
+            Sentence.of(replaced ? " (no longer known to the cluster)" : ""));
       }
     }
   }
@@ -120,7 +126,10 @@ final class MemberFacts {
     }
     boolean suspect = before != null && before.state() == MemberState.SUSPECT;
     boolean away = event.member().details().awayUntil().orElse(0) > event.at();
-    String detail = away ? " during announced maintenance" : event.evidence().refused() ? " (connection refused)" : "";
+    String detail =
+        away
+            ? " during announced maintenance"
+            : event.evidence().refused() ? " (connection refused)" : "";
     add(Kind.FAILED, event, suspect ? duration(before, event) : Fact.UNKNOWN, Sentence.of(detail));
   }
 
@@ -130,7 +139,9 @@ final class MemberFacts {
       return Kind.FORCE_LEFT;
     }
     boolean failed = before != null && before.state() == MemberState.DEAD;
-    return failed || event.reason().equals(EventReasons.AFTER_RESTART) ? Kind.FOUND_LEFT : Kind.LEFT;
+    return failed || event.reason().equals(EventReasons.AFTER_RESTART)
+        ? Kind.FOUND_LEFT
+        : Kind.LEFT;
   }
 
   private void updated(MemberEvent event, @Nullable Member before) {
@@ -140,15 +151,32 @@ final class MemberFacts {
     }
     if (member.state() == MemberState.LEAVING && before.state() != MemberState.LEAVING) {
       add(Kind.LEAVING, event, Fact.UNKNOWN);
+    } else if (member.state() != MemberState.LEAVING && before.state() == MemberState.LEAVING) {
+      retractLeave(member.name());
     }
     long away = member.details().awayUntil().orElse(0);
     if (away != before.details().awayUntil().orElse(0)) {
-      add(Kind.MAINTENANCE, event, Fact.UNKNOWN, Sentence.of(away > event.at() ? " started" : " ended"));
+      add(
+          Kind.MAINTENANCE,
+          event,
+          Fact.UNKNOWN,
+          Sentence.of(away > event.at() ? " started" : " ended"));
     }
     List<String> changes = changes(before, member);
     if (!changes.isEmpty()) {
       Sentence detail = Sentence.of(": ").quote(String.join(", ", changes));
-      facts.add(new Fact(Kind.CHANGED, event.at(), List.of(member.name()), Fact.UNKNOWN, detail, true));
+      facts.add(
+          new Fact(Kind.CHANGED, event.at(), List.of(member.name()), Fact.UNKNOWN, detail, true));
+    }
+  }
+
+  /** A stale leave can briefly be applied to a member that has rejoined. It then corrects this. */
+  private void retractLeave(String name) {
+    for (int i = facts.size() - 1; i >= 0; i--) {
+      if (facts.get(i).kind() == Kind.LEAVING && facts.get(i).members().contains(name)) {
+        facts.remove(i);
+        return;
+      }
     }
   }
 
@@ -174,7 +202,9 @@ final class MemberFacts {
   }
 
   private static long between(@Nullable Member before, MemberEvent event) {
-    return before == null || event.at() < before.since() ? Fact.UNKNOWN : event.at() - before.since();
+    return before == null || event.at() < before.since()
+        ? Fact.UNKNOWN
+        : event.at() - before.since();
   }
 
   private void add(Kind kind, MemberEvent event, long millis) {

@@ -40,7 +40,12 @@ final class MemberFindings {
         Words.texts(seen.stats().getJsonArray("unseen", new JsonArray())).stream()
             .filter(name -> !listed.contains(name))
             .toList();
-    this.expected = unseen.size() + (int) seen.members().stream().filter(member -> member.state() != MemberState.LEFT).count();
+    this.expected =
+        unseen.size()
+            + (int)
+                seen.members().stream()
+                    .filter(member -> member.state() != MemberState.LEFT)
+                    .count();
     maintenance();
     partition();
     outage();
@@ -58,17 +63,26 @@ final class MemberFindings {
 
   private void maintenance() {
     List<Member> away =
-        unreported(member -> unreachable(member) && member.details().awayUntil().orElse(0) > seen.now());
+        unreported(
+            member -> unreachable(member) && member.details().awayUntil().orElse(0) > seen.now());
     String title = share(away) + Words.choose(away.size(), " is", " are") + " down for maintenance";
-    add("maintenance", Severity.NOTICE, title, "", "No action is needed until the maintenance window ends.", away);
+    add(
+        "maintenance",
+        Severity.NOTICE,
+        title,
+        "",
+        "No action is needed until the maintenance window ends.",
+        away);
   }
 
   private void partition() {
     for (Condition condition : ConditionJson.of(seen.stats())) {
       if (condition.code().equals(Condition.PARTITION)) {
         Set<String> there = new HashSet<>(condition.members());
-        List<Member> lost = unreported(member -> there.contains(member.name()) && unreachable(member));
-        String title = "Partition: " + share(lost) + Words.choose(lost.size(), " is", " are") + " unreachable";
+        List<Member> lost =
+            unreported(member -> there.contains(member.name()) && unreachable(member));
+        String title =
+            "Partition: " + share(lost) + Words.choose(lost.size(), " is", " are") + " unreachable";
         add(Condition.PARTITION, Severity.CRITICAL, title, shared(lost), CHECK_NETWORK, lost);
       }
     }
@@ -90,10 +104,20 @@ final class MemberFindings {
       zones.values().removeIf(zone -> !silent(zone));
       if (!zones.isEmpty()) {
         List<Member> lost =
-            unreported(member -> unreachable(member) && zones.containsKey(member.tags().getOrDefault(key, "")));
+            unreported(
+                member ->
+                    unreachable(member) && zones.containsKey(member.tags().getOrDefault(key, "")));
         String title =
-            "Outage in " + key + " " + String.join(", ", zones.keySet()) + ": " + share(lost) + Words.choose(lost.size(), " is", " are") + " unreachable";
-        String text = "They stopped responding at about the same time, which suggests a network or power failure.";
+            "Outage in "
+                + key
+                + " "
+                + String.join(", ", zones.keySet())
+                + ": "
+                + share(lost)
+                + Words.choose(lost.size(), " is", " are")
+                + " unreachable";
+        String text =
+            "They stopped responding at about the same time, which suggests a network or power failure.";
         add("outage", Severity.CRITICAL, title, text, CHECK_NETWORK, lost);
         return;
       }
@@ -104,7 +128,9 @@ final class MemberFindings {
     LongSummaryStatistics times = zone.stream().mapToLong(Member::since).summaryStatistics();
     return zone.size() > 1
         && zone.stream().allMatch(MemberFindings::unreachable)
-        && zone.stream().anyMatch(member -> member.state() == MemberState.DEAD && !reported.contains(member.name()))
+        && zone.stream()
+            .anyMatch(
+                member -> member.state() == MemberState.DEAD && !reported.contains(member.name()))
         && zone.stream().noneMatch(member -> seen.refusing().contains(member.name()))
         && times.getMax() - times.getMin() <= OUTAGE_MILLIS;
   }
@@ -131,12 +157,24 @@ final class MemberFindings {
                 n,
                 "Check its process, host and network. It rejoins automatically when it is reachable.",
                 "Check their processes, hosts and network. They rejoin automatically when they are reachable.");
-    add("failed", Severity.CRITICAL, share(failed) + Words.choose(n, " has", " have") + " failed", shared, advice, failed);
+    add(
+        "failed",
+        Severity.CRITICAL,
+        share(failed) + Words.choose(n, " has", " have") + " failed",
+        shared,
+        advice,
+        failed);
   }
 
   private void suspect(Severity severity, List<Member> suspect) {
     String title = share(suspect) + Words.choose(suspect.size(), " is", " are") + " not responding";
-    add("suspect", severity, title, shared(suspect), "A suspect member is declared failed unless it responds within the suspicion timeout.", suspect);
+    add(
+        "suspect",
+        severity,
+        title,
+        shared(suspect),
+        "A suspect member is declared failed unless it responds within the suspicion timeout.",
+        suspect);
   }
 
   private void unseen() {
@@ -156,7 +194,12 @@ final class MemberFindings {
   }
 
   private void add(
-      String code, Severity severity, String title, String text, String advice, List<Member> members) {
+      String code,
+      Severity severity,
+      String title,
+      String text,
+      String advice,
+      List<Member> members) {
     if (!members.isEmpty()) {
       List<String> names = members.stream().map(Member::name).toList();
       long since = members.stream().mapToLong(Member::since).min().orElse(0);

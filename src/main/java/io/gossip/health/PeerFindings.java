@@ -28,8 +28,10 @@ final class PeerFindings {
   static final long SPREADING_MILLIS = 10_000;
 
   private static final int LISTED = 4;
-  private static final String UNRELIABLE = "Check another member before acting on this peer's view.";
-  private static final String RENAME = "Give one of the two members a different name and restart it.";
+  private static final String UNRELIABLE =
+      "Check another member before acting on this peer's view.";
+  private static final String RENAME =
+      "Give one of the two members a different name and restart it.";
 
   private final Observation seen;
   private final JsonObject stats;
@@ -43,7 +45,9 @@ final class PeerFindings {
 
   /** A peer that has left receives no updates, so it has nothing else to report. */
   List<Finding> left() {
-    return self().filter(self -> self.state() == MemberState.LEFT || self.state() == MemberState.LEAVING).stream()
+    return self()
+        .filter(self -> self.state() == MemberState.LEFT || self.state() == MemberState.LEAVING)
+        .stream()
         .map(
             self ->
                 new Finding(
@@ -53,7 +57,7 @@ final class PeerFindings {
                     "Its member list is no longer updated.",
                     "Run 'gossip rejoin' to join again.",
                     List.of(),
-                    self.since()))
+                    self.state() == MemberState.LEFT ? self.since() : 0))
         .toList();
   }
 
@@ -69,7 +73,12 @@ final class PeerFindings {
             "quorum",
             Severity.CRITICAL,
             "Quorum lost: maps, locks and counters are unavailable",
-            missing.size() + " of " + voters + " Raft voters " + Words.choose(missing.size(), "is", "are") + " unreachable.",
+            missing.size()
+                + " of "
+                + voters
+                + " Raft voters "
+                + Words.choose(missing.size(), "is", "are")
+                + " unreachable.",
             "If they are still running, restore the network: no data is lost. Keep the remaining nodes running, because they may hold the last copy. If the voters are permanently down, run 'gossip recover'. Restarting them under the same names or marking them as left also starts a recovery. The latest writes may be lost.",
             missing,
             0));
@@ -89,7 +98,8 @@ final class PeerFindings {
       }
     }
     String notReady = stats.getString("notReady", "");
-    if (!notReady.isEmpty() && findings.stream().noneMatch(each -> each.severity() == Severity.CRITICAL)) {
+    if (!notReady.isEmpty()
+        && findings.stream().noneMatch(each -> each.severity() == Severity.CRITICAL)) {
       findings.add(Finding.of("not-ready", Severity.WARNING, "This peer is not ready", notReady));
     }
     return findings;
@@ -98,7 +108,8 @@ final class PeerFindings {
   private boolean isStorage(String problem) {
     JsonObject storage = object(stats, "storage");
     return Stream.of("problem", "setAside")
-        .anyMatch(field -> storage.containsKey(field) && problem.endsWith(storage.getString(field)));
+        .anyMatch(
+            field -> storage.containsKey(field) && problem.endsWith(storage.getString(field)));
   }
 
   private Finding problem(String code, String text) {
@@ -148,7 +159,13 @@ final class PeerFindings {
         .map(
             note ->
                 new Finding(
-                    Condition.CONFLICT, Severity.CRITICAL, "Name conflict", "The name was " + note.text() + ".", RENAME, note.names(), note.at()));
+                    Condition.CONFLICT,
+                    Severity.CRITICAL,
+                    "Name conflict",
+                    "The name was " + note.text() + ".",
+                    RENAME,
+                    note.names(),
+                    note.at()));
   }
 
   private Optional<HistoryNote> recent(String type) {
@@ -166,7 +183,9 @@ final class PeerFindings {
         new Finding(
             "agreement",
             Severity.WARNING,
-            Words.share(names.size(), expected) + Words.choose(names.size(), " has", " have") + " a different view of the cluster",
+            Words.share(names.size(), expected)
+                + Words.choose(names.size(), " has", " have")
+                + " a different view of the cluster",
             "",
             "Views normally converge within seconds. If this persists, look for a broken link between members.",
             names,
@@ -200,7 +219,9 @@ final class PeerFindings {
         new Finding(
             "drift",
             Severity.WARNING,
-            differ > 0 ? "Configuration differs on " + Words.share(differ, expected) : versions.size() + " versions are running",
+            differ > 0
+                ? "Configuration differs on " + Words.share(differ, expected)
+                : versions.size() + " versions are running",
             String.join(" ", sentences),
             "Roll out the same configuration and version to all members, one at a time.",
             differing.stream().map(member -> member.getString("member")).toList(),
@@ -215,7 +236,14 @@ final class PeerFindings {
     Collections.reverse(traffic);
     List<String> sources =
         traffic.stream()
-            .map(each -> each.getString("source") + " (" + each.getString("kind") + " mismatch, " + Words.number(each.getLong("count")) + " dropped)")
+            .map(
+                each ->
+                    each.getString("source")
+                        + " ("
+                        + each.getString("kind")
+                        + " mismatch, "
+                        + Words.number(each.getLong("count"))
+                        + " dropped)")
             .toList();
     long hosts = traffic.stream().map(each -> each.getString("source")).distinct().count();
     return Optional.of(
@@ -232,7 +260,13 @@ final class PeerFindings {
   Finding alone() {
     String address = self().map(self -> self.address().toString()).orElse("HOST:PORT");
     return new Finding(
-        "alone", Severity.NOTICE, "This peer is the only member", "", "To add a member, run 'gossip agent --join " + address + "'.", List.of(), 0);
+        "alone",
+        Severity.NOTICE,
+        "This peer is the only member",
+        "",
+        "To add a member, run 'gossip agent --join " + address + "'.",
+        List.of(),
+        0);
   }
 
   private Optional<Member> self() {

@@ -40,7 +40,9 @@ public final class Sentence {
     List<String> names = List.copyOf(members);
     int last = names.size() - 1;
     String text =
-        last < 1 ? String.join("", names) : String.join(", ", names.subList(0, last)) + " and " + names.get(last);
+        last < 1
+            ? String.join("", names)
+            : String.join(", ", names.subList(0, last)) + " and " + names.get(last);
     return with(List.of(new Part(new JsonArray(names), text)));
   }
 

@@ -30,7 +30,10 @@ final class SharedTags {
     for (String key : keysOfAll(affected)) {
       Set<String> values = new TreeSet<>();
       affected.forEach(member -> values.add(member.tags().getOrDefault(key, "")));
-      long spared = others.stream().filter(member -> values.contains(member.tags().getOrDefault(key, ""))).count();
+      long spared =
+          others.stream()
+              .filter(member -> values.contains(member.tags().getOrDefault(key, "")))
+              .count();
       if (spared == 0 && !others.isEmpty() && 2 * values.size() <= affected.size()) {
         return "This includes every member with " + pairs(key, values) + ".";
       }
@@ -45,13 +48,17 @@ final class SharedTags {
   private static List<String> keysOfAll(List<Member> members) {
     return members.get(0).tags().keySet().stream()
         .filter(key -> !key.isEmpty())
-        .filter(key -> members.stream().noneMatch(member -> member.tags().getOrDefault(key, "").isEmpty()))
+        .filter(
+            key ->
+                members.stream().noneMatch(member -> member.tags().getOrDefault(key, "").isEmpty()))
         .sorted(Comparator.comparingInt(SharedTags::rank))
         .toList();
   }
 
   private static int rank(String key) {
-    return PLACES.contains(key) ? PLACES.indexOf(key) : PLACES.size() + (key.equals("role") ? 0 : 1);
+    return PLACES.contains(key)
+        ? PLACES.indexOf(key)
+        : PLACES.size() + (key.equals("role") ? 0 : 1);
   }
 
   private static String pairs(String key, Set<String> values) {

@@ -26,12 +26,14 @@ final class Steps {
     Map<Similar, Integer> open = new HashMap<>();
     Map<String, Integer> lastOfMember = new HashMap<>();
     for (Fact fact : facts) {
-      Similar similar = new Similar(fact.kind(), fact.millis() != Fact.UNKNOWN, fact.detail().toString());
+      Similar similar =
+          new Similar(fact.kind(), fact.millis() != Fact.UNKNOWN, fact.detail().toString());
       int last = open.getOrDefault(similar, -1);
       boolean joins =
           last >= 0
               && fact.at() - groups.get(last).get(0).at() <= TOGETHER_MILLIS
-              && fact.members().stream().allMatch(name -> lastOfMember.getOrDefault(name, -1) < last);
+              && fact.members().stream()
+                  .allMatch(name -> lastOfMember.getOrDefault(name, -1) < last);
       if (fact.kind() == Kind.RESTARTED) {
         open.clear();
       }
@@ -49,11 +51,16 @@ final class Steps {
   private static Step step(List<Fact> group) {
     Fact first = group.get(0);
     List<String> members = group.stream().flatMap(fact -> fact.members().stream()).toList();
-    List<Long> durations = group.stream().map(Fact::millis).filter(millis -> millis != Fact.UNKNOWN).toList();
+    List<Long> durations =
+        group.stream().map(Fact::millis).filter(millis -> millis != Fact.UNKNOWN).toList();
     Sentence sentence =
         WORDED.contains(first.kind())
-            ? first.detail().words(group.size() > 1 ? " (" + Words.number(group.size()) + " times)" : "")
-            : Sentence.about(members).words(predicate(first.kind(), members.size(), durations)).then(first.detail());
+            ? first
+                .detail()
+                .words(group.size() > 1 ? " (" + Words.number(group.size()) + " times)" : "")
+            : Sentence.about(members)
+                .words(predicate(first.kind(), members.size(), durations))
+                .then(first.detail());
     if (first.kind() == Kind.MAINTENANCE) {
       sentence = Sentence.of("The maintenance window of ").then(sentence);
     }
@@ -67,15 +74,19 @@ final class Steps {
     boolean timed = !time.isEmpty();
     return switch (kind) {
       case STARTED -> " (this peer) started";
-      case RESTARTED -> " (this peer) restarted" + (timed ? " " + time + " after leaving" : "") + ". Nothing was recorded while it was down";
+      case RESTARTED ->
+          " (this peer) restarted"
+              + (timed ? " " + time + " after leaving" : "")
+              + ". Nothing was recorded while it was down";
       case JOINED -> " joined";
       case SUSPECT -> " became suspect";
       case RESPONDED -> " responded again" + (timed ? " after being suspect for " + time : "");
       case REFUTED -> " (this peer) refuted a report about itself";
       case FAILED -> was + " declared failed" + (timed ? " after being suspect for " + time : "");
       case FOUND_FAILED -> was + " found to have failed after this peer restarted";
-      case BACK -> timed ? " came back " + time + " after being declared failed" : was + " seen alive again";
-      case LEAVING -> " began to leave";
+      case BACK ->
+          timed ? " came back " + time + " after being declared failed" : was + " seen alive again";
+      case LEAVING -> was + " reported to be leaving";
       case LEFT -> " left the cluster";
       case FOUND_LEFT -> was + " reported as left, after a shutdown or a force-leave";
       case FORCE_LEFT -> was + " removed with force-leave";

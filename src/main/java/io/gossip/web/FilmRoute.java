@@ -1,12 +1,12 @@
 package io.gossip.web;
 
-import io.gossip.health.HealthTimeline;
-import io.gossip.health.History;
-import io.gossip.bus.HistoryNote;
 import io.gossip.bus.FailureCode;
 import io.gossip.bus.Film;
 import io.gossip.bus.FilmRequest;
+import io.gossip.bus.HistoryNote;
 import io.gossip.bus.MemberJson;
+import io.gossip.health.HealthTimeline;
+import io.gossip.health.History;
 import io.gossip.member.MemberEvent;
 import io.gossip.member.MemberEventType;
 import io.gossip.member.MemberState;
@@ -87,7 +87,8 @@ final class FilmRoute {
   private Future<JsonObject> requested(RoutingContext rc) {
     String explain = rc.request().getParam("explain", "false");
     if (!explain.matches("true|false")) {
-      throw FailureCode.BAD_REQUEST.failure("explain must be true or false, was \"" + explain + "\"");
+      throw FailureCode.BAD_REQUEST.failure(
+          "explain must be true or false, was \"" + explain + "\"");
     }
     return explain.equals("true")
         ? film(rc).compose(json -> rc.vertx().executeBlocking(() -> explained(json), false))

@@ -22,7 +22,8 @@ final class HealthMetrics {
     }
     Map<Metric, Integer> findings = new HashMap<>();
     for (Finding finding : health.findings()) {
-      Map<String, String> labels = Map.of("code", finding.code(), "severity", finding.severity().text());
+      Map<String, String> labels =
+          Map.of("code", finding.code(), "severity", finding.severity().text());
       findings.merge(new Metric("gossip.cluster.findings", labels), 1, Integer::sum);
     }
     findings.forEach((metric, count) -> values.add(new MetricValue(metric, false, count)));

@@ -48,7 +48,8 @@ final class HealthMonitor {
   /** The same for statistics that the caller has just read. */
   Future<Health> current(JsonObject stats) {
     Future<JsonObject> drift = peer.drift().otherwise(new JsonObject());
-    return peer.list().compose(list -> drift.compose(differing -> evaluate(list, stats, differing)));
+    return peer.list()
+        .compose(list -> drift.compose(differing -> evaluate(list, stats, differing)));
   }
 
   private Future<Health> evaluate(JsonObject list, JsonObject stats, JsonObject drift) {

@@ -1,7 +1,7 @@
 package io.gossip.web;
 
-import io.vertx.core.json.JsonArray;
 import io.gossip.health.Health;
+import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import io.vertx.ext.web.Router;
 import io.vertx.ext.web.RoutingContext;
@@ -38,14 +38,20 @@ final class HealthRoutes {
 
   /** Adds the same result to the API, where readers are authenticated if that is required. */
   void mount(Router router, String api) {
-    router.get(api + "/health").handler(rc -> PeerRoutes.answer(rc, monitor.current().map(Health::toJson)));
+    router
+        .get(api + "/health")
+        .handler(rc -> PeerRoutes.answer(rc, monitor.current().map(Health::toJson)));
   }
 
   private void cluster(RoutingContext rc) {
     monitor
         .current()
         .onComplete(
-            health -> rc.json(told ? health.toJson() : new JsonObject().put("status", health.status().text())),
+            health ->
+                rc.json(
+                    told
+                        ? health.toJson()
+                        : new JsonObject().put("status", health.status().text())),
             why -> down(rc, Problem.text(why)));
   }
 

@@ -25,11 +25,14 @@ final class HistoryRoutes {
     router.get(api + "/history").handler(rc -> shared.answer(rc, () -> history(rc, List.of())));
     guard
         .guardRecord(router.get(api + "/history/audited"))
-        .handler(rc -> shared.answer(rc, () -> actions(rc).compose(actions -> history(rc, actions))));
+        .handler(
+            rc -> shared.answer(rc, () -> actions(rc).compose(actions -> history(rc, actions))));
   }
 
   private Future<List<AuditEntry>> actions(RoutingContext rc) {
-    return trail.told(rc).map(list -> list.getJsonArray("entries").stream().map(AuditEntry::of).toList());
+    return trail
+        .told(rc)
+        .map(list -> list.getJsonArray("entries").stream().map(AuditEntry::of).toList());
   }
 
   private Future<JsonObject> history(RoutingContext rc, List<AuditEntry> actions) {
@@ -39,6 +42,7 @@ final class HistoryRoutes {
             film ->
                 rc.vertx()
                     .executeBlocking(
-                        () -> History.of(Film.ofJson(film), HistoryNote.in(film), actions).toJson(), false));
+                        () -> History.of(Film.ofJson(film), HistoryNote.in(film), actions).toJson(),
+                        false));
   }
 }

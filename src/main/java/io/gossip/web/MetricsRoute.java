@@ -1,11 +1,11 @@
 package io.gossip.web;
 
 import io.gossip.bus.MetricValue;
-import java.util.List;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonObject;
 import io.vertx.ext.web.Router;
 import io.vertx.ext.web.RoutingContext;
+import java.util.List;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -38,7 +38,9 @@ final class MetricsRoute {
     peer.stats()
         .transform(
             (stats, silent) ->
-                health(stats).compose(health -> rc.vertx().<String>executeBlocking(() -> text(stats, health))))
+                health(stats)
+                    .compose(
+                        health -> rc.vertx().<String>executeBlocking(() -> text(stats, health))))
         .onSuccess(text -> rc.response().putHeader("content-type", PrometheusText.TYPE).end(text))
         .onFailure(rc::fail);
   }

@@ -1,7 +1,5 @@
 package io.gossip.web;
 
-import java.util.HashSet;
-import java.util.Set;
 import io.gossip.client.GossipClient;
 import io.gossip.client.MemberFollower;
 import io.gossip.client.MemberView;
@@ -10,6 +8,8 @@ import io.gossip.member.MemberEvent;
 import io.gossip.member.MemberEventType;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonObject;
+import java.util.HashSet;
+import java.util.Set;
 
 /** Follows the peer into the log, and knows whether it is there at all. */
 final class PeerWatch implements MemberFollower {

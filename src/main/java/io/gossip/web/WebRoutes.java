@@ -1,11 +1,11 @@
 package io.gossip.web;
 
-import io.gossip.health.Severity;
-import io.gossip.health.Finding;
-import io.gossip.bus.HistoryNote;
 import io.gossip.bus.Addresses;
+import io.gossip.bus.HistoryNote;
 import io.gossip.bus.LocalBus;
 import io.gossip.client.GossipClient;
+import io.gossip.health.Finding;
+import io.gossip.health.Severity;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.ext.web.Route;
@@ -139,7 +139,11 @@ final class WebRoutes {
     AuditTrail trail = new AuditTrail(peer, counts, audit);
     boolean closed = Login.forReading(options);
     HealthMonitor monitor = new HealthMonitor(vertx, peer, watch, notes);
-    monitor.include(() -> problems.current().stream().map(problem -> Finding.of("web", Severity.WARNING, "HTTP server problem", problem)).toList());
+    monitor.include(
+        () ->
+            problems.current().stream()
+                .map(problem -> Finding.of("web", Severity.WARNING, "HTTP server problem", problem))
+                .toList());
     HealthRoutes health = new HealthRoutes(peer, watch, monitor, !closed);
     FilmRoute films = new FilmRoute(peer, log, notes);
     Route all = router.route().handler(new Audit(source, trail)).handler(new SecurityHeaders());

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.gossip.member.EventReasons;
 import io.gossip.member.Evidence;
 import io.gossip.member.Evidence.Accusation;
 import io.gossip.member.Evidence.Attempt;
@@ -76,16 +77,9 @@ class WhyTest {
                 evidence("x", VIA, ACCUSED, 1)));
     assertEquals(
         List.of(
-            "n failed at 2023-11-14 22:13:20.000 UTC: it was suspected and did not refute"
-                + " that in time.",
-            "2023-11-14 22:13:20.000 This peer suspected n: a ping had no answer within 500 ms; x"
-                + " and y tried in our place and had no answer either; z had been asked to try in"
-                + " our place and said nothing; a ping over TCP was refused after 1 ms. Our own"
-                + " health was good. Its last round trip had taken 0.42 ms. It had up to 4.0 s to"
-                + " refute that, less the more others confirm.",
-            "2023-11-14 22:13:23.200 x declared n dead (told by 10.0.0.9:7946): suspected by this"
-                + " peer for 3.2 s, confirmed by x and y and not refuted. Our own health was 1 (0"
-                + " is good): we may have been slow."),
+            "n was declared failed at 2023-11-14 22:13:20.000 UTC: it did not refute a suspicion in time.",
+            "2023-11-14 22:13:20.000 This peer suspected n: a ping got no response within 500 ms; indirect pings through x and y got no response; z did not reply to the request for an indirect ping; a TCP ping was refused after 1 ms. This peer was healthy. Its last round-trip time was 0.42 ms. It had up to 4.0 s to refute the suspicion; confirmations shorten this time.",
+            "2023-11-14 22:13:23.200 x declared n failed (received from 10.0.0.9:7946): suspected by this peer for 3.2 s, confirmed by x and y and not refuted. This peer's health score was 1 (0 is best), so it may have been slow itself."),
         why.sentences());
   }
 
@@ -97,14 +91,16 @@ class WhyTest {
             event(
                 T + 90, MemberEventType.ALIVE, MemberState.ALIVE, evidence("n", VIA, ACCUSED, 0)));
     assertTrue(
-        why.sentences().get(1).contains("x suspected n (told by 10.0.0.9:7946); what x had tried"),
+        why.sentences()
+            .get(1)
+            .contains(
+                "x suspected n (received from 10.0.0.9:7946); use --others to see the probes"),
         why.toString());
     assertTrue(
         why.sentences()
             .get(2)
             .contains(
-                "n itself refuted the suspicion, incarnation 3 (told by 10.0.0.9:7946): it was"
-                    + " suspected by this peer for 90 ms, confirmed by x and y."),
+                "n refuted the suspicion, incarnation 3 (received from 10.0.0.9:7946): it was suspected by this peer for 90 ms, confirmed by x and y."),
         why.toString());
   }
 
@@ -122,13 +118,21 @@ class WhyTest {
     Why why = why(event(T + 24, MemberEventType.FAILED, MemberState.DEAD, ours));
     assertEquals(
         List.of(
-            "n failed at 2023-11-14 22:13:20.000 UTC: it did not answer and its port refuses,"
-                + " so its process is gone.",
-            "2023-11-14 22:13:20.024 This peer declared n dead at once: a ping had no answer within"
-                + " 24 ms; the connection that we watched ended; a connection was refused after 1"
-                + " ms; another was refused after 0.40 ms; x and y were refused there as well. Our"
-                + " own health was good."),
+            "n was declared failed at 2023-11-14 22:13:20.000 UTC: it did not respond and its port refused connections, so its process has probably exited.",
+            "2023-11-14 22:13:20.024 This peer declared n failed immediately: a ping got no response within 24 ms; the monitoring connection closed; a connection was refused after 1 ms; another was refused after 0.40 ms; x and y also reported a refused connection. This peer was healthy."),
         why.sentences());
+  }
+
+  @Test
+  void aForcedRemovalIsNotCalledGraceful() {
+    Member left = SampleMembers.plain("n", MemberState.LEFT, 3);
+    Why why =
+        why(
+            new MemberEvent(
+                "r", 1, T, MemberEventType.LEAVE, left, counts(), EventReasons.FORCE_LEAVE));
+    assertEquals(
+        "n was marked as left at 2023-11-14 22:13:20.000 UTC: removed with force-leave.",
+        why.sentences().get(0));
   }
 
   @Test
@@ -136,9 +140,8 @@ class WhyTest {
     Why death = why(event(T, MemberEventType.FAILED, MemberState.DEAD, Evidence.of("x", VIA)));
     assertEquals(
         List.of(
-            "n failed at 2023-11-14 22:13:20.000 UTC: x declared it dead.",
-            "2023-11-14 22:13:20.000 x declared n dead (told by 10.0.0.9:7946); what x had tried is"
-                + " not told with it: ask x why."),
+            "n was declared failed at 2023-11-14 22:13:20.000 UTC: reported by x.",
+            "2023-11-14 22:13:20.000 x declared n failed (received from 10.0.0.9:7946); use --others to see the probes of x."),
         death.sentences());
     Accusation accused = new Accusation("x", List.of(), T, 4_000);
     Why out =
@@ -152,8 +155,7 @@ class WhyTest {
         out.sentences()
             .get(1)
             .contains(
-                "z declared n dead (told by 10.0.0.9:7946): suspected by x for 2.0 s and not"
-                    + " refuted; what x had tried is not told with it: ask x why."),
+                "z declared n failed (received from 10.0.0.9:7946): suspected by x for 2.0 s and not refuted; use --others to see the probes of x."),
         out.toString());
   }
 
@@ -168,7 +170,8 @@ class WhyTest {
     assertTrue(
         why.sentences()
             .get(1)
-            .contains("state of another held n for suspect or failed (told by 10.0.0.9:7946). Its"),
+            .contains(
+                "A state exchange listed n as suspect or failed (received from 10.0.0.9:7946). Its"),
         why.toString());
     assertTrue(why.sentences().get(2).contains("confirmed by x and this peer."), why.toString());
   }
@@ -181,8 +184,7 @@ class WhyTest {
       assertEquals(
           List.of(
               "n has been alive since 2023-11-14 22:13:20.000 UTC.",
-              "No event of it is stored, so what led to that is not known. It is listed at"
-                  + " 10.0.0.1:7946, incarnation 3."),
+              "No events are stored for this member. It is listed at 10.0.0.1:7946, incarnation 3."),
           why.sentences());
       Schemas.assertValid("why", why.toJson());
       assertEquals(why, Why.ofJson(why.toJson()));
@@ -200,8 +202,8 @@ class WhyTest {
     assertEquals(why.sentences(), why.withProblems(new JsonObject()).sentences());
     List<String> told = why.withProblems(stats).sentences();
     assertEquals(why.sentences().get(0), told.get(0));
-    assertEquals("It says itself: it is cut off.", told.get(1));
-    assertEquals("It says itself: so it is.", told.get(2));
+    assertEquals("Reported problem: it is cut off.", told.get(1));
+    assertEquals("Reported problem: so it is.", told.get(2));
     assertEquals(why.sentences().get(1), told.get(3));
   }
 
@@ -219,8 +221,7 @@ class WhyTest {
     JsonObject stats = new JsonObject().put("voting", voting);
     Why why = listed("n").withVote(stats);
     assertEquals(
-        "It has been a Raft voter for maps, locks and counters since 2023-11-14 22:13:19.000 UTC, with a and"
-            + " c; a has been the leader since 2023-11-14 22:13:20.000 UTC, term 4.",
+        "It has been a Raft voter for maps, locks and counters since 2023-11-14 22:13:19.000 UTC, with a and c; a has been the leader since 2023-11-14 22:13:20.000 UTC, term 4.",
         why.sentences().get(1));
     assertEquals(3, why.sentences().size());
     Schemas.assertValid("why", why.toJson());
@@ -248,8 +249,8 @@ class WhyTest {
   @Test
   void aLeaveIsTheMembersOwnWord() {
     Why why = why(event(T, MemberEventType.LEAVE, MemberState.LEFT, Evidence.of("n", VIA)));
-    assertTrue(why.sentences().get(0).endsWith("it went with a word, nothing is wrong."));
-    assertTrue(why.sentences().get(1).contains("n itself said that it leaves"), why.toString());
+    assertTrue(why.sentences().get(0).endsWith("it left gracefully."));
+    assertTrue(why.sentences().get(1).contains("n announced that it left"), why.toString());
   }
 
   @ParameterizedTest

@@ -44,7 +44,8 @@ class DoctorCommandTest {
   void aPeerInGoodHealthPassesEveryCheck() throws Exception {
     GossipVerticle peer = peers.start("a");
     Map<String, String> found = examine(0, peer.actualPort());
-    assertTrue(out.contains("a in a cluster of 1, dialect serf, protocol 2 (supports 1 to 5)"), out);
+    assertTrue(
+        out.contains("a in a cluster of 1, dialect serf, protocol 2 (supports 1 to 5)"), out);
     for (String check :
         List.of(
             "tcp",
@@ -71,8 +72,7 @@ class DoctorCommandTest {
     assertEquals(null, found.get("group"));
     Console words = Console.run("doctor", "--peer", "127.0.0.1:" + port, "--timeout", "300ms");
     assertEquals(
-        "gossip doctor: checks failed for 127.0.0.1:" + port + ": tcp, udp\n",
-        words.err());
+        "gossip doctor: checks failed for 127.0.0.1:" + port + ": tcp, udp\n", words.err());
     assertTrue(words.out().contains("-> Check that the peer is running and bound"), words.out());
   }
 
@@ -136,7 +136,9 @@ class DoctorCommandTest {
     relay.listen(port, "127.0.0.1").await(5, TimeUnit.SECONDS);
     Map<String, String> found = examine(1, port);
     assertEquals("failed", found.get("packet-size"), out);
-    assertTrue(out.contains("packets of 1200 bytes are delivered, but packets of 1400 bytes are lost"), out);
+    assertTrue(
+        out.contains("packets of 1200 bytes are delivered, but packets of 1400 bytes are lost"),
+        out);
   }
 
   @Test

@@ -120,7 +120,7 @@ class SerfCommandsTest {
         """
         a is failed.
         b has seen it as failed since 2026-01-01 00:00:00.000 UTC by its own clock: no answer. \
-        Probes: a ping had no answer within 480 ms.
+        Probes: a ping got no response within 480 ms.
         c has seen it as alive since 2026-01-01 00:00:00.000 UTC by its own clock.
         d and e did not respond.
         """,

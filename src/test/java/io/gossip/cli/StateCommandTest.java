@@ -112,9 +112,11 @@ class StateCommandTest {
     agent.answers(
         "members",
         "{\"members\":[{\"name\":\"a\",\"host\":\"::1\",\"port\":7946,"
-            + "\"state\":\"alive\",\"incarnation\":1,\"since\":1}],\"run\":\"r\",\"seq\":1}");
+            + "\"state\":\"alive\",\"incarnation\":1,\"since\":1,"
+            + "\"tags\":{},\"self\":true,\"dialect\":\"serf\"}],\"run\":\"r\",\"seq\":1}");
     JsonObject info = new JsonObject(run("gossipinfo", "--json").out());
     assertEquals("[::1]:7946", info.getJsonArray("peers").getJsonObject(0).getString("address"));
+    agent.lacks("health");
     assertTrue(run("top", "--once").out().contains(" [::1]:7946"));
     assertTrue(run("top", "--once", "--filter", "[::1]:7946").out().contains(" [::1]:7946"));
   }

@@ -19,6 +19,7 @@ import java.util.concurrent.LinkedBlockingQueue;
 public final class StubAgent implements AutoCloseable {
   private final BlockingQueue<String> requests = new LinkedBlockingQueue<>();
   private final Map<String, String> answers = new ConcurrentHashMap<>();
+  private final Map<String, Integer> statuses = new ConcurrentHashMap<>();
   private final HttpServer server;
   private volatile String type = "application/json";
   private volatile int status = 200;
@@ -32,6 +33,13 @@ public final class StubAgent implements AutoCloseable {
   /** The answer to requests of a path below the API. */
   public StubAgent answers(String path, String json) {
     answers.put("/api/v1/" + path, json);
+    statuses.remove("/api/v1/" + path);
+    return this;
+  }
+
+  /** A path below the API that an earlier release does not have. */
+  public StubAgent lacks(String path) {
+    statuses.put("/api/v1/" + path, 404);
     return this;
   }
 
@@ -80,7 +88,8 @@ public final class StubAgent implements AutoCloseable {
     String answer = answers.getOrDefault(exchange.getRequestURI().getPath(), "{}");
     byte[] bytes = answer.getBytes(StandardCharsets.UTF_8);
     exchange.getResponseHeaders().set("content-type", type);
-    exchange.sendResponseHeaders(status, bytes.length);
+    exchange.sendResponseHeaders(
+        statuses.getOrDefault(exchange.getRequestURI().getPath(), status), bytes.length);
     exchange.getResponseBody().write(bytes);
     exchange.close();
   }

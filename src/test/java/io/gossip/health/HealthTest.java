@@ -26,7 +26,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 class HealthTest {
   private static final long CHANGED = 1_700_000_000_000L;
 
-  private final List<Member> members = new ArrayList<>(List.of(SampleMembers.self("a", 1), member("b", MemberState.ALIVE)));
+  private final List<Member> members =
+      new ArrayList<>(List.of(SampleMembers.self("a", 1), member("b", MemberState.ALIVE)));
   private final JsonObject stats = new JsonObject().put("gauges", new JsonObject());
   private List<HistoryNote> notes = List.of();
   private long now = CHANGED + 60_000;
@@ -36,14 +37,19 @@ class HealthTest {
   }
 
   private Health health() {
-    Health health = Health.of(new Observation(now, members, stats, new JsonObject(), notes, Set.of(), CHANGED, List.of()));
+    Health health =
+        Health.of(
+            new Observation(
+                now, members, stats, new JsonObject(), notes, Set.of(), CHANGED, List.of()));
     Schemas.assertValid("cluster-health", health.toJson());
     assertEquals(health, Health.ofJson(new JsonObject(health.toJson().encode())));
     return health;
   }
 
   private List<String> findings() {
-    return health().findings().stream().map(each -> each.severity().text() + " " + each.code()).toList();
+    return health().findings().stream()
+        .map(each -> each.severity().text() + " " + each.code())
+        .toList();
   }
 
   @Test
@@ -64,17 +70,31 @@ class HealthTest {
   @Test
   void maintenanceIsANoticeUntilItsWindowEnds() {
     Member c = member("c", MemberState.DEAD);
-    MemberDetails away = new MemberDetails(OptionalLong.of(now + 1), OptionalDouble.empty(), OptionalDouble.empty(), Optional.empty());
-    members.add(new Member("c", c.address(), c.state(), 1, c.tags(), c.since(), false, c.dialect(), away));
+    MemberDetails away =
+        new MemberDetails(
+            OptionalLong.of(now + 1),
+            OptionalDouble.empty(),
+            OptionalDouble.empty(),
+            Optional.empty());
+    members.add(
+        new Member("c", c.address(), c.state(), 1, c.tags(), c.since(), false, c.dialect(), away));
     assertEquals(List.of("notice maintenance"), findings());
     now++;
     assertEquals(List.of("critical failed"), findings());
   }
 
   @ParameterizedTest
-  @CsvSource({"isolated, critical", "not-joined, critical", "refused, critical", "conflict, critical", "seed, warning"})
+  @CsvSource({
+    "isolated, critical",
+    "not-joined, critical",
+    "refused, critical",
+    "conflict, critical",
+    "seed, warning"
+  })
   void eachConditionIsOneFinding(String code, String severity) {
-    ConditionJson.addTo(stats.put("problems", new JsonArray().add("text")), List.of(new Condition(code, "text", List.of(), 0)));
+    ConditionJson.addTo(
+        stats.put("problems", new JsonArray().add("text")),
+        List.of(new Condition(code, "text", List.of(), 0)));
     assertEquals(List.of(severity + " " + code), findings());
   }
 
@@ -84,7 +104,9 @@ class HealthTest {
     stats.put("storage", new JsonObject().put("problem", "disk full"));
     stats.put("problems", new JsonArray().add("store: disk full").add("something new"));
     new QuorumLoss("b", List.of("b", "c"), List.of("c"), "too few voters").addTo(stats);
-    assertEquals(List.of("critical quorum", "critical failed", "warning storage", "warning problem"), findings());
+    assertEquals(
+        List.of("critical quorum", "critical failed", "warning storage", "warning problem"),
+        findings());
   }
 
   @Test

@@ -33,19 +33,40 @@ class HistoryTest {
   private String run = "first";
 
   private static Member member(String name, MemberState state, long second) {
-    return new Member(name, MemberAddress.parse("10.0.0.1:7946"), state, 1, Map.of(), 1_000 * second, name.equals("me"), Dialect.SERF, MemberDetails.NONE);
+    return new Member(
+        name,
+        MemberAddress.parse("10.0.0.1:7946"),
+        state,
+        1,
+        Map.of(),
+        1_000 * second,
+        name.equals("me"),
+        Dialect.SERF,
+        MemberDetails.NONE);
   }
 
   private void at(long second, MemberEventType type, String name, String reason) {
-    MemberState state = type == FAILED ? MemberState.DEAD : type == LEAVE ? MemberState.LEFT : MemberState.ALIVE;
+    MemberState state =
+        type == FAILED ? MemberState.DEAD : type == LEAVE ? MemberState.LEFT : MemberState.ALIVE;
     // A refutation does not change the state of the peer itself.
     long since = type == ALIVE && name.equals("me") ? 1 : second;
-    events.add(new MemberEvent(run, events.size() + 10, 1_000 * second, type, member(name, state, since), new MemberCounts(0, 0, 0, 0, 0), reason));
+    events.add(
+        new MemberEvent(
+            run,
+            events.size() + 10,
+            1_000 * second,
+            type,
+            member(name, state, since),
+            new MemberCounts(0, 0, 0, 0, 0),
+            reason));
   }
 
   private History history() {
-    List<Member> start = Stream.of("me", "a", "b").map(name -> member(name, MemberState.ALIVE, 1)).toList();
-    History history = History.of(new Film("me", 2_000, 9_000_000, "first", 9, start, events, false), notes, actions);
+    List<Member> start =
+        Stream.of("me", "a", "b").map(name -> member(name, MemberState.ALIVE, 1)).toList();
+    History history =
+        History.of(
+            new Film("me", 2_000, 9_000_000, "first", 9, start, events, false), notes, actions);
     Schemas.assertValid("history", history.toJson());
     return history;
   }
@@ -56,7 +77,9 @@ class HistoryTest {
 
   private List<String> incidents() {
     return history().incidents().stream()
-        .map(incident -> String.join(" ", incident.sentences().stream().map(Sentence::toString).toList()))
+        .map(
+            incident ->
+                String.join(" ", incident.sentences().stream().map(Sentence::toString).toList()))
         .toList();
   }
 
@@ -66,7 +89,10 @@ class HistoryTest {
     at(101, FAILED, "b", "");
     at(200, LEAVE, "a", EventReasons.FORCE_LEAVE);
     at(201, LEAVE, "b", "was told to leave");
-    assertEquals(List.of("a and b were declared failed. a was removed with force-leave. b was later reported as left."), incidents());
+    assertEquals(
+        List.of(
+            "a and b were declared failed. a was removed with force-leave. b was later reported as left."),
+        incidents());
   }
 
   @Test
@@ -75,7 +101,9 @@ class HistoryTest {
     run = "second";
     Stream.of("me", "a", "b").forEach(name -> at(795, JOIN, name, ""));
     assertEquals(
-        List.of("me left the cluster.", "me (this peer) restarted 15 seconds after leaving. Nothing was recorded while it was down."),
+        List.of(
+            "me left the cluster.",
+            "me (this peer) restarted 15 seconds after leaving. Nothing was recorded while it was down."),
         steps());
     assertEquals(List.of(), incidents());
   }
@@ -94,7 +122,11 @@ class HistoryTest {
       at(start + 40, ALIVE, "a", "");
     }
     String outage = "a was declared failed. It was back 40 seconds later.";
-    assertEquals(List.of(outage + " The event deploy (v2) was received, 30 seconds before this incident.", outage), incidents());
+    assertEquals(
+        List.of(
+            outage + " The event deploy (v2) was received, 30 seconds before this incident.",
+            outage),
+        incidents());
   }
 
   @Test
@@ -102,7 +134,12 @@ class HistoryTest {
     at(100, FAILED, "a", "");
     at(102, ALIVE, "a", "");
     at(104, FAILED, "a", "");
-    assertEquals(List.of("a was declared failed.", "a came back 2 seconds after being declared failed.", "a was declared failed."), steps());
+    assertEquals(
+        List.of(
+            "a was declared failed.",
+            "a came back 2 seconds after being declared failed.",
+            "a was declared failed."),
+        steps());
   }
 
   @Test

@@ -77,13 +77,13 @@ class ListIT {
     assertEquals(0, doctor.exit(), doctor.out());
     for (String said :
         List.of(
-            "a packet of 1400 bytes arrives",
+            "packets of 1400 bytes are delivered",
             "the peer reaches this host over UDP at 127.0.0.1",
             agent.name() + " in a cluster of 2, dialect serf",
-            "whether the peer reaches this host over TCP: it does not say",
-            "the peer does not tell its time",
-            "newcomer is free",
-            "it is not of this project")) {
+            "the member did not respond to the inbound TCP test",
+            "the member does not report its time",
+            "newcomer is available",
+            "the member runs Serf or memberlist")) {
       assertTrue(doctor.out().contains(said), said + " in: " + doctor.out());
     }
   }

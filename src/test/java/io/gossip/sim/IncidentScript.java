@@ -64,7 +64,10 @@ final class IncidentScript {
 
   void play(int incidents) {
     sim.startGroup(SIZE);
-    sim.peers().forEach(peer -> did(peer.name().equals(OBSERVER) ? Kind.STARTED : Kind.JOINED, peer.name(), -1));
+    sim.peers()
+        .forEach(
+            peer ->
+                did(peer.name().equals(OBSERVER) ? Kind.STARTED : Kind.JOINED, peer.name(), -1));
     settle();
     for (int i = 0; i < incidents; i++) {
       if (others().size() + 1 <= FEWEST_RUNNING) {
@@ -219,7 +222,7 @@ final class IncidentScript {
 
   private void back(String name) {
     long since = unreachable.get(name);
-    did(Kind.BACK, name, since > restartedAt ? sim.now() - since : -1);
+    did(Kind.BACK, name, since >= restartedAt ? sim.now() - since : -1);
     ended(name, Outcome.BACK);
   }
 
@@ -233,7 +236,11 @@ final class IncidentScript {
   }
 
   private List<String> others() {
-    return sim.peers().stream().filter(SimPeer::running).map(SimPeer::name).filter(name -> !name.equals(OBSERVER)).toList();
+    return sim.peers().stream()
+        .filter(SimPeer::running)
+        .map(SimPeer::name)
+        .filter(name -> !name.equals(OBSERVER))
+        .toList();
   }
 
   private List<String> pick(int n) {

@@ -66,11 +66,15 @@ class RandomIncidentsTest {
         run.check().steps().forEach(step -> covered.add(step.kind()));
       } catch (AssertionError e) {
         throw new AssertionError(
-            "seed %d (repeat with -Dseed=%d) after %s: %s".formatted(seed, seed, run.script.log, e.getMessage()), e);
+            "seed %d (repeat with -Dseed=%d) after %s: %s"
+                .formatted(seed, seed, run.script.log, e.getMessage()),
+            e);
       }
     }
     if (one == null && SEEDS >= 20) {
-      Set<Kind> rare = EnumSet.of(Kind.FOUND_FAILED, Kind.FOUND_LEFT, Kind.FORCE_LEFT, Kind.PARTITION_ENDED, Kind.BACK);
+      Set<Kind> rare =
+          EnumSet.of(
+              Kind.FOUND_FAILED, Kind.FOUND_LEFT, Kind.FORCE_LEFT, Kind.PARTITION_ENDED, Kind.BACK);
       assertTrue(covered.containsAll(rare), covered::toString);
     }
   }
@@ -102,7 +106,7 @@ class RandomIncidentsTest {
       NavigableMap<Long, Health> timeline = HealthTimeline.of(film, notes);
       settled.forEach(
           (at, live) -> {
-            Health past = timeline.floorEntry(at).getValue();
+            Health past = timeline.lowerEntry(at).getValue();
             assertEquals(live.status(), past.status(), past::toString);
             assertEquals(concerned(live), concerned(past));
             assertEquals(live.expected(), past.expected());
@@ -119,7 +123,8 @@ class RandomIncidentsTest {
               .put("problems", new JsonArray(peer.problems(now)))
               .put("unseen", new JsonArray(peer.unseen()))
               .put("agreement", new JsonObject().put("differing", new JsonArray(peer.differing())));
-      return Health.of(Observation.of(now, peer.members(now), ConditionJson.addTo(stats, peer.conditions(now))));
+      return Health.of(
+          Observation.of(now, peer.members(now), ConditionJson.addTo(stats, peer.conditions(now))));
     }
 
     private static Set<String> concerned(Health health) {
@@ -145,7 +150,8 @@ class RandomIncidentsTest {
       settled.put(script.sim.now(), health);
       Set<String> down = script.unreachable.keySet();
       assertEquals(down, concerned(health), health::toString);
-      assertEquals(down.isEmpty() ? Severity.OK : Severity.CRITICAL, health.status(), health::toString);
+      assertEquals(
+          down.isEmpty() ? Severity.OK : Severity.CRITICAL, health.status(), health::toString);
       assertEquals(IncidentScript.SIZE - script.left.size(), health.expected());
       assertEquals(health.expected() - down.size(), health.alive());
       assertEquals(
@@ -166,7 +172,8 @@ class RandomIncidentsTest {
         }
       }
       List<MemberEvent> events = all.stream().filter(event -> event.at() > from).toList();
-      return new Film(OBSERVER, from, script.sim.now(), run, 0, Film.members(last.values()), events, false);
+      return new Film(
+          OBSERVER, from, script.sim.now(), run, 0, Film.members(last.values()), events, false);
     }
 
     /** Every statement must match a deed, in order, and every deed must be stated. */
@@ -179,7 +186,15 @@ class RandomIncidentsTest {
           switch (step.kind()) {
             case SUSPECT, RESPONDED, PARTITION -> checkWasSilent(name, step);
             case REFUTED -> assertEquals(OBSERVER, name);
-            case LEAVING -> assertTrue(script.deeds.stream().anyMatch(deed -> deed.kind() == Kind.LEFT && deed.member().equals(name) && near(deed, step, SPREADING)), step::toString);
+            case LEAVING ->
+                assertTrue(
+                    script.deeds.stream()
+                        .anyMatch(
+                            deed ->
+                                deed.kind() == Kind.LEFT
+                                    && deed.member().equals(name)
+                                    && near(deed, step, SPREADING)),
+                    step::toString);
             default -> checkDeed(unstated, step, i);
           }
         }
@@ -193,7 +208,10 @@ class RandomIncidentsTest {
     private void checkDeed(List<Deed> unstated, Step step, int index) {
       String name = step.members().get(index);
       Deed deed =
-          unstated.stream().filter(each -> each.member().equals(name)).findFirst().orElseThrow(() -> new AssertionError("nothing happened for " + step));
+          unstated.stream()
+              .filter(each -> each.member().equals(name))
+              .findFirst()
+              .orElseThrow(() -> new AssertionError("nothing happened for " + step));
       unstated.remove(deed);
       String both = step + " for " + deed;
       assertEquals(deed.kind(), step.kind(), both);
@@ -205,7 +223,11 @@ class RandomIncidentsTest {
         assertEquals(List.of(), step.durations(), both);
       } else {
         long error = step.durations().get(index) - deed.millis();
-        assertTrue(deed.kind() == Kind.BACK ? -DETECTION <= error && error <= SPREADING : -10 * SECOND <= error && error <= 0, both);
+        assertTrue(
+            deed.kind() == Kind.BACK
+                ? -DETECTION <= error && error <= SPREADING
+                : -10 * SECOND <= error && error <= 0,
+            both);
       }
     }
 
@@ -218,8 +240,14 @@ class RandomIncidentsTest {
       long longest = step.durations().isEmpty() ? 0 : Collections.max(step.durations());
       assertTrue(
           script.silences.stream()
-              .filter(silence -> silence.member().equals(name) || (step.kind() != Kind.PARTITION && partitionAt(silence.from())))
-              .anyMatch(silence -> silence.from() <= step.until() - longest && step.at() <= silence.until() + SPREADING),
+              .filter(
+                  silence ->
+                      silence.member().equals(name)
+                          || (step.kind() != Kind.PARTITION && partitionAt(silence.from())))
+              .anyMatch(
+                  silence ->
+                      silence.from() <= step.until() - longest
+                          && step.at() <= silence.until() + SPREADING),
           step::toString);
     }
 
@@ -236,7 +264,8 @@ class RandomIncidentsTest {
       assertTrue(step.at() <= cut.until() + SPREADING, step::toString);
       if (step.kind() == Kind.PARTITION_ENDED) {
         long error = step.durations().get(0) - (cut.until() - cut.from());
-        assertTrue(step.at() >= cut.until() && -DETECTION <= error && error <= SPREADING, step::toString);
+        assertTrue(
+            step.at() >= cut.until() && -DETECTION <= error && error <= SPREADING, step::toString);
       }
     }
 
@@ -268,19 +297,35 @@ class RandomIncidentsTest {
         Incident incident = history.incidents().get(i);
         String text = incident.sentences().toString();
         assertEquals(outage.partition(), text.contains("partition"), text);
-        assertEquals(outage.members().containsValue(Outcome.FORCE_LEFT), text.contains("force-leave"), text);
-        assertEquals(outage.members().containsValue(Outcome.FAILED), text.contains("had not come back"), text);
+        assertEquals(
+            outage.members().containsValue(Outcome.FORCE_LEFT), text.contains("force-leave"), text);
+        assertEquals(
+            outage.members().containsValue(Outcome.FAILED),
+            text.contains("had not come back"),
+            text);
         boolean recovered = outage.members().values().stream().allMatch(Outcome.BACK::equals);
         assertEquals(recovered, text.matches(".*(It was|All were) back.*"), text);
         checkNumbers(text, incident.millis().stream().boxed().toList());
         long truth =
             script.deeds.stream()
-                .filter(deed -> deed.kind() == Kind.BACK && deed.at() > outage.at() && outage.members().containsKey(deed.member()))
+                .filter(
+                    deed ->
+                        deed.kind() == Kind.BACK
+                            && deed.at() > outage.at()
+                            && outage.members().containsKey(deed.member()))
                 .findFirst()
                 .map(Deed::millis)
                 .orElse(-1L);
-        assertEquals(recovered && truth >= 0, incident.millis().isPresent(), text);
-        incident.millis().ifPresent(millis -> assertTrue(truth - DETECTION <= millis && millis <= truth + SPREADING, text));
+        boolean unobserved =
+            script.deeds.stream()
+                .anyMatch(deed -> deed.kind() == Kind.FOUND_FAILED && deed.at() == outage.at());
+        assertEquals(unobserved, text.contains("after this peer restarted"), text);
+        assertEquals(recovered && truth >= 0 && !unobserved, incident.millis().isPresent(), text);
+        incident
+            .millis()
+            .ifPresent(
+                millis ->
+                    assertTrue(truth - DETECTION <= millis && millis <= truth + SPREADING, text));
       }
     }
 
@@ -291,7 +336,13 @@ class RandomIncidentsTest {
         for (Step step : History.of(film(from), later, List.of()).steps()) {
           assertTrue(
               whole.steps().stream()
-                  .anyMatch(same -> same.kind() == step.kind() && same.members().containsAll(step.members()) && same.at() <= step.at() && step.until() <= same.until() && same.durations().containsAll(step.durations())),
+                  .anyMatch(
+                      same ->
+                          same.kind() == step.kind()
+                              && same.members().containsAll(step.members())
+                              && same.at() <= step.at()
+                              && step.until() <= same.until()
+                              && same.durations().containsAll(step.durations())),
               step::toString);
         }
       }

@@ -1,16 +1,15 @@
 package io.gossip.web;
 
-import io.gossip.member.PartitionNews;
-import io.gossip.member.Condition;
-import io.gossip.bus.PartitionJson;
-import io.gossip.bus.ConditionJson;
 import io.gossip.bus.Addresses;
 import io.gossip.bus.ClusterStatus;
+import io.gossip.bus.ConditionJson;
 import io.gossip.bus.FailureCode;
 import io.gossip.bus.JoinResult;
 import io.gossip.bus.LocalBus;
 import io.gossip.bus.MemberJson;
+import io.gossip.bus.PartitionJson;
 import io.gossip.bus.Requests;
+import io.gossip.member.Condition;
 import io.gossip.member.Dialect;
 import io.gossip.member.Evidence;
 import io.gossip.member.HostAndPort;
@@ -22,6 +21,7 @@ import io.gossip.member.MemberDetails;
 import io.gossip.member.MemberEvent;
 import io.gossip.member.MemberEventType;
 import io.gossip.member.MemberState;
+import io.gossip.member.PartitionNews;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.eventbus.MessageConsumer;
@@ -57,7 +57,10 @@ final class FakePeer {
     this.addresses = new Addresses(prefix);
     this.run = run;
     consumers.add(bus.serve(addresses.list(), body -> Future.succeededFuture(list())));
-    consumers.add(bus.serve(addresses.stats(), body -> Future.succeededFuture(ConditionJson.addTo(stats.copy(), conditions))));
+    consumers.add(
+        bus.serve(
+            addresses.stats(),
+            body -> Future.succeededFuture(ConditionJson.addTo(stats.copy(), conditions))));
     consumers.add(
         bus.serve(
             addresses.agreement(),
@@ -214,7 +217,11 @@ final class FakePeer {
   /** Publishes that a good part of the group is lost at once, or is back. */
   void parts(JsonObject partition) {
     PartitionNews news = PartitionJson.decode(partition);
-    conditions = news.healed() ? List.of() : List.of(new Condition(Condition.PARTITION, "a partition", news.there(), news.since()));
+    conditions =
+        news.healed()
+            ? List.of()
+            : List.of(
+                new Condition(Condition.PARTITION, "a partition", news.there(), news.since()));
     bus.publish(addresses.partition(), partition);
   }
 

@@ -30,7 +30,8 @@ class GroupViewIT extends NineOnThePage {
     assertThat(look.find(".health .verdict")).hasText("All 9 members are alive and agree.");
     peer.stats(stats(List.of("api-4", "store-9")));
     peer.hearsStrangers(source("10.9.0.7", "key", 2));
-    assertThat(look.find(".health .verdict")).hasText("2 of 9 members have a different view of the cluster");
+    assertThat(look.find(".health .verdict"))
+        .hasText("2 of 9 members have a different view of the cluster");
     assertThat(finding("agreement")).containsText("api-4 and store-9");
     assertThat(row("api-4")).containsText("differs");
     assertThat(row("api-5")).not().containsText("differs");

@@ -51,12 +51,15 @@ class HealthRoutesTest {
     assertContains("gossip_cluster_findings{code=\"failed\",severity=\"critical\"} 1", metrics);
 
     String line = "1 of 2 members has failed (b)";
-    assertContains("CRITICAL: " + line, Console.run("top", "--once", "--web", site.verticle.url()).out());
+    assertContains(
+        "CRITICAL: " + line, Console.run("top", "--once", "--web", site.verticle.url()).out());
     String address = "127.0.0.1:" + peers.start("real").actualPort();
-    Console doctor = Console.run("doctor", "--timeout", "10s", "--peer", address, "--web", site.verticle.url());
+    Console doctor =
+        Console.run("doctor", "--timeout", "10s", "--peer", address, "--web", site.verticle.url());
     assertContains("FAILED   health       " + line, doctor.out());
     assertEquals(1, doctor.exit());
-    assertContains("unknown  health ", Console.run("doctor", "--timeout", "10s", "--peer", address).out());
+    assertContains(
+        "unknown  health ", Console.run("doctor", "--timeout", "10s", "--peer", address).out());
 
     peer.stop();
     assertEquals(503, site.get("/health").status());
@@ -64,7 +67,8 @@ class HealthRoutesTest {
 
   @Test
   void aUserEventSurvivesARestart() throws Exception {
-    StorageOptions options = new StorageOptions().setAddress("a").setFile(folder.resolve("a.db").toString());
+    StorageOptions options =
+        new StorageOptions().setAddress("a").setFile(folder.resolve("a.db").toString());
     String store = deploy(options);
     GossipVerticle first = peers.start(LoopbackPeers.quick("a").setStorage(true));
     peers.client("a").event("deploy").await(10, TimeUnit.SECONDS);
@@ -80,7 +84,8 @@ class HealthRoutesTest {
     assertContains("a (this peer) restarted", history.encode());
     JsonObject recording = site.get("/api/v1/film?explain=true").json();
     Schemas.assertValid("film", recording);
-    assertEquals(history.getJsonArray("steps"), recording.getJsonObject("history").getJsonArray("steps"));
+    assertEquals(
+        history.getJsonArray("steps"), recording.getJsonObject("history").getJsonArray("steps"));
     assertEquals(400, site.get("/api/v1/film?explain=yes").status());
   }
 
@@ -92,7 +97,8 @@ class HealthRoutesTest {
     assertContains("changed the tags", site.get("/api/v1/history/audited").body());
     assertFalse(site.get("/api/v1/history").body().contains("changed the tags"));
     Site readOnly = new Site(vertx, new WebOptions().setAddress("a").setPort(0).setActions("off"));
-    assertEquals(readOnly.get("/api/v1/audit").status(), readOnly.get("/api/v1/history/audited").status());
+    assertEquals(
+        readOnly.get("/api/v1/audit").status(), readOnly.get("/api/v1/history/audited").status());
     assertEquals(403, readOnly.get("/api/v1/history/audited").status());
   }
 

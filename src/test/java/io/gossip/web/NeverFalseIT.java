@@ -81,7 +81,8 @@ class NeverFalseIT extends NineOnThePage {
   void aLinkToAMomentBeforeTheHistorySaysSo() {
     look.at("?at=1000");
     assertThat(look.find(".machine .notice"))
-        .containsText(Pattern.compile("No history is available for 1 Jan 1970, .* Showing the start"));
+        .containsText(
+            Pattern.compile("No history is available for 1 Jan 1970, .* Showing the start"));
     assertThat(look.find(".machine .moment")).not().hasText(Pattern.compile("00:00:01$"));
   }
 

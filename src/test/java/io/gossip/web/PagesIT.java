@@ -132,10 +132,12 @@ class PagesIT extends NineOnThePage {
     changes("api-5", MemberEventType.ALIVE, MemberState.ALIVE, "", 0);
     look.at("?page=history");
     assertThat(look.find(".summary")).containsText("api-5 and api-2 were declared failed.");
-    assertThat(look.find(".summary")).containsText("api-2 had not come back by the end of this period. api-5 came back.");
+    assertThat(look.find(".summary"))
+        .containsText("api-2 had not come back by the end of this period. api-5 came back.");
     assertThat(look.find(".summary")).containsText("The event deploy (v2) was received, ");
     assertThat(look.find(".history .event", "api-5 became suspect.")).hasCount(1);
-    assertThat(look.find(".history .event", "api-5 was declared failed after being suspect")).hasCount(1);
+    assertThat(look.find(".history .event", "api-5 was declared failed after being suspect"))
+        .hasCount(1);
     assertThat(look.find(".history .event", "api-5 came back")).hasCount(1);
     assertThat(look.find(".history .event[data-kind=action]"))
         .containsText("A local user changed the tags of this peer.");
@@ -198,7 +200,7 @@ class PagesIT extends NineOnThePage {
       }
     }
     look.at("?page=views");
-    assertThat(look.find(".views")).hasText("There is no other member.");
+    assertThat(look.find(".views")).hasText("There are no other members.");
     look.at("");
     assertThat(look.find(".verdict")).hasText("This peer is the only member");
     assertThat(look.find(".next")).containsText("gossip agent --join 10.0.4.1:7946");

@@ -148,7 +148,8 @@ class QuorumLossTest {
     assertContains(
         "gossip recover", await(Future.future(new ViewAgrees(member))).getData().encode());
     assertContains("\ngossip_voting_quorum 0", site.get("/metrics").body());
-    assertContains("CRITICAL: Quorum lost", Console.run("top", "--once", "--web", site.verticle.url()).out());
+    assertContains(
+        "CRITICAL: Quorum lost", Console.run("top", "--once", "--web", site.verticle.url()).out());
   }
 
   private static void assertReportsOneRecovery(Vertx member, Site site) throws Exception {

@@ -161,7 +161,7 @@ class ViewsIT extends NineOnThePage {
     choose("film.json", film.encode());
     assertThat(look.find(".machine .found").first()).hasText("recording film.json");
     assertThat(look.find(".machine .notice")).hasCount(0);
-    assertThat(look.find(".verdict")).hasText("All 9 members are alive.");
+    assertThat(look.find(".verdict")).hasText("1 of 9 members has failed");
     look.find("nav.pages a", "History").click();
     assertThat(look.find(".summary")).containsText("api-5 was declared failed. It was back");
     look.find("nav.pages a", "Overview").click();

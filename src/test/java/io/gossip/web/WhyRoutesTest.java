@@ -49,7 +49,7 @@ class WhyRoutesTest {
     assertEquals("failed", answer.json().getString("state"));
     assertEquals(2, answer.json().getJsonArray("events").size());
     assertEquals(404, site.get("/api/v1/members/nobody/why").status());
-    assertTrue(site.get("/api/v1/members/me/why").body().contains("No event of it is stored"));
+    assertTrue(site.get("/api/v1/members/me/why").body().contains("No events are stored"));
   }
 
   @Test

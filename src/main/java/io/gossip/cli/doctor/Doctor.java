@@ -1,13 +1,13 @@
 package io.gossip.cli.doctor;
 
-import io.gossip.remote.RemoteMembers;
-import io.gossip.remote.RemoteGossipClient;
 import io.gossip.cli.common.GroupFlags;
 import io.gossip.cli.doctor.DoctorCommand.OwnPlace;
 import io.gossip.member.HostAndPort;
 import io.gossip.member.MemberAddress;
 import io.gossip.remote.Echo;
 import io.gossip.remote.PeerProbe;
+import io.gossip.remote.RemoteGossipClient;
+import io.gossip.remote.RemoteMembers;
 import io.gossip.remote.RemoteNode;
 import io.gossip.remote.RemoteOptions;
 import io.gossip.remote.Trouble;
@@ -73,7 +73,8 @@ final class Doctor {
   /** Only the list over UDP includes members that failed some time ago. */
   private void estimateHealth(RemoteOptions accepted) {
     HostAndPort address = new HostAndPort(peer.host(), peer.port());
-    Tried<RemoteMembers> list = Tried.of(RemoteGossipClient.create(vertx, accepted).listOverUdp(address));
+    Tried<RemoteMembers> list =
+        Tried.of(RemoteGossipClient.create(vertx, accepted).listOverUdp(address));
     if (list.done()) {
       new HealthCheck(findings).estimate(list.value().members());
     } else {
@@ -157,7 +158,11 @@ final class Doctor {
         } else {
           findings.failed(
               SIZE,
-              "packets of " + size + " bytes are delivered, but packets of " + SIZES[0] + " bytes are lost",
+              "packets of "
+                  + size
+                  + " bytes are delivered, but packets of "
+                  + SIZES[0]
+                  + " bytes are lost",
               "The path has a small MTU, as with a tunnel or VPN, and drops fragments. Raise the MTU or"
                   + " allow IP fragments. Members send packets of up to "
                   + SIZES[0]
@@ -181,7 +186,10 @@ final class Doctor {
     } else {
       findings.warning(
           MIRROR,
-          "the local address is " + own + ", but the peer sees this host at " + echo.seenAt().host(),
+          "the local address is "
+              + own
+              + ", but the peer sees this host at "
+              + echo.seenAt().host(),
           "The path uses NAT. Start your peer with --advertise and its externally reachable address.");
     }
   }
@@ -210,9 +218,11 @@ final class Doctor {
     if (!udp.done()) {
       findings.unknown("announced", "cannot identify the implementation without a UDP response");
     } else if (udp.value().announced()) {
-      findings.ok("announced", "the member is a vertx-gossip peer and supports the protocol extensions");
+      findings.ok(
+          "announced", "the member is a vertx-gossip peer and supports the protocol extensions");
     } else {
-      findings.ok("announced", "the member runs Serf or memberlist; protocol extensions are not used");
+      findings.ok(
+          "announced", "the member runs Serf or memberlist; protocol extensions are not used");
     }
   }
 

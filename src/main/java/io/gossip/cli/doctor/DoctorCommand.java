@@ -1,9 +1,5 @@
 package io.gossip.cli.doctor;
 
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.Spec;
-import java.util.Map;
-import io.gossip.health.Health;
 import io.gossip.cli.common.AgentApi;
 import io.gossip.cli.common.Answer;
 import io.gossip.cli.common.CommandFailed;
@@ -11,16 +7,20 @@ import io.gossip.cli.common.DurationText;
 import io.gossip.cli.common.GroupFlags;
 import io.gossip.cli.common.SmallVertx;
 import io.gossip.cli.common.WrongUsage;
+import io.gossip.health.Health;
 import io.gossip.member.HostAndPort;
 import io.gossip.remote.RemoteOptions;
 import io.vertx.core.Vertx;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
 
 /** {@code gossip doctor}: tries every way to a peer and says what is wrong. */
 @Command(
@@ -45,9 +45,7 @@ public final class DoctorCommand implements Callable<Integer> {
       description = "Gossip address of the member to test (default port: " + DEFAULT_PORT + ").")
   private String peer;
 
-  @Option(
-      names = "--name",
-      description = "Check whether this member name is available.")
+  @Option(names = "--name", description = "Check whether this member name is available.")
   private String name;
 
   @Option(
@@ -60,7 +58,8 @@ public final class DoctorCommand implements Callable<Integer> {
   @Option(
       names = "--advertise",
       paramLabel = "IP",
-      description = "Address at which the member should reach this host (default: the local address of the route).")
+      description =
+          "Address at which the member should reach this host (default: the local address of the route).")
   private String advertise;
 
   @Option(
@@ -88,8 +87,7 @@ public final class DoctorCommand implements Callable<Integer> {
     answer.print(findings.json(asked.toString()), findings.words());
     List<String> failures = findings.failures();
     if (!failures.isEmpty()) {
-      throw new CommandFailed(
-          "checks failed for " + asked + ": " + String.join(", ", failures));
+      throw new CommandFailed("checks failed for " + asked + ": " + String.join(", ", failures));
     }
     return 0;
   }
@@ -106,7 +104,8 @@ public final class DoctorCommand implements Callable<Integer> {
     RemoteOptions options = group.applyTo(RemoteOptions.plain(timeout.toMillis()));
     Vertx vertx = SmallVertx.create(1);
     try {
-      return new Doctor(vertx, options, group, new OwnPlace(advertise, port, name)).examine(asked, estimateHealth);
+      return new Doctor(vertx, options, group, new OwnPlace(advertise, port, name))
+          .examine(asked, estimateHealth);
     } finally {
       vertx.close().await(1, TimeUnit.MINUTES);
     }
@@ -122,7 +121,8 @@ public final class DoctorCommand implements Callable<Integer> {
 
   private void check() {
     if (timeout.toMillis() < 1 || timeout.toMillis() > MAX_TIMEOUT_MILLIS) {
-      throw new WrongUsage("--timeout must be between 1ms and 1m, was " + timeout.toMillis() + "ms");
+      throw new WrongUsage(
+          "--timeout must be between 1ms and 1m, was " + timeout.toMillis() + "ms");
     }
     if (port < 0 || port > 65_535) {
       throw new WrongUsage("--bind must be a port between 0 and 65535, was " + port);

@@ -33,7 +33,11 @@ final class Findings {
 
   /** Checks that failed. */
   List<String> failures() {
-    return all.stream().filter(f -> f.verdict() == Verdict.FAILED).map(Finding::check).distinct().toList();
+    return all.stream()
+        .filter(f -> f.verdict() == Verdict.FAILED)
+        .map(Finding::check)
+        .distinct()
+        .toList();
   }
 
   JsonObject json(String peer) {

@@ -106,7 +106,9 @@ final class GroupCheck {
               "The cluster requires a label, or this is not a gossip port. Pass the label with --label.");
       case REFUSED ->
           findings.failed(
-              CHECK, "the member rejected the request: " + refused.problem(), "See the member's log for details.");
+              CHECK,
+              "the member rejected the request: " + refused.problem(),
+              "See the member's log for details.");
       default ->
           findings.failed(
               CHECK,

@@ -33,16 +33,22 @@ final class HealthCheck {
   }
 
   void unavailable(String reason) {
-    findings.failed(CHECK, "cannot read the health report: " + reason, "Check --web. Agents of earlier releases have no health report.");
+    findings.failed(
+        CHECK,
+        "cannot read the health report: " + reason,
+        "Check --web. Agents of earlier releases have no health report.");
   }
 
   /** A member list alone can reveal problems, but cannot show that there are none. */
   void estimate(List<Member> members) {
-    Health health = Health.of(Observation.of(System.currentTimeMillis(), members, new JsonObject()));
+    Health health =
+        Health.of(Observation.of(System.currentTimeMillis(), members, new JsonObject()));
     if (health.status().compareTo(Severity.WARNING) < 0) {
       findings.unknown(CHECK, "the member list shows no failures; " + HINT);
     } else {
-      health.findings().forEach(finding -> findings.warning(CHECK, finding.line(), finding.advice()));
+      health
+          .findings()
+          .forEach(finding -> findings.warning(CHECK, finding.line(), finding.advice()));
     }
   }
 

@@ -38,7 +38,8 @@ final class TableCheck {
   private void identity(List<RemoteNode> nodes, RemoteNode itself) {
     long present = nodes.stream().filter(node -> node.member().state().present()).count();
     if (itself == null) {
-      findings.unknown(IDENTITY, "cannot identify the member among the " + present + " that it lists");
+      findings.unknown(
+          IDENTITY, "cannot identify the member among the " + present + " that it lists");
       return;
     }
     String who =
@@ -115,11 +116,12 @@ final class TableCheck {
   }
 
   private void taken(Member member) {
-    String text =
-        ownName + " is listed as " + member.state().text() + " at " + member.address();
+    String text = ownName + " is listed as " + member.state().text() + " at " + member.address();
     if (member.state().present()) {
       findings.failed(
-          NAMES, text, "Names must be unique. Unless this is your own peer, choose a different --name.");
+          NAMES,
+          text,
+          "Names must be unique. Unless this is your own peer, choose a different --name.");
     } else {
       findings.ok(NAMES, text + ", so the name can be reused");
     }

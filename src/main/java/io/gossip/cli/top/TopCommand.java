@@ -52,7 +52,8 @@ public final class TopCommand implements Callable<Integer> {
   @Override
   public Integer call() throws Exception {
     if (interval.toMillis() < 100 || interval.toMillis() > 3_600_000) {
-      throw new WrongUsage("--interval must be between 100ms and 1h, was " + interval.toMillis() + "ms");
+      throw new WrongUsage(
+          "--interval must be between 100ms and 1h, was " + interval.toMillis() + "ms");
     }
     TopView view = TopView.start(sort, filter);
     try (TopSource source = new TopSource(agent)) {

@@ -1,7 +1,7 @@
 package io.gossip.cli.top;
 
-import io.gossip.health.Finding;
 import io.gossip.cli.common.MemberTable;
+import io.gossip.health.Finding;
 import io.gossip.member.Printable;
 import io.vertx.core.json.JsonObject;
 import java.time.Instant;
@@ -117,7 +117,10 @@ final class TopFrame {
     int shown = Math.min(room, findings.size());
     for (int i = 0; i < shown; i++) {
       Finding finding = findings.get(i);
-      String more = i == shown - 1 && shown < findings.size() ? " (+" + (findings.size() - shown) + " more)" : "";
+      String more =
+          i == shown - 1 && shown < findings.size()
+              ? " (+" + (findings.size() - shown) + " more)"
+              : "";
       String look =
           switch (finding.severity()) {
             case CRITICAL -> "failed";

@@ -1,7 +1,7 @@
 package io.gossip.cli.top;
 
-import io.gossip.health.Observation;
 import io.gossip.health.Health;
+import io.gossip.health.Observation;
 import io.gossip.member.Printable;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
@@ -38,7 +38,15 @@ record TopShot(
 
   TopShot failed(String why) {
     return new TopShot(
-        at, web, members, stats, health, events, packetsPerSecond, bytesPerSecond, Printable.of(why));
+        at,
+        web,
+        members,
+        stats,
+        health,
+        events,
+        packetsPerSecond,
+        bytesPerSecond,
+        Printable.of(why));
   }
 
   /** The shot after this one. */

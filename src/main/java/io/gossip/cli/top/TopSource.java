@@ -1,10 +1,10 @@
 package io.gossip.cli.top;
 
 import io.gossip.bus.MemberJson;
-import io.gossip.health.Observation;
-import io.gossip.health.Health;
 import io.gossip.cli.common.AgentApi;
 import io.gossip.cli.common.CommandFailed;
+import io.gossip.health.Health;
+import io.gossip.health.Observation;
 import io.vertx.core.json.JsonObject;
 import java.util.Map;
 import java.util.concurrent.Executors;

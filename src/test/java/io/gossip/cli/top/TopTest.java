@@ -5,12 +5,12 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gossip.bus.MemberJson;
-import io.gossip.health.Severity;
-import io.gossip.health.Observation;
-import io.gossip.health.Health;
 import io.gossip.cli.Console;
 import io.gossip.cli.Main;
 import io.gossip.cli.StubAgent;
+import io.gossip.health.Health;
+import io.gossip.health.Observation;
+import io.gossip.health.Severity;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
@@ -78,7 +78,10 @@ class TopTest {
   }
 
   private static TopShot shot(JsonObject... members) {
-    Health health = Health.of(Observation.of(NOW, MemberJson.decode(list(members).getJsonArray("members")), stats(15)));
+    Health health =
+        Health.of(
+            Observation.of(
+                NOW, MemberJson.decode(list(members).getJsonArray("members")), stats(15)));
     return TopShot.nothing("host:1")
         .next(NOW - 1_000, list(), stats(10), health, page())
         .next(NOW, list(members), stats(15), health, page());
@@ -99,7 +102,9 @@ class TopTest {
     assertEquals("CRITICAL: 1 of 3 members has failed (web-1)", frame.get(2));
     assertEquals("WARNING: 1 of 3 members is not responding (b)", frame.get(3));
     assertEquals("local health score 1  queue 4  10.0 packets/s  1.0 kB/s", frame.get(4));
-    assertEquals("CRITICAL (+1 more): 1 of 3 members has failed (web-1)", TopFrame.of(three(), BY_STATE, 120, 12, false).get(2));
+    assertEquals(
+        "CRITICAL (+1 more): 1 of 3 members has failed (web-1)",
+        TopFrame.of(three(), BY_STATE, 120, 12, false).get(2));
     assertTrue(frame.get(frame.size() - 1).startsWith("q quit   s sort: state"));
   }
 
@@ -113,7 +118,8 @@ class TopTest {
       assertTrue(old.contains("\nCRITICAL: This peer's view may be wrong. Nobody hears it."), old);
       assertTrue(old.contains("\nCRITICAL: 1 of 3 members has failed (web-1)"), old);
 
-      agent.answers("health", new Health(Severity.OK, "As reported.", 3, 3, List.of()).toJson().encode());
+      agent.answers(
+          "health", new Health(Severity.OK, "As reported.", 3, 3, List.of()).toJson().encode());
       String current = run(agent, List.of("--once")).out();
       assertTrue(current.contains("\nOK: As reported.\n"), current);
       assertFalse(current.contains("CRITICAL"), current);
@@ -285,6 +291,7 @@ class TopTest {
 
   private static StubAgent agent() throws IOException {
     return new StubAgent()
+        .lacks("health")
         .answers(
             "members",
             list(
