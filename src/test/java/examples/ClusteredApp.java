@@ -17,15 +17,15 @@ public class ClusteredApp {
         .onFailure(Throwable::printStackTrace);
   }
 
-  /** Answers at an address that all processes serve, and asks there every second. */
+  /** Registers a consumer on an address shared by all nodes and sends it a request every second. */
   static void run(Vertx vertx, String name) {
-    vertx.eventBus().consumer("who", question -> question.reply(name));
+    vertx.eventBus().consumer("who", request -> request.reply(name));
     vertx.setPeriodic(
         1_000,
         tick ->
             vertx
                 .eventBus()
                 .request("who", "")
-                .onSuccess(answer -> System.out.println("answered by " + answer.body())));
+                .onSuccess(reply -> System.out.println("answered by " + reply.body())));
   }
 }

@@ -54,9 +54,9 @@ final class Clustering {
         .onChange(
             mandate -> {
               if (mandate.orElse(null) instanceof Mandate.Agreed agreed) {
-                start.accept(agreed.fence()); // you are it
+                start.accept(agreed.fence()); // this node is the leader
               } else {
-                stop.run(); // no longer
+                stop.run(); // this node is not the leader
               }
             });
     // end::leader[]
@@ -65,7 +65,7 @@ final class Clustering {
   static Future<Vertx> withPostgres(
       GossipClusterOptions options, VertxOptions vertx, PgConnectOptions database) {
     // tag::postgres[]
-    // Without a Vert.x given to it the pool has one of its own, as it needs.
+    // Do not pass the clustered Vert.x instance: the pool must use its own.
     Pool pool = PgBuilder.pool().connectingTo(database).build();
     GossipClusterManager manager =
         new GossipClusterManager(options).agreement(new PostgresAgreement(pool));

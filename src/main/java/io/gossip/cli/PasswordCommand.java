@@ -97,7 +97,7 @@ final class PasswordCommand implements Callable<Integer> {
       return text;
     }
     String password = Tty.secret("Password: ");
-    if (!password.equals(Tty.secret("Again: "))) {
+    if (!password.equals(Tty.secret("Confirm password: "))) {
       throw new CommandFailed("the passwords do not match");
     }
     return password;

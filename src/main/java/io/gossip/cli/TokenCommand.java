@@ -39,7 +39,7 @@ final class TokenCommand {
         names = "--users",
         paramLabel = "FILE",
         defaultValue = "${env:GOSSIP_WEB_USERS}",
-        description = "Users file (default: $GOSSIP_WEB_USERS, or users).")
+        description = "Users file. Can also be set with GOSSIP_WEB_USERS (default: users).")
     private @Nullable String file;
 
     Path path() {
@@ -113,7 +113,7 @@ final class TokenCommand {
     public Integer call() throws Exception {
       List<ApiToken> tokens = edit(users.path(), ApiToken::list);
       JsonArray all = new JsonArray();
-      TextRows rows = new TextRows().add("NAME", "ROLE", "MADE", "UNTIL");
+      TextRows rows = new TextRows().add("NAME", "ROLE", "CREATED", "EXPIRES");
       for (ApiToken token : tokens) {
         String until = token.until() == null ? "" : token.until().toString();
         String made = token.made().toString();

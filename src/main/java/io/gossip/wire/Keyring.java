@@ -54,7 +54,7 @@ public final class Keyring {
       try {
         decoded.add(Bytes.wrap(Base64.getDecoder().decode(key)));
       } catch (IllegalArgumentException e) {
-        throw new IllegalArgumentException("a key is 16, 24 or 32 bytes in base64");
+        throw new IllegalArgumentException("a key must be 16, 24 or 32 bytes in base64");
       }
     }
     return of(decoded);
@@ -85,7 +85,7 @@ public final class Keyring {
     }
     int size = key.length();
     if (size != 16 && size != 24 && size != 32) {
-      throw new IllegalArgumentException("a key has 16, 24 or 32 bytes, not " + size);
+      throw new IllegalArgumentException("a key must be 16, 24 or 32 bytes long, was " + size);
     }
     if (indexOf(key) < 0) {
       keys.add(new Key(key, new SecretKeySpec(key.toArray(), "AES")));

@@ -56,7 +56,11 @@ class PasswordCommandTest {
   void onATerminalItIsAskedForTwiceAndNotShown(@TempDir Path folder) throws Exception {
     Path users = folder.resolve("users");
     try (PseudoTerminal terminal = PseudoTerminal.of("password", "ada", ">>", users.toString())) {
-      terminal.await("Password: ").type("correct horse\n").await("Again: ").type("correct horse\n");
+      terminal
+          .await("Password: ")
+          .type("correct horse\n")
+          .await("Confirm password: ")
+          .type("correct horse\n");
       assertEquals(0, terminal.exit(), terminal.seen());
       assertFalse(terminal.seen().contains("horse"), terminal.seen());
     }
@@ -68,7 +72,11 @@ class PasswordCommandTest {
   @Test
   void twoThatDifferAreRefused() throws Exception {
     try (PseudoTerminal terminal = PseudoTerminal.of("password", "ada")) {
-      terminal.await("Password: ").type("correct horse\n").await("Again: ").type("correct house\n");
+      terminal
+          .await("Password: ")
+          .type("correct horse\n")
+          .await("Confirm password: ")
+          .type("correct house\n");
       assertEquals(1, terminal.exit(), terminal.seen());
       assertTrue(terminal.seen().contains("the passwords do not match"), terminal.seen());
     }

@@ -42,7 +42,8 @@ class TokenCommandTest {
     JsonObject list = new JsonObject(run("list", "--json").out());
     assertEquals("ci", list.getJsonArray("tokens").getJsonObject(0).getString("name"));
     assertEquals("operator", list.getJsonArray("tokens").getJsonObject(1).getString("role"));
-    assertTrue(run("list").out().matches("(?s)NAME +ROLE +MADE +UNTIL\\R.*"), run("list").out());
+    assertTrue(
+        run("list").out().matches("(?s)NAME +ROLE +CREATED +EXPIRES\\R.*"), run("list").out());
     assertEquals("Token ci revoked\n", run("revoke", "ci").out());
     assertFalse(run("list").out().contains("ci"));
   }

@@ -216,10 +216,11 @@ public final class GossipClusterOptions {
   }
 
   /**
-   * How long the quorum may be missing before the remaining nodes continue from their most advanced
-   * copy of the data, or empty if they have none, 1,000 to 86,400,000 ms; 0 for never. If the
-   * missing voters are only cut off, both sides serve until the partition heals, and the writes of
-   * the original group since then are lost.
+   * How long the quorum may be missing before the remaining nodes recover automatically, 1,000 to
+   * 86,400,000 ms; 0 for never. They continue from their most advanced copy of the data, or start
+   * empty if they have none. If the missing voters are running behind a network partition, both
+   * sides accept writes until it heals, and the writes that the original group accepted in that
+   * time are lost.
    */
   public GossipClusterOptions setRestartMillis(int value) {
     restartMillis = value == 0 ? 0 : OptionRule.range("restartMillis", value, 1_000, 86_400_000);
