@@ -66,7 +66,8 @@ public final class GossipClusterManager implements ClusterManager {
 
   /**
    * Reads the options from the file named by the system property {@code vertx.gossip.config}, or
-   * from {@code vertx-gossip.json} on the class path. Uses the defaults if neither exists.
+   * from {@code vertx-gossip.json}, {@code .yaml} or {@code .yml} on the class path. Uses the
+   * defaults if there is no such file.
    */
   public GossipClusterManager() {
     given = null;
