@@ -17,7 +17,8 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "bus",
     description = {
-      "List the event bus consumers in the cluster. Shows the Vert.x nodes that consume each address, with the handler count if a node has more than one."
+      "List the event bus consumers in the cluster. Shows the Vert.x nodes that consume"
+          + " each address, with the handler count if a node has more than one."
     },
     mixinStandardHelpOptions = true)
 final class BusCommand implements Callable<Integer> {

@@ -49,7 +49,8 @@ final class DemoCommand implements Callable<Integer> {
       paramLabel = "HOST:PORT",
       defaultValue = "127.0.0.1:8080",
       description =
-          "Listen address of the dashboard. Port 0 selects a free port (default: ${DEFAULT-VALUE}).")
+          "Listen address of the dashboard. Port 0 selects a free port (default:"
+              + " ${DEFAULT-VALUE}).")
   private String web;
 
   @Option(

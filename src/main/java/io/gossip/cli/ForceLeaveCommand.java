@@ -14,7 +14,8 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "force-leave",
     description =
-        "Mark a failed member as left. A member that is still alive refutes this and stays in the cluster.",
+        "Mark a failed member as left. A member that is still alive refutes this and"
+            + " stays in the cluster.",
     mixinStandardHelpOptions = true)
 final class ForceLeaveCommand implements Callable<Integer> {
   @Mixin private AgentApi agent;

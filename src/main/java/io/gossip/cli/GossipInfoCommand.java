@@ -22,7 +22,8 @@ import picocli.CommandLine.Mixin;
 @Command(
     name = "gossipinfo",
     description =
-        "Show the shared state of each peer in detail. Lists the generation and version of each peer, and the version and age of each key.",
+        "Show the shared state of each peer in detail. Lists the generation and version"
+            + " of each peer, and the version and age of each key.",
     mixinStandardHelpOptions = true)
 final class GossipInfoCommand implements Callable<Integer> {
   private static final Map<String, String> ALL = Map.of();

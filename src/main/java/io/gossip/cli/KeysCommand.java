@@ -21,7 +21,8 @@ import picocli.CommandLine.Parameters;
     name = "keys",
     description = {
       "Manage the encryption keys of all members.",
-      "To rotate keys, install the new key, activate it with the use operation, and then remove the old key."
+      "To rotate keys, install the new key, activate it with the use operation, and then"
+          + " remove the old key."
     },
     mixinStandardHelpOptions = true)
 final class KeysCommand implements Callable<Integer> {
@@ -47,7 +48,8 @@ final class KeysCommand implements Callable<Integer> {
       arity = "0..1",
       paramLabel = "KEY",
       description =
-          "Base64-encoded key, or - to read it from standard input and keep it out of the process list.")
+          "Base64-encoded key, or - to read it from standard input and keep it out of the"
+              + " process list.")
   private String key;
 
   @Override

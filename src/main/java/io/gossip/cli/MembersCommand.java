@@ -25,7 +25,8 @@ import picocli.CommandLine.Option;
 @Command(
     name = "members",
     description =
-        "List the members of a cluster. Queries one member on its gossip port, without joining the cluster.",
+        "List the members of a cluster. Queries one member on its gossip port, without"
+            + " joining the cluster.",
     mixinStandardHelpOptions = true)
 final class MembersCommand implements Callable<Integer> {
   private static final int DEFAULT_PORT = 7946;

@@ -22,7 +22,8 @@ import picocli.CommandLine.Spec;
     name = "monitor",
     description = {
       "Stream member events and user events from an agent.",
-      "Runs until interrupted and reconnects automatically. After a reconnection, missed member events are replayed, but missed user events are not."
+      "Runs until interrupted and reconnects automatically. After a reconnection, missed"
+          + " member events are replayed, but missed user events are not."
     },
     mixinStandardHelpOptions = true)
 final class MonitorCommand implements Callable<Integer> {

@@ -16,7 +16,8 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "rtt",
     description =
-        "Estimate the round-trip time between two members. The estimate is based on network coordinates.",
+        "Estimate the round-trip time between two members. The estimate is based on"
+            + " network coordinates.",
     mixinStandardHelpOptions = true)
 final class RttCommand implements Callable<Integer> {
   @Mixin private AgentApi agent;

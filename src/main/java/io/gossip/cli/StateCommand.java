@@ -97,7 +97,8 @@ final class StateCommand {
         paramLabel = "DURATION",
         converter = DurationText.class,
         description =
-            "Time to live, such as 30s. The key expires unless it is set again (default: no expiry).")
+            "Time to live, such as 30s. The key expires unless it is set again (default:"
+                + " no expiry).")
     private Duration ttl;
 
     @Option(

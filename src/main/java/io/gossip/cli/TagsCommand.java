@@ -22,7 +22,8 @@ import picocli.CommandLine.Parameters;
     name = "tags",
     description = {
       "Replace the tags of an agent.",
-      "Without arguments, removes all tags. With --delete, keeps the remaining tags and adds or updates the given ones."
+      "Without arguments, removes all tags. With --delete, keeps the remaining tags and"
+          + " adds or updates the given ones."
     },
     mixinStandardHelpOptions = true)
 final class TagsCommand implements Callable<Integer> {

@@ -29,7 +29,8 @@ public final class MisnamedVariables {
       Stream.concat(
               Arrays.stream(AgentSetting.values()).map(AgentSetting::name),
               words(
-                  "CONFIG JAR PASSWORD TOKEN_FILE USER WEB_CA WEB_CERT WEB_KEY EVENT QUERY_FROM QUERY_NAME SELF_NAME"))
+                  "CONFIG JAR PASSWORD TOKEN_FILE USER WEB_CA WEB_CERT WEB_KEY EVENT"
+                      + " QUERY_FROM QUERY_NAME SELF_NAME"))
           .collect(Collectors.toUnmodifiableSet());
 
   /** Names that the options, Serf or Consul use for the same setting. */

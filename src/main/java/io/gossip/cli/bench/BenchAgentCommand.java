@@ -29,7 +29,10 @@ import picocli.CommandLine.Spec;
 @Command(
     name = "agent",
     description = {
-      "Compare startup time, memory and idle CPU use with a Serf agent. Both agents run with storage, and the gossip agent also serves its dashboard. The gossip agent is measured with plain java -jar, and with the launcher's JVM options and CDS archive. Serf must be on the PATH or named by the SERF variable."
+      "Compare startup time, memory and idle CPU use with a Serf agent. Both agents run"
+          + " with storage, and the gossip agent also serves its dashboard. The gossip agent is"
+          + " measured with plain java -jar, and with the launcher's JVM options and CDS"
+          + " archive. Serf must be on the PATH or named by the SERF variable."
     },
     mixinStandardHelpOptions = true)
 final class BenchAgentCommand implements Callable<Integer> {

@@ -14,7 +14,9 @@ import picocli.CommandLine.Spec;
 @Command(
     name = "cluster",
     description = {
-      "Measure a clustered event bus with three processes. Reports node startup time, the time until all nodes reach a new consumer, and how long messages are still routed to a killed node."
+      "Measure a clustered event bus with three processes. Reports node startup time, the"
+          + " time until all nodes reach a new consumer, and how long messages are still routed"
+          + " to a killed node."
     },
     mixinStandardHelpOptions = true)
 final class BenchClusterCommand implements Callable<Integer> {
@@ -26,7 +28,8 @@ final class BenchClusterCommand implements Callable<Integer> {
       split = ",",
       defaultValue = "gossip",
       description = {
-        "Comma-separated cluster managers to measure (default: ${DEFAULT-VALUE}). A build with the bench Maven profile also supports hazelcast and infinispan."
+        "Comma-separated cluster managers to measure (default: ${DEFAULT-VALUE}). A build"
+            + " with the bench Maven profile also supports hazelcast and infinispan."
       })
   private List<String> managers;
 

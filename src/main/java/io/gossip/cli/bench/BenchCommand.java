@@ -12,7 +12,8 @@ import picocli.CommandLine.Spec;
 @Command(
     name = "bench",
     description =
-        "Run benchmarks on this machine. Results are written to standard output, usually as JSON, and progress to standard error.",
+        "Run benchmarks on this machine. Results are written to standard output, usually"
+            + " as JSON, and progress to standard error.",
     mixinStandardHelpOptions = true,
     subcommands = {
       BenchAgentCommand.class,

@@ -29,7 +29,8 @@ final class BenchCrashCommand implements Callable<Integer> {
       paramLabel = "N",
       defaultValue = "0",
       description =
-          "Number of members to run as Serf agents. Requires the serf executable and --dialect serf.")
+          "Number of members to run as Serf agents. Requires the serf executable and"
+              + " --dialect serf.")
   private int serf;
 
   @Override

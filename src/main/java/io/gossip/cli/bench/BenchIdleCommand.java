@@ -25,7 +25,9 @@ import picocli.CommandLine.Spec;
 @Command(
     name = "idle",
     description = {
-      "Measure the resource use of an idle cluster. By default, all peers run in this process. With --agents, each runs as a separate agent with a dashboard and a database."
+      "Measure the resource use of an idle cluster. By default, all peers run in this"
+          + " process. With --agents, each runs as a separate agent with a dashboard and a"
+          + " database."
     },
     mixinStandardHelpOptions = true)
 public final class BenchIdleCommand implements Callable<Integer> {

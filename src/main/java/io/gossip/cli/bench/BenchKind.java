@@ -24,7 +24,8 @@ final class BenchKind {
       paramLabel = "LIBRARY",
       defaultValue = OURS,
       description = {
-        "Library to measure: gossip, or scalecube in a build with the bench Maven profile (default: ${DEFAULT-VALUE})."
+        "Library to measure: gossip, or scalecube in a build with the bench Maven profile"
+            + " (default: ${DEFAULT-VALUE})."
       })
   private String library;
 
@@ -39,7 +40,8 @@ final class BenchKind {
       names = "--set",
       paramLabel = "gossip.FIELD=VALUE",
       description = {
-        "Set an option on all vertx-gossip peers, such as gossip.compression=false. Can be repeated."
+        "Set an option on all vertx-gossip peers, such as gossip.compression=false. Can"
+            + " be repeated."
       })
   private List<String> set = List.of();
 

@@ -17,7 +17,8 @@ import picocli.CommandLine.Spec;
 @Command(
     name = "sim",
     description = {
-      "Measure the simulator's single-core speed and heap use per peer. Use --late and --kill to also measure convergence after joins and crashes."
+      "Measure the simulator's single-core speed and heap use per peer. Use --late and"
+          + " --kill to also measure convergence after joins and crashes."
     },
     mixinStandardHelpOptions = true)
 final class BenchSimCommand implements Callable<Integer> {

@@ -43,7 +43,8 @@ public final class AgentApi {
       paramLabel = "HOST:PORT",
       defaultValue = "${env:GOSSIP_WEB:-127.0.0.1:8080}",
       description =
-          "Address or URL of the agent's HTTP API. Use a URL for HTTPS or for a path behind a reverse proxy (default: ${DEFAULT-VALUE}).")
+          "Address or URL of the agent's HTTP API. Use a URL for HTTPS or for a path"
+              + " behind a reverse proxy (default: ${DEFAULT-VALUE}).")
   private String web;
 
   @Option(

@@ -23,7 +23,8 @@ public final class GroupFlags {
       paramLabel = "FILE",
       defaultValue = "${env:GOSSIP_KEYRING}",
       description =
-          "Keyring file: a JSON array of keys, with the primary key first. Any of them can decrypt the response. Can also be set with GOSSIP_KEYRING.")
+          "Keyring file: a JSON array of keys, with the primary key first. Any of them"
+              + " can decrypt the response. Can also be set with GOSSIP_KEYRING.")
   private Path keyring;
 
   @Option(

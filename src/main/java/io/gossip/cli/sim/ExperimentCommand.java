@@ -20,7 +20,9 @@ import picocli.CommandLine.Spec;
     name = "experiment",
     description = {
       "Reproduce the experiments of a published paper in the simulator.",
-      "Prints each published result, the measured result and their ratio. By default, runs a smaller version that takes a few minutes. The same seed produces identical output. Progress and elapsed time are written to standard error."
+      "Prints each published result, the measured result and their ratio. By default,"
+          + " runs a smaller version that takes a few minutes. The same seed produces identical"
+          + " output. Progress and elapsed time are written to standard error."
     },
     mixinStandardHelpOptions = true)
 public final class ExperimentCommand implements Callable<Integer> {

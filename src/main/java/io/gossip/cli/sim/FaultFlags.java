@@ -13,7 +13,8 @@ final class FaultFlags {
       names = "--restart",
       paramLabel = "N:FOR[:lost]",
       description =
-          "Crash N peers and restart them after the duration FOR. With :lost, they lose their stored data.")
+          "Crash N peers and restart them after the duration FOR. With :lost, they lose"
+              + " their stored data.")
   private List<String> restart;
 
   @Option(names = "--leave", paramLabel = "N", description = "Make N peers leave gracefully.")
@@ -38,7 +39,8 @@ final class FaultFlags {
       names = "--bad-line",
       paramLabel = "N:in|out:LOSS[:ON:OFF]",
       description =
-          "Drop the fraction LOSS of the inbound or outbound packets of N peers, permanently or in alternating ON and OFF periods.")
+          "Drop the fraction LOSS of the inbound or outbound packets of N peers,"
+              + " permanently or in alternating ON and OFF periods.")
   private List<String> badLine;
 
   @Option(

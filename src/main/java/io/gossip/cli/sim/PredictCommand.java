@@ -22,7 +22,8 @@ import picocli.CommandLine.Spec;
 @Command(
     name = "predict",
     description =
-        "Predict detection time and traffic for a cluster size. Compares analytical estimates with a short simulation.",
+        "Predict detection time and traffic for a cluster size. Compares analytical"
+            + " estimates with a short simulation.",
     mixinStandardHelpOptions = true)
 public final class PredictCommand implements Callable<Integer> {
   private static final int SIMULATED = 200;

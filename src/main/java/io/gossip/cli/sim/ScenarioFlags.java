@@ -16,7 +16,8 @@ final class ScenarioFlags {
       names = "--scenario",
       paramLabel = "FILE",
       description =
-          "Scenario file; see conf/scenarios for examples. Other options override its settings and add faults.")
+          "Scenario file; see conf/scenarios for examples. Other options override its"
+              + " settings and add faults.")
   private Path file;
 
   @Option(
@@ -42,7 +43,8 @@ final class ScenarioFlags {
       names = "--delay",
       paramLabel = "MILLIS",
       description =
-          "One-way network delay in milliseconds: MIN-MAX, exp:MIN:MEAN or normal:MEAN:DEVIATION (default: 0-2).")
+          "One-way network delay in milliseconds: MIN-MAX, exp:MIN:MEAN or"
+              + " normal:MEAN:DEVIATION (default: 0-2).")
   private String delay;
 
   @Mixin private ProtocolFlags protocol;

@@ -19,7 +19,11 @@ import picocli.CommandLine.Spec;
 @Command(
     name = "simulate",
     description = {
-      "Simulate a cluster and inject faults. The simulator runs the real protocol code in virtual time, without sockets. The same seed produces identical results. In a fault option, N is a count or a percentage, such as 10 or 5%%, and each peer has at most one fault. Faults start 10 s after the cluster has formed; append @TIME to change this, as in --kill 10@30s."
+      "Simulate a cluster and inject faults. The simulator runs the real protocol code in"
+          + " virtual time, without sockets. The same seed produces identical results. In a"
+          + " fault option, N is a count or a percentage, such as 10 or 5%%, and each peer has"
+          + " at most one fault. Faults start 10 s after the cluster has formed; append @TIME"
+          + " to change this, as in --kill 10@30s."
     },
     mixinStandardHelpOptions = true)
 public final class SimulateCommand implements Callable<Integer> {

@@ -19,7 +19,9 @@ import picocli.CommandLine.Spec;
 @Command(
     name = "steps",
     description =
-        "Measure the effect of each failure detection extension. Simulates the same faults with each extension disabled in turn, and reports detection times, false positives and traffic.",
+        "Measure the effect of each failure detection extension. Simulates the same"
+            + " faults with each extension disabled in turn, and reports detection times, false"
+            + " positives and traffic.",
     mixinStandardHelpOptions = true)
 public final class StepsCommand implements Callable<Integer> {
   private static final int MAX_PEERS = 500;
