@@ -229,7 +229,7 @@ final class NodeEffects implements PeerEffects {
       LOG.info(
           "Network partition healed: {} on this side, {} on the other side",
           names(news.here()),
-          names(news.there()));
+          news.there().isEmpty() ? "no member left" : names(news.there()));
     } else {
       LOG.warn(
           "Network partition {}: {} on this side, {} on the other side",

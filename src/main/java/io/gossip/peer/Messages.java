@@ -61,7 +61,7 @@ final class Messages {
     Notice notice = notice(payload, true, channel);
     int over = door.size(notice) - door.room();
     if (over > 0) {
-      throw new LimitExceeded("a message to all", payload.length(), payload.length() - over);
+      throw new LimitExceeded("broadcast message", payload.length(), payload.length() - over);
     }
     door.broadcast(notice);
     if (dialect == Dialect.MEMBERLIST && channel.isEmpty()) {
@@ -74,7 +74,7 @@ final class Messages {
   /** To one member, this one included. */
   void sendToOne(long now, Bytes payload, String to, Effects out, PeerEffects world) {
     if (payload.length() > MAX_BYTES) {
-      throw new LimitExceeded("a message", payload.length(), MAX_BYTES);
+      throw new LimitExceeded("message", payload.length(), MAX_BYTES);
     }
     MemberRecord member = door.member(now, to);
     if (member == null || !member.state().present()) {
@@ -88,9 +88,9 @@ final class Messages {
       door.sendAnyway(member.address(), new UserMessage(payload), out);
     } else {
       throw new UnsupportedOperationException(
-          to
-              + " has not announced itself as a peer of this project, and the serf dialect has no"
-              + " messages for others");
+          "cannot send a message to "
+              + to
+              + ": it is not a vertx-gossip peer, and Serf members do not accept messages");
     }
   }
 

@@ -131,7 +131,8 @@ final class SharedState {
 
   private void needEnabled() {
     if (!config.enabled()) {
-      throw new UnsupportedOperationException("this peer shares no state (option state)");
+      throw new UnsupportedOperationException(
+          "shared state is disabled on this peer: enable the state option");
     }
   }
 

@@ -69,7 +69,8 @@ final class DeadProber {
     if (back == null) {
       return false;
     }
-    if (!core.self().leaving && !streams.opening(back)) {
+    // A TCP ping that was sent during the partition may hang until its timeout.
+    if (!core.self().leaving && !streams.exchanging(back)) {
       streams.open(Streams.Purpose.REJOIN, back, pushPulls.request(true), out);
     }
     return true;

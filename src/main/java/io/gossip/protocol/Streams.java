@@ -100,6 +100,12 @@ final class Streams {
     return open.values().stream().anyMatch(stream -> stream.to().samePlace(to));
   }
 
+  /** Whether a full state exchange with an address is in progress. */
+  boolean exchanging(MemberAddress to) {
+    return open.values().stream()
+        .anyMatch(stream -> stream.purpose().exchanges() && stream.to().samePlace(to));
+  }
+
   /** Whether a group may just be taking us in. */
   boolean joining() {
     return open.values().stream().anyMatch(stream -> stream.purpose().joins());

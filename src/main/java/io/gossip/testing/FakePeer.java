@@ -450,7 +450,7 @@ final class FakePeer {
           int limit = toAll ? MAX_TO_ALL : MAX_TO_ONE;
           if (request.payload().length() > limit) {
             throw new LimitExceeded(
-                toAll ? "a message to all" : "a message", request.payload().length(), limit);
+                toAll ? "broadcast message" : "message", request.payload().length(), limit);
           }
           boolean there = members.present().stream().anyMatch(m -> m.name().equals(request.to()));
           if (!request.to().isEmpty() && !there) {

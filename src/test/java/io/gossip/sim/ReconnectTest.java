@@ -127,9 +127,11 @@ class ReconnectTest {
     long total = 0;
     int runs = 8;
     for (long seed = 1; seed <= runs; seed++) {
-      Simulation sim = cluster(seed, 5);
+      Simulation sim = new Simulation(seed, ProtocolConfig.lan(), Conditions.LAN);
+      sim.startFormed(5); // without seeds, which would also heal the partition
       sim.churn(new Fault.Churn(0, 60, 500, 2 * SECOND, false));
       sim.runFor(120 * SECOND);
+      assertEquals(60, sim.peer("peer-3").peer().counts().failed());
       sim.partition(List.of("peer-3", "peer-4"));
       sim.runFor(120 * SECOND);
       sim.heal();
