@@ -465,7 +465,7 @@ public final class Peer {
   public SerfCommands serf() {
     if (serf == null) {
       throw new UnsupportedOperationException(
-          "events, queries, key operations and coordinates require the serf dialect");
+          "the memberlist dialect does not support events, queries, keys or coordinates");
     }
     return serf;
   }
