@@ -296,7 +296,7 @@ final class ClusterNodes implements io.gossip.node.NodeListener {
     ids = List.copyOf(all);
     NodeListener heard = listener;
     if (heard != null) {
-      heard.nodeAdded(id);
+      isolated(() -> heard.nodeAdded(id));
     }
   }
 
@@ -306,7 +306,16 @@ final class ClusterNodes implements io.gossip.node.NodeListener {
     ids = List.copyOf(all);
     NodeListener heard = listener;
     if (heard != null) {
-      heard.nodeLeft(id);
+      isolated(() -> heard.nodeLeft(id));
+    }
+  }
+
+  /** A node listener that throws must not keep registrations from reaching the event bus. */
+  private static void isolated(Runnable notification) {
+    try {
+      notification.run();
+    } catch (RuntimeException e) {
+      LOG.error("A node listener failed", e);
     }
   }
 }

@@ -114,6 +114,28 @@ class ClusterNodesTest {
   }
 
   @Test
+  void nodeListenerThatThrowsDoesNotAffectRegistrations() {
+    nodes.listener(
+        new NodeListener() {
+          @Override
+          public void nodeAdded(String id) {
+            throw new IllegalStateException("added");
+          }
+
+          @Override
+          public void nodeLeft(String id) {
+            throw new IllegalStateException("left");
+          }
+        });
+    consumes("x", "1", Map.of("a", 1));
+    node("x", "1", 5);
+    member("x", MemberState.ALIVE);
+    assertEquals(List.of("a[x@1]"), news());
+    member("x", MemberState.DEAD);
+    assertEquals(List.of("a[]"), news());
+  }
+
+  @Test
   void onlyWhatHasChangedIsUpdated() {
     node("x", "1", 5);
     member("x", MemberState.ALIVE);
