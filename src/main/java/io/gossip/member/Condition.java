@@ -7,7 +7,8 @@ import java.util.List;
  *
  * @param code the kind of problem
  * @param text its line in the {@code problems} of {@code gossip.stats}
- * @param members the members on the other side of a partition; otherwise empty
+ * @param members the members on the other side of a partition, or the member whose signing key is
+ *     rejected; otherwise empty
  * @param since epoch milliseconds of the start; 0 if unknown
  */
 public record Condition(String code, String text, List<String> members, long since) {
@@ -16,6 +17,7 @@ public record Condition(String code, String text, List<String> members, long sin
   public static final String REFUSED = "refused";
   public static final String CONFLICT = "conflict";
   public static final String SEED = "seed";
+  public static final String SIGNING_KEY = "signing-key";
   public static final String PARTITION = "partition";
 
   public Condition {

@@ -9,6 +9,7 @@ import io.gossip.member.SomeNames;
 import io.gossip.protocol.LayerDoor;
 import io.gossip.protocol.MemberRecord;
 import io.gossip.protocol.NotListed;
+import io.gossip.protocol.RejectedKey;
 import io.gossip.protocol.Swim;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -41,6 +42,8 @@ final class Standing {
   /** Names that one line tells. */
   private static final int MOST_NAMES = 8;
 
+  private static final String KEY_TOPIC = "signing key ";
+
   private final Swim swim;
   private final LayerDoor door;
   private final TcpPings pings;
@@ -72,7 +75,11 @@ final class Standing {
    *
    * @param after what is said when it has ended
    */
-  private record Trouble(String topic, String text, String after) {}
+  private record Trouble(String topic, String text, String after) {
+    boolean affectsView() {
+      return !topic.startsWith("seed ") && !topic.startsWith(KEY_TOPIC);
+    }
+  }
 
   private record Told(long since, String after) {}
 
@@ -211,7 +218,15 @@ final class Standing {
   List<Condition> conditions(long now, Partitions partitions) {
     List<Condition> conditions = new ArrayList<>();
     for (Trouble trouble : troubles(now)) {
-      conditions.add(new Condition(code(trouble.topic()), trouble.text(), List.of(), 0));
+      String topic = trouble.topic();
+      conditions.add(
+          topic.startsWith(KEY_TOPIC)
+              ? new Condition(
+                  Condition.SIGNING_KEY,
+                  trouble.text(),
+                  List.of(topic.substring(KEY_TOPIC.length())),
+                  0)
+              : new Condition(code(topic), trouble.text(), List.of(), 0));
     }
     if (!partitions.there().isEmpty() && !swim.leaving()) {
       String text =
@@ -272,6 +287,7 @@ final class Standing {
                   + ". Rename one of them",
               "the name conflict has not recurred for a minute"));
     }
+    door.rejectedKeys(now).forEach(claim -> troubles.add(rejectedKey(claim)));
     unresolved.forEach(
         (seed, misses) -> {
           if (misses.count() >= MOST_MISSES) {
@@ -288,7 +304,22 @@ final class Standing {
     return troubles;
   }
 
-  private static Trouble notListed(long now, NotListed refused) {
+  private static Trouble rejectedKey(RejectedKey claim) {
+    String name = claim.name();
+    return new Trouble(
+        KEY_TOPIC + name,
+        name
+            + " is trying to rejoin from "
+            + claim.address()
+            + " with a new signing key. If that host is really "
+            + name
+            + (claim.pinned()
+                ? ", update its key in memberKeys"
+                : ", run `gossip force-leave " + name + "` to accept the key"),
+        "the new signing key of " + name + " is no longer being rejected");
+  }
+
+  private Trouble notListed(long now, NotListed refused) {
     return new Trouble(
         "not listed",
         refusedBy(refused)
@@ -296,7 +327,12 @@ final class Standing {
             + " not listed it as a member for "
             + seconds(now - refused.since())
             + ". Check this peer's name and tags, and look for the cause in the log of "
-            + refused.by().get(0),
+            + refused.by().get(0)
+            + (door.signs()
+                ? ". If this peer has lost its signing key, run `gossip force-leave "
+                    + door.self()
+                    + "` on another signing member"
+                : ""),
         "this peer is no longer refused");
   }
 
@@ -353,7 +389,7 @@ final class Standing {
     String why;
     if (swim.leaving()) {
       why = "this peer has left the cluster";
-    } else if (troubles.stream().anyMatch(trouble -> !trouble.topic().startsWith("seed "))) {
+    } else if (troubles.stream().anyMatch(Trouble::affectsView)) {
       why = troubles.get(0).text();
     } else if (door.present() == 1) {
       why = "there are no other members to compare views with";

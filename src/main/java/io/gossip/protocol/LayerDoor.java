@@ -354,6 +354,11 @@ public final class LayerDoor {
     }
   }
 
+  /** Failed members that are trying to return with another signing key. */
+  public List<RejectedKey> rejectedKeys(long now) {
+    return core.above().trust.rejected(now, core.members());
+  }
+
   /** Whether we sign what we say. */
   public boolean signs() {
     return core.above().trust.on();

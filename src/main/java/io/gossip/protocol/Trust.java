@@ -1,6 +1,7 @@
 package io.gossip.protocol;
 
 import io.gossip.member.Bytes;
+import io.gossip.member.MemberState;
 import io.gossip.member.Newest;
 import io.gossip.message.Alive;
 import io.gossip.message.Announcement;
@@ -8,6 +9,7 @@ import io.gossip.message.Announcement.Away;
 import io.gossip.message.Signature;
 import io.gossip.message.Signature.Sense;
 import io.gossip.message.Signer;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
@@ -30,6 +32,12 @@ final class Trust {
   /** A maintenance that is passed on has less left, but for clocks that differ. */
   private static final long AWAY_SLACK_MILLIS = 2_000;
 
+  private static final int MAX_REJECTED = 16;
+
+  /** A rejected member retries, so one that has been silent for this long has given up. */
+  private static final long REJECTED_MILLIS = 300_000;
+
+  private final Map<String, RejectedKey> rejected = Newest.used(MAX_REJECTED);
   private final Signer signer;
   private final Map<String, Bytes> listed;
   private final Map<Record, Boolean> checked = Newest.added(MAX_CHECKED);
@@ -183,7 +191,30 @@ final class Trust {
     }
     // A key that is listed was checked at the first claim.
     boolean replaces = !listed.containsKey(entry.name()) && !proven(held) && proven(claim, said);
+    if (!known && !replaces && !entry.address().samePlace(claim.address())) {
+      String name = entry.name();
+      rejected.put(name, new RejectedKey(name, claim.address(), listed.containsKey(name), now));
+    }
     return replaces ? Verdict.TRUE : Verdict.REFUSED;
+  }
+
+  /** Recent claims with another key, for members that have failed and still hold their name. */
+  List<RejectedKey> rejected(long now, Members members) {
+    if (rejected.isEmpty()) {
+      return List.of();
+    }
+    return rejected.values().stream()
+        .filter(
+            claim -> {
+              Entry entry = members.get(claim.name());
+              return entry != null
+                  && entry.is(MemberState.DEAD)
+                  && !entry.address().samePlace(claim.address())
+                  && !key(entry).isEmpty()
+                  && Math.abs(now - claim.at()) <= REJECTED_MILLIS;
+            })
+        .sorted(Comparator.comparing(RejectedKey::name))
+        .toList();
   }
 
   private boolean flooded(long now) {

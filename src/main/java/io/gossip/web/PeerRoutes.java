@@ -1,9 +1,11 @@
 package io.gossip.web;
 
+import io.gossip.bus.ConditionJson;
 import io.gossip.bus.FailureCode;
 import io.gossip.bus.MemberJson;
 import io.gossip.bus.Why;
 import io.gossip.bus.WhyRequest;
+import io.gossip.member.Condition;
 import io.gossip.member.Member;
 import io.vertx.core.Future;
 import io.vertx.core.eventbus.ReplyException;
@@ -11,6 +13,7 @@ import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import io.vertx.ext.web.Router;
 import io.vertx.ext.web.RoutingContext;
+import java.util.ArrayList;
 import java.util.List;
 
 /** What the peer knows, to read. */
@@ -121,9 +124,24 @@ final class PeerRoutes {
     Why why = told.why();
     return request.at().isEmpty()
         ? stats()
-            .map(stats -> (told.ofPeer() ? why.withProblems(stats) : why).withVote(stats))
+            .map(
+                stats ->
+                    (told.ofPeer() ? why.withProblems(stats) : withRejectedKey(why, stats))
+                        .withVote(stats))
             .otherwise(why)
         : Future.succeededFuture(why);
+  }
+
+  /** A member that is rejected for its signing key looks failed, although it is running. */
+  private static Why withRejectedKey(Why why, JsonObject stats) {
+    List<String> sentences = new ArrayList<>(why.sentences());
+    for (Condition condition : ConditionJson.of(stats)) {
+      if (condition.code().equals(Condition.SIGNING_KEY)
+          && condition.members().contains(why.name())) {
+        sentences.add(Math.min(1, sentences.size()), condition.text() + ".");
+      }
+    }
+    return new Why(why.name(), why.state(), why.since(), sentences, why.events(), why.vote());
   }
 
   /**

@@ -158,8 +158,18 @@ class SignedMembersTest {
     sim.runFor(30 * SECOND);
     Member held = sim.peer("peer-2").member("peer-4");
     assertNotEquals(sim.peer("peer-4").address(), held.address(), "its name is not free");
+    String remedy = "run `gossip force-leave peer-4`";
+    assertTrue(problems("peer-4").contains(remedy), problems("peer-4"));
+    assertTrue(problems("peer-0").contains("with a new signing key"), problems("peer-0"));
+    assertTrue(problems("peer-0").contains(remedy), problems("peer-0"));
     forceLeave("peer-3", "peer-4");
     assertAllSee("peer-4", "");
+    assertEquals("", problems("peer-0"));
+  }
+
+  private String problems(String name) {
+    SimPeer peer = sim.peer(name);
+    return String.join("; ", peer.peer().problems(peer.now()));
   }
 
   /** Who left properly, with a word, needs none of that, whoever has passed that word on. */
