@@ -57,6 +57,11 @@ groups:
         for: 2m
         annotations:
           summary: "{{ $labels.instance }} reports a problem. See /api/v1/health for details"
+      - alert: GossipCertificateExpires
+        # Lower the threshold if your certificates are renewed less than a week before they expire.
+        expr: gossip_tls_certificate_expiry_timestamp_seconds - time() < 7 * 86400
+        annotations:
+          summary: "The TLS certificate of {{ $labels.instance }} expires within a week or has expired. Renew it"
       - alert: GossipGuesses
         expr: increase(gossip_logins_total{outcome="refused"}[10m]) > 20
         annotations:

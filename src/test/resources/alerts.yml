@@ -96,3 +96,15 @@ tests:
         exp_alerts:
           - exp_labels: {job: gossip, code: partition}
             exp_annotations: {summary: "Critical health finding: partition. See /api/v1/health or gossip top"}
+  - interval: 1m
+    input_series:
+      # Expires seven days and five minutes after the start of the test.
+      - series: 'gossip_tls_certificate_expiry_timestamp_seconds{job="gossip", instance="a"}'
+        values: "605100x10"
+    alert_rule_test:
+      - {alertname: GossipCertificateExpires, eval_time: 4m}
+      - alertname: GossipCertificateExpires
+        eval_time: 7m
+        exp_alerts:
+          - exp_labels: {job: gossip, instance: a}
+            exp_annotations: {summary: "The TLS certificate of a expires within a week or has expired. Renew it"}

@@ -18,6 +18,9 @@ final class MetricHelp {
     say("agreement.differing", "Members whose view differs from this peer's");
     say("problems", "Current problems, listed in the problems field of gossip.stats");
     say("cluster.health", "Overall health: 1 for the current status, 0 for the others");
+    say(
+        "tls.certificate.expiry.timestamp.seconds",
+        "Earliest expiry in the served TLS certificate chain, in epoch seconds");
     say("cluster.findings", "Current health findings, by code and severity");
     say("partitions", "Partitions suspected and healed");
     say("conflicts", "Name conflicts with other peers");

@@ -119,6 +119,8 @@ final class PeerFindings {
       case Condition.REFUSED -> critical(code, "The cluster refuses this peer", text, UNRELIABLE);
       case Condition.CONFLICT -> critical(code, "Name conflict", text, "");
       case Condition.SEED -> Finding.of(code, Severity.WARNING, "A seed cannot be resolved", text);
+      case Condition.SIGNING_KEY ->
+          Finding.of(code, Severity.WARNING, "A member has a new signing key", text);
       case "storage" -> Finding.of(code, Severity.WARNING, "Storage problem", text);
       default ->
           text.equals(object(stats, "agreement").getString("why"))

@@ -1,11 +1,14 @@
 package io.gossip.web;
 
+import io.gossip.bus.Metric;
 import io.gossip.bus.MetricValue;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonObject;
 import io.vertx.ext.web.Router;
 import io.vertx.ext.web.RoutingContext;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -13,13 +16,18 @@ import org.slf4j.LoggerFactory;
 final class MetricsRoute {
   static final String PATH = "/metrics";
 
+  private static final Metric EXPIRY =
+      new Metric("gossip.tls.certificate.expiry.timestamp.seconds", Map.of());
   private static final Logger LOG = LoggerFactory.getLogger(MetricsRoute.class);
 
   private final PeerRequests peer;
   private final HealthMonitor monitor;
+  private final WebProblems problems;
   private final ActionCounts counts;
 
-  MetricsRoute(PeerRequests peer, HealthMonitor monitor, ActionCounts counts) {
+  MetricsRoute(
+      PeerRequests peer, HealthMonitor monitor, WebProblems problems, ActionCounts counts) {
+    this.problems = problems;
     this.monitor = monitor;
     this.counts = counts;
     this.peer = peer;
@@ -39,6 +47,7 @@ final class MetricsRoute {
         .transform(
             (stats, silent) ->
                 health(stats)
+                    .map(this::withCertificateExpiry)
                     .compose(
                         health -> rc.vertx().<String>executeBlocking(() -> text(stats, health))))
         .onSuccess(text -> rc.response().putHeader("content-type", PrometheusText.TYPE).end(text))
@@ -49,6 +58,14 @@ final class MetricsRoute {
     return stats == null
         ? Future.succeededFuture(List.of())
         : monitor.current(stats).map(HealthMetrics::of).otherwise(List.of());
+  }
+
+  private List<MetricValue> withCertificateExpiry(List<MetricValue> values) {
+    List<MetricValue> all = new ArrayList<>(values);
+    problems
+        .certificateExpiry()
+        .ifPresent(at -> all.add(new MetricValue(EXPIRY, false, (double) at.getEpochSecond())));
+    return all;
   }
 
   private String text(JsonObject stats, List<MetricValue> health) {

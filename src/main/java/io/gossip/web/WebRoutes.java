@@ -170,7 +170,7 @@ final class WebRoutes {
     if (closed) {
       guard.guardLooking(router.route(MetricsRoute.PATH));
     }
-    new MetricsRoute(peer, monitor, counts).mount(router);
+    new MetricsRoute(peer, monitor, problems, counts).mount(router);
     PageAssets.mount(vertx, router, mounted);
     Methods.headLikeGet(router);
     Problem.answerFailuresOf(router);

@@ -103,7 +103,7 @@ class DebugCommandTest {
             "events.json", "deploy",
             "audit.json", "keys/install",
             "drift.json", "\"probeTimeoutMillis\" : 432",
-            "stats.json", "counters",
+            "health.json", "findings",
             "why.json", "sentences",
             "ready.json", "UP",
             "metrics.txt", "gossip_members")

@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gossip.bus.Addresses;
 import io.gossip.bus.Schemas;
+import io.gossip.node.Waiting;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonObject;
@@ -21,6 +22,7 @@ import java.util.Arrays;
 import java.util.Base64;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -173,6 +175,26 @@ class RolesTest {
     ApiToken.revoke(file, "ci");
     assertProblem(401, refused, site.get("/api/v1/members", bearer));
     assertEquals(List.of("leave"), peer.commands());
+  }
+
+  @Test
+  void invalidLineLocksOutNobodyElseAndIsVisibleToMonitoring() throws Exception {
+    Site site = new Site(vertx, options().setReading("open"));
+    String valid = Files.readString(file);
+    Files.writeString(file, valid + "rea:typo\n");
+    assertEquals(200, site.post("/api/v1/leave", "{}", as("ope")).status());
+    assertEquals(401, site.post("/api/v1/leave", "{}", as("rea")).status());
+    awaitReadiness(site, body -> body.contains("line 5 is invalid"));
+    assertTrue(site.get("/metrics").body().contains("gossip_cluster_findings{code=\"web\""));
+    Files.delete(file);
+    awaitReadiness(site, body -> body.contains("Logins and API tokens are unavailable"));
+    Files.writeString(file, valid);
+    awaitReadiness(site, body -> !body.contains("users"));
+  }
+
+  private void awaitReadiness(Site site, Predicate<String> expected) throws Exception {
+    Waiting.until(
+        vertx, 20, () -> site.getting("/health/ready"), answer -> expected.test(answer.body()));
   }
 
   @Test

@@ -18,6 +18,7 @@ import io.vertx.core.net.PemTrustOptions;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.time.Instant;
 import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
@@ -151,6 +152,25 @@ class TlsTest {
         () -> response(site, trusting(second), HttpMethod.GET, "/", ""),
         response -> response.statusCode() == 200);
     assertThrows(Exception.class, () -> get(site, first, "/"));
+  }
+
+  @Test
+  void expiredCertificateIsReportedAndItsExpiryIsAMetric() throws Exception {
+    TestCertificate expired = TestCertificate.in(folder, "expired", "-100d");
+    Instant until =
+        PemIdentity.certificates(
+                new PemIdentity.Source("", "", Files.readString(expired.certificate())))
+            .get(0)
+            .getNotAfter()
+            .toInstant();
+    new FakePeer(vertx, "gossip", "r");
+    WebVerticle site = deploy(options(expired));
+    // A certificate that is itself in the trust store is accepted regardless of its dates.
+    String ready = get(site, expired, "/health/ready").body();
+    assertTrue(ready.contains("The TLS certificate CN=expired expired at " + until), ready);
+    String metrics = get(site, expired, "/metrics").body();
+    String gauge = "\ngossip_tls_certificate_expiry_timestamp_seconds ";
+    assertTrue(metrics.contains(gauge + (double) until.getEpochSecond()), metrics);
   }
 
   @Test

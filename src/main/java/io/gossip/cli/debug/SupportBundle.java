@@ -22,7 +22,8 @@ import java.util.Map;
 final class SupportBundle {
   private static final int MAX_EXPLAINED = 20;
   private static final List<String> SNAPSHOTS =
-      List.of("stats", "drift", "members", "events", "state", "cluster", "rtts", "samples");
+      List.of(
+          "health", "stats", "drift", "members", "events", "state", "cluster", "rtts", "samples");
 
   private final AgentApi agent;
   private final Redaction redaction;
