@@ -148,19 +148,21 @@ final class IncidentScript {
 
   /** Restarts or removes the members that are down. */
   private void repair() {
-    for (String name : List.copyOf(left)) {
-      log.add("restart " + name);
-      left.remove(name);
-      sim.restart(name, true);
-      did(Kind.JOINED, name, -1);
-    }
+    List<String> returning = List.copyOf(left);
     boolean remove = random.nextBoolean();
+    // Removals come first, because a force-leave on a peer that has not joined yet has no effect.
     for (String name : List.copyOf(unreachable.keySet())) {
       if (remove) {
         forceLeave(name);
       } else {
         restart(name);
       }
+    }
+    for (String name : returning) {
+      log.add("restart " + name);
+      left.remove(name);
+      sim.restart(name, true);
+      did(Kind.JOINED, name, -1);
     }
   }
 

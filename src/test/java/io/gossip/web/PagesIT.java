@@ -224,6 +224,16 @@ class PagesIT extends NineOnThePage {
   }
 
   @Test
+  void theWallDoesNotCountMembersThatLeft() {
+    changes("api-2", MemberEventType.LEAVE, MemberState.LEFT, "left", 0);
+    changes("api-5", MemberEventType.FAILED, MemberState.DEAD, "", 0);
+    look.at("?page=wall");
+    assertThat(look.find(".wall .many")).hasText("7of 8 alive");
+    assertThat(look.find(".wall .verdict")).hasText("1 of 8 members has failed");
+    look.shotsOfWindow("wall");
+  }
+
+  @Test
   void theWallHasRoomForAThousandOnScreensOfAnyShape() throws Exception {
     TroubledGroup group = new TroubledGroup(vertx, 1000);
     Site large = Site.on(vertx, group.prefix()).following();

@@ -169,7 +169,7 @@ class ViewsIT extends NineOnThePage {
     assertThat(look.find(".log .event")).hasCount(4);
     look.find(".back").click();
     look.find("nav.pages a", "Metrics").click();
-    assertThat(look.find(".charts-part .empty")).containsText("do not include numbers");
+    assertThat(look.find(".charts-part .empty")).containsText("do not include metrics");
     look.find("nav.pages a", "Overview").click();
     slide("max");
     look.page.context().setOffline(false);
