@@ -235,7 +235,7 @@ const Problem = () => machine.problem ? h("p", { class: "notice", role: "alert" 
 
 export const TimeMachine = {
   setup: () => () => machine.open || machine.problem
-    ? h("section", { class: ["machine", { open: machine.open }], "aria-label": "Time machine" }, [machine.open ? Bar() : h("div", { class: "toolbar films" }, [h(FileChoice), Button("Close", forget)]), Problem()])
+    ? h("section", { class: ["machine", { open: machine.open }], "aria-label": "History replay" }, [machine.open ? Bar() : h("div", { class: "toolbar films" }, [h(FileChoice), Button("Close", forget)]), Problem()])
     : null,
 };
 

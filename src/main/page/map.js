@@ -67,7 +67,7 @@ const Space = {
             style: { "--x": x, "--y": y },
           }, Dot(member));
         })),
-        h("p", { class: "scale" }, `Distance from the centre to the outer ring: about ${rttText(reach)} ms. ${withoutPlace(rows.value.length - drawn.length)}`),
+        h("p", { class: "scale" }, `Distance from the center to the outer ring: about ${rttText(reach)} ms. ${withoutPlace(rows.value.length - drawn.length)}`),
       ]);
     };
   },

@@ -46,12 +46,13 @@ final class RestPage {
       which `detail` describes the error and `status` repeats the status code. The API uses the codes of the
       xref:contract.adoc[event bus API], and also 401 (authentication required), 403 (permission denied), 405 (method
       not allowed), 415 (the body is not `application/json`), 421 (the Host header is not allowed) and 429 (too many
-      failed logins; `retry-after` gives the delay). There are two exceptions: `/health/ready` returns its own body
-      with 503, and an HTTP/2 request with oversized headers is rejected without a body.
+      failed logins or concurrent history reads; `retry-after` gives the delay). There are two exceptions: `/health` and
+      `/health/ready` return their own body with 503, and an HTTP/2 request with oversized headers is rejected without a body.
 
       Access control:: Read requests need no authentication unless the `reading` option is `login`. In that case, every path
-      except `/health/live`, `/health/ready` and `GET /api/v1/session` requires it. Changes are `POST` requests with an
-      `application/json` body of at most 64 KiB (8 KiB for a login). The `actions` option controls who can send them;
+      except `/health`, `/health/live`, `/health/ready` and `GET /api/v1/session` requires it. Changes are `POST` requests with an
+      `application/json` body of at most 64 KiB (8 KiB for a login, 385 KiB for `state/set`).
+      The `actions` option controls who can send them;
       by default, only local clients can. `GET /api/v1/session` returns the caller's permissions. To authenticate, obtain
       a session cookie from `POST /api/v1/login`, or send HTTP Basic credentials or `Authorization: Bearer` with a token from
       `gossip token` in each request. See xref:security.adoc[Security].
