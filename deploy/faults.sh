@@ -1,9 +1,9 @@
 #!/usr/bin/env bash
-# Breaks things under seven agents on hosts of their own (network namespaces) and under a pool of real
-# Serf agents on the same hosts: kills, partitions, loss, blocked protocols, pauses. Prints how both
-# took it. Needs root, iproute2, nftables and serf.
+# Injects faults between seven hosts (network namespaces) that each run an agent and, in a separate cluster,
+# a Serf agent, and compares the results. The faults are kills, partitions, packet loss, blocked protocols,
+# rejecting firewalls, pauses, repeated hangs and pod churn. Requires root, iproute2, nftables and serf.
 # usage: deploy/faults.sh [--busy LOOPS] [--times N] [PART OF A FAULT'S NAME...]
-#        deploy/faults.sh --minutes N [--seed N]     one fault after the other, by chance
+#        deploy/faults.sh --minutes N [--seed N]     inject random faults for N minutes
 set -euo pipefail
 cd "$(dirname "$0")/.."
 
@@ -14,7 +14,7 @@ while [ $# -gt 0 ]; do
     --times) times=$2; shift 2 ;;
     --minutes) minutes=$2; shift 2 ;;
     --seed) seed=("$2"); shift 2 ;;
-    -*) sed -n '2,7s/^# //p' "$0" >&2; exit 2 ;;
+    -*) sed -n '2,6s/^# //p' "$0" >&2; exit 2 ;;
     *) break ;;
   esac
 done

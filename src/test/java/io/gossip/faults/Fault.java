@@ -17,9 +17,14 @@ import java.util.TreeSet;
  * @param noticed whether the others are to be shown as failed meanwhile
  * @param begin does it
  * @param end undoes it
+ * @param rehearsals how often it happens before the occurrence that is measured
  */
 record Fault(
-    String name, int seconds, List<Set<String>> sides, boolean noticed, Step begin, Step end) {
+    String name, int seconds, List<Set<String>> sides, boolean noticed, Step begin, Step end, int rehearsals) {
+  Fault(String name, int seconds, List<Set<String>> sides, boolean noticed, Step begin, Step end) {
+    this(name, seconds, sides, noticed, begin, end, 0);
+  }
+
   /** Does something to the hosts. */
   interface Step {
     void on(FaultLab lab) throws Exception;
@@ -91,6 +96,52 @@ record Fault(
         HEAL);
   }
 
+  /** A host's firewall rejects some of the others, and the rest still reach it. */
+  static Fault rejects(
+      String host, Collection<String> senders, boolean reset, Collection<String> all, int seconds) {
+    return new Fault(
+        "firewall rejects " + senders.size() + (reset ? " with TCP reset" : " with ICMP"),
+        seconds,
+        List.of(new TreeSet<>(all)),
+        false,
+        lab -> lab.network().reject(host, senders, reset),
+        HEAL);
+  }
+
+  /**
+   * A host's firewall briefly rejects all others. That looks like a crash, so the host may be
+   * declared failed the first time. The returned fault is the second time, which must be harmless.
+   */
+  static Fault rejectsAllAgain(String host, Collection<String> all, int seconds) {
+    Step reject = lab -> lab.network().reject(host, without(all, Set.of(host)), true);
+    Fault fault =
+        new Fault(
+            "firewall rejects all for " + seconds + " s, second time",
+            seconds,
+            List.of(new TreeSet<>(all)),
+            false,
+            reject,
+            HEAL);
+    return fault.repeated(1);
+  }
+
+  /** A process hangs for the fifth time, after it has been declared failed four times. */
+  static Fault fifthHang(String host, Collection<String> all, int seconds) {
+    Fault hang = paused(Set.of(host), all, seconds);
+    return new Fault("fifth hang", seconds, hang.sides, true, hang.begin, hang.end).repeated(4);
+  }
+
+  /** Short-lived members with unique names join both clusters from one host, and are killed. */
+  static Fault churn(String host, int pods, Collection<String> all, int seconds) {
+    return new Fault(
+        "churn of " + pods + " pods",
+        seconds,
+        List.of(new TreeSet<>(all)),
+        false,
+        lab -> lab.churn(host, pods),
+        lab -> {});
+  }
+
   /** A host loses some of what comes in. */
   static Fault loss(String host, int percent, Collection<String> all, int seconds) {
     return new Fault(
@@ -124,6 +175,10 @@ record Fault(
         true,
         lab -> lab.kill(hosts),
         lab -> lab.start(hosts));
+  }
+
+  private Fault repeated(int before) {
+    return new Fault(name, seconds, sides, noticed, begin, end, before);
   }
 
   /** The same fault with another beginning. */

@@ -1,9 +1,12 @@
 package io.gossip.faults;
 
+import io.gossip.interop.SerfProgram;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Deque;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
@@ -17,11 +20,19 @@ import java.util.concurrent.TimeUnit;
 final class FaultLab implements AutoCloseable {
   private static final int SEEDS = 3;
   private static final long STEADY_MILLIS = 1_000;
+  private static final int REST_SECONDS = 8;
+  private static final int FIRST_POD_PORT = 20_000;
+  private static final long POD_INTERVAL_MILLIS = 500;
+
+  /** Pods that run at the same time in each cluster. */
+  private static final int LIVE_PODS = 4;
 
   private final List<String> names;
   private final FaultyNetwork network;
   private final Map<String, GossipOnHost> ours = new TreeMap<>();
   private final Map<String, SerfOnHost> serfs = new TreeMap<>();
+
+  private int pods;
 
   /** What happened to one pool. */
   record Outcome(OptionalLong noticedMillis, OptionalLong backMillis, List<String> wrongDeaths) {}
@@ -95,6 +106,43 @@ final class FaultLab implements AutoCloseable {
     }
   }
 
+  /** Lets Serf agents with unique names join each cluster, and kills each after two seconds. */
+  void churn(String host, int count) throws IOException, InterruptedException {
+    Deque<OnHost> running = new ArrayDeque<>();
+    try {
+      for (int i = 0; i < count; i++) {
+        running.add(startPod(host, GossipOnHost.PORT));
+        running.add(startPod(host, SerfOnHost.PORT));
+        TimeUnit.MILLISECONDS.sleep(POD_INTERVAL_MILLIS);
+        while (running.size() >= 2 * LIVE_PODS) {
+          running.remove().kill();
+        }
+      }
+    } finally {
+      for (OnHost pod : running) {
+        pod.kill();
+      }
+    }
+  }
+
+  private OnHost startPod(String host, int seedPort) throws IOException {
+    int port = FIRST_POD_PORT + pods;
+    List<String> arguments =
+        List.of(
+            "agent",
+            "-node=pod-" + pods++,
+            "-bind=" + network.address(host) + ":" + port,
+            "-rpc-addr=127.0.0.1:" + port,
+            "-join=" + network.address(names.get(0)) + ":" + seedPort);
+    OnHost pod = new OnHost();
+    pod.start(
+        network
+            .on(host, SerfProgram.process(arguments))
+            .redirectErrorStream(true)
+            .redirectOutput(ProcessBuilder.Redirect.DISCARD));
+    return pod;
+  }
+
   void signal(Collection<String> hosts, String signal) throws Exception {
     for (String host : hosts) {
       ours.get(host).signal(signal);
@@ -108,6 +156,14 @@ final class FaultLab implements AutoCloseable {
    * @param patience seconds for each of the two
    */
   Result hit(Fault fault, int patience) throws Exception {
+    for (int i = 0; i < fault.rehearsals(); i++) {
+      once(fault, patience);
+      TimeUnit.SECONDS.sleep(REST_SECONDS);
+    }
+    return once(fault, patience);
+  }
+
+  private Result once(Fault fault, int patience) throws Exception {
     long begin = System.currentTimeMillis();
     fault.begin().on(this);
     Map<String, Map<String, String>> during = wanted(fault.sides(), fault.noticed());

@@ -33,7 +33,7 @@ public final class FaultTable {
     List<FaultLab.Result> results = new ArrayList<>();
     try (BusyLoops loops = new BusyLoops(busy);
         FaultLab lab = new FaultLab(folder, NAMES)) {
-      out.println("hosts: " + lab.names() + ", busy loops beside them: " + loops.count());
+      out.println("hosts: " + lab.names() + ", busy loops: " + loops.count());
       lab.formed(300);
       for (Fault fault : all()) {
         if (only.isEmpty() || only.stream().anyMatch(fault.name()::contains)) {
@@ -53,13 +53,13 @@ public final class FaultTable {
     out.println();
     out.println(
         worse == 0
-            ? "Nowhere more wrong deaths than Serf."
-            : "More wrong deaths than Serf in " + worse + " of " + results.size() + " runs.");
+            ? "No fault caused more false failures than in the Serf cluster."
+            : "More false failures than in the Serf cluster in " + worse + " of " + results.size() + " runs.");
     System.exit(worse == 0 ? 0 : 1);
   }
 
   static final String HEAD =
-      "| fault | noticed by all: ours | Serf | whole again: ours | Serf | wrong deaths: ours | Serf"
+      "| fault | detection: vertx-gossip | Serf | recovery: vertx-gossip | Serf | false failures: vertx-gossip | Serf"
           + " |\n"
           + "|---|---|---|---|---|---|---|";
 
@@ -81,7 +81,13 @@ public final class FaultTable {
         Fault.paused(Set.of("f"), NAMES, 3),
         Fault.paused(Set.of("f"), NAMES, 20),
         Fault.paused(right, NAMES, 20),
-        Fault.partition(left, right, 240));
+        Fault.partition(left, right, 240),
+        Fault.rejects("e", Set.of("a", "b"), true, NAMES, 40),
+        Fault.rejects("e", left, true, NAMES, 40),
+        Fault.rejects("e", left, false, NAMES, 40),
+        Fault.rejectsAllAgain("c", NAMES, 2),
+        Fault.fifthHang("b", NAMES, 15),
+        Fault.churn("g", 40, NAMES, 30));
   }
 
   static String row(FaultLab.Result result) {

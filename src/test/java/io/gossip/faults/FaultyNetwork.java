@@ -79,6 +79,19 @@ public final class FaultyNetwork implements AutoCloseable {
     }
   }
 
+  /**
+   * Makes a host reject everything that the given hosts send.
+   *
+   * @param reset whether TCP is rejected with a reset instead of an ICMP error
+   */
+  void reject(String host, Collection<String> senders, boolean reset)
+      throws IOException, InterruptedException {
+    String from =
+        senders.stream().map(addresses::get).collect(Collectors.joining(", ", "ip saddr { ", " }"));
+    String icmp = from + " reject";
+    rules(host, reset ? List.of(from + " meta l4proto tcp reject with tcp reset", icmp) : List.of(icmp));
+  }
+
   /** Loses packets that come in at a host. */
   void lose(String host, int percent) throws IOException, InterruptedException {
     rules(host, List.of("ip saddr != " + LEG + " numgen random mod 100 < " + percent + " drop"));

@@ -14,7 +14,7 @@ import java.util.regex.Pattern;
 
 /** A real Serf agent beside ours on the same host, in a pool of its own, watched by its log. */
 final class SerfOnHost implements Watched {
-  private static final int PORT = 8946;
+  static final int PORT = 8946;
   private static final Pattern CHANGE =
       Pattern.compile("serf: EventMember(Join|Failed|Leave|Reap): (\\S+)");
   private static final Pattern EVENT = Pattern.compile("Received event: user-event: (\\S+)");
