@@ -27,6 +27,8 @@ import org.jspecify.annotations.Nullable;
  * whether all hold the same. It changes nothing; it only looks and says.
  */
 final class Standing {
+  private static final String FIREWALL = "firewall";
+
   /** Probe intervals without any answer after which that is worth saying. */
   private static final int SILENT_PROBES = 8;
 
@@ -276,6 +278,18 @@ final class Standing {
       notJoined(now, troubles);
     }
     swim.notListed().ifPresent(by -> troubles.add(notListed(now, by)));
+    List<String> rejecting = swim.rejecting();
+    if (!rejecting.isEmpty()) {
+      troubles.add(
+          new Trouble(
+              FIREWALL,
+              "connections to "
+                  + names(rejecting)
+                  + " were refused although "
+                  + (rejecting.size() == 1 ? "it was" : "they were")
+                  + " running. Check that no firewall rejects this peer on the gossip port",
+              "no running member refuses connections from this peer"));
+    }
     if (rival != null && now - rivalAt <= RIVAL_MILLIS) {
       troubles.add(
           new Trouble(
@@ -386,6 +400,7 @@ final class Standing {
           }
         });
     List<Trouble> troubles = troubles(now);
+    troubles.removeIf(trouble -> trouble.topic().equals(FIREWALL)); // views still converge
     String why;
     if (swim.leaving()) {
       why = "this peer has left the cluster";

@@ -195,7 +195,8 @@ final class AliveRule {
             && claim.meta().equals(own.meta())
             && claim.versions().equals(own.versions());
     if (!same) {
-      String reason = "refuted a claim of incarnation " + claim.incarnation() + " in our name";
+      String reason =
+          "refuted conflicting information about itself at incarnation " + claim.incarnation();
       refutation.refute(now, claim.incarnation(), reason, Evidence.of("", from), out);
     }
   }
@@ -239,7 +240,7 @@ final class AliveRule {
   }
 
   private static String awayNews(Entry entry) {
-    return entry.awayUntil() > 0 ? "announced a maintenance" : "ended its maintenance";
+    return entry.awayUntil() > 0 ? "started maintenance" : "ended maintenance";
   }
 
   private void announce(
@@ -263,8 +264,7 @@ final class AliveRule {
       returnedAt = now;
       publish(now, MemberEventType.ALIVE, entry, join("is back", where), evidence, out);
     } else if (before == SUSPECT) {
-      publish(
-          now, MemberEventType.ALIVE, entry, join("refuted its suspicion", where), evidence, out);
+      publish(now, MemberEventType.ALIVE, entry, join("refuted a suspicion", where), evidence, out);
     }
     if (changed && !newcomer && before != DEAD) {
       publish(now, MemberEventType.UPDATE, entry, where, evidence, out);

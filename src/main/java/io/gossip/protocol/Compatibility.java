@@ -65,6 +65,14 @@ final class Compatibility {
   }
 
   private static String text(String name, String what, int version, int min, int max) {
-    return what + " " + version + " of " + name + " does not fit the range " + min + " to " + max;
+    return what
+        + " "
+        + version
+        + " of "
+        + name
+        + " is outside the supported range "
+        + min
+        + " to "
+        + max;
   }
 }

@@ -44,8 +44,11 @@ final class DeadRule {
       return;
     }
     if (core.self().is(claim.node()) && !core.self().leaving) {
-      String by = core.self().is(claim.from()) ? "held by another" : "declared by " + claim.from();
-      String reason = "refuted its death " + by;
+      String by =
+          core.self().is(claim.from())
+              ? "reported by another member"
+              : "declared by " + claim.from();
+      String reason = "refuted a failure " + by;
       refutation.refute(now, claim.incarnation(), reason, Evidence.of(claim.from(), from), out);
     } else {
       bury(now, claim, entry, from, suspicion, out);
@@ -82,7 +85,8 @@ final class DeadRule {
     core.broadcast(entry.name(), claim);
     core.members().become(entry, MemberState.DEAD, now);
     Evidence evidence = core.evidence(entry, claim.from(), null, suspicion).with(attempts);
-    String reason = "declared dead by " + claim.from() + ": no answer, its port refuses";
+    String reason =
+        "declared failed by " + claim.from() + ": no response, and its port refuses connections";
     out.changed(new MemberChange(MemberEventType.FAILED, entry.record(now), reason, evidence));
     return true;
   }
@@ -180,14 +184,14 @@ final class DeadRule {
 
   private static String reason(long now, Dead claim, Suspicion suspicion) {
     if (suspicion == null) {
-      return "declared dead by " + claim.from();
+      return "declared failed by " + claim.from();
     }
     String confirmed =
         suspicion.confirmers().isEmpty()
             ? ""
             : ", confirmed by " + String.join(", ", suspicion.confirmers());
     return String.format(
-        "declared dead by %s: suspected by %s %.1f s before%s, not refuted",
+        "declared failed by %s: suspected by %s %.1f s earlier%s, not refuted",
         claim.from(), suspicion.accuser(), (now - suspicion.started()) / 1000.0, confirmed);
   }
 }

@@ -160,7 +160,7 @@ class Entry {
   }
 
   void layerMark(long mark) {
-    throw new IllegalStateException("no layer stands above");
+    throw new IllegalStateException("no upper layer is attached");
   }
 
   /** A number that the layer above keeps with the member: for Serf, when its last intent was. */
@@ -169,7 +169,7 @@ class Entry {
   }
 
   void layerTime(long time) {
-    throw new IllegalStateException("no layer stands above");
+    throw new IllegalStateException("no upper layer is attached");
   }
 
   /** Runs while the member is suspect, else {@code null}. */

@@ -94,12 +94,12 @@ final class Maintenance {
     }
     away(entry, 0);
     if (entry.shown()) {
-      String back = entry.present() ? "" : " and it is not back";
+      String back = entry.present() ? "" : " and the member has not returned";
       out.changed(
           new MemberChange(
               MemberEventType.UPDATE,
               entry.record(now),
-              "its maintenance is over" + back,
+              "maintenance expired" + back,
               Evidence.NONE));
     }
   }

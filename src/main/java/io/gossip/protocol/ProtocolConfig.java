@@ -107,7 +107,7 @@ public record ProtocolConfig(
         throw new IllegalArgumentException(
             "rejoinMaxMillis must be at least rejoinMinMillis ("
                 + rejoinMinMillis
-                + " ms, itself 1 or more), was "
+                + " ms, which must be at least 1), was "
                 + rejoinMaxMillis
                 + " ms");
       }

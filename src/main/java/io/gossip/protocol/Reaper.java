@@ -34,7 +34,7 @@ final class Reaper {
     for (Entry entry : new ArrayList<>(core.members().gone())) {
       long age = now - entry.since;
       if (entry.shown() && age > memory.reapMillis()) {
-        hide(now, entry, "gone for long", out);
+        hide(now, entry, "removed after the retention period", out);
       }
       if (age > memory.reapMillis() + memory.tombstoneMillis()) {
         core.members().forget(entry);
@@ -49,7 +49,7 @@ final class Reaper {
     if (oldest == null) {
       return false;
     }
-    hide(now, oldest, "made room for a newcomer", out);
+    hide(now, oldest, "removed because the member table is full (maxMembers)", out);
     core.members().forget(oldest);
     return true;
   }

@@ -20,7 +20,7 @@ public record Spreading(boolean atOnce, boolean tree, boolean feedback, int pack
     if (!atOnce && (tree || feedback)) {
       throw new IllegalArgumentException(
           (tree ? "gossipTree" : "gossipFeedback")
-              + " must be false where gossipAtOnce is false, was true");
+              + " must be false when gossipAtOnce is false, was true");
     }
     Setting.GOSSIP_PACKETS_PER_SECOND.checked(packetsPerSecond);
   }

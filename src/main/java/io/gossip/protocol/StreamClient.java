@@ -80,9 +80,9 @@ final class StreamClient {
     } else if (answer instanceof ViewMessage repair && stream.purpose() == Streams.Purpose.REPAIR) {
       viewRepair.answered(now, repair, agreement::heard, out);
     } else if (answer instanceof ErrorReply error) {
-      problem = "answered: " + error.error();
+      problem = "the member responded with an error: " + error.error();
     } else {
-      problem = "answered with something else";
+      problem = "unexpected response type";
     }
     if (problem.isEmpty() && stream.purpose().joins()) {
       if (outside) {

@@ -59,7 +59,9 @@ final class SuspectRule {
       if (core.self().is(claim.node())) {
         // memberlist's rule: what a whole state says counts as the reader's own suspicion.
         String raised =
-            core.self().is(claim.from()) ? "held by another" : "raised by " + claim.from();
+            core.self().is(claim.from())
+                ? "reported by another member"
+                : "raised by " + claim.from();
         String reason = "refuted a suspicion " + raised;
         refutation.refute(now, claim.incarnation(), reason, Evidence.of(claim.from(), from), out);
       } else if (!core.self().leaving && !core.judgement().patientWith(now, claim.from())) {

@@ -261,13 +261,16 @@ public final class Swim {
   public void away(long now, long millis, Effects out) {
     if (millis < 0 || millis > Maintenance.MAX_MILLIS) {
       throw new IllegalArgumentException(
-          "a maintenance must last 0 to " + Maintenance.MAX_MILLIS + " ms, was " + millis);
+          "the maintenance duration must be between 0 and "
+              + Maintenance.MAX_MILLIS
+              + " ms, was "
+              + millis);
     }
     Entry own = core.self().entry;
     rules.maintenance().begin(now, own, millis == 0 ? 0 : now + millis, out);
     core.members().claimed(own, own.incarnation() + 1);
     core.broadcast(own.name(), rules.refutation().claim());
-    String reason = millis == 0 ? "ended its maintenance" : "announced a maintenance";
+    String reason = millis == 0 ? "ended maintenance" : "started maintenance";
     out.changed(new MemberChange(MemberEventType.UPDATE, own.record(now), reason));
     after(now, out);
   }

@@ -38,7 +38,8 @@ public record Conditions(
     share("duplication", duplication);
     share("reordering", reordering);
     if (bytesPerSecond < 0) {
-      throw new IllegalArgumentException("bytesPerSecond must be 0 or more, was " + bytesPerSecond);
+      throw new IllegalArgumentException(
+          "bytesPerSecond must not be negative, was " + bytesPerSecond);
     }
   }
 

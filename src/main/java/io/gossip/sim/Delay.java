@@ -15,7 +15,10 @@ public sealed interface Delay {
     public Uniform {
       if (min < 0 || max < min) {
         throw new IllegalArgumentException(
-            "max delay must be at least min delay (" + min + " ms, itself 0 or more), was " + max);
+            "max delay must be at least min delay ("
+                + min
+                + " ms, which must not be negative), was "
+                + max);
       }
     }
 
@@ -32,7 +35,7 @@ public sealed interface Delay {
         throw new IllegalArgumentException(
             "mean delay must be at least min delay ("
                 + min
-                + " ms, itself 0 or more), was "
+                + " ms, which must not be negative), was "
                 + mean);
       }
     }
@@ -48,7 +51,7 @@ public sealed interface Delay {
     public Normal {
       if (mean < 0 || deviation < 0) {
         throw new IllegalArgumentException(
-            "mean and deviation must be 0 or more, were " + mean + " and " + deviation);
+            "mean and deviation must not be negative, were " + mean + " and " + deviation);
       }
     }
 

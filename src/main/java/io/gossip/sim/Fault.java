@@ -23,7 +23,10 @@ public sealed interface Fault {
     public Pause {
       if (everyMillis != 0 && everyMillis <= forMillis) {
         throw new IllegalArgumentException(
-            "everyMillis must be 0 or more than forMillis (" + forMillis + "), was " + everyMillis);
+            "everyMillis must be 0 or greater than forMillis ("
+                + forMillis
+                + "), was "
+                + everyMillis);
       }
     }
   }
@@ -60,7 +63,7 @@ public sealed interface Fault {
       implements Fault {
     public Firewall {
       if (senders < 1) {
-        throw new IllegalArgumentException("senders must be 1 or more, was " + senders);
+        throw new IllegalArgumentException("senders must be at least 1, was " + senders);
       }
     }
   }
@@ -78,7 +81,7 @@ public sealed interface Fault {
     public Churn {
       if (count < 1 || everyMillis < 0 || lifeMillis < 1) {
         throw new IllegalArgumentException(
-            "count and lifeMillis must be 1 or more and everyMillis 0 or more, were %d, %d and %d"
+            "count and lifeMillis must be at least 1 and everyMillis at least 0, were %d, %d and %d"
                 .formatted(count, lifeMillis, everyMillis));
       }
     }

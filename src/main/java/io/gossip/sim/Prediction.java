@@ -42,7 +42,10 @@ public record Prediction(
   public static Prediction of(ProtocolConfig protocol, int peers, double loss) {
     if (peers < 2 || !(loss >= 0 && loss < 1)) {
       throw new IllegalArgumentException(
-          "peers must be 2 or more and loss from 0 to below 1, were " + peers + " and " + loss);
+          "peers must be at least 2, and loss at least 0 and less than 1, were "
+              + peers
+              + " and "
+              + loss);
     }
     long interval = protocol.probing().intervalMillis();
     long shortest = Formulas.suspicionMillis(protocol.suspicions().mult(), peers, interval);

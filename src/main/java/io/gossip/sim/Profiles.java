@@ -37,7 +37,7 @@ public final class Profiles {
                     .orElseThrow(
                         () ->
                             new IllegalArgumentException(
-                                "\"" + option + "\" is no setting of the protocol")),
+                                "\"" + option + "\" is not a protocol setting")),
                 value));
     return Setting.change(of(name), settings);
   }

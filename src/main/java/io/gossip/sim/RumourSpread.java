@@ -52,7 +52,7 @@ public final class RumourSpread {
     Simulation sim = new Simulation(seed, trial.protocol(), Conditions.LAN);
     sim.startGroup(trial.peers());
     if (sim.runUntilAgreed(FORM_MILLIS) < 0) {
-      throw new IllegalStateException("the group of seed " + seed + " did not form");
+      throw new IllegalStateException("the simulated cluster did not form with seed " + seed);
     }
     sim.runFor(SETTLE_MILLIS);
     sim.change(Conditions.LAN.withLoss(trial.loss()));

@@ -41,7 +41,7 @@ public record Scenario(
     }
     if (formMillis < 0 || runMillis < 1) {
       throw new IllegalArgumentException(
-          "formMillis must be 0 or more and runMillis 1 or more, were "
+          "formMillis must be at least 0 and runMillis at least 1, were "
               + formMillis
               + " and "
               + runMillis);

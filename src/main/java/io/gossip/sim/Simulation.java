@@ -213,7 +213,8 @@ public final class Simulation {
   public void clockAhead(String name, long millis) {
     SimPeer peer = peer(name);
     if (peer.running()) {
-      throw new IllegalStateException(name + " runs: a process does not follow its host's clock");
+      throw new IllegalStateException(
+          "cannot set the clock of " + name + " while it is running; crash it first");
     }
     peer.clockAhead(millis);
   }
@@ -347,7 +348,7 @@ public final class Simulation {
   public SimPeer peer(String name) {
     SimPeer peer = peers.get(name);
     if (peer == null) {
-      throw new IllegalArgumentException("no peer " + name + " in this simulation");
+      throw new IllegalArgumentException("the simulation has no peer named " + name);
     }
     return peer;
   }

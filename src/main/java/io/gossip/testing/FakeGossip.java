@@ -90,7 +90,7 @@ public final class FakeGossip {
     return peer.locked(
         () ->
             peer.members()
-                .state(name, MemberEventType.ALIVE, MemberState.ALIVE, "refuted its suspicion"));
+                .state(name, MemberEventType.ALIVE, MemberState.ALIVE, "refuted a suspicion"));
   }
 
   /** Marks a member as failed. */
@@ -102,7 +102,7 @@ public final class FakeGossip {
                     name,
                     MemberEventType.FAILED,
                     MemberState.DEAD,
-                    "declared dead by " + SELF + ": no answer"));
+                    "declared failed by " + SELF + ": no response"));
   }
 
   /** Makes a member leave gracefully. */

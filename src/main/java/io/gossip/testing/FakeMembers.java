@@ -105,7 +105,7 @@ final class FakeMembers {
     return change(
         MemberEventType.UPDATE,
         with(old, old.state(), old.incarnation() + 1, old.tags(), details),
-        until == 0 ? "ended its maintenance" : "announced a maintenance");
+        until == 0 ? "ended maintenance" : "started maintenance");
   }
 
   /** Gives a member that is present another state. */

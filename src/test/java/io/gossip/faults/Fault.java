@@ -20,7 +20,13 @@ import java.util.TreeSet;
  * @param rehearsals how often it happens before the occurrence that is measured
  */
 record Fault(
-    String name, int seconds, List<Set<String>> sides, boolean noticed, Step begin, Step end, int rehearsals) {
+    String name,
+    int seconds,
+    List<Set<String>> sides,
+    boolean noticed,
+    Step begin,
+    Step end,
+    int rehearsals) {
   Fault(String name, int seconds, List<Set<String>> sides, boolean noticed, Step begin, Step end) {
     this(name, seconds, sides, noticed, begin, end, 0);
   }

@@ -54,7 +54,11 @@ public final class FaultTable {
     out.println(
         worse == 0
             ? "No fault caused more false failures than in the Serf cluster."
-            : "More false failures than in the Serf cluster in " + worse + " of " + results.size() + " runs.");
+            : "More false failures than in the Serf cluster in "
+                + worse
+                + " of "
+                + results.size()
+                + " runs.");
     System.exit(worse == 0 ? 0 : 1);
   }
 

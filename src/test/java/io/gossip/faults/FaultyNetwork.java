@@ -89,7 +89,9 @@ public final class FaultyNetwork implements AutoCloseable {
     String from =
         senders.stream().map(addresses::get).collect(Collectors.joining(", ", "ip saddr { ", " }"));
     String icmp = from + " reject";
-    rules(host, reset ? List.of(from + " meta l4proto tcp reject with tcp reset", icmp) : List.of(icmp));
+    rules(
+        host,
+        reset ? List.of(from + " meta l4proto tcp reject with tcp reset", icmp) : List.of(icmp));
   }
 
   /** Loses packets that come in at a host. */

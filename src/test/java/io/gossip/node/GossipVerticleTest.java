@@ -131,7 +131,7 @@ class GossipVerticleTest {
     peers.client("a").onMembers(events::add);
     peers.client("b").away(120_000).await(5, TimeUnit.SECONDS);
     MemberEvent away = nextOf(events, "b");
-    assertEquals("announced a maintenance", away.reason());
+    assertEquals("started maintenance", away.reason());
     long millis = away.member().details().awayUntil().orElseThrow() - away.at();
     assertTrue(millis > 100_000 && millis <= 120_500, "for " + millis + " ms");
     Schemas.assertValid("event", MemberJson.encode(away));

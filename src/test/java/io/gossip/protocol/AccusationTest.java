@@ -118,15 +118,15 @@ class AccusationTest {
   @Test
   void ourOwnEventSaysWhomWeHadToContradict() {
     hear(new Dead(1, "self", "n1"));
-    assertEquals("refuted its death declared by n1", lastReason());
+    assertEquals("refuted a failure declared by n1", lastReason());
     hear(new Dead(2, "self", "self"));
-    assertEquals("refuted its death held by another", lastReason());
+    assertEquals("refuted a failure reported by another member", lastReason());
     hear(new Suspect(3, "self", "n1"));
     assertEquals("refuted a suspicion raised by n1", lastReason());
     hear(new Suspect(4, "self", "self"));
-    assertEquals("refuted a suspicion held by another", lastReason());
+    assertEquals("refuted a suspicion reported by another member", lastReason());
     hear(new Dead(well.incarnation(), well.name(), "n1"));
-    assertEquals("declared dead by n1", lastReason());
+    assertEquals("declared failed by n1", lastReason());
   }
 
   /** When many go at once the fault is more likely between us than theirs. */

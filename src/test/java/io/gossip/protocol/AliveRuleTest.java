@@ -63,11 +63,11 @@ class AliveRuleTest {
   void whoRefutesItsSuspicionIsAliveAgainAndNewTagsAreToldBesides() {
     final Entry member = holding(SUSPECT);
     claim(4);
-    assertEquals(List.of("ALIVE refuted its suspicion"), news());
+    assertEquals(List.of("ALIVE refuted a suspicion"), news());
     assertEquals(null, member.suspicion());
     peer.core.members().become(member, SUSPECT, peer.now);
     claim(5, Fixture.FIRST, OTHER_TAGS, Announcement.NONE);
-    assertEquals(List.of("ALIVE refuted its suspicion", "UPDATE"), news());
+    assertEquals(List.of("ALIVE refuted a suspicion", "UPDATE"), news());
   }
 
   @Test
@@ -94,9 +94,9 @@ class AliveRuleTest {
     holding(ALIVE);
     Away away = new Away(peer.now + 60_000, 60_000);
     claim(4, Fixture.FIRST, Bytes.EMPTY, Announcement.of(away));
-    assertEquals(List.of("UPDATE announced a maintenance"), news());
+    assertEquals(List.of("UPDATE started maintenance"), news());
     claim(5, Fixture.FIRST, Bytes.EMPTY, Announcement.PLAIN);
-    assertEquals(List.of("UPDATE ended its maintenance"), news());
+    assertEquals(List.of("UPDATE ended maintenance"), news());
   }
 
   /** Whoever has said that it goes still goes, unless it had gone. */

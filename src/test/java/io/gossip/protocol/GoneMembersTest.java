@@ -80,7 +80,9 @@ class GoneMembersTest {
     assertTrue(reaper.makeRoom(fixture.now, fixture.out));
     assertNull(members.get("first"));
     assertNotNull(members.get("second"));
-    assertEquals("made room for a newcomer", fixture.out.changes.get(0).reason());
+    assertEquals(
+        "removed because the member table is full (maxMembers)",
+        fixture.out.changes.get(0).reason());
   }
 
   @Test

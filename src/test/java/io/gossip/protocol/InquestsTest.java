@@ -92,7 +92,7 @@ class InquestsTest {
     wait(1);
     assertEquals(MemberState.DEAD, silent.state());
     assertEquals(
-        "declared dead by self: no answer, its port refuses",
+        "declared failed by self: no response, and its port refuses connections",
         out.changes.get(out.changes.size() - 1).reason());
   }
 

@@ -299,7 +299,7 @@ class SwimTest {
     MemberChange last = out.changes.get(out.changes.size() - 1);
     assertEquals(MemberEventType.FAILED, last.type());
     assertEquals(
-        "declared dead by self: suspected by n2 30.0 s before, confirmed by n3, not refuted",
+        "declared failed by self: suspected by n2 30.0 s earlier, confirmed by n3, not refuted",
         last.reason());
   }
 
@@ -379,13 +379,13 @@ class SwimTest {
   void aMaintenanceIsToldToAllAndMayBeEndedBeforeItsTime() {
     receive(alive("n", Fixture.FIRST, 3));
     swim.away(now, 60_000, out);
-    assertEquals("announced a maintenance", lastChange().reason());
+    assertEquals("started maintenance", lastChange().reason());
     assertEquals(now + 60_000, member("self").awayUntil());
     Alive told = toldOfUs();
     assertEquals(2, told.incarnation());
     assertEquals(now + 60_000, told.announcement().field(Away.class).until());
     swim.away(now, 0, out);
-    assertEquals("ended its maintenance", lastChange().reason());
+    assertEquals("ended maintenance", lastChange().reason());
     assertEquals(0, member("self").awayUntil());
     told = toldOfUs();
     assertEquals(3, told.incarnation());
@@ -717,7 +717,7 @@ class SwimTest {
     swim.away(now, 1_000, out);
     now += 1_000;
     swim.woken(now, out.wakeup(Wakeup.AwayOver.class), out);
-    assertEquals("its maintenance is over", lastChange().reason());
+    assertEquals("maintenance expired", lastChange().reason());
     swim.leave(now, out);
     out.packets.clear();
     swim.woken(now, new Wakeup.LeaveUnheard(), out);

@@ -197,6 +197,26 @@ class FirewallTest {
   }
 
   @Test
+  void rejectedPeersReportTheFirewallUntilItIsRemoved() {
+    for (long seed = 1; seed <= SEEDS; seed++) {
+      Simulation sim = cluster(seed, 5);
+      List<String> others = others(sim, seed);
+      sim.reject(HOST, others.subList(0, 2), Rejection.RESET);
+      for (long seconds : new long[] {15, 660}) {
+        sim.runFor(seconds * SECOND);
+        for (String name : others) {
+          List<String> problems = problems(sim, name);
+          assertEquals(others.indexOf(name) < 2 ? 1 : 0, problems.size(), name + " " + problems);
+          problems.forEach(text -> assertTrue(text.matches(".*peer-0.*firewall.*"), text));
+        }
+      }
+      sim.heal();
+      sim.runFor(15 * SECOND);
+      others.forEach(name -> assertEquals(List.of(), problems(sim, name), name));
+    }
+  }
+
+  @Test
   void aCrashBehindAFirewallIsStillDetectedAndEndsTheReport() {
     Simulation sim = cluster(1, 5);
     List<String> others = others(sim, 1);

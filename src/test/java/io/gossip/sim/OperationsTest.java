@@ -73,7 +73,7 @@ class OperationsTest {
           assertEquals(until, failed.member().details().awayUntil().orElse(0), "no alarm");
           sim.runFor(60 * SECOND);
           MemberEvent over = lastOf(sim.peer("peer-0"), MemberEventType.UPDATE, "peer-3");
-          assertEquals("its maintenance is over and it is not back", over.reason());
+          assertEquals("maintenance expired and the member has not returned", over.reason());
           assertTrue(over.member().details().awayUntil().isEmpty());
         });
   }

@@ -40,7 +40,7 @@ public record Effort(boolean full, long seed, int seeds, int seconds, int peers)
 
   private static void atLeastZero(String name, int value) {
     if (value < 0) {
-      throw new IllegalArgumentException(name + " must be 0 or more, was " + value);
+      throw new IllegalArgumentException(name + " must not be negative, was " + value);
     }
   }
 }

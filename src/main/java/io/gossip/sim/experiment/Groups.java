@@ -30,7 +30,7 @@ final class Groups {
       }
     }
     if (sim.runUntilAgreed(FORM_MILLIS) < 0) {
-      throw new IllegalStateException("seed " + seed + ": a group of " + peers + " did not form");
+      throw new IllegalStateException("seed " + seed + ": a cluster of " + peers + " did not form");
     }
     sim.runFor(config.gossip().intervalMillis() * 100);
     return sim;

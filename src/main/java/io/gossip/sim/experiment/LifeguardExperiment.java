@@ -56,10 +56,10 @@ final class LifeguardExperiment implements Experiment {
       }
     }
     String source =
-        "paper: SWIM with alpha 5 is 100; three confirmations at each alpha; ours: members blocked"
+        "paper: SWIM with alpha 5 is 100; three confirmations per alpha; here: members blocked"
             + " once for "
             + Cell.LONGEST_BLOCK / 1_000
-            + " s, median until every healthy member has declared one dead";
+            + " s, median until every healthy member has declared one failed";
     return new Table("Sweep over alpha, beta 6", source, rows);
   }
 
@@ -80,8 +80,8 @@ final class LifeguardExperiment implements Experiment {
       }
     }
     String source =
-        "ours alone; score and confirmations as in memberlist, which has none at alpha 2;"
-            + " detection of members blocked once, median";
+        "no published values; health score and confirmations as in memberlist (none at alpha 2);"
+            + " median detection time of members blocked once";
     return new Table("Memberlist's rules and our rules", source, rows);
   }
 

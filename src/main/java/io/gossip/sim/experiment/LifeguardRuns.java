@@ -82,7 +82,7 @@ final class LifeguardRuns {
         sum.add(counts[at], cell, run);
       }
     }
-    step(row, alpha, "members blocked on and off");
+    step(row, alpha, "members blocked intermittently");
     return sum;
   }
 

@@ -44,18 +44,23 @@ final class LifeguardTables {
   List<Table> all(boolean whole) {
     String source = "Lifeguard, tables of false positives and load" + (whole ? "" : "; a sample");
     List<Table> tables = new ArrayList<>();
-    tables.add(new Table("Events, ours alone", "sums over all runs", counts()));
+    tables.add(new Table("Event counts", "sums over all runs", counts()));
     for (Measure measure : Measure.values()) {
       tables.add(new Table(measure.title + ", % of SWIM", source, percents(measure)));
     }
     for (Measure measure : Measure.values()) {
       String title = measure.title + ", by number C of members blocked at a time, % of SWIM";
       boolean published = measure == Measure.WRONG;
-      String figure = published ? "Lifeguard, figure 2, read to 2 %" : "ours alone";
+      String figure =
+          published ? "Lifeguard, figure 2, read to an accuracy of 2%" : "no published values";
       tables.add(new Table(title + " at the same C", figure, byCount(measure, published)));
     }
     String title = "False positives by the time D for which members are blocked";
-    tables.add(new Table(title, "ours alone; D without any are left out", byBlock()));
+    tables.add(
+        new Table(
+            title,
+            "no published values; durations without false positives are omitted",
+            byBlock()));
     return tables;
   }
 

@@ -31,10 +31,10 @@ final class RapidExperiment implements Experiment {
 
   /** What goes wrong, in the order of the paper. */
   private enum Scene {
-    CRASH("Crash of the faulty"),
-    FLIP_FLOP("Flip-flop: nothing comes in for 20 s, everything for 20 s, at the faulty"),
-    LOSS_IN("80 % loss of what the faulty receive"),
-    LOSS_OUT("80 % loss of what the faulty send");
+    CRASH("Crash of the faulty members"),
+    FLIP_FLOP("Flip-flop: inbound traffic of the faulty members is blocked for 20 s of every 40 s"),
+    LOSS_IN("80% inbound loss at the faulty members"),
+    LOSS_OUT("80% outbound loss at the faulty members");
 
     private final String title;
 
@@ -81,8 +81,8 @@ final class RapidExperiment implements Experiment {
       progress.done(scene.title + ", " + one.getKey(), share);
     }
     String source =
-        "Rapid §7 with 1000 processes: Memberlist's figures beside memberlist's rules, Rapid's own"
-            + " beside ours; views of the healthy only; KB of payload in a second";
+        "Rapid §7 with 1000 processes: its Memberlist figures for memberlist's rules, its Rapid"
+            + " figures for vertx-gossip; views of healthy members; payload in KB/s";
     return new Table(scene.title, source, rows);
   }
 

@@ -76,7 +76,7 @@ final class RumorExperiment implements Experiment {
           case PUSH_COIN -> "Push, blind and coin 1/k, 1000 sites";
           case PULL_COUNTER -> "Pull, feedback and counter k, 1000 sites";
         };
-    String source = "Demers et al., CSL-89-1, table " + (kind.ordinal() + 1) + "; a model";
+    String source = "Demers et al., CSL-89-1, table " + (kind.ordinal() + 1) + "; abstract model";
     return new Table(title, source, rows);
   }
 
@@ -101,9 +101,9 @@ final class RumorExperiment implements Experiment {
       }
     }
     String source =
-        "one call a round: log2 n + ln n (Pittel) for push at 128, 1000 and 10000, else published"
-            + " means; three calls: Serf's convergence curve to 99.99 %; a model without loss";
-    return new Table("Rounds until everyone has heard, and copies for each member", source, rows);
+        "one call per round: log2 n + ln n (Pittel) for push at 128, 1000, 10000, else published"
+            + " means; three calls: Serf's convergence curve to 99.99 %; abstract model without loss";
+    return new Table("Rounds until all members are informed, and copies per member", source, rows);
   }
 
   private static void curve(
@@ -138,12 +138,12 @@ final class RumorExperiment implements Experiment {
       real(rows, "memberlist's rules", size, lan.memberlistRules(), serf, waves, effort);
       real(rows, "our rules", size, lan, serf, waves, effort);
       done += 1.0 / sizes.length;
-      progress.done("real peers, " + size, CURVES_SHARE + (1 - CURVES_SHARE) * done);
+      progress.done("simulated peers, " + size, CURVES_SHARE + (1 - CURVES_SHARE) * done);
     }
     String source =
-        "Serf's convergence curve to 99.99 %; real peers on the LAN profile, 3 members each 200 ms,"
-            + " ticks at random moments; delays of 0 to 2 ms, nothing lost";
-    return new Table("A change of tags among real peers, in intervals of gossip", source, rows);
+        "Serf's convergence curve to 99.99 %; simulated peers with the LAN profile, 3 members every 200 ms,"
+            + " unsynchronized timers; 0 to 2 ms latency, no loss";
+    return new Table("Dissemination of a tag change, in gossip intervals", source, rows);
   }
 
   private static int[] sizes(Effort effort) {

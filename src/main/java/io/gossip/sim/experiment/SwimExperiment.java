@@ -75,8 +75,8 @@ final class SwimExperiment implements Experiment {
       }
     }
     String source =
-        "SWIM §3.1: q_f (1-q^2)(1-q_f q^4)^k e/(e-1) within e/(e-1) periods; a probe that fails"
-            + " counts, no suspicion ends; rows with fewer than 10 failures to expect are left out";
+        "SWIM §3.1: q_f (1-q^2)(1-q_f q^4)^k e/(e-1) within e/(e-1) periods; every failed probe"
+            + " counts and no suspicion expires; rows with fewer than 10 expected failures are omitted";
     return new Table(
         "False suspicions of a member within 1.582 periods, q = timely packets, k = relays",
         source,
@@ -116,8 +116,8 @@ final class SwimExperiment implements Experiment {
       rows.add(Row.of("n=" + size + ", expected for large n", FIRST_PING, periods));
     }
     String source =
-        "SWIM §3.1: 1/(1-(1-1/(n-1))^(n-1)) and its limit e/(e-1); the period counted from the"
-            + " crash in which the member is pinged first; targets in turn, not at random";
+        "SWIM §3.1: 1/(1-(1-1/(n-1))^(n-1)) and its limit e/(e-1); periods from the"
+            + " crash to the first ping; targets are chosen round-robin";
     return new Table("Periods until a crashed member is probed", source, rows);
   }
 
@@ -149,7 +149,7 @@ final class SwimExperiment implements Experiment {
     sim.runFor(Math.max(seconds, 6L * peers) * INTERVAL);
     Row row = Row.of("n=" + peers + ", most periods between", 2.0 * peers - 1, probes.largestGap());
     String source = "SWIM §4.3: 2n-1 is the bound, so the ratio is at most 1";
-    return new Table("Periods from one probe of a member to the next of it", source, List.of(row));
+    return new Table("Periods between consecutive probes of the same member", source, List.of(row));
   }
 
   private Table idleLoad() {
@@ -162,7 +162,7 @@ final class SwimExperiment implements Experiment {
       rows.add(Row.of("n=" + size, 2.0, load));
     }
     return new Table(
-        "Pings and acks sent by a member in a period when nothing happens",
+        "Pings and acks sent per member and period when idle",
         "SWIM §5: about 2.0, flat up to n=55",
         rows);
   }

@@ -54,7 +54,7 @@ class ExperimentsTest {
     Table first = table(report, "Periods until a crashed member");
     first.rows().forEach(row -> within(0.7, 1.3, row.ratio(), row.what()));
     // The bound is a bound, and close to it somebody comes.
-    Row gap = table(report, "Periods from one probe").rows().get(0);
+    Row gap = table(report, "Periods between consecutive").rows().get(0);
     within(0.6, 1, gap.ratio(), gap.what());
     for (Row load : table(report, "Pings and acks").rows()) {
       within(0.98, 1.02, load.ratio(), load.what());
@@ -91,7 +91,7 @@ class ExperimentsTest {
   @Test
   void ofNothingThereIsNoPercentage() {
     Report report = run("lifeguard", small(1, 2, 16));
-    assertEquals(0, ours(table(report, "Events"), "SWIM: FP"));
+    assertEquals(0, ours(table(report, "Event counts"), "SWIM: FP"));
     assertEquals(List.of(), names(table(report, "False positives at any member")));
     assertEquals(List.of(), names(table(report, "False positives by the time")));
     assertEquals(100, ours(table(report, "Bytes sent"), "SWIM"));
@@ -120,12 +120,12 @@ class ExperimentsTest {
         }
       }
     }
-    for (Row row : table(report, "Rounds until everyone").rows()) {
+    for (Row row : table(report, "Rounds until all").rows()) {
       if (row.ratio() != null) {
         within(0.5, 1.3, row.ratio(), row.what());
       }
     }
-    Table real = table(report, "A change of tags");
+    Table real = table(report, "Dissemination of a tag");
     within(1, 6, ours(real, "memberlist's rules, n=32: rounds"), "intervals");
     assertEquals(0, ours(real, "our rules, n=32: waves that missed somebody"));
   }
