@@ -52,7 +52,7 @@ function Who() {
     return [h("h1", "gossip"), h("p", { class: "sub" }, cluster.listed ? "This view has no local member." : "Loading members…")];
   }
   return [
-    h("h1", `${total.value.toLocaleString(LANGUAGE)} member${total.value === 1 ? "" : "s"}`),
+    h("h1", `${expected.value.toLocaleString(LANGUAGE)} member${expected.value === 1 ? "" : "s"}`),
     h("p", { class: "sub" }, ["seen from ", h("strong", { class: "self" }, h(Name, { name: self.value.name })), " ", h("code", addressOf(self.value))]),
   ];
 }

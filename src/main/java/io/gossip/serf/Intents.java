@@ -235,7 +235,7 @@ final class Intents {
       case ALIVE, SUSPECT -> {
         leaves(name, out);
         note(name);
-        show(now, MemberEventType.UPDATE, name, "has said that it leaves", out);
+        show(now, MemberEventType.UPDATE, name, "announced a graceful leave", out);
       }
       case DEAD -> {
         MemberRecord left = ground.door().left(now, name);

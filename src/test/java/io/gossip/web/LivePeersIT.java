@@ -54,7 +54,7 @@ class LivePeersIT {
       assertThat(row(page, "edge-2")).hasAttribute("data-state", "left");
       started.get("store-2").node().close().await(10, TimeUnit.SECONDS);
       assertThat(row(page, "store-2")).hasAttribute("data-state", "failed");
-      assertThat(page.locator(".verdict")).hasText("1 of 7 members has failed");
+      assertThat(page.locator(".verdict")).hasText("1 of 6 members has failed");
       shots(page);
     }
   }
