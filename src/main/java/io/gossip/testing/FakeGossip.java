@@ -110,7 +110,8 @@ public final class FakeGossip {
     return peer.locked(
         () -> {
           peer.members()
-              .state(name, MemberEventType.UPDATE, MemberState.LEAVING, "has said that it leaves");
+              .state(
+                  name, MemberEventType.UPDATE, MemberState.LEAVING, "announced a graceful leave");
           return peer.members().state(name, MemberEventType.LEAVE, MemberState.LEFT, "left");
         });
   }

@@ -262,7 +262,8 @@ final class FakePeer {
   private JsonObject leave() {
     if (members.self().state().present()) {
       if (members.present().size() > 1) {
-        members.state(self, MemberEventType.UPDATE, MemberState.LEAVING, "announced a graceful leave");
+        members.state(
+            self, MemberEventType.UPDATE, MemberState.LEAVING, "announced a graceful leave");
       }
       members.state(self, MemberEventType.LEAVE, MemberState.LEFT, "left");
     }
@@ -386,7 +387,10 @@ final class FakePeer {
       members.buried(request.name());
     } else if (before == MemberState.ALIVE && !request.name().equals(self)) {
       members.state(
-          request.name(), MemberEventType.UPDATE, MemberState.LEAVING, "announced a graceful leave");
+          request.name(),
+          MemberEventType.UPDATE,
+          MemberState.LEAVING,
+          "announced a graceful leave");
       members.state(request.name(), MemberEventType.UPDATE, MemberState.ALIVE, "stays after all");
     }
     if (request.prune() && !members.get(request.name()).state().present()) {
