@@ -196,7 +196,15 @@ final class Intents {
     lost.add(name);
     // A member of our previous run may have left before it got a row in this one.
     Buffered intent = buffered.get(name);
-    return leaving.remove(name) || (intent != null && intent.leave());
+    if (intent != null && intent.leave()) {
+      // Applied now, so that it does not mark the member as leaving when it returns.
+      buffered.remove(name);
+      ground.door().layerTime(name, Math.max(intent.time(), time(name)));
+      note(name);
+      leaving.remove(name);
+      return true;
+    }
+    return leaving.remove(name);
   }
 
   /** Whether SWIM has lost a member and not found it again. */
