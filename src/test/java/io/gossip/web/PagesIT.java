@@ -230,7 +230,6 @@ class PagesIT extends NineOnThePage {
     look.at("?page=wall");
     assertThat(look.find(".wall .many")).hasText("7of 8 alive");
     assertThat(look.find(".wall .verdict")).hasText("1 of 8 members has failed");
-    look.shotsOfWindow("wall");
   }
 
   @Test
