@@ -50,7 +50,7 @@ const isHistory = (history) => isPlain(history) && isTime(history.from) && isTim
   && every(history.incidents, ({ at, sentences }) => isTime(at) && every(sentences, isSentence))
   && every(history.steps, ({ kind, at, until, sentence }) => isString(kind) && isTime(at) && isTime(until) && isSentence(sentence));
 
-/** The health that the server computed for a moment; null for a recording from an earlier release. */
+/** The health that the server computed for a moment; null if the recording has none. */
 export const healthAt = (film, at) => film.health?.findLast((each) => each.at <= at)?.health ?? null;
 
 /** A clock that was put right turned time back: what came after an event is never shown before it. */

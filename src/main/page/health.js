@@ -8,6 +8,7 @@ import { watchDrift } from "./drift.js";
 import { addressOf, turn } from "./filter.js";
 import { LANGUAGE } from "./language.js";
 import { MemberLink, Names } from "./links.js";
+import { machine } from "./machine.js";
 import { Mark } from "./marks.js";
 import { signals } from "./signals.js";
 import { askSession, refusalOf } from "./session.js";
@@ -25,7 +26,7 @@ export const findings = computed(() => (signals.health?.findings ?? []).map((fin
 export const verdict = computed(() => {
   const { health } = signals;
   if (!cluster.listed || !health) {
-    return { tone: "left", text: clock.past == null ? signals.healthProblem || "Loading…" : "This recording contains no health data." };
+    return { tone: "left", text: clock.past == null ? signals.healthProblem || "Loading…" : machine.explaining ? "Loading…" : "This recording contains no health data." };
   }
   return { tone: toneOf(health.status), text: health.headline };
 });

@@ -7,7 +7,7 @@ import { get, link, whileLookedAt } from "./feed.js";
 import { filter } from "./filter.js";
 import { LANGUAGE } from "./language.js";
 import { About, Names } from "./links.js";
-import { elsewhere, recording } from "./machine.js";
+import { elsewhere, machine, recording } from "./machine.js";
 import { Mark } from "./marks.js";
 import { askSession, session } from "./session.js";
 import { clock, dayOf, exact, longTime, peerNow } from "./time.js";
@@ -116,7 +116,7 @@ export const History = {
         const found = elsewhere() ? recording().history ?? null : await historyOf(from, until);
         if (!closed && mine === asked) {
           story.value = found;
-          problem.value = found ? "" : "This recording was saved by an earlier release and contains no history. The Events page lists its events.";
+          problem.value = found || machine.explaining ? "" : "This recording contains no history. The Events page lists its events.";
         }
       } catch (failure) {
         if (mine === asked) {
@@ -127,6 +127,7 @@ export const History = {
     }
     watch(() => [filter.from, filter.until, length.value, cluster.seq, cluster.listed], () => cluster.listed && !(story.value && filter.until) && ask(), { immediate: true });
     watch(() => [filter.from, filter.until], ask);
+    watch([() => elsewhere() && recording(), () => machine.explaining], ask);
     whileLookedAt(() => filter.until || ask(), FRESH_MILLIS, () => link.paused && clock.past == null);
     onUnmounted(() => { closed = true; });
     return () => {

@@ -6,6 +6,7 @@ import { get, pause } from "./feed.js";
 import { filter } from "./filter.js";
 import { checked, countUntil, density, eventsOf, healthAt, MAX_BYTES, stateAt } from "./film.js";
 import { LANGUAGE } from "./language.js";
+import { post } from "./session.js";
 import { put, signals, taken } from "./signals.js";
 import { clock, dayOf, exact, shortTime, timeOfDay } from "./time.js";
 
@@ -15,7 +16,7 @@ const SPEEDS = [1, 10, 60];
 const PARTS = 120;
 
 
-export const machine = reactive({ open: false, playing: false, speed: 10, problem: "", source: "" });
+export const machine = reactive({ open: false, playing: false, speed: 10, problem: "", source: "", explaining: false });
 const film = shallowRef(null);
 const parts = computed(() => (film.value ? density(film.value, PARTS) : []));
 let present = null;
@@ -50,7 +51,7 @@ function begin(next, source) {
     pause(true);
   }
   film.value = next;
-  Object.assign(machine, { open: true, source, problem: "" });
+  Object.assign(machine, { open: true, source, problem: "", explaining: false });
   seek(next.until);
 }
 
@@ -139,6 +140,19 @@ function saveFilm() {
   save(`film-${film.value.name ?? "gossip"}-${time}.json`, "application/json", JSON.stringify(film.value));
 }
 
+/** Asks the server for the health and history that a recording lacks. The replay works without them. */
+async function explain(opened) {
+  machine.explaining = true;
+  const result = await post("film/explain", opened)
+    .then(({ health, history }) => ({ whole: checked({ ...opened, health, history }), problem: "" }))
+    .catch((failure) => ({ whole: opened, problem: `Showing members and events only: the server could not compute health and history. ${failure.message}` }));
+  if (film.value === opened) {
+    Object.assign(machine, { explaining: false, problem: result.problem });
+    film.value = result.whole;
+    seek(clock.past);
+  }
+}
+
 async function openFile(event) {
   const [file] = event.target.files;
   event.target.value = "";
@@ -157,6 +171,9 @@ async function openFile(event) {
       throw new Error("Invalid recording: the file is not JSON.");
     }
     begin(checked(json), file.name);
+    if (!json.health || !json.history) {
+      await explain(film.value);
+    }
   } catch (failure) {
     machine.problem = failure.message;
   }

@@ -82,7 +82,8 @@ public record HistoryNote(long at, String type, List<String> names, String text)
         : parent.put(FIELD, new JsonArray(notes.stream().map(HistoryNote::toJson).toList()));
   }
 
-  private static HistoryNote ofJson(JsonObject json) {
+  /** Decodes one entry of {@code notes}. */
+  public static HistoryNote ofJson(JsonObject json) {
     Fields fields = Fields.of(json);
     return new HistoryNote(
         fields.number("at"),

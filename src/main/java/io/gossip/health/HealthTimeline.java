@@ -21,6 +21,7 @@ import java.util.NavigableSet;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.BiConsumer;
 
 /** Replays a recording through {@link Health#of}, so that past moments follow the same rules. */
 public final class HealthTimeline {
@@ -44,21 +45,36 @@ public final class HealthTimeline {
 
   /** The health at the start of the recording and after each change, by epoch milliseconds. */
   public static NavigableMap<Long, Health> of(Film film, List<HistoryNote> notes) {
-    return new HealthTimeline(film).replay(notes);
+    NavigableMap<Long, Health> timeline = new TreeMap<>();
+    replay(
+        film,
+        notes,
+        (at, health) -> {
+          if (timeline.isEmpty() || !timeline.lastEntry().getValue().equals(health)) {
+            timeline.put(at, health);
+          }
+        });
+    return timeline;
+  }
+
+  /** Reports the health at every moment at which it can change, oldest first. */
+  public static void replay(Film film, List<HistoryNote> notes, BiConsumer<Long, Health> each) {
+    new HealthTimeline(film).run(notes, each);
   }
 
   /** The {@code health} field of a recording. */
   public static JsonArray toJson(NavigableMap<Long, Health> timeline) {
     JsonArray json = new JsonArray();
-    timeline.forEach(
-        (at, health) ->
-            json.add(
-                new JsonObject().put("at", at).put("health", health.toJson(MEMBERS_PER_FINDING))));
+    timeline.forEach((at, health) -> json.add(toJson(at, health)));
     return json;
   }
 
-  private NavigableMap<Long, Health> replay(List<HistoryNote> notes) {
-    NavigableMap<Long, Health> timeline = new TreeMap<>();
+  /** One entry of the {@code health} field. */
+  public static JsonObject toJson(long at, Health health) {
+    return new JsonObject().put("at", at).put("health", health.toJson(MEMBERS_PER_FINDING));
+  }
+
+  private void run(List<HistoryNote> notes, BiConsumer<Long, Health> each) {
     List<MemberEvent> events = film.events();
     int event = 0;
     int note = 0;
@@ -69,12 +85,8 @@ public final class HealthTimeline {
       while (note < notes.size() && notes.get(note).at() <= at) {
         apply(notes.get(note++));
       }
-      Health health = Health.of(observation(at));
-      if (timeline.isEmpty() || !timeline.lastEntry().getValue().equals(health)) {
-        timeline.put(at, health);
-      }
+      each.accept(at, Health.of(observation(at)));
     }
-    return timeline;
   }
 
   /** Every time at which a rule can give a different result. */

@@ -86,6 +86,16 @@ final class ActionGuard {
     return withSession(route).handler(before);
   }
 
+  /** Requires same-site JSON for a {@code POST} that only reads. Adds no access requirement. */
+  Route guardUpload(Route route) {
+    SecurityPolicyHandler sameSite =
+        rc -> {
+          String refusal = anotherSite(rc.request(), ownOrigins(rc.request()), "Uploads");
+          unlessRefused(rc, Optional.ofNullable(refusal), () -> onlyJson(rc, rc::next));
+        };
+    return route.handler(sameSite);
+  }
+
   /** What is no action: anybody who is known may look, if that is asked at all. */
   void guardLooking(Route route) {
     SecurityPolicyHandler looking = rc -> whoever(rc, caller -> rc.next());
@@ -239,13 +249,17 @@ final class ActionGuard {
   }
 
   private static String anotherSite(HttpServerRequest request, List<String> own) {
+    return anotherSite(request, own, "Actions");
+  }
+
+  private static String anotherSite(HttpServerRequest request, List<String> own, String what) {
     String origin = request.getHeader("origin");
     if (origin != null && own.stream().noneMatch(origin::equalsIgnoreCase)) {
-      return "Actions are not allowed from the origin " + origin + ".";
+      return what + " are not allowed from the origin " + origin + ".";
     }
     String site = request.getHeader("sec-fetch-site");
     boolean same = site == null || site.equals("same-origin") || site.equals("none");
-    return same ? null : "Cross-site actions are not allowed.";
+    return same ? null : "Cross-site " + what.toLowerCase(Locale.ROOT) + " are not allowed.";
   }
 
   private static boolean json(String contentType) {

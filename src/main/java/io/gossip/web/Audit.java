@@ -128,7 +128,7 @@ final class Audit implements PlatformHandler {
         request.method().equals(HttpMethod.GET)
             || request.method().equals(HttpMethod.HEAD)
             || request.method().equals(HttpMethod.OPTIONS);
-    return reads && !action.equals("keys") ? "" : action;
+    return (reads && !action.equals("keys")) || action.equals(ExplainRoute.NAME) ? "" : action;
   }
 
   private void ended(RoutingContext rc, long at, String action, Future<Buffer> body) {

@@ -5,11 +5,13 @@ import io.vertx.core.Future;
 import io.vertx.core.MultiMap;
 import io.vertx.core.Promise;
 import io.vertx.core.VerticleBase;
+import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.ext.web.RoutingContext;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
@@ -97,12 +99,17 @@ final class MountVerticle extends VerticleBase {
     Promise<Void> ended = Promise.promise();
     application.addEndHandler(done -> context.runOnContext(turn -> ended.tryComplete()));
     MultiMap headers = inheritedHeaders(application);
-    RequestBodies.read(
-        application,
+    Consumer<Buffer> handOver =
         body -> {
           MountedRequest mounted = new MountedRequest(uri, body, headers, ended.future());
           context.runOnContext(turn -> dispatch(application.request(), mounted));
-        });
+        };
+    if (ExplainRoute.serves(uri) && !application.request().isEnded()) {
+      RequestBodies.defer(application);
+      handOver.accept(Buffer.buffer());
+    } else {
+      RequestBodies.read(application, handOver);
+    }
   }
 
   /** Omits CORS headers: the application's policy must not let other sites read the dashboard. */

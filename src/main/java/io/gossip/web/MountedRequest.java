@@ -10,7 +10,8 @@ import org.jspecify.annotations.Nullable;
  * The data that accompanies a request from an application's router to the dashboard's.
  *
  * @param uri the path below the mount point, and the query
- * @param body the request body; may be truncated if it exceeds every route's limit
+ * @param body the request body; may be truncated if it exceeds every action's limit, and is empty
+ *     if it is left for {@link RequestBodies#upload}
  * @param responseHeaders headers that the application's handlers have set
  * @param ended completes on the dashboard's context when the response ends or the client
  *     disconnects; an end handler on our routing context would replace the application's

@@ -1,17 +1,22 @@
 package io.gossip.web;
 
+import io.vertx.core.Context;
+import io.vertx.core.Future;
 import io.vertx.core.Handler;
+import io.vertx.core.Promise;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.http.HttpVersion;
 import io.vertx.ext.web.RoutingContext;
 import io.vertx.ext.web.handler.BodyHandler;
+import io.vertx.ext.web.handler.HttpException;
 import java.util.Objects;
 import java.util.function.Consumer;
 
 /** Reads request bodies and limits their size, even if an application has already read them. */
 final class RequestBodies {
+  private static final int TIMEOUT = 408;
   private static final int TOO_LARGE = 413;
   private static final int SERVER_ERROR = 500;
 
@@ -40,6 +45,66 @@ final class RequestBodies {
         : mounted.body();
   }
 
+  /**
+   * Reads a large body after the route has admitted the request. Completes on the caller's context,
+   * and fails if the body is too large, takes too long or is aborted.
+   */
+  static Future<Buffer> upload(RoutingContext rc, int maxBytes, long seconds) {
+    HttpServerRequest request = rc.request();
+    HttpException tooLarge =
+        new HttpException(TOO_LARGE, "The body must not exceed " + maxBytes + " bytes.");
+    if (request.isEnded()) {
+      return of(rc).length() > maxBytes
+          ? Future.failedFuture(tooLarge)
+          : Future.succeededFuture(of(rc));
+    }
+    String length = request.getHeader("content-length");
+    if (length != null && Long.parseLong(length) > maxBytes) {
+      return Future.failedFuture(tooLarge);
+    }
+    if (request.response().closed()) {
+      return Future.failedFuture("the client disconnected");
+    }
+    Promise<Buffer> read = Promise.promise();
+    Buffer body = Buffer.buffer();
+    request
+        .handler(
+            chunk -> {
+              if (body.length() + chunk.length() > maxBytes) {
+                read.tryFail(tooLarge);
+              } else {
+                body.appendBuffer(chunk);
+              }
+            })
+        .exceptionHandler(read::tryFail)
+        .endHandler(end -> read.tryComplete(body));
+    String late = "The body must arrive within " + seconds + " seconds.";
+    long timer =
+        rc.vertx().setTimer(seconds * 1000, due -> read.tryFail(new HttpException(TIMEOUT, late)));
+    // A mounted dashboard receives the chunks on the application's context.
+    Context caller = rc.vertx().getOrCreateContext();
+    Promise<Buffer> result = Promise.promise();
+    read.future()
+        .onComplete(
+            done -> {
+              rc.vertx().cancelTimer(timer);
+              if (!request.isEnded()) {
+                request.handler(null).endHandler(null); // Releases the partial body.
+              }
+              caller.runOnContext(turn -> result.handle(done));
+            });
+    continueIfExpected(request);
+    request.resume();
+    return result.future();
+  }
+
+  /** Leaves an application's request unread for {@link #upload}; discards it if it is refused. */
+  static void defer(RoutingContext application) {
+    Context context = application.vertx().getOrCreateContext();
+    pause(application);
+    application.addEndHandler(done -> context.runOnContext(turn -> resume(application)));
+  }
+
   /** Holds back the body during an asynchronous check. HTTP/2 forbids this after the end. */
   static void pause(RoutingContext rc) {
     if (!rc.request().isEnded()) {
@@ -48,7 +113,8 @@ final class RequestBodies {
   }
 
   static void resume(RoutingContext rc) {
-    if (!rc.request().isEnded()) {
+    // The body of a mounted request has either been read or is deferred.
+    if (!rc.request().isEnded() && MountedRequest.of(rc) == null) {
       rc.request().resume();
     }
   }
@@ -72,11 +138,15 @@ final class RequestBodies {
     }
   }
 
-  private static void collect(HttpServerRequest request, Consumer<Buffer> then) {
+  private static void continueIfExpected(HttpServerRequest request) {
     if (request.version() != HttpVersion.HTTP_1_0
         && "100-continue".equalsIgnoreCase(request.getHeader("expect"))) {
       request.response().writeContinue();
     }
+  }
+
+  private static void collect(HttpServerRequest request, Consumer<Buffer> then) {
+    continueIfExpected(request);
     Buffer body = Buffer.buffer();
     request
         .handler(

@@ -146,6 +146,7 @@ final class WebRoutes {
                 .toList());
     HealthRoutes health = new HealthRoutes(peer, watch, monitor, !closed);
     FilmRoute films = new FilmRoute(peer, log, notes);
+    ExplainRoute explain = new ExplainRoute();
     Route all = router.route().handler(new Audit(source, trail)).handler(new SecurityHeaders());
     if (mounted && Loopback.is(options.getHost())) {
       all.handler(new LocalClientGuard());
@@ -160,6 +161,7 @@ final class WebRoutes {
       new SampleRoute(sampler).mount(router, api);
       health.mount(router, api);
       films.mount(router, api);
+      explain.mount(router, api, guard);
       new HistoryRoutes(films, trail).mount(router, api, guard);
       new EventRoutes(log, watch, streams, source, guard).mount(router, api);
       new ActionRoutes(peer, guard).mount(router, api);

@@ -50,7 +50,8 @@ final class RestPage {
       `/health/ready` return their own body with 503, and an HTTP/2 request with oversized headers is rejected without a body.
 
       Access control:: Read requests need no authentication unless the `reading` option is `login`. In that case, every path
-      except `/health`, `/health/live`, `/health/ready` and `GET /api/v1/session` requires it. Changes are `POST` requests with an
+      except `/health`, `/health/live`, `/health/ready` and `GET /api/v1/session` requires it. `POST /api/v1/film/explain`
+      is a read request. Changes are `POST` requests with an
       `application/json` body of at most 64 KiB (8 KiB for a login, 385 KiB for `state/set`).
       The `actions` option controls who can send them;
       by default, only local clients can. `GET /api/v1/session` returns the caller's permissions. To authenticate, obtain

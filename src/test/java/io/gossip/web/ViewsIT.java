@@ -142,6 +142,26 @@ class ViewsIT extends NineOnThePage {
     reopened(film);
   }
 
+  @Test
+  void serverExplainsARecordingFromAnEarlierRelease() throws Exception {
+    look.at("?page=history");
+    past();
+    assertThat(look.find(".link-button .word")).hasText("past");
+    choose("released.json", ExplainRouteTest.released());
+    assertThat(look.find(".summary")).containsText("bob was declared failed");
+    look.find("nav.pages a", "Overview").click();
+    assertThat(look.find(".verdict")).hasText("1 of 2 members has failed");
+    assertThat(look.find(".machine .notice")).hasCount(0);
+    look.expects("ERR_INTERNET_DISCONNECTED").page.context().setOffline(true);
+    choose("offline.json", ExplainRouteTest.released());
+    assertThat(look.find(".machine .notice"))
+        .hasText(
+            "Showing members and events only: the server could not compute health and history."
+                + " The server is not responding.");
+    assertThat(look.find("tr.row")).hasCount(2);
+    assertThat(look.find(".events .event")).hasCount(3);
+  }
+
   private void past() {
     look.find(".link-button").click();
     look.find(".past").click();
