@@ -156,7 +156,7 @@ final class Intents {
     if (leaving.remove(name)) {
       ground.door().leaving(name, false);
       note(name);
-      show(now, MemberEventType.UPDATE, name, "stays after all", out);
+      show(now, MemberEventType.UPDATE, name, "canceled its leave", out);
     }
   }
 

@@ -391,7 +391,8 @@ final class FakePeer {
           MemberEventType.UPDATE,
           MemberState.LEAVING,
           "announced a graceful leave");
-      members.state(request.name(), MemberEventType.UPDATE, MemberState.ALIVE, "stays after all");
+      members.state(
+          request.name(), MemberEventType.UPDATE, MemberState.ALIVE, "canceled its leave");
     }
     if (request.prune() && !members.get(request.name()).state().present()) {
       members.forget(request.name());

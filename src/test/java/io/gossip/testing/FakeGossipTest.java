@@ -386,6 +386,25 @@ class FakeGossipTest {
   }
 
   @Test
+  void failingResponseHandlerDoesNotEndTheQuery() throws Exception {
+    FakeGossip gossip = FakeGossip.create(vertx);
+    for (String member : List.of("b", "c")) {
+      gossip.join(member);
+      gossip.answer(member, "load", asked -> Buffer.buffer("0.7"));
+    }
+    BlockingQueue<String> received = new LinkedBlockingQueue<>();
+    Future<QueryAnswers> query =
+        client.query(
+            QueryRequest.of("load", Bytes.EMPTY),
+            response -> {
+              received.add(response.from());
+              throw new IllegalStateException("a bug in the application");
+            });
+    assertEquals(2, await(query).responses().size());
+    assertEquals(List.of("b", "c"), List.copyOf(received));
+  }
+
+  @Test
   void afterARestartTheClientReadsTheListAgain() throws Exception {
     FakeGossip gossip = FakeGossip.create(vertx);
     gossip.join("b");

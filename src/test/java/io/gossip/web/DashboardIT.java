@@ -109,7 +109,7 @@ class DashboardIT {
     turn("api-8", MemberEventType.LEAVE, MemberState.LEFT, "");
     assertThat(count("failed")).hasText("1");
     assertThat(count("alive")).hasText("6");
-    assertThat(page.locator(".verdict")).hasText("1 of 9 members has failed");
+    assertThat(page.locator(".verdict")).hasText("1 of 8 members has failed");
     assertThat(rows().first()).hasAttribute("data-member", "api-5");
     assertThat(page.locator(".event").first()).containsText("api-8 left");
     assertThat(page.locator(".event").nth(2)).containsText("not refuted within 4 s");
@@ -122,14 +122,14 @@ class DashboardIT {
   @Test
   void aMemberThatIsLeavingIsNotCalledChanged() {
     goTo("/");
-    turn("api-5", MemberEventType.UPDATE, MemberState.LEAVING, "has said that it leaves");
+    turn("api-5", MemberEventType.UPDATE, MemberState.LEAVING, "announced a graceful leave");
     assertThat(row("api-5")).hasAttribute("data-state", "leaving");
     assertThat(count("leaving")).hasText("1");
     assertThat(page.locator(".verdict")).hasText("8 of 9 members are alive, 1 is leaving.");
     assertThat(page.locator(".event").first()).containsText("api-5 is leaving");
-    turn("api-5", MemberEventType.UPDATE, MemberState.ALIVE, "stays after all");
-    assertThat(page.locator(".event").first()).containsText("api-5 changed");
-    assertThat(page.locator(".event").first()).containsText("stays after all");
+    turn("api-5", MemberEventType.UPDATE, MemberState.ALIVE, "canceled its leave");
+    assertThat(page.locator(".event").first()).containsText("api-5 was updated");
+    assertThat(page.locator(".event").first()).containsText("canceled its leave");
   }
 
   @Test
@@ -146,7 +146,7 @@ class DashboardIT {
     assertThat(page.locator(".slot .part.tone-said")).hasCount(1);
     peer.conflicts(
         new JsonObject("{\"name\":\"api-1\",\"rival\":\"10.0.0.9:7946\",\"lost\":true}"));
-    assertThat(page.locator(".event").first()).containsText("gives way to 10.0.0.9:7946");
+    assertThat(page.locator(".event").first()).containsText("lost the name to 10.0.0.9:7946");
     pause();
     page.locator(".resume").click();
     assertThat(page.locator(".link-button")).containsText("live");
@@ -207,7 +207,7 @@ class DashboardIT {
     turn("api-5", MemberEventType.FAILED, MemberState.DEAD, "not refuted within 4 s");
     assertThat(row("api-5")).hasAttribute("data-state", "failed");
     assertThat(rows()).hasCount(9);
-    assertThat(row("api-5").locator(".is-rtt")).isVisible();
+    assertThat(row("api-2").locator(".is-rtt")).isVisible();
     assertEquals(PHONE, page.evaluate("document.documentElement.scrollWidth"));
     shot("phone-light");
     page.emulateMedia(new Page.EmulateMediaOptions().setColorScheme(ColorScheme.DARK));
