@@ -145,7 +145,8 @@ class DashboardIT {
     assertThat(page.locator(".event").nth(1)).containsText("deploy");
     assertThat(page.locator(".slot .part.tone-said")).hasCount(1);
     peer.conflicts(
-        new JsonObject("{\"name\":\"api-1\",\"rival\":\"10.0.0.9:7946\",\"lost\":true}"));
+        new JsonObject("{\"name\":\"api-1\",\"rival\":\"10.0.0.9:7946\",\"lost\":true}")
+            .put("address", "10.0.0.1:7946"));
     assertThat(page.locator(".event").first()).containsText("lost the name to 10.0.0.9:7946");
     pause();
     page.locator(".resume").click();

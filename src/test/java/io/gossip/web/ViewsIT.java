@@ -97,6 +97,9 @@ class ViewsIT extends NineOnThePage {
     peer.parts(
         new JsonObject()
             .put("type", "suspected")
+            .put("at", System.currentTimeMillis())
+            .put("here", new JsonArray().add("api-1"))
+            .put("hereCount", 49)
             .put("since", System.currentTimeMillis())
             .put("thereCount", 1)
             .put("there", new JsonArray().add("api-4")));
