@@ -1,9 +1,11 @@
 package io.gossip.cli;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertLinesMatch;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.ResultSet;
@@ -31,6 +33,8 @@ class UpgradeIT {
         Statement statement = database.createStatement()) {
       statement.executeUpdate(Files.readString(RELEASED.resolve(dump)));
     }
+    Path file = folder.resolve("old.db");
+    Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rw-r--r--"));
     String oldEvents = "select run || seq || type from events order by id";
     List<String> history = column(oldEvents);
     Files.writeString(folder.resolve("a.json"), "{\"storage\": {\"historyDays\": 36500}}");
@@ -41,13 +45,14 @@ class UpgradeIT {
       assertEquals("set new\n", set.out(), set.err());
       agent.terminate();
       agent.exitCode(Duration.ofSeconds(30));
-      assertEquals(
-          List.of(),
+      assertLinesMatch(
+          List.of(".* Changed the permissions of .*old.db from rw-r--r-- to rw-------.*"),
           agent.lines().stream()
               .filter(line -> line.matches(".* (ERROR |WARN (Db|Storage)).*"))
               .toList());
     }
 
+    assertEquals("rw-------", PosixFilePermissions.toString(Files.getPosixFilePermissions(file)));
     assertEquals(history, column(oldEvents + " limit " + history.size()));
     assertEquals(
         List.of("ann about", "ann load", "ann new"),

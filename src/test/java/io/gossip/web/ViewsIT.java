@@ -94,6 +94,7 @@ class ViewsIT extends NineOnThePage {
     assertThat(look.find(".views")).containsText("Search for members to see their rows.");
     look.find(".search").fill("more-1");
     assertThat(look.find(".opinions tbody tr")).hasCount(10);
+    changes("api-4", MemberEventType.FAILED, MemberState.DEAD, 0);
     peer.parts(
         new JsonObject()
             .put("type", "suspected")
