@@ -45,6 +45,7 @@ open module io.gossip {
   exports io.gossip.cli.agent;
   exports io.gossip.cli.bench;
   exports io.gossip.cli.common;
+  exports io.gossip.cli.debug;
   exports io.gossip.cli.doctor;
   exports io.gossip.cli.sim;
   exports io.gossip.cli.top;

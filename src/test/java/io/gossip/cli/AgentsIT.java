@@ -81,7 +81,7 @@ class AgentsIT {
   void endedWhileItStartsItNamesNoFailure() throws Exception {
     String[] options = {"--db", "one.db", "--bind", "127.0.0.1:0", "--web", "127.0.0.1:0"};
     try (Agent agent = Agent.launch(folder, options)) {
-      agent.await(Pattern.compile("WebVerticle - dashboard"), Duration.ofSeconds(60));
+      agent.await(Pattern.compile("WebVerticle - Dashboard"), Duration.ofSeconds(60));
       agent.terminate(); // the peer itself comes last
       agent.exitCode(Duration.ofSeconds(20));
       for (String line : agent.lines()) {
