@@ -24,6 +24,7 @@ import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.List;
@@ -256,7 +257,7 @@ final class RunningPeer {
     gauges.put("ready", notReady.isEmpty() ? 1 : 0);
     JsonObject stats =
         notReady.isEmpty() ? new JsonObject() : new JsonObject().put("notReady", notReady);
-    JsonArray problems = new JsonArray(peer.problems(now()));
+    JsonArray problems = new JsonArray(new ArrayList<>(peer.problems(now())));
     parts.mirror().problem(advertised).ifPresent(problems::add);
     if (!problems.isEmpty()) {
       stats.put("problems", problems);

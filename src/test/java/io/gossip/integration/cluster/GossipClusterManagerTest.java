@@ -88,7 +88,7 @@ class GossipClusterManagerTest {
         assertThrows(
             UnsupportedOperationException.class,
             () -> start(managers.next(), new VertxOptions().setHAEnabled(true)));
-    assertTrue(refusal.getMessage().contains("remove setHAEnabled(true)"), refusal.getMessage());
+    assertTrue(refusal.getMessage().contains("Remove setHAEnabled(true)"), refusal.getMessage());
   }
 
   @Test
