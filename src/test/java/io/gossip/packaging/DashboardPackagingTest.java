@@ -130,7 +130,7 @@ class DashboardPackagingTest {
     assertEquals(libraries().size() - 1, without.size(), "vertx-web is one of them");
     String said = run("-cp", path(with(without, CLASSES, TESTS)), ServedPage.class.getName());
     assertTrue(
-        said.matches("(?s).*WebVerticle needs io\\.vertx:vertx-web:5\\.\\d+\\.\\d+ .*"), said);
+        said.matches("(?s).*WebVerticle requires io\\.vertx:vertx-web:5\\.\\d+\\.\\d+ .*"), said);
     assertFalse(said.contains("NoClassDefFoundError"), said);
   }
 }

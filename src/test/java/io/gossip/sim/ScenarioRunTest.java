@@ -204,7 +204,7 @@ class ScenarioRunTest {
 
           @Override
           public void bytesIn(long now, SimPeer peer, int bytes) {
-            strange[0]++;
+            strange[0] += bytes > 0 ? 1 : 0; // A stream that closes without a reply has no sender.
           }
 
           @Override
