@@ -5,7 +5,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.gossip.bus.AuditEntry;
+import io.gossip.bus.Film;
 import io.gossip.bus.Schemas;
+import io.gossip.health.History;
 import io.gossip.member.MemberEventType;
 import io.gossip.member.MemberState;
 import io.gossip.storage.StorageOptions;
@@ -22,7 +25,6 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
-import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -98,7 +100,6 @@ class AuditTrailTest {
   @Test
   void theDashboardHasASentenceForEachAction() throws Exception {
     Site site = new Site(vertx, options());
-    String words = Files.readString(Path.of("src/main/page/audit.js"));
     Set<String> missing = new TreeSet<>();
     for (Route route : site.verticle.routes()) {
       String path = String.valueOf(route.getPath());
@@ -110,9 +111,16 @@ class AuditTrailTest {
       }
     }
     assertTrue(missing.size() > 15, missing.toString());
-    missing.removeIf(
-        action -> Pattern.compile("(?m)^  \"?" + action + "\"?: \\[").matcher(words).find());
+    missing.remove(ExplainRoute.NAME); // It only reads, so it is not audited.
+    assertTrue(sentence("unknown").contains("called unknown"), sentence("unknown"));
+    missing.removeIf(action -> !sentence(action).contains("called " + action));
     assertEquals(Set.of(), missing);
+  }
+
+  private static String sentence(String action) {
+    Film film = new Film("me", 1, 3, "run", 0, List.of(), List.of(), false);
+    AuditEntry entry = new AuditEntry(2, "local", "::1", "", action, "", "done", 200);
+    return History.of(film, List.of(), List.of(entry)).toJson().encode();
   }
 
   @Test
