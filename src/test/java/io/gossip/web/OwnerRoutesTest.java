@@ -146,7 +146,7 @@ class OwnerRoutesTest {
   void theCommandLineProvesItByItself() {
     String web = "127.0.0.1:" + site.verticle.actualPort();
     Console done = Console.run("force-leave", "x", "--web", web);
-    assertEquals("x counts as left, unless it is alive\n", done.out(), done.err());
+    assertEquals("x will be marked as left unless it is still alive\n", done.out(), done.err());
     assertEquals(List.of("force-leave"), peer.commands());
   }
 
