@@ -58,7 +58,9 @@ class WebVerticleTest {
         assertThrows(
             IllegalArgumentException.class,
             () -> vertx.deployVerticle(verticle).await(10, TimeUnit.SECONDS));
-    assertTrue(refused.getMessage().contains("who may log in"), refused.getMessage());
+    assertTrue(
+        refused.getMessage().contains("users must be the path of a users file"),
+        refused.getMessage());
   }
 
   @Test
