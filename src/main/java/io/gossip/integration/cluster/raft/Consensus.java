@@ -252,6 +252,13 @@ public final class Consensus {
     }
   }
 
+  /** The first voters of a group without a leader. They may have missed its creation. */
+  private List<String> unstartedVoters() {
+    return known == null || known.term() > 0 || replica != null
+        ? List.of()
+        : known.voterNodes().stream().filter(host.nodes()::contains).toList();
+  }
+
   private void startReplica(Group group, long number) {
     retireReplica();
     leaderTasks.reset();
@@ -339,6 +346,7 @@ public final class Consensus {
               || spare != null
               || !requests.isEmpty()
               || bootstrap.wanted()
+              || !unstartedVoters().isEmpty()
               || quorum.missingFor(0)
               || problem() != null) {
             wake();
@@ -366,6 +374,7 @@ public final class Consensus {
       quorum.update(view);
       bootstrap.checkRecovery(view);
       startIfFirstVoter(view);
+      unstartedVoters().forEach(this::sendView);
       boolean redundant =
           view.term() > 0 && view.voters().size() >= Membership.REDUNDANT && quorum.present(view);
       if (replica == null ? redundant : replica.caughtUp() && quorum.present(view)) {

@@ -361,7 +361,10 @@ final class FaultyRun {
     troubles.put(node.id, network.now());
   }
 
-  /** Whoever kills most of the voters loses what they had: that is no fault to be found. */
+  /**
+   * Kills stay within the fault tolerance. Most voters must survive, and fewer than expectNodes may
+   * be down: restarted together behind a partition, that many would create a second group.
+   */
   private boolean mayDie() {
     List<GroupView> views = network.up().stream().map(each -> each.consensus.group()).toList();
     GroupView view = views.get(0);
@@ -369,6 +372,7 @@ final class FaultyRun {
     return view != null
         && views.stream().allMatch(view::equals)
         && view.voters().size() >= 3
+        && byName.size() - up.size() < byName.size() / 2
         && up.containsAll(view.voterNodes());
   }
 }

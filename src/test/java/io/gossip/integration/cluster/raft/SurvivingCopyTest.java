@@ -17,7 +17,9 @@ class SurvivingCopyTest {
   private SimulatedCluster cluster = new SimulatedCluster(1);
 
   static LongStream seeds() {
-    return LongStream.rangeClosed(1, Long.getLong("seeds", 10));
+    // With seed 30, the message that tells the first voter of its new group is lost.
+    return LongStream.concat(
+        LongStream.of(30), LongStream.rangeClosed(1, Long.getLong("seeds", 10)));
   }
 
   private long fence(Node node, String lock) {
