@@ -2,8 +2,8 @@ package io.gossip.node;
 
 import io.gossip.bus.ClusterStatus;
 import io.gossip.bus.ConsumersAnswer;
+import io.gossip.bus.JsonEnvelope;
 import io.gossip.bus.MessageHeard;
-import io.gossip.bus.StatusMessage;
 import io.gossip.bus.VertxNode;
 import io.gossip.member.MemberEvent;
 import io.gossip.member.MemberEventType;
@@ -171,16 +171,16 @@ final class ClusterRequests implements NodeListener {
   }
 
   private Future<?> send(String member, JsonObject body) {
-    return node.commands().message(StatusMessage.encode(body), member);
+    return node.commands().message(JsonEnvelope.STATUS.encode(body), member);
   }
 
   @Override
   public void delivered(MessageHeard message) {
-    if (!StatusMessage.is(message.payload())) {
+    if (!JsonEnvelope.STATUS.is(message.payload())) {
       return;
     }
     try {
-      JsonObject body = StatusMessage.decode(message.payload());
+      JsonObject body = JsonEnvelope.STATUS.decode(message.payload());
       // Listeners must not call back into the peer while it delivers.
       context.runOnContext(now -> received(message.from(), body));
     } catch (DecodeException e) {

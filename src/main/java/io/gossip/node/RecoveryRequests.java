@@ -3,10 +3,10 @@ package io.gossip.node;
 import io.gossip.bus.Addresses;
 import io.gossip.bus.AuditEntry;
 import io.gossip.bus.FailureCode;
+import io.gossip.bus.JsonEnvelope;
 import io.gossip.bus.LocalBus;
 import io.gossip.bus.MessageHeard;
 import io.gossip.bus.QuorumLoss;
-import io.gossip.bus.RecoverMessage;
 import io.gossip.bus.Recovery;
 import io.gossip.bus.Requests;
 import io.gossip.member.MemberEvent;
@@ -97,11 +97,11 @@ final class RecoveryRequests implements NodeListener {
 
   @Override
   public void delivered(MessageHeard message) {
-    if (!RecoverMessage.is(message.payload())) {
+    if (!JsonEnvelope.RECOVER.is(message.payload())) {
       return;
     }
     try {
-      JsonObject body = RecoverMessage.decode(message.payload());
+      JsonObject body = JsonEnvelope.RECOVER.decode(message.payload());
       // Listeners must not call back into the peer while it delivers.
       context.runOnContext(now -> received(message.from(), body));
     } catch (DecodeException e) {
@@ -122,7 +122,7 @@ final class RecoveryRequests implements NodeListener {
   }
 
   private Future<?> send(String member, JsonObject body) {
-    return node.commands().message(RecoverMessage.encode(body), member);
+    return node.commands().message(JsonEnvelope.RECOVER.encode(body), member);
   }
 
   private static JsonObject encodeResult(AsyncResult<Recovery> result) {

@@ -1,9 +1,8 @@
 package io.gossip.integration.cluster;
 
 import io.gossip.bus.ClusterMessage;
+import io.gossip.bus.JsonEnvelope;
 import io.gossip.bus.MessageHeard;
-import io.gossip.bus.RecoverMessage;
-import io.gossip.bus.StatusMessage;
 import io.gossip.bus.VertxNode;
 import io.gossip.integration.cluster.raft.Consensus;
 import io.gossip.integration.cluster.raft.Group;
@@ -136,8 +135,8 @@ final class RaftHost implements Host, NodeListener {
   public void delivered(MessageHeard message) {
     if (peer == null
         || !ClusterMessage.is(message.payload())
-        || RecoverMessage.is(message.payload())
-        || StatusMessage.is(message.payload())) {
+        || JsonEnvelope.RECOVER.is(message.payload())
+        || JsonEnvelope.STATUS.is(message.payload())) {
       return;
     }
     if (leaving && consensus == null) {

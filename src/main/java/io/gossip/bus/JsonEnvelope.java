@@ -1,0 +1,35 @@
+package io.gossip.bus;
+
+import io.gossip.member.Bytes;
+import io.vertx.core.buffer.Buffer;
+import io.vertx.core.json.JsonObject;
+
+/**
+ * Wraps JSON requests and replies between members. Each envelope is a {@link ClusterMessage}, so
+ * applications neither receive nor send it, and permission to send messages does not include it.
+ */
+public final class JsonEnvelope {
+  /** A recovery request or its reply. */
+  public static final JsonEnvelope RECOVER = new JsonEnvelope("gossip.recover:");
+
+  /** A request for the status of shared data, or its reply. */
+  public static final JsonEnvelope STATUS = new JsonEnvelope("gossip.cluster:");
+
+  private final Bytes prefix;
+
+  private JsonEnvelope(String name) {
+    prefix = ClusterMessage.payload(Bytes.ofText(name));
+  }
+
+  public boolean is(Bytes payload) {
+    return payload.length() >= prefix.length() && payload.slice(0, prefix.length()).equals(prefix);
+  }
+
+  public Bytes encode(JsonObject body) {
+    return Bytes.wrap(Buffer.buffer(prefix.toArray()).appendBuffer(body.toBuffer()).getBytes());
+  }
+
+  public JsonObject decode(Bytes payload) {
+    return Buffer.buffer(payload.toArray()).slice(prefix.length(), payload.length()).toJsonObject();
+  }
+}
