@@ -1,6 +1,7 @@
 package io.gossip;
 
 import static java.util.Map.entry;
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -15,6 +16,8 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Predicate;
+import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import javax.tools.ToolProvider;
@@ -56,6 +59,69 @@ class LayersTest {
               Set.of(
                   "node", "storage", "web", "health", "client", "remote", "sim", "bench", "bus",
                   "member")));
+
+  /**
+   * The inner structure of a package. Its top layer uses the subpackages, and they use the rest of
+   * the package.
+   *
+   * @param top selects the classes of the top layer by their simple names
+   * @param order the unexported subpackages, each of which may import only those after it
+   */
+  private record Subpackages(Predicate<String> top, List<String> order) {}
+
+  private static final Map<String, Subpackages> SUBPACKAGES =
+      Map.ofEntries(
+          // The SWIM implementation
+          entry("protocol", new Subpackages(only(), List.of())),
+          // Sockets and statistics
+          entry("node", new Subpackages(allExcept(), List.of())),
+          // The HTTP server
+          entry("web", new Subpackages(allExcept(), List.of())));
+
+  /** Released exports must stay. A new implementation package belongs in SUBPACKAGES instead. */
+  private static final Set<String> EXPORTED =
+      Set.of(
+          "bench",
+          "bus",
+          "cli",
+          "cli.agent",
+          "cli.bench",
+          "cli.common",
+          "cli.debug",
+          "cli.doctor",
+          "cli.sim",
+          "cli.top",
+          "client",
+          "health",
+          "integration",
+          "integration.cluster",
+          "integration.cluster.raft",
+          "integration.config",
+          "integration.discovery",
+          "integration.health",
+          "integration.metrics",
+          "integration.resolver",
+          "member",
+          "message",
+          "message.serf",
+          "node",
+          "peer",
+          "protocol",
+          "remote",
+          "serf",
+          "sim",
+          "sim.experiment",
+          "state",
+          "storage",
+          "testing",
+          "web",
+          "wire");
+
+  private static final String TOP_LAYER = " (top layer)";
+
+  private static final Pattern COMMENT_OR_LITERAL =
+      Pattern.compile(
+          "(?s)/\\*.*?\\*/|//[^\\n]*|\"\"\".*?\"\"\"|'\\\\?.'|\"(?:[^\"\\\\]++|\\\\.)*+\"");
 
   private static final Set<String> PURE =
       Set.of("member", "message", "protocol", "serf", "state", "peer");
@@ -162,22 +228,106 @@ class LayersTest {
   }
 
   @Test
-  void noPackageImportsItselfByDetours() throws IOException {
+  void subpackagesImportOnlyTheLayersBelowThem() throws IOException {
+    for (Path file : javaFiles()) {
+      String parent = roomOf(file);
+      if (SUBPACKAGES.containsKey(parent)) {
+        List<String> layers = new ArrayList<>(List.of(parent + TOP_LAYER));
+        SUBPACKAGES.get(parent).order().forEach(name -> layers.add(parent + "." + name));
+        layers.add(parent);
+        int own = layers.indexOf(layerOf(typeOf(file)));
+        assertTrue(own >= 0, file + " is in none of " + layers);
+        for (String used : typesUsedBy(file)) {
+          assertFalse(
+              layers.subList(0, own).contains(layerOf(used)),
+              file + " must not use " + used + "; the order is " + layers);
+        }
+      }
+    }
+  }
+
+  @Test
+  void theModuleExportsExactlyTheListedPackages() throws IOException {
+    Set<String> expected = new TreeSet<>();
+    EXPORTED.forEach(name -> expected.add("io.gossip." + name));
+    assertEquals(expected, ModuleTest.exportedPackages());
+  }
+
+  @Test
+  void everyPackageIsEitherExportedOrAListedSubpackage() throws IOException {
+    Set<String> listed = new TreeSet<>(EXPORTED);
+    SUBPACKAGES.forEach(
+        (parent, subpackages) -> {
+          for (String name : subpackages.order()) {
+            assertTrue(listed.add(parent + "." + name), name + " must not be exported");
+          }
+        });
+    assertEquals(listed, packages());
+  }
+
+  /** The top layer of a package counts as a package of its own. */
+  @Test
+  void packagesFormNoCycle() throws IOException {
     Map<String, Set<String>> known = new TreeMap<>();
     for (Path file : javaFiles()) {
-      String own = ROOT.relativize(file.getParent()).toString().replace('/', '.');
-      for (String imported : imports(file)) {
-        if (imported.startsWith("io.gossip.")) {
-          String other = packageOf(imported.substring("io.gossip.".length()));
-          if (!other.equals(own)) {
-            known.computeIfAbsent(own, any -> new TreeSet<>()).add(other);
-          }
+      String own = layerOf(typeOf(file));
+      for (String used : typesUsedBy(file)) {
+        if (!layerOf(used).equals(own)) {
+          known.computeIfAbsent(own, any -> new TreeSet<>()).add(layerOf(used));
         }
       }
     }
     for (String start : known.keySet()) {
       assertFalse(reachable(start, known).contains(start), start + " is in a cycle of " + known);
     }
+  }
+
+  private static Predicate<String> only(String... classes) {
+    return Set.of(classes)::contains;
+  }
+
+  private static Predicate<String> allExcept(String... classes) {
+    return only(classes).negate();
+  }
+
+  /** The package of a type, with a suffix if the type is in that package's top layer. */
+  private static String layerOf(String type) {
+    String name = packageOf(type);
+    Subpackages subpackages = SUBPACKAGES.get(name);
+    boolean top =
+        subpackages != null
+            && subpackages.top().test(type.substring(name.length() + 1).split("\\.", -1)[0]);
+    return top ? name + TOP_LAYER : name;
+  }
+
+  /** The project's types that a file imports and, in a layered package, the neighbors it names. */
+  private static Set<String> typesUsedBy(Path file) throws IOException {
+    Set<String> types = new TreeSet<>();
+    Set<String> shadowed = new TreeSet<>();
+    for (String imported : imports(file)) {
+      shadowed.add(imported.substring(imported.lastIndexOf('.') + 1));
+      if (imported.startsWith("io.gossip.")) {
+        types.add(imported.substring("io.gossip.".length()));
+      }
+    }
+    String own = packageOf(typeOf(file));
+    if (SUBPACKAGES.containsKey(own)) {
+      String code = COMMENT_OR_LITERAL.matcher(Files.readString(file)).replaceAll(" ");
+      Pattern.compile("(?<![\\w.])[A-Z]\\w*")
+          .matcher(code)
+          .results()
+          .map(MatchResult::group)
+          .distinct()
+          .filter(
+              name -> !shadowed.contains(name) && Files.exists(file.resolveSibling(name + ".java")))
+          .forEach(name -> types.add(own + "." + name));
+    }
+    return types;
+  }
+
+  /** The name below io.gossip, such as web.WebVerticle. */
+  private static String typeOf(Path file) {
+    return ROOT.relativize(file).toString().replace(".java", "").replace('/', '.');
   }
 
   private static Set<String> reachable(String start, Map<String, Set<String>> known) {
@@ -196,7 +346,7 @@ class LayersTest {
   private static String packageOf(String name) {
     StringBuilder packages = new StringBuilder();
     for (String part : name.split("\\.")) {
-      if (Character.isUpperCase(part.charAt(0))) {
+      if (Character.isUpperCase(part.charAt(0)) || part.equals("package-info")) {
         break;
       }
       packages.append(packages.isEmpty() ? "" : ".").append(part);
@@ -205,15 +355,19 @@ class LayersTest {
   }
 
   @Test
-  void everyRoomSaysWhatItIsFor() throws IOException {
-    Set<String> rooms = new TreeSet<>();
-    for (Path file : javaFiles()) {
-      rooms.add(roomOf(file));
-    }
-    for (String room : rooms) {
+  void everyPackageHasAPackageInfo() throws IOException {
+    for (String name : packages()) {
       assertTrue(
-          Files.exists(ROOT.resolve(room.replace('.', '/')).resolve("package-info.java")), room);
+          Files.exists(ROOT.resolve(name.replace('.', '/')).resolve("package-info.java")), name);
     }
+  }
+
+  private static Set<String> packages() throws IOException {
+    Set<String> packages = new TreeSet<>();
+    for (Path file : javaFiles()) {
+      packages.add(ROOT.relativize(file.getParent()).toString().replace('/', '.'));
+    }
+    return packages;
   }
 
   private static List<Path> javaFiles() throws IOException {
