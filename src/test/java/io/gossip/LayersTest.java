@@ -74,7 +74,7 @@ class LayersTest {
           // The SWIM implementation
           entry("protocol", new Subpackages(only(), List.of())),
           // Sockets and statistics
-          entry("node", new Subpackages(allExcept(), List.of())),
+          entry("node", new Subpackages(allExcept(), List.of("transport", "stats"))),
           // The HTTP server
           entry("web", new Subpackages(allExcept(), List.of())));
 

@@ -60,7 +60,7 @@ final class BusDoor {
    */
   Future<Void> open() {
     LocalMap<String, String> map = vertx.sharedData().getLocalMap(SERVED);
-    AtEnd.of(
+    DeploymentHook.of(
         vertx.getOrCreateContext(),
         () -> {
           map.removeIfPresent(addresses.prefix(), node.run());

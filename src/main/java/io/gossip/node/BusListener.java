@@ -18,6 +18,7 @@ import io.gossip.member.MemberEvent;
 import io.gossip.member.PartitionNews;
 import io.gossip.member.Printable;
 import io.gossip.member.StateEntry;
+import io.gossip.node.stats.Sparing;
 import io.gossip.serf.IncomingQuery;
 import io.vertx.core.eventbus.ReplyException;
 import io.vertx.core.json.JsonObject;

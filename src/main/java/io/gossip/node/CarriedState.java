@@ -2,6 +2,7 @@ package io.gossip.node;
 
 import io.gossip.member.Bytes;
 import io.gossip.member.LimitExceeded;
+import io.gossip.node.stats.Faults;
 
 /** Asks the application for its state and tells it of others', without trusting it. */
 final class CarriedState {

@@ -8,6 +8,9 @@ import io.gossip.member.HostAndPort;
 import io.gossip.member.MemberAddress;
 import io.gossip.member.Printable;
 import io.gossip.message.Signer;
+import io.gossip.node.stats.MonotonicClock;
+import io.gossip.node.transport.NodeResources;
+import io.gossip.node.transport.PacketDoor;
 import io.gossip.peer.Peer;
 import io.gossip.protocol.ProtocolConfig;
 import io.gossip.serf.IncomingQuery;
@@ -62,7 +65,7 @@ public final class GossipNode {
   private volatile NodeStart.Started started;
   private volatile Context context;
   private String fate = "the peer is not running";
-  private AtEnd end;
+  private DeploymentHook end;
   private NodeStart start;
   private NodeParts parts;
   private RunningPeer peer;
@@ -153,7 +156,7 @@ public final class GossipNode {
   }
 
   /** The same with a memory that is asked once the ports are bound. */
-  Future<Void> start(Memory memory) {
+  Future<Void> start(SavedStateLoader memory) {
     if (stage != Stage.NEW) {
       return Future.failedFuture(new IllegalStateException("a node can be started only once"));
     }
@@ -162,15 +165,15 @@ public final class GossipNode {
     return onContext(() -> startHere(memory));
   }
 
-  private Future<Void> startHere(Memory memory) {
+  private Future<Void> startHere(SavedStateLoader memory) {
     needStarting();
-    end = AtEnd.of(context, this::close);
+    end = DeploymentHook.of(context, this::close);
     return KeyringFile.open(vertx, options)
         .compose(keys -> startHere(memory, keys))
         .recover(problem -> closeHere().transform(closed -> Future.<Void>failedFuture(problem)));
   }
 
-  private Future<Void> startHere(Memory memory, NodeKeys keys) {
+  private Future<Void> startHere(SavedStateLoader memory, NodeKeys keys) {
     needStarting();
     parts =
         NodeParts.of(

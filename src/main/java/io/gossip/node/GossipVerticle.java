@@ -3,6 +3,8 @@ package io.gossip.node;
 import io.gossip.bus.Addresses;
 import io.gossip.bus.LocalBus;
 import io.gossip.bus.Recovery;
+import io.gossip.node.stats.MonotonicClock;
+import io.gossip.node.transport.NodeResources;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.VerticleBase;
@@ -89,7 +91,7 @@ public final class GossipVerticle extends VerticleBase {
     cluster = new ClusterRequests(context, node);
     node.listen(cluster);
     door = new BusDoor(vertx, bus, addresses, node, recovery, cluster);
-    return AtEnd.unlessReached(context, open(bus, addresses));
+    return DeploymentHook.unlessReached(context, open(bus, addresses));
   }
 
   private Future<Void> open(LocalBus bus, Addresses addresses) {
@@ -99,7 +101,7 @@ public final class GossipVerticle extends VerticleBase {
         .recover(problem -> door.close().transform(closed -> Future.<Void>failedFuture(problem)));
   }
 
-  private Memory memory(LocalBus bus, Addresses addresses) {
+  private SavedStateLoader memory(LocalBus bus, Addresses addresses) {
     return options.isStorage()
         ? new Store(vertx, bus, addresses, options.isSigned() && options.getSigningKey() == null)
         : name -> Future.succeededFuture(Optional.of(Remembered.NOTHING));

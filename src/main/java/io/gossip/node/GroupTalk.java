@@ -9,6 +9,7 @@ import io.gossip.member.LimitExceeded;
 import io.gossip.member.UnknownMember;
 import io.gossip.message.serf.QueryFilter;
 import io.gossip.message.serf.UserEvent;
+import io.gossip.node.stats.Sparing;
 import io.gossip.peer.Peer;
 import io.gossip.peer.PeerEffects;
 import io.gossip.peer.SerfCommands;

@@ -8,6 +8,7 @@ import io.gossip.member.MemberAddress;
 import io.gossip.member.MemberEvent;
 import io.gossip.member.PartitionNews;
 import io.gossip.member.StateEntry;
+import io.gossip.node.stats.Faults;
 import io.gossip.serf.IncomingQuery;
 import java.util.List;
 import java.util.function.Consumer;

@@ -12,6 +12,7 @@ import io.gossip.message.Encoded;
 import io.gossip.message.GossipMessage;
 import io.gossip.message.Watch;
 import io.gossip.message.serf.UserEvent;
+import io.gossip.node.stats.Sparing;
 import io.gossip.peer.PeerEffects;
 import io.gossip.peer.Problem;
 import io.gossip.protocol.Refusal;

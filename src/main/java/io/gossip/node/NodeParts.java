@@ -1,5 +1,19 @@
 package io.gossip.node;
 
+import io.gossip.node.stats.Counters;
+import io.gossip.node.stats.Faults;
+import io.gossip.node.stats.ForeignSources;
+import io.gossip.node.stats.MonotonicClock;
+import io.gossip.node.stats.Timings;
+import io.gossip.node.transport.InboundStreams;
+import io.gossip.node.transport.NodeResources;
+import io.gossip.node.transport.OutboundStreams;
+import io.gossip.node.transport.PacketDoor;
+import io.gossip.node.transport.PeerInputs;
+import io.gossip.node.transport.ProtocolPeriod;
+import io.gossip.node.transport.SeedNames;
+import io.gossip.node.transport.WakeupQueue;
+import io.gossip.node.transport.WatchStreams;
 import io.gossip.protocol.ProtocolConfig;
 import io.gossip.wire.PacketCodec;
 import io.gossip.wire.StreamCodec;
@@ -32,8 +46,8 @@ record NodeParts(
     CarriedState carried,
     Timings timings,
     AddressMirror mirror,
-    GroupLog log,
-    Testimonies testimonies,
+    MembershipLog log,
+    EvidenceCache testimonies,
     QuorumReports quorum) {
 
   private static final Logger LOG = LoggerFactory.getLogger(GossipNode.class);
@@ -88,8 +102,8 @@ record NodeParts(
         new CarriedState(userState, faults),
         timings,
         new AddressMirror(),
-        new GroupLog(vertx, LOG::info),
-        new Testimonies(),
+        new MembershipLog(vertx, LOG::info),
+        new EvidenceCache(),
         quorum);
   }
 

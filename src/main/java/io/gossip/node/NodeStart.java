@@ -4,6 +4,9 @@ import io.gossip.member.Dialect;
 import io.gossip.member.MemberAddress;
 import io.gossip.message.Signer;
 import io.gossip.message.TagCodec;
+import io.gossip.node.transport.AdvertisedAddress;
+import io.gossip.node.transport.NodeResources;
+import io.gossip.node.transport.PortPair;
 import io.gossip.peer.PeerConfig;
 import io.gossip.protocol.ProtocolConfig;
 import io.gossip.wire.PlainTags;
@@ -55,7 +58,7 @@ final class NodeStart {
       Optional<Signer> signer) {}
 
   /** If a step fails, {@link #close} frees the ports. */
-  Future<Started> steps(Memory memory) {
+  Future<Started> steps(SavedStateLoader memory) {
     if (options.isSigned()) {
       // Beside the steps, as it takes about as long as they do.
       context.executeBlocking(SigningKey::load, false);
@@ -115,7 +118,7 @@ final class NodeStart {
         options.isReplayEvents());
   }
 
-  private Future<Started> describe(PortPair ports, InetAddress bound, Memory memory) {
+  private Future<Started> describe(PortPair ports, InetAddress bound, SavedStateLoader memory) {
     int port = options.getAdvertisePort() == null ? ports.port() : options.getAdvertisePort();
     return advertised(bound)
         .compose(
@@ -159,7 +162,7 @@ final class NodeStart {
   }
 
   /** What is remembered, with the name that this peer has from now on. */
-  private Future<Remembered> remember(Memory memory, Optional<String> name, int port) {
+  private Future<Remembered> remember(SavedStateLoader memory, Optional<String> name, int port) {
     needOpen();
     return memory
         .open(name)

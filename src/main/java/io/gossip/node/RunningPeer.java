@@ -48,7 +48,7 @@ final class RunningPeer {
   private final Peer peer;
   private final NodeEffects effects;
   private final GroupTalk talk;
-  private final Witnesses witnesses;
+  private final EvidenceQueries witnesses;
   private final MemberAddress advertised;
   private final String name;
   private final RunningState state;
@@ -79,7 +79,7 @@ final class RunningPeer {
       peer.carry(parts.carried()::local);
     }
     talk = new GroupTalk(peer, effects, parts, config.name());
-    witnesses = new Witnesses(peer, effects, parts);
+    witnesses = new EvidenceQueries(peer, effects, parts);
     state = new RunningState(peer, effects, parts, config.name());
     parts.inputs().attach(peer, effects);
     peer.start(now(), effects);

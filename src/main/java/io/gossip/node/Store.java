@@ -14,7 +14,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Asks the store, if there is one, what this peer knows from an earlier run. */
-final class Store implements Memory {
+final class Store implements SavedStateLoader {
   private static final Logger LOG = LoggerFactory.getLogger(GossipVerticle.class);
 
   /**

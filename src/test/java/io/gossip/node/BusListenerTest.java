@@ -22,6 +22,7 @@ import io.gossip.member.MemberState;
 import io.gossip.member.PartitionNews;
 import io.gossip.member.StateEntry;
 import io.gossip.member.StateVersion;
+import io.gossip.node.stats.MonotonicClock;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonObject;

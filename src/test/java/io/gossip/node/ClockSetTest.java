@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gossip.member.MemberEvent;
 import io.gossip.member.MemberEventType;
+import io.gossip.node.stats.MonotonicClock;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.util.List;

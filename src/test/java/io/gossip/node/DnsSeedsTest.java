@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gossip.member.HostAndPort;
 import io.gossip.member.MemberAddress;
+import io.gossip.node.transport.SeedNames;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.dns.DnsClientOptions;

@@ -11,6 +11,7 @@ import io.gossip.member.MemberAddress;
 import io.gossip.member.MemberEvent;
 import io.gossip.member.StateEntry;
 import io.gossip.message.UserMessage;
+import io.gossip.node.transport.PacketSocket;
 import io.gossip.wire.MessageCodec;
 import io.gossip.wire.PacketCodec;
 import io.gossip.wire.WireOptions;

@@ -9,14 +9,14 @@ import java.util.List;
 import java.util.Map;
 
 /** Timers that fire when a test says so, of a Vert.x that has nothing else. */
-final class HandTimers {
+public final class HandTimers {
   private record Timer(long millis, Handler<Long> due, boolean again) {}
 
   private final Map<Long, Timer> timers = new LinkedHashMap<>();
   private long last;
 
   @SuppressWarnings("unchecked")
-  Vertx vertx() {
+  public Vertx vertx() {
     return (Vertx)
         Proxy.newProxyInstance(
             getClass().getClassLoader(),
@@ -35,12 +35,12 @@ final class HandTimers {
   }
 
   /** After how many milliseconds each one that is set wants to fire. */
-  List<Long> set() {
+  public List<Long> set() {
     return timers.values().stream().map(Timer::millis).toList();
   }
 
   /** Fires the first that was set. */
-  void fire() {
+  public void fire() {
     Iterator<Map.Entry<Long, Timer>> first = timers.entrySet().iterator();
     Map.Entry<Long, Timer> timer = first.next();
     if (!timer.getValue().again()) {

@@ -4,6 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.gossip.member.MemberAddress;
 import io.gossip.member.MemberEvent;
+import io.gossip.node.stats.Counters;
+import io.gossip.node.stats.Faults;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;

@@ -1,6 +1,7 @@
 package io.gossip.node;
 
 import io.gossip.member.MemberAddress;
+import io.gossip.node.stats.MonotonicClock;
 import io.gossip.peer.Peer;
 import io.gossip.peer.PeerCodecs;
 import io.gossip.peer.PeerConfig;

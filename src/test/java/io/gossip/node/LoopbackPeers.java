@@ -3,6 +3,7 @@ package io.gossip.node;
 import io.gossip.client.GossipClient;
 import io.gossip.member.Member;
 import io.gossip.member.MemberState;
+import io.gossip.node.transport.NodeResources;
 import io.vertx.core.Vertx;
 import java.util.ArrayList;
 import java.util.List;
@@ -55,7 +56,7 @@ public final class LoopbackPeers implements AutoCloseable {
   }
 
   /** Starts a peer that a test has made itself. */
-  GossipVerticle start(GossipVerticle peer) throws Exception {
+  public GossipVerticle start(GossipVerticle peer) throws Exception {
     vertx.deployVerticle(peer).await(10, TimeUnit.SECONDS);
     peers.add(peer);
     return peer;
@@ -118,5 +119,10 @@ public final class LoopbackPeers implements AutoCloseable {
       peer.node().close().await(10, TimeUnit.SECONDS);
     }
     vertx.close().await(10, TimeUnit.SECONDS);
+  }
+
+  /** The verticle's real socket and timer, for tests of the transport. */
+  public static NodeResources socketAndTimer(Vertx vertx) {
+    return new GossipVerticle.SocketAndTimer(vertx);
   }
 }

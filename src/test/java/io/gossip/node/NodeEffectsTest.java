@@ -16,6 +16,7 @@ import io.gossip.member.PartitionNews;
 import io.gossip.member.StateEntry;
 import io.gossip.member.StateVersion;
 import io.gossip.message.serf.UserEvent;
+import io.gossip.node.stats.MonotonicClock;
 import io.gossip.protocol.Refusal;
 import io.gossip.serf.IncomingQuery;
 import io.gossip.serf.InternalQueries;

@@ -9,6 +9,7 @@ import io.gossip.member.StateEntry;
 import io.gossip.message.Alive;
 import io.gossip.message.Announcement;
 import io.gossip.message.Origin;
+import io.gossip.node.stats.MonotonicClock;
 import io.gossip.peer.Peer;
 import io.gossip.peer.PeerEffects;
 import io.gossip.protocol.Identity;

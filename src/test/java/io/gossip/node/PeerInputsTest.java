@@ -7,6 +7,8 @@ import io.gossip.member.Bytes;
 import io.gossip.member.MemberAddress;
 import io.gossip.message.Origin;
 import io.gossip.message.UserMessage;
+import io.gossip.node.stats.MonotonicClock;
+import io.gossip.node.transport.PeerInputs;
 import io.vertx.core.Vertx;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;

@@ -1,0 +1,226 @@
+package io.gossip.node.transport;
+
+import io.gossip.member.HostAndPort;
+import io.gossip.member.MemberAddress;
+import io.netty.resolver.dns.DefaultDnsServerAddressStreamProvider;
+import io.vertx.core.Context;
+import io.vertx.core.Future;
+import io.vertx.core.Vertx;
+import io.vertx.core.dns.DnsClient;
+import io.vertx.core.dns.DnsClientOptions;
+import io.vertx.core.dns.DnsException;
+import io.vertx.core.dns.DnsResponseCode;
+import java.net.InetAddress;
+import java.net.UnknownHostException;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Turns {@code host:port} into all addresses it stands for, asked afresh each time. A name that
+ * begins with an underscore, such as {@code _gossip._tcp.example.org}, is one of a service: its SRV
+ * records say hosts and ports.
+ *
+ * <p>The system's resolver is asked for hosts, on a worker thread: it knows the hosts file and the
+ * search domains, which Vert.x's DNS client does not. The JVM keeps its answers for 30 s unless
+ * {@code networkaddress.cache.ttl} says otherwise; that property is the whole process's, so only
+ * the command line may set it. With the option {@code dnsServer}, that server is asked instead.
+ */
+public final class SeedNames {
+  private static final Logger LOG = LoggerFactory.getLogger("io.gossip.node.GossipNode");
+  private static final long TIMEOUT_MILLIS = 5_000;
+
+  /** Beyond so many seeds without an address, further ones are not told. */
+  private static final int MOST_TOLD = 1_000;
+
+  private final Vertx vertx;
+  private final Context context;
+
+  /** Aliases of aliases that are followed. */
+  private static final int MAX_ALIASES = 8;
+
+  private final int defaultPort;
+  private final boolean system;
+  private List<DnsClientOptions> servers;
+  private final Set<String> unknown = ConcurrentHashMap.newKeySet();
+
+  /**
+   * @param server to be asked; {@code null} for the system's
+   */
+  public SeedNames(Vertx vertx, Context context, int defaultPort, HostAndPort server) {
+    this(
+        vertx,
+        context,
+        defaultPort,
+        server == null,
+        server == null ? null : List.of(at(server.host(), server.port(), TIMEOUT_MILLIS)));
+  }
+
+  /**
+   * @param system whether the system's resolver knows the hosts
+   * @param servers to be asked for all else, each after the one before has not answered; {@code
+   *     null} for the system's, which are looked for when a service is asked for
+   */
+  public SeedNames(
+      Vertx vertx,
+      Context context,
+      int defaultPort,
+      boolean system,
+      List<DnsClientOptions> servers) {
+    this.vertx = vertx;
+    this.context = context;
+    this.defaultPort = defaultPort;
+    this.system = system;
+    this.servers = servers;
+  }
+
+  public static DnsClientOptions at(String host, int port, long timeoutMillis) {
+    return new DnsClientOptions().setHost(host).setPort(port).setQueryTimeout(timeoutMillis);
+  }
+
+  /** Vert.x asks the first one only, by itself. */
+  private static List<DnsClientOptions> ofSystem() {
+    List<DnsClientOptions> servers = new ArrayList<>();
+    servers.add(new DnsClientOptions().setQueryTimeout(TIMEOUT_MILLIS));
+    DefaultDnsServerAddressStreamProvider.defaultAddressList().stream()
+        .skip(1)
+        .filter(server -> !server.isUnresolved())
+        .map(server -> at(server.getAddress().getHostAddress(), server.getPort(), TIMEOUT_MILLIS))
+        .forEach(servers::add);
+    return servers;
+  }
+
+  /**
+   * Fails if the text is no {@code host:port} or the name is unknown, which is logged once until it
+   * is known again.
+   */
+  public Future<List<MemberAddress>> resolve(String seed) {
+    return found(seed)
+        .onSuccess(addresses -> unknown.remove(seed))
+        .onFailure(
+            problem -> {
+              if (firstFailure(seed)) {
+                LOG.warn("Cannot resolve seed {}: {}", seed, problem.toString());
+              }
+            });
+  }
+
+  /** Whether this seed had an address the last time. */
+  public boolean firstFailure(String seed) {
+    return unknown.size() < MOST_TOLD && unknown.add(seed);
+  }
+
+  private Future<List<MemberAddress>> found(String seed) {
+    HostAndPort parts;
+    try {
+      parts = HostAndPort.parseMember(seed, defaultPort);
+    } catch (IllegalArgumentException e) {
+      return Future.failedFuture(e);
+    }
+    return parts.host().startsWith("_") ? service(parts.host()) : at(parts.host(), parts.port());
+  }
+
+  /** All addresses of a host name or IP literal. */
+  public Future<List<InetAddress>> lookUp(String host) {
+    boolean literal = new HostAndPort(host, 0).literal();
+    return system || literal
+        ? context.executeBlocking(() -> Arrays.asList(InetAddress.getAllByName(host)), false)
+        : literals(host, MAX_ALIASES).compose(this::parsed);
+  }
+
+  /** Vert.x' client leaves out what an answer says of the name behind an alias: it is asked for. */
+  private Future<List<String>> literals(String host, int aliases) {
+    return ask(client -> gathered(List.of(client.resolveA(host), client.resolveAAAA(host))))
+        .compose(
+            found ->
+                found.isEmpty()
+                    ? ask(client -> client.resolveCNAME(host))
+                        .compose(names -> behind(host, names, aliases))
+                    : Future.succeededFuture(found));
+  }
+
+  private Future<List<String>> behind(String alias, List<String> names, int aliases) {
+    return names.isEmpty() || aliases == 0
+        ? Future.failedFuture(new UnknownHostException(alias + " has no address"))
+        : literals(withoutDot(names.get(0)), aliases - 1);
+  }
+
+  private Future<List<MemberAddress>> at(String host, int port) {
+    return lookUp(host)
+        .map(found -> found.stream().map(address -> MemberAddress.of(address, port)).toList());
+  }
+
+  private Future<List<MemberAddress>> service(String name) {
+    return ask(client -> client.resolveSRV(name))
+        .compose(
+            records ->
+                records.isEmpty()
+                    ? Future.failedFuture(new UnknownHostException(name + " does not name a host"))
+                    : gathered(
+                        records.stream()
+                            .map(record -> at(withoutDot(record.target()), record.port()))
+                            .toList()));
+  }
+
+  private static String withoutDot(String name) {
+    return name.endsWith(".") ? name.substring(0, name.length() - 1) : name;
+  }
+
+  private <T> Future<T> ask(Function<DnsClient, Future<T>> question) {
+    if (servers == null) {
+      servers = ofSystem();
+    }
+    Future<T> answer = ask(servers.get(0), question);
+    for (DnsClientOptions next : servers.subList(1, servers.size())) {
+      answer =
+          answer.recover(
+              problem -> unknown(problem) ? Future.failedFuture(problem) : ask(next, question));
+    }
+    return answer;
+  }
+
+  private <T> Future<T> ask(DnsClientOptions server, Function<DnsClient, Future<T>> question) {
+    DnsClient client = vertx.createDnsClient(server);
+    return question.apply(client).eventually(client::close);
+  }
+
+  /** An answer like any other: the next server would say the same. */
+  private static boolean unknown(Throwable problem) {
+    return problem instanceof DnsException answer && answer.code() == DnsResponseCode.NXDOMAIN;
+  }
+
+  /** Literals: nobody is asked for them. */
+  private Future<List<InetAddress>> parsed(List<String> literals) {
+    return context.executeBlocking(
+        () -> {
+          List<InetAddress> addresses = new ArrayList<>();
+          for (String literal : literals) {
+            addresses.add(InetAddress.getByName(literal));
+          }
+          return addresses;
+        },
+        false);
+  }
+
+  /** What those found together that found anything; fails as the first does if none did. */
+  private static <T> Future<List<T>> gathered(List<Future<List<T>>> asked) {
+    return Future.join(asked)
+        .transform(
+            (all, failed) -> {
+              List<T> found = new ArrayList<>();
+              for (Future<List<T>> one : asked) {
+                if (one.succeeded()) {
+                  found.addAll(one.result());
+                }
+              }
+              return found.isEmpty() && failed != null
+                  ? Future.failedFuture(failed)
+                  : Future.succeededFuture(found);
+            });
+  }
+}

@@ -1,0 +1,213 @@
+package io.gossip.node.transport;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotNull;
+import static org.junit.jupiter.api.Assertions.assertNull;
+
+import io.gossip.interop.LoopbackPorts;
+import io.gossip.member.MemberAddress;
+import io.gossip.message.GossipMessage;
+import io.gossip.message.Watch;
+import io.gossip.node.stats.Counters;
+import io.gossip.wire.DecodeException;
+import io.gossip.wire.StreamCodec;
+import io.gossip.wire.StreamReader;
+import io.gossip.wire.WireOptions;
+import io.vertx.core.Context;
+import io.vertx.core.Promise;
+import io.vertx.core.Vertx;
+import io.vertx.core.buffer.Buffer;
+import io.vertx.core.net.NetServer;
+import io.vertx.core.net.NetSocket;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+/** What the owner of a watch hears of a server that keeps it, ends it or does not behave. */
+@Timeout(30)
+class WatchDialTest implements WatchStreams.Owner {
+  private static final StreamCodec CODEC = new StreamCodec(WireOptions.PLAIN);
+  private static final Watch HELLO = new Watch("a", 1);
+  private static final byte[] ANSWER = CODEC.sealReply(new Watch("b", 2));
+  private static final int TIMEOUT_MILLIS = 1_000;
+
+  private final BlockingQueue<String> told = new LinkedBlockingQueue<>();
+  private final BlockingQueue<NetSocket> served = new LinkedBlockingQueue<>();
+  private final BlockingQueue<NetSocket> closed = new LinkedBlockingQueue<>();
+  private final Vertx vertx = Vertx.vertx();
+  private final Context loop = vertx.getOrCreateContext();
+  private final Counters counters = new Counters();
+  private WatchStreams watches;
+
+  @BeforeEach
+  void start() throws Exception {
+    onLoop(() -> watches = new WatchStreams(vertx, TIMEOUT_MILLIS, this, CODEC, counters));
+  }
+
+  @AfterEach
+  void close() throws Exception {
+    vertx.close().await(10, TimeUnit.SECONDS);
+  }
+
+  @Override
+  public void watchOpened(long token, GossipMessage answer) {
+    told.add(token + " opened by " + ((Watch) answer).node());
+  }
+
+  @Override
+  public void watchEnded(long token) {
+    told.add(token + " ended");
+  }
+
+  @Test
+  void oneThatIsAnsweredIsKeptUntilTheOtherEndsIt() throws Exception {
+    watch(7, serve(answering(ANSWER)));
+    assertEquals("7 opened by b", next());
+    assertEquals(1, counted("watches.opened"));
+    // Longer than the answer may take: the deadline was for that alone.
+    vertx.timer(TIMEOUT_MILLIS + 100, TimeUnit.MILLISECONDS).await(10, TimeUnit.SECONDS);
+    assertEquals(1, open());
+    served.take().close().await(10, TimeUnit.SECONDS);
+    assertEquals("7 ended", next());
+    assertEquals(1, counted("watches.ended"));
+    assertEquals(0, open());
+    nothingMore();
+  }
+
+  @Test
+  void theHelloSaysWhoWatchesAndBytesAreCounted() throws Exception {
+    BlockingQueue<GossipMessage> hellos = new LinkedBlockingQueue<>();
+    StreamReader reader = CODEC.requestReader();
+    watch(
+        1,
+        serve(
+            socket ->
+                socket.handler(
+                    chunk -> {
+                      try {
+                        reader.feed(chunk.getBytes()).ifPresent(hellos::add);
+                      } catch (DecodeException e) {
+                        throw new AssertionError(e);
+                      }
+                      socket.write(Buffer.buffer(ANSWER));
+                    })));
+    assertEquals(HELLO, hellos.poll(10, TimeUnit.SECONDS));
+    assertEquals("1 opened by b", next());
+    assertEquals(CODEC.sealRequest(HELLO).length, counted("streams.bytes.out"));
+    assertEquals(ANSWER.length, counted("streams.bytes.in"));
+  }
+
+  @Test
+  void onesThatFailAreEachToldOnceWithTheirReason() throws Exception {
+    watch(1, serve(socket -> {}));
+    assertEquals("1 ended", next());
+    assertEquals(1, counted("watches.timeout"));
+
+    watch(2, serve(answering(new byte[] {6, (byte) 0xc1, 0})));
+    assertEquals("2 ended", next());
+    assertEquals(1, counted("watches.unreadable"));
+    assertEquals(1, counted("drops.malformed"));
+
+    // Not the port of a closed server: NIO keeps accepting on it until the next select.
+    watch(3, MemberAddress.parse("127.0.0.1:" + LoopbackPorts.next()));
+    assertEquals("3 ended", next());
+    watch(4, MemberAddress.parse("127.0.0.1:0"));
+    assertEquals("4 ended", next());
+    assertEquals(2, counted("watches.refused"));
+    assertEquals(0, open());
+    nothingMore();
+  }
+
+  @Test
+  void whatTheOwnerClosesIsGoneWithoutAWord() throws Exception {
+    MemberAddress server = serve(answering(ANSWER));
+    for (long token = 1; token <= 3; token++) {
+      watch(token, server);
+      assertEquals(token + " opened by b", next());
+    }
+    onLoop(() -> watches.close(2));
+    assertEquals(2, open());
+    onLoop(() -> watches.close(2)); // without effect
+    onLoop(watches::close);
+    assertEquals(0, open());
+    for (int i = 0; i < 3; i++) {
+      assertOneClosed();
+    }
+    nothingMore();
+  }
+
+  @Test
+  void oneThatIsClosedWhileItConnectsLeavesNoConnection() throws Exception {
+    MemberAddress server = serve(answering(ANSWER));
+    onLoop(
+        () -> {
+          watches.open(5, server, HELLO);
+          watches.close(5);
+        });
+    assertOneClosed();
+    nothingMore();
+  }
+
+  private void watch(long token, MemberAddress server) throws Exception {
+    onLoop(() -> watches.open(token, server, HELLO));
+  }
+
+  private MemberAddress serve(Consumer<NetSocket> behaviour) throws Exception {
+    NetServer server =
+        vertx
+            .createNetServer()
+            .connectHandler(
+                socket -> {
+                  behaviour.accept(socket);
+                  socket.closeHandler(end -> closed.add(socket));
+                  served.add(socket);
+                })
+            .listen(0, "127.0.0.1")
+            .await(10, TimeUnit.SECONDS);
+    return MemberAddress.parse("127.0.0.1:" + server.actualPort());
+  }
+
+  private static Consumer<NetSocket> answering(byte[] answer) {
+    return socket -> socket.handler(request -> socket.write(Buffer.buffer(answer)));
+  }
+
+  private void assertOneClosed() throws Exception {
+    assertNotNull(closed.poll(10, TimeUnit.SECONDS), "a connection is still open");
+  }
+
+  private String next() throws Exception {
+    return told.poll(10, TimeUnit.SECONDS);
+  }
+
+  /** Longer than any of them could take to say something more. */
+  private void nothingMore() throws Exception {
+    assertNull(told.poll(TIMEOUT_MILLIS + 200, TimeUnit.MILLISECONDS));
+  }
+
+  private int open() throws Exception {
+    BlockingQueue<Integer> open = new LinkedBlockingQueue<>();
+    onLoop(() -> open.add(watches.open()));
+    return open.take();
+  }
+
+  private long counted(String name) throws Exception {
+    BlockingQueue<Long> count = new LinkedBlockingQueue<>();
+    onLoop(() -> count.add(counters.get(name)));
+    return count.take();
+  }
+
+  private void onLoop(Runnable step) throws Exception {
+    Promise<Void> done = Promise.promise();
+    loop.runOnContext(
+        now -> {
+          step.run();
+          done.complete();
+        });
+    done.future().await(10, TimeUnit.SECONDS);
+  }
+}
