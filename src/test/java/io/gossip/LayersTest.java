@@ -72,7 +72,19 @@ class LayersTest {
   private static final Map<String, Subpackages> SUBPACKAGES =
       Map.ofEntries(
           // The SWIM implementation
-          entry("protocol", new Subpackages(only(), List.of())),
+          entry(
+              "protocol",
+              new Subpackages(
+                  only("Swim", "LayerDoor"),
+                  List.of(
+                      "dispatch",
+                      "detection",
+                      "sync",
+                      "broadcast",
+                      "membership",
+                      "context",
+                      "queue",
+                      "table"))),
           // Sockets and statistics
           entry("node", new Subpackages(allExcept(), List.of("transport", "stats"))),
           // The HTTP server

@@ -15,11 +15,6 @@ public final class Formulas {
     return mult * (int) Math.ceil(Math.log10(n + 1));
   }
 
-  /** Members that one sends a fresh rumour to: with two more than ln(n) few are missed. */
-  static int fanOut(int n) {
-    return (int) Math.ceil(Math.log(Math.max(1, n))) + 2;
-  }
-
   /** Shortest time that a suspect is given, in milliseconds. */
   public static long suspicionMillis(int mult, int n, long probeIntervalMillis) {
     double scale = Math.max(1.0, Math.log10(Math.max(1.0, n)));
@@ -33,20 +28,5 @@ public final class Formulas {
     }
     double doublings = Math.log(n) / Math.log(2) - Math.log(PUSH_PULL_SCALE_FROM) / Math.log(2);
     return ((long) Math.ceil(doublings) + 1) * intervalMillis;
-  }
-
-  /**
-   * Time that a suspect has from its first suspicion on, in milliseconds (Lifeguard §IV-B).
-   *
-   * @param confirmations independent ones, the first suspicion not counted
-   * @param k confirmations after which the shortest time holds; below 1 it always holds
-   */
-  static long suspicionMillis(int confirmations, int k, long minMillis, long maxMillis) {
-    if (k < 1) {
-      return minMillis;
-    }
-    double share = Math.log(confirmations + 1.0) / Math.log(k + 1.0);
-    double seconds = maxMillis / 1000.0 - share * (maxMillis - minMillis) / 1000.0;
-    return Math.max(minMillis, (long) Math.floor(1000.0 * seconds));
   }
 }

@@ -25,13 +25,6 @@ public record Identity(
     return new Identity(name, address, meta, versions, by);
   }
 
-  /** Whether both say the same, whoever has signed it. */
-  boolean says(Identity other) {
-    return address.equals(other.address)
-        && meta.equals(other.meta)
-        && versions.equals(other.versions);
-  }
-
   /** Where equal identities become one object. */
   @FunctionalInterface
   public interface Pool {

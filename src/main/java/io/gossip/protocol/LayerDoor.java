@@ -13,6 +13,12 @@ import io.gossip.message.Ping;
 import io.gossip.message.Repair;
 import io.gossip.message.Signature;
 import io.gossip.message.UserMessage;
+import io.gossip.protocol.context.Core;
+import io.gossip.protocol.context.Packer;
+import io.gossip.protocol.context.Streams;
+import io.gossip.protocol.dispatch.Rules;
+import io.gossip.protocol.table.Entry;
+import io.gossip.protocol.table.RumourId;
 import java.util.List;
 import java.util.function.Predicate;
 

@@ -29,12 +29,4 @@ public record Lifeguard(boolean probe, boolean suspicion, boolean buddy, int con
   public static Lifeguard confirmedBy(int confirmations) {
     return new Lifeguard(true, true, true, confirmations);
   }
-
-  /** Confirmations that make a suspicion as short as it gets; below 1 it always is. */
-  int confirmations(int suspicionMult) {
-    if (!suspicion) {
-      return 0;
-    }
-    return confirmations > 0 ? confirmations : suspicionMult - 2;
-  }
 }

@@ -41,9 +41,4 @@ public record MemberRecord(
       double suspicion) {
     this(name, address, meta, versions, incarnation, state, since, rttMillis, suspicion, 0, 0);
   }
-
-  /** What the member said of itself. */
-  Identity identity() {
-    return new Identity(name, address, meta, versions);
-  }
 }

@@ -12,6 +12,16 @@ import io.gossip.message.GossipMessage;
 import io.gossip.message.Origin;
 import io.gossip.message.Signer;
 import io.gossip.message.Watch;
+import io.gossip.protocol.context.Core;
+import io.gossip.protocol.context.Maintenance;
+import io.gossip.protocol.context.OwnWord;
+import io.gossip.protocol.context.Trust;
+import io.gossip.protocol.dispatch.PacketDelivery;
+import io.gossip.protocol.dispatch.Rules;
+import io.gossip.protocol.membership.Plausibility;
+import io.gossip.protocol.table.Entry;
+import io.gossip.protocol.table.Members;
+import io.gossip.protocol.table.Self;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -380,7 +390,7 @@ public final class Swim {
 
   /** What we hold, as two numbers that peers with the same view share. */
   public Announcement.Digest digest() {
-    return Agreement.own(core);
+    return OwnWord.digest(core);
   }
 
   /** Sizes of all tables, for gauges and for tests of their bounds. */

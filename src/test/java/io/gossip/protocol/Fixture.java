@@ -4,40 +4,45 @@ import io.gossip.member.Bytes;
 import io.gossip.member.MemberAddress;
 import io.gossip.member.MemberState;
 import io.gossip.message.Encoded;
+import io.gossip.protocol.context.Core;
+import io.gossip.protocol.dispatch.Rules;
+import io.gossip.protocol.table.Entry;
+import io.gossip.protocol.table.Suspicion;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Random;
 
 /** A core with itself in the table, at a chosen time, with all rules on it. */
-final class Fixture {
-  static final MemberAddress OWN = MemberAddress.parse("127.0.0.1:7946");
-  static final MemberAddress FIRST = MemberAddress.parse("10.0.0.1:7946");
-  static final MemberAddress SECOND = MemberAddress.parse("10.0.0.2:7946");
-  static final Bytes PLAIN = Bytes.ofHex("010502000000");
+public final class Fixture {
+  public static final MemberAddress OWN = MemberAddress.parse("127.0.0.1:7946");
+  public static final MemberAddress FIRST = MemberAddress.parse("10.0.0.1:7946");
+  public static final MemberAddress SECOND = MemberAddress.parse("10.0.0.2:7946");
+  public static final Bytes PLAIN = Bytes.ofHex("010502000000");
 
   /** Sizes matter to the core, content does not. */
-  static final Encoded.Encoder ENCODER =
+  public static final Encoded.Encoder ENCODER =
       message -> new Encoded(message, message.toString().getBytes(StandardCharsets.UTF_8));
 
-  final RecordedEffects out = new RecordedEffects();
-  final Core core;
-  final Rules rules;
-  long now = 1_000_000;
+  public final RecordedEffects out = new RecordedEffects();
+  public final Core core;
+  public final Rules rules;
+  public long now = 1_000_000;
 
   /** How many confirmations shorten a suspicion that a test sets up: none in a group of two. */
-  int confirmations;
+  public int confirmations;
 
-  Fixture(ProtocolConfig config) {
+  public Fixture(ProtocolConfig config) {
     this("self", OWN, config);
   }
 
-  Fixture(String name, MemberAddress address, ProtocolConfig config) {
+  public Fixture(String name, MemberAddress address, ProtocolConfig config) {
     core = Core.of(name, PLAIN, config, new Random(7), ENCODER);
     rules = new Rules(core, List.of());
     core.self().entry = add(name, address, MemberState.ALIVE, 1, Bytes.EMPTY);
   }
 
-  Entry add(String name, MemberAddress address, MemberState state, long incarnation, Bytes meta) {
+  public Entry add(
+      String name, MemberAddress address, MemberState state, long incarnation, Bytes meta) {
     Entry entry = core.members().create(new Identity(name, address, meta, PLAIN));
     entry.incarnation(incarnation);
     entry.since = now;
@@ -50,7 +55,7 @@ final class Fixture {
   }
 
   /** An announced member at 10.0.0.number, alive at incarnation 3. */
-  Entry ours(String name, int number) {
+  public Entry ours(String name, int number) {
     MemberAddress address = MemberAddress.parse("10.0.0." + number + ":7946");
     Entry entry = add(name, address, MemberState.ALIVE, 3, Bytes.EMPTY);
     entry.mark(Entry.Mark.ANNOUNCED, true);
@@ -58,8 +63,12 @@ final class Fixture {
   }
 
   /** Lets the review of the watch streams that is planned take place; one is planned if none is. */
-  void reviewWatches() {
+  public void reviewWatches() {
     rules.watches().changed(out);
     rules.woken(now, out.review, out);
+  }
+
+  public LayerDoor layerDoor() {
+    return new LayerDoor(core, rules);
   }
 }

@@ -3,6 +3,7 @@ package io.gossip.protocol;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.gossip.protocol.table.Suspicion;
 import io.vertx.core.json.JsonObject;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -62,7 +63,7 @@ class FormulasTest {
     for (JsonObject vector : of("remainingSuspicion")) {
       JsonObject in = vector.getJsonObject("in");
       long whole =
-          Formulas.suspicionMillis(
+          Suspicion.timeoutMillis(
               in.getInteger("confirmations"),
               in.getInteger("k"),
               in.getLong("minMs"),

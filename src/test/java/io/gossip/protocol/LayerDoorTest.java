@@ -19,6 +19,8 @@ import io.gossip.message.Notice;
 import io.gossip.message.Ping;
 import io.gossip.message.StateDelta;
 import io.gossip.message.UserMessage;
+import io.gossip.protocol.table.Entry;
+import io.gossip.protocol.table.ViewDigest;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
@@ -31,7 +33,7 @@ class LayerDoorTest {
 
   private final Fixture peer = new Fixture(ProtocolConfig.lan());
   private final RecordedEffects out = peer.out;
-  private final LayerDoor door = new LayerDoor(peer.core, peer.rules);
+  private final LayerDoor door = peer.layerDoor();
   private Entry ours;
   private Entry plain;
 

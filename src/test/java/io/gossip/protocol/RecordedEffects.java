@@ -13,9 +13,9 @@ import java.util.List;
 import java.util.Map;
 
 /** Remembers what the core asked for, in order. */
-final class RecordedEffects implements Effects {
-  record Packet(MemberAddress to, List<Encoded> parts, boolean checksummed) {
-    <M extends GossipMessage> M first(Class<M> kind) {
+public final class RecordedEffects implements Effects {
+  public record Packet(MemberAddress to, List<Encoded> parts, boolean checksummed) {
+    public <M extends GossipMessage> M first(Class<M> kind) {
       return parts.stream()
           .map(Encoded::message)
           .filter(kind::isInstance)
@@ -25,27 +25,27 @@ final class RecordedEffects implements Effects {
     }
   }
 
-  record Stream(long token, MemberAddress to, GossipMessage request) {}
+  public record Stream(long token, MemberAddress to, GossipMessage request) {}
 
-  record Delay(long millis, Wakeup wakeup) {}
+  public record Delay(long millis, Wakeup wakeup) {}
 
-  final List<Packet> packets = new ArrayList<>();
-  final List<Stream> streams = new ArrayList<>();
-  final List<GossipMessage> replies = new ArrayList<>();
-  final List<Stream> watches = new ArrayList<>();
-  final List<Long> kept = new ArrayList<>();
-  final List<Long> closed = new ArrayList<>();
-  final List<Delay> wakeups = new ArrayList<>();
+  public final List<Packet> packets = new ArrayList<>();
+  public final List<Stream> streams = new ArrayList<>();
+  public final List<GossipMessage> replies = new ArrayList<>();
+  public final List<Stream> watches = new ArrayList<>();
+  public final List<Long> kept = new ArrayList<>();
+  public final List<Long> closed = new ArrayList<>();
+  public final List<Delay> wakeups = new ArrayList<>();
 
   /** The last review of watch streams that was asked for; stays when the rest is cleared. */
   Wakeup.WatchDue review;
 
-  final List<MemberChange> changes = new ArrayList<>();
-  final List<String> conflicts = new ArrayList<>();
-  final List<Refusal> refusals = new ArrayList<>();
-  final List<String> mismatches = new ArrayList<>();
-  final List<String> resolves = new ArrayList<>();
-  final List<String> joinProblems = new ArrayList<>();
+  public final List<MemberChange> changes = new ArrayList<>();
+  public final List<String> conflicts = new ArrayList<>();
+  public final List<Refusal> refusals = new ArrayList<>();
+  public final List<String> mismatches = new ArrayList<>();
+  public final List<String> resolves = new ArrayList<>();
+  public final List<String> joinProblems = new ArrayList<>();
   int leavesEnded;
 
   @Override
@@ -97,7 +97,7 @@ final class RecordedEffects implements Effects {
   }
 
   /** Messages of users. */
-  final List<Bytes> delivered = new ArrayList<>();
+  public final List<Bytes> delivered = new ArrayList<>();
 
   @Override
   public void deliver(MemberAddress from, Bytes payload) {
@@ -114,7 +114,7 @@ final class RecordedEffects implements Effects {
   public void layerState(Bytes state) {}
 
   /** Round trips in milliseconds, by member. */
-  final Map<String, Double> measured = new HashMap<>();
+  public final Map<String, Double> measured = new HashMap<>();
 
   @Override
   public void measured(String member, double rttMillis, Bytes payload) {
@@ -122,7 +122,7 @@ final class RecordedEffects implements Effects {
   }
 
   /** Where members have seen us that know nobody there. */
-  final List<MemberAddress> mirrored = new ArrayList<>();
+  public final List<MemberAddress> mirrored = new ArrayList<>();
 
   @Override
   public void mirrored(String member, MemberAddress seen) {
@@ -130,7 +130,7 @@ final class RecordedEffects implements Effects {
   }
 
   /** Probes that went unanswered: at first, then for good. */
-  final int[] unanswered = new int[2];
+  public final int[] unanswered = new int[2];
 
   @Override
   public void unanswered(boolean byAll) {
@@ -138,7 +138,7 @@ final class RecordedEffects implements Effects {
   }
 
   /** Where somebody has taken us into a group. */
-  final List<MemberAddress> joinedBy = new ArrayList<>();
+  public final List<MemberAddress> joinedBy = new ArrayList<>();
 
   @Override
   public void joined(MemberAddress by) {
@@ -179,7 +179,7 @@ final class RecordedEffects implements Effects {
   }
 
   /** The first delay asked for with this kind of wakeup. */
-  <W extends Wakeup> W wakeup(Class<W> kind) {
+  public <W extends Wakeup> W wakeup(Class<W> kind) {
     return wakeups.stream()
         .map(Delay::wakeup)
         .filter(kind::isInstance)
@@ -188,7 +188,7 @@ final class RecordedEffects implements Effects {
         .orElse(null);
   }
 
-  void clear() {
+  public void clear() {
     packets.clear();
     streams.clear();
     replies.clear();

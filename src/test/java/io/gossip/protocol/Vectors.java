@@ -9,10 +9,10 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 
 /** Golden vectors recorded from the real memberlist. */
-final class Vectors {
+public final class Vectors {
   private Vectors() {}
 
-  static List<JsonObject> load(String file) {
+  public static List<JsonObject> load(String file) {
     try (InputStream in = Vectors.class.getResourceAsStream("/vectors/" + file)) {
       String text = new String(in.readAllBytes(), StandardCharsets.UTF_8);
       return new JsonArray(text).stream().map(JsonObject.class::cast).toList();

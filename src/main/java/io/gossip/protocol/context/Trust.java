@@ -1,0 +1,307 @@
+package io.gossip.protocol.context;
+
+import io.gossip.member.Bytes;
+import io.gossip.member.MemberState;
+import io.gossip.member.Newest;
+import io.gossip.message.Alive;
+import io.gossip.message.Announcement;
+import io.gossip.message.Announcement.Away;
+import io.gossip.message.Signature;
+import io.gossip.message.Signature.Sense;
+import io.gossip.message.Signer;
+import io.gossip.protocol.Identity;
+import io.gossip.protocol.RejectedKey;
+import io.gossip.protocol.table.Entry;
+import io.gossip.protocol.table.Members;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Supplier;
+
+/**
+ * Who may speak for whom, where members sign what they say of themselves. A member is known by the
+ * key that it was first heard with, or by the one that it is listed with. Nothing is checked until
+ * two words contradict each other, so that a group that forms pays for no signature but its own.
+ */
+public final class Trust {
+  /** Nobody's signature is looked at; what others have signed is passed on all the same. */
+  static final Trust OFF = new Trust(new Nobody(), Map.of());
+
+  /** Words of whom it is remembered whether they are true. */
+  private static final int MAX_CHECKED = 1_024;
+
+  /** A check takes half a millisecond: a flood of false words may not take all of a processor. */
+  private static final int MAX_FALSE_PER_SECOND = 100;
+
+  /** A maintenance that is passed on has less left, but for clocks that differ. */
+  private static final long AWAY_SLACK_MILLIS = 2_000;
+
+  private static final int MAX_REJECTED = 16;
+
+  /** A rejected member retries, so one that has been silent for this long has given up. */
+  private static final long REJECTED_MILLIS = 300_000;
+
+  private final Map<String, RejectedKey> rejected = Newest.used(MAX_REJECTED);
+  private final Signer signer;
+  private final Map<String, Bytes> listed;
+  private final Map<Record, Boolean> checked = Newest.added(MAX_CHECKED);
+  private Signature goodbye = Signature.NONE;
+  private long second;
+  private int wrong;
+
+  private record Parting(String name, Signature by) {}
+
+  private record Word(String name, List<Bytes> what, Signature by) {}
+
+  /** What becomes of the claim that a member is there. */
+  public enum Verdict {
+    /** The usual rules decide. */
+    OPEN,
+    /** It tells something new of the member, which only the member can say. */
+    REFUSED,
+    /** What is held is false and this is true, whatever the incarnations. */
+    TRUE
+  }
+
+  /**
+   * Signs and checks.
+   *
+   * @param listed public keys of members that are believed with no other, by name
+   */
+  public Trust(Signer signer, Map<String, Bytes> listed) {
+    this.signer = signer;
+    this.listed = Map.copyOf(listed);
+  }
+
+  public boolean on() {
+    return !signer.key().isEmpty();
+  }
+
+  /** What is said of a member with each claim: its maintenance, and its signature. */
+  public static Announcement announcement(Core core, Entry entry) {
+    Announcement said = Maintenance.announcement(core, entry);
+    Signature by =
+        entry == core.self().entry
+            ? core.above().trust.own(core, entry)
+            : entry.identity().signature();
+    return by.missing() ? said : said.with(by);
+  }
+
+  /** Ours, of what we say now. */
+  private Signature own(Core core, Entry own) {
+    Identity said = own.identity();
+    Signature held = said.signature();
+    boolean fresh = !held.missing() && held.incarnation() == own.incarnation();
+    if (!on() || core.self().leaving || (fresh && !held.parting())) {
+      return held;
+    }
+    Signature by =
+        Signature.here(
+            signer,
+            said.name(),
+            said.address(),
+            said.meta(),
+            said.versions(),
+            own.incarnation(),
+            Math.max(0, own.awayUntil() - core.above().now));
+    own.identity(said.signed(by));
+    return by;
+  }
+
+  /** That we leave, or that another has been made to; {@link Signature#NONE} if we do not sign. */
+  public Signature parting(Core core, Entry gone) {
+    if (!on()) {
+      return Signature.NONE;
+    }
+    if (gone != core.self().entry) {
+      return Signature.gone(signer, Sense.FORCED, gone.name(), gone.incarnation());
+    }
+    if (goodbye.missing() || goodbye.incarnation() != gone.incarnation()) {
+      goodbye = Signature.gone(signer, Sense.LEFT, gone.name(), gone.incarnation());
+    }
+    return goodbye;
+  }
+
+  /** Ours, of words of the layer above; {@link Signature#NONE} if we do not sign. */
+  public Signature word(String self, List<Bytes> what) {
+    return on() ? Signature.word(signer, self, what) : Signature.NONE;
+  }
+
+  /** Whether a member has said this: any may have that signs nothing, but nobody who is none. */
+  public boolean said(Members members, String name, Signature by, List<Bytes> what) {
+    Entry entry = on() ? members.get(name) : null;
+    if (entry == null) {
+      return !on();
+    }
+    Bytes key = key(entry);
+    return key.isEmpty()
+        || (by.sense() == Sense.WORD
+            && by.key().equals(key)
+            && signer.signed(key, by.text(name, what), by.value()));
+  }
+
+  /** Whether what is told in a name needs the signature of the member that has it. */
+  public boolean needs(Members members, String name) {
+    return !key(members, name).isEmpty();
+  }
+
+  /** Whether a member has signed these words of the layer above; each is checked once. */
+  public boolean signed(Core core, String name, List<Bytes> what, Bytes value) {
+    Bytes key = core.self().is(name) ? signer.key() : key(core.members(), name);
+    Signature by = new Signature(Sense.WORD, key, 0, 0, value);
+    return !key.isEmpty()
+        && !flooded(core.above().now)
+        && checked(new Word(name, what, by), by, () -> by.text(name, what));
+  }
+
+  private Bytes key(Members members, String name) {
+    Entry entry = on() ? members.get(name) : null;
+    return entry == null ? Bytes.EMPTY : key(entry);
+  }
+
+  /** The key that a member is known by; empty if it signs nothing, or if its name is free. */
+  private Bytes key(Entry entry) {
+    Bytes key = listed.get(entry.name());
+    Signature held = entry.identity().signature();
+    return key != null ? key : held.parting() ? Bytes.EMPTY : held.key();
+  }
+
+  /** Whether somebody of whom nothing is known may be taken in with this claim. */
+  public boolean welcomes(Alive claim, Identity said) {
+    Bytes key = listed.get(claim.node());
+    return key == null || (key.equals(said.signature().key()) && proven(claim, said));
+  }
+
+  /**
+   * What to make of a claim about somebody who is known.
+   *
+   * @param said the claim's content
+   * @param news whether it says anything else than what is held, but for the incarnation
+   */
+  public Verdict of(long now, Alive claim, Identity said, Entry entry, boolean news) {
+    Identity held = entry.identity();
+    Bytes key = key(entry);
+    if (!news || key.isEmpty()) {
+      return Verdict.OPEN;
+    }
+    if (said.signature().missing() || flooded(now)) {
+      return Verdict.REFUSED;
+    }
+    boolean known = said.signature().key().equals(key);
+    if (known
+        && said.signature().incarnation() > held.signature().incarnation()
+        && proven(claim, said)) {
+      return Verdict.OPEN;
+    }
+    // A key that is listed was checked at the first claim.
+    boolean replaces = !listed.containsKey(entry.name()) && !proven(held) && proven(claim, said);
+    if (!known && !replaces && !entry.address().samePlace(claim.address())) {
+      String name = entry.name();
+      rejected.put(name, new RejectedKey(name, claim.address(), listed.containsKey(name), now));
+    }
+    return replaces ? Verdict.TRUE : Verdict.REFUSED;
+  }
+
+  /** Recent claims with another key, for members that have failed and still hold their name. */
+  public List<RejectedKey> rejected(long now, Members members) {
+    if (rejected.isEmpty()) {
+      return List.of();
+    }
+    return rejected.values().stream()
+        .filter(
+            claim -> {
+              Entry entry = members.get(claim.name());
+              return entry != null
+                  && entry.is(MemberState.DEAD)
+                  && !entry.address().samePlace(claim.address())
+                  && !key(entry).isEmpty()
+                  && Math.abs(now - claim.at()) <= REJECTED_MILLIS;
+            })
+        .sorted(Comparator.comparing(RejectedKey::name))
+        .toList();
+  }
+
+  private boolean flooded(long now) {
+    if (now / 1_000 != second) {
+      second = now / 1_000;
+      wrong = 0;
+    }
+    return wrong >= MAX_FALSE_PER_SECOND;
+  }
+
+  /** Whether a member has said this itself, its maintenance included. */
+  private boolean proven(Alive claim, Identity said) {
+    Away away = claim.announcement().field(Away.class);
+    long left = away == null ? 0 : away.leftMillis();
+    return left <= said.signature().awayMillis() + AWAY_SLACK_MILLIS && proven(said);
+  }
+
+  private boolean proven(Identity said) {
+    Signature by = said.signature();
+    if (by.missing() || by.sense() != Sense.HERE) {
+      return false;
+    }
+    return checked(
+        said, by, () -> by.text(said.name(), said.address(), said.meta(), said.versions()));
+  }
+
+  private boolean checked(Record word, Signature by, Supplier<byte[]> text) {
+    Boolean known = checked.get(word);
+    if (known == null) {
+      known = signer.signed(by.key(), text.get(), by.value());
+      checked.put(word, known);
+      wrong += known ? 0 : 1;
+    }
+    return known;
+  }
+
+  /**
+   * Whether a member is gone because of this word: it has said so itself, or one who signs has made
+   * it leave. A failure is another matter, which anybody may declare.
+   */
+  public boolean parts(Members members, Entry entry, Signature by) {
+    Bytes key = on() ? key(entry) : Bytes.EMPTY;
+    if (key.isEmpty()) {
+      return true;
+    }
+    boolean own = by.sense() == Sense.LEFT && by.key().equals(key);
+    boolean forced = by.sense() == Sense.FORCED && signs(members, by.key());
+    return (own || forced)
+        && by.incarnation() >= entry.incarnation()
+        && checked(new Parting(entry.name(), by), by, () -> by.text(entry.name()));
+  }
+
+  /**
+   * Whether somebody may say that a member failed: any member may, signed or not. Who is none has
+   * probed nobody. We ourselves hear of it from anybody, as we can refute it.
+   */
+  public boolean hears(Core core, String accuser, Entry accused) {
+    return !on()
+        || accused == core.self().entry
+        || key(accused).isEmpty()
+        || core.members().get(accuser) != null;
+  }
+
+  /** Whether a member that is there is known by this key. */
+  private boolean signs(Members members, Bytes key) {
+    return members.ring().stream().anyMatch(entry -> entry.present() && key.equals(key(entry)));
+  }
+
+  /** Where nothing is signed. */
+  private static final class Nobody implements Signer {
+    @Override
+    public Bytes key() {
+      return Bytes.EMPTY;
+    }
+
+    @Override
+    public Bytes sign(byte[] text) {
+      throw new IllegalStateException("this peer has no key");
+    }
+
+    @Override
+    public boolean signed(Bytes key, byte[] text, Bytes signature) {
+      return false;
+    }
+  }
+}

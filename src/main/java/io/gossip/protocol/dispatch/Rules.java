@@ -1,0 +1,292 @@
+package io.gossip.protocol.dispatch;
+
+import io.gossip.message.Alive;
+import io.gossip.protocol.Effects;
+import io.gossip.protocol.Wakeup;
+import io.gossip.protocol.broadcast.Eager;
+import io.gossip.protocol.broadcast.Gossiper;
+import io.gossip.protocol.broadcast.Offers;
+import io.gossip.protocol.broadcast.Waves;
+import io.gossip.protocol.context.Contacts;
+import io.gossip.protocol.context.Core;
+import io.gossip.protocol.context.Maintenance;
+import io.gossip.protocol.context.Packer;
+import io.gossip.protocol.context.Streams;
+import io.gossip.protocol.detection.Inquests;
+import io.gossip.protocol.detection.Prober;
+import io.gossip.protocol.detection.Relays;
+import io.gossip.protocol.detection.Watches;
+import io.gossip.protocol.membership.AddressCheck;
+import io.gossip.protocol.membership.AliveRule;
+import io.gossip.protocol.membership.DeadRule;
+import io.gossip.protocol.membership.Disputes;
+import io.gossip.protocol.membership.Leaver;
+import io.gossip.protocol.membership.Reaper;
+import io.gossip.protocol.membership.Refutation;
+import io.gossip.protocol.membership.RejectedPorts;
+import io.gossip.protocol.membership.SuspectRule;
+import io.gossip.protocol.sync.Agreement;
+import io.gossip.protocol.sync.CatchUp;
+import io.gossip.protocol.sync.DeadProber;
+import io.gossip.protocol.sync.PushPulls;
+import io.gossip.protocol.sync.Rejoiner;
+import io.gossip.protocol.sync.UnseenMembers;
+import io.gossip.protocol.sync.ViewRepair;
+import io.gossip.protocol.table.Entry;
+import java.util.List;
+
+/** Builds all rules of one peer on its core and hands each wakeup to the one that asked for it. */
+public final class Rules {
+  private final Streams streams = new Streams();
+  private final Contacts contacts;
+  private final Refutation refutation;
+  private final AliveRule aliveRule;
+  private final SuspectRule suspectRule;
+  private final DeadRule deadRule;
+  private final AddressCheck addressCheck;
+  private final Reaper reaper;
+  private final Maintenance maintenance;
+  private final Relays relays;
+  private final Prober prober;
+  private final Packer packer;
+  private final Waves waves;
+  private final Disputes disputes;
+  private final Offers offers;
+  private final Gossiper gossiper;
+  private final PushPulls pushPulls;
+  private final ViewRepair viewRepair;
+  private final Agreement agreement;
+  private final CatchUp catchUp;
+  private final Inquests inquests;
+  private final RejectedPorts rejectedPorts;
+  private final DeadProber deadProber;
+  private final Watches watches;
+  private final Rejoiner rejoiner;
+  private final UnseenMembers unseen;
+  private final Leaver leaver;
+  private final StreamServer server;
+  private final StreamClient client;
+
+  public Rules(Core core, List<String> seeds) {
+    packer = new Packer(core);
+    contacts = new Contacts(core);
+    refutation = new Refutation(core);
+    addressCheck = new AddressCheck(core);
+    reaper = new Reaper(core);
+    maintenance = new Maintenance(core);
+    disputes = new Disputes(core, streams);
+    rejectedPorts = new RejectedPorts(core, streams);
+    aliveRule =
+        new AliveRule(
+            core, refutation, addressCheck, reaper, maintenance, contacts, disputes, rejectedPorts);
+    suspectRule = new SuspectRule(core, refutation);
+    deadRule = new DeadRule(core, refutation);
+    relays = new Relays(core, packer);
+    waves = new Waves(core, new Eager(core), streams, contacts);
+    offers = new Offers(core, contacts);
+    gossiper = new Gossiper(core, packer, offers, contacts);
+    pushPulls = new PushPulls(core, streams, aliveRule, suspectRule, deadRule, contacts);
+    viewRepair = new ViewRepair(core, streams, pushPulls);
+    agreement = new Agreement(core, viewRepair);
+    catchUp = new CatchUp(core, viewRepair, agreement);
+    inquests = new Inquests(core, streams, suspectRule, deadRule, rejectedPorts);
+    deadProber = new DeadProber(core, streams, pushPulls);
+    prober = new Prober(core, packer, suspectRule, reaper, streams, agreement, inquests, contacts);
+    watches = new Watches(core, streams, inquests, prober, contacts);
+    rejoiner = new Rejoiner(core, streams, pushPulls, seeds);
+    unseen = new UnseenMembers(core, streams);
+    leaver = new Leaver(core, deadRule, streams, packer);
+    server = new StreamServer(core, pushPulls, viewRepair, watches, contacts);
+    client =
+        new StreamClient(
+            streams,
+            pushPulls,
+            prober,
+            viewRepair,
+            inquests,
+            agreement,
+            catchUp,
+            contacts,
+            rejoiner,
+            unseen,
+            disputes);
+  }
+
+  public void start(Effects out) {
+    prober.start(out);
+    pushPulls.start(out);
+    reaper.start(out);
+    rejoiner.start(out);
+  }
+
+  /** A chain of tests, as Java 17 cannot switch over a sealed type. */
+  public void woken(long now, Wakeup wakeup, Effects out) {
+    if (wakeup instanceof Wakeup.ProbeDue) {
+      prober.due(now, out);
+      rejectedPorts.due(now, out);
+      deadProber.due(out);
+      unseen.due(now, out);
+    } else if (wakeup instanceof Wakeup.PingLate late) {
+      prober.pingLate(now, late.seqNo(), out);
+    } else if (wakeup instanceof Wakeup.ProbeOver over) {
+      prober.over(now, over.seqNo(), out);
+    } else if (wakeup instanceof Wakeup.RelayLate late) {
+      relays.late(late.seqNo(), out);
+    } else if (wakeup instanceof Wakeup.AddressSilent silent) {
+      moved(now, addressCheck.silent(silent.seqNo(), out), out);
+    } else if (wakeup instanceof Wakeup.SuspicionOver over) {
+      deadRule.suspicionOver(now, over, out);
+    } else if (wakeup instanceof Wakeup.AwayOver over) {
+      maintenance.over(now, over, out);
+    } else if (wakeup instanceof Wakeup.LeaveUnheard) {
+      leaver.unheard(now, out);
+    } else if (wakeup instanceof Wakeup.GreetingDue) {
+      contacts.due(out);
+    } else if (wakeup instanceof Wakeup.GossipDue) {
+      gossiper.due(now, out);
+    } else if (wakeup instanceof Wakeup.RumoursDue) {
+      waves.due(now, out);
+    } else if (wakeup instanceof Wakeup.PushPullDue) {
+      pushPulls.due(out);
+    } else if (wakeup instanceof Wakeup.ViewsDiffer differ) {
+      agreement.due(now, differ, out);
+    } else if (wakeup instanceof Wakeup.CatchUpDue due) {
+      catchUp.due(now, due, out);
+    } else if (wakeup instanceof Wakeup.InquestDue due) {
+      probe(now, inquests.due(now, due, out), out);
+    } else if (wakeup instanceof Wakeup.WatchDue due) {
+      watches.due(now, due.number(), out);
+    } else if (wakeup instanceof Wakeup.RejoinDue due) {
+      rejoiner.due(due.number(), out);
+    } else if (wakeup instanceof Wakeup.ListingDue) {
+      rejoiner.checkSeeds(now, out);
+    } else if (wakeup instanceof Wakeup.ReapDue) {
+      reaper.due(now, out);
+    } else if (wakeup instanceof Wakeup.LeaveOver over) {
+      leaver.over(over.number(), out);
+    }
+  }
+
+  /** To be called after every input. */
+  public void settleContacts(Effects out) {
+    if (contacts.takeEstranged()) {
+      watches.estranged(out);
+    }
+    if (contacts.takeMet()) {
+      watches.met(out);
+      contacts.release(streams, out);
+    }
+  }
+
+  private void probe(long now, Entry unclear, Effects out) {
+    if (unclear != null) {
+      prober.atOnce(now, unclear, out);
+    }
+  }
+
+  private void moved(long now, Alive claim, Effects out) {
+    if (claim != null) {
+      aliveRule.takeOver(now, claim, out);
+    }
+  }
+
+  public Streams streams() {
+    return streams;
+  }
+
+  public Contacts contacts() {
+    return contacts;
+  }
+
+  public Refutation refutation() {
+    return refutation;
+  }
+
+  public AliveRule aliveRule() {
+    return aliveRule;
+  }
+
+  public SuspectRule suspectRule() {
+    return suspectRule;
+  }
+
+  public DeadRule deadRule() {
+    return deadRule;
+  }
+
+  public AddressCheck addressCheck() {
+    return addressCheck;
+  }
+
+  public Maintenance maintenance() {
+    return maintenance;
+  }
+
+  public Relays relays() {
+    return relays;
+  }
+
+  public Prober prober() {
+    return prober;
+  }
+
+  public Packer packer() {
+    return packer;
+  }
+
+  public Waves waves() {
+    return waves;
+  }
+
+  public Offers offers() {
+    return offers;
+  }
+
+  public Gossiper gossiper() {
+    return gossiper;
+  }
+
+  public PushPulls pushPulls() {
+    return pushPulls;
+  }
+
+  public RejectedPorts rejectedPorts() {
+    return rejectedPorts;
+  }
+
+  public Inquests inquests() {
+    return inquests;
+  }
+
+  public DeadProber deadProber() {
+    return deadProber;
+  }
+
+  public Watches watches() {
+    return watches;
+  }
+
+  public Agreement agreement() {
+    return agreement;
+  }
+
+  public Rejoiner rejoiner() {
+    return rejoiner;
+  }
+
+  public UnseenMembers unseen() {
+    return unseen;
+  }
+
+  public Leaver leaver() {
+    return leaver;
+  }
+
+  public StreamServer server() {
+    return server;
+  }
+
+  public StreamClient client() {
+    return client;
+  }
+}

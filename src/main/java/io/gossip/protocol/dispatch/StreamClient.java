@@ -1,0 +1,152 @@
+package io.gossip.protocol.dispatch;
+
+import io.gossip.message.Ack;
+import io.gossip.message.ErrorReply;
+import io.gossip.message.GossipMessage;
+import io.gossip.message.NodeState;
+import io.gossip.message.PushPull;
+import io.gossip.message.Source;
+import io.gossip.message.ViewMessage;
+import io.gossip.protocol.Effects;
+import io.gossip.protocol.StreamFailure;
+import io.gossip.protocol.context.Contacts;
+import io.gossip.protocol.context.Streams;
+import io.gossip.protocol.detection.Inquests;
+import io.gossip.protocol.detection.Prober;
+import io.gossip.protocol.membership.Disputes;
+import io.gossip.protocol.sync.Agreement;
+import io.gossip.protocol.sync.CatchUp;
+import io.gossip.protocol.sync.PushPulls;
+import io.gossip.protocol.sync.Rejoiner;
+import io.gossip.protocol.sync.UnseenMembers;
+import io.gossip.protocol.sync.ViewRepair;
+
+/** Takes the answers to streams that we opened. */
+public final class StreamClient {
+  private final Streams streams;
+  private final PushPulls pushPulls;
+  private final Prober prober;
+  private final ViewRepair viewRepair;
+  private final Inquests inquests;
+  private final Agreement agreement;
+  private final CatchUp catchUp;
+  private final Contacts contacts;
+  private final Rejoiner rejoiner;
+  private final UnseenMembers unseen;
+  private final Disputes disputes;
+
+  StreamClient(
+      Streams streams,
+      PushPulls pushPulls,
+      Prober prober,
+      ViewRepair viewRepair,
+      Inquests inquests,
+      Agreement agreement,
+      CatchUp catchUp,
+      Contacts contacts,
+      Rejoiner rejoiner,
+      UnseenMembers unseen,
+      Disputes disputes) {
+    this.unseen = unseen;
+    this.disputes = disputes;
+    this.rejoiner = rejoiner;
+    this.contacts = contacts;
+    this.streams = streams;
+    this.pushPulls = pushPulls;
+    this.prober = prober;
+    this.viewRepair = viewRepair;
+    this.inquests = inquests;
+    this.agreement = agreement;
+    this.catchUp = catchUp;
+  }
+
+  public void answered(long now, long token, GossipMessage answer, Effects out) {
+    Streams.Open stream = streams.close(token);
+    if (stream == null) {
+      return;
+    }
+    if (stream.purpose().guards()) {
+      rejoiner.answered(now, token, answer, out);
+      return;
+    }
+    if (stream.purpose() == Streams.Purpose.OWN_WORD) {
+      NodeState said = disputes.answered(stream.to(), answer);
+      if (said != null) {
+        pushPulls.saidItself(now, said, stream.to(), out);
+      }
+      return;
+    }
+    if (stream.purpose() == Streams.Purpose.UNSEEN) {
+      unseen.answered(now, stream.to(), answer, out);
+      return;
+    }
+    String problem = "";
+    boolean outside = false;
+    if (stream.purpose().exchanges()
+        && (answer instanceof PushPull || answer instanceof ViewMessage.Entries)) {
+      PushPull exchange =
+          answer instanceof ViewMessage.Entries brief ? ViewRepair.whole(brief) : (PushPull) answer;
+      outside = pushPulls.outside(exchange);
+      problem = pushPulls.mergeAnswer(now, exchange, stream.to(), stream.purpose().joins(), out);
+    } else if (answer instanceof Ack ack && stream.purpose().pings()) {
+      acked(stream, ack, out);
+    } else if (answer instanceof ViewMessage repair && stream.purpose() == Streams.Purpose.REPAIR) {
+      viewRepair.answered(now, repair, agreement::heard, out);
+    } else if (answer instanceof ErrorReply error) {
+      problem = "the member responded with an error: " + error.error();
+    } else {
+      problem = "unexpected response type";
+    }
+    if (problem.isEmpty() && stream.purpose().joins()) {
+      if (outside) {
+        out.joined(stream.to());
+      }
+      catchUp.joined(stream.to(), out);
+    }
+    end(token, stream, problem, out);
+  }
+
+  private void acked(Streams.Open stream, Ack ack, Effects out) {
+    contacts.heard(contacts.sender(Source.NONE, stream.to()), ack.announcement().announced());
+    inquests.accepted(stream.to());
+    if (stream.purpose() == Streams.Purpose.TCP_PING) {
+      prober.tcpAcked(ack.seqNo());
+    } else if (stream.purpose() == Streams.Purpose.INQUEST) {
+      inquests.connected(stream.seqNo(), out);
+    } else {
+      inquests.met(stream.to());
+    }
+  }
+
+  public void failed(long now, long token, StreamFailure why, Effects out) {
+    Streams.Open stream = streams.close(token);
+    if (stream != null) {
+      if (stream.purpose().guards()) {
+        rejoiner.failed(now, token, why, out);
+      } else if (stream.purpose() == Streams.Purpose.OWN_WORD) {
+        disputes.failed(stream.to());
+      } else if (stream.purpose() == Streams.Purpose.TCP_PING) {
+        prober.tcpFailed(now, stream.seqNo(), why, out);
+      } else if (stream.purpose() == Streams.Purpose.INQUEST && why == StreamFailure.REFUSED) {
+        inquests.refused(now, stream.seqNo(), out);
+      } else if (stream.purpose() == Streams.Purpose.INQUEST && why == StreamFailure.RESET) {
+        inquests.broke(now, stream.seqNo(), out);
+      } else if (stream.purpose() == Streams.Purpose.RECHECK && why == StreamFailure.REFUSED) {
+        inquests.refusedAgain(now, stream.to());
+      } else if (stream.purpose() == Streams.Purpose.REPAIR && why == StreamFailure.RESET) {
+        // Whoever compares nothing with us may hold us for gone: only a full exchange helps.
+        streams.open(Streams.Purpose.PUSH_PULL, stream.to(), pushPulls.request(false), out);
+      }
+      end(token, stream, why.text(), out);
+    }
+  }
+
+  private void end(long token, Streams.Open stream, String problem, Effects out) {
+    if (stream.purpose() == Streams.Purpose.REPAIR && !problem.isEmpty()) {
+      viewRepair.failed();
+    }
+    if (stream.purpose() == Streams.Purpose.JOIN) {
+      out.joinEnded(token, stream.to(), problem);
+    }
+  }
+}

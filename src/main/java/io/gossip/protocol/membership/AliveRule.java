@@ -1,0 +1,341 @@
+package io.gossip.protocol.membership;
+
+import static io.gossip.member.MemberState.ALIVE;
+import static io.gossip.member.MemberState.DEAD;
+import static io.gossip.member.MemberState.LEFT;
+import static io.gossip.member.MemberState.SUSPECT;
+
+import io.gossip.member.Bytes;
+import io.gossip.member.Evidence;
+import io.gossip.member.MemberAddress;
+import io.gossip.member.MemberEventType;
+import io.gossip.member.MemberState;
+import io.gossip.member.Newest;
+import io.gossip.message.Alive;
+import io.gossip.message.Dead;
+import io.gossip.message.GossipMessage;
+import io.gossip.message.Signature;
+import io.gossip.message.Suspect;
+import io.gossip.message.Versions;
+import io.gossip.protocol.Effects;
+import io.gossip.protocol.Identity;
+import io.gossip.protocol.MemberChange;
+import io.gossip.protocol.Refusal;
+import io.gossip.protocol.context.Contacts;
+import io.gossip.protocol.context.Core;
+import io.gossip.protocol.context.Judgement;
+import io.gossip.protocol.context.Maintenance;
+import io.gossip.protocol.context.Trust;
+import io.gossip.protocol.table.Entry;
+import io.gossip.protocol.table.Self;
+import io.gossip.protocol.table.Suspicion;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * What a claim "this member is alive, here, with this metadata" changes (memberlist §11, alive).
+ * Only a newer incarnation revives.
+ */
+public final class AliveRule {
+  /** More at a time than come back without their memory in any honest group. */
+  private static final int MAX_TOLD = 1024;
+
+  private final Core core;
+  private final Refutation refutation;
+  private final AddressCheck addressCheck;
+  private final Reaper reaper;
+  private final Maintenance maintenance;
+  private final Contacts contacts;
+  private final Disputes disputes;
+  private final RejectedPorts rejectedPorts;
+
+  /** When members were last told what we hold about them, so that stale claims cost few packets. */
+  private final Map<String, Long> told = Newest.added(MAX_TOLD);
+
+  /** The member that last returned from a failure, and when. */
+  private String returned = "";
+
+  private long returnedAt = Long.MIN_VALUE;
+
+  public AliveRule(
+      Core core,
+      Refutation refutation,
+      AddressCheck addressCheck,
+      Reaper reaper,
+      Maintenance maintenance,
+      Contacts contacts,
+      Disputes disputes,
+      RejectedPorts rejectedPorts) {
+    this.rejectedPorts = rejectedPorts;
+    this.disputes = disputes;
+    this.contacts = contacts;
+    this.maintenance = maintenance;
+    this.core = core;
+    this.refutation = refutation;
+    this.addressCheck = addressCheck;
+    this.reaper = reaper;
+  }
+
+  public void apply(long now, Alive claim, MemberAddress from, Effects out) {
+    if (core.self().is(claim.node()) && core.self().leaving) {
+      return;
+    }
+    Refusal refusal = Plausibility.of(claim, core.members().get(claim.node()));
+    if (refusal != null) {
+      out.refused(refusal, from);
+      return;
+    }
+    if (foreign(claim, from, out)) {
+      return;
+    }
+    Entry entry = core.members().get(claim.node());
+    if (entry == null) {
+      entry = newcomer(now, claim, from, out);
+    } else if (core.above().trust.on() && !core.self().is(claim.node())) {
+      entry = signed(now, claim, entry, from, out) ? entry : null;
+    }
+    if (entry != null) {
+      compare(now, claim, entry, from, out);
+    }
+  }
+
+  /** Whether the usual rules decide on what is said of one who is known. */
+  private boolean signed(long now, Alive claim, Entry entry, MemberAddress from, Effects out) {
+    Identity said = core.identity(claim, entry.versions());
+    boolean news =
+        !sameContent(said, entry.identity())
+            || entry.present() && maintenance.news(now, claim, entry);
+    boolean newer = claim.incarnation() > entry.incarnation();
+    boolean moved = !entry.address().samePlace(claim.address());
+    if (!news
+        && claim.incarnation() == entry.incarnation()
+        && entry.identity().signature().missing()) {
+      entry.identity(said); // a plain peer had told of it, without its key
+    }
+    Trust.Verdict verdict = core.above().trust.of(now, claim, said, entry, news);
+    if (verdict == Trust.Verdict.TRUE) {
+      accept(now, claim, entry, from, out);
+    } else if (verdict == Trust.Verdict.REFUSED && (newer || moved)) {
+      out.refused(Refusal.UNSIGNED, from);
+      if (!entry.present()) {
+        tellWhatWeHold(now, claim, entry, out);
+      }
+      if (newer) {
+        disputes.ask(now, claim, out);
+      }
+    } else {
+      return true;
+    }
+    return false;
+  }
+
+  /** A claim about us is refuted, whatever it says. */
+  private boolean foreign(Alive claim, MemberAddress from, Effects out) {
+    Self self = core.self();
+    Mismatch mismatch =
+        self.is(claim.node())
+            ? null
+            : Mismatch.between(self.name, self.versions, claim.node(), claim.versions());
+    if (mismatch != null) {
+      out.refused(mismatch.reason(), from);
+      out.incompatible(mismatch.reason(), from, mismatch.problem());
+    }
+    return mismatch != null;
+  }
+
+  /** Accepts a member at a new address although its old one was taken for alive. */
+  public void takeOver(long now, Alive claim, Effects out) {
+    Entry entry = core.members().get(claim.node());
+    if (entry != null && claim.incarnation() > entry.incarnation()) {
+      accept(now, claim, entry, null, out);
+    }
+  }
+
+  private Entry newcomer(long now, Alive claim, MemberAddress from, Effects out) {
+    if (core.members().full() && !reaper.makeRoom(now, out)) {
+      out.refused(Refusal.TABLE_FULL, from);
+      return null;
+    }
+    Identity said = core.identity(claim, Bytes.EMPTY);
+    if (!core.above().trust.welcomes(claim, said)) {
+      out.refused(Refusal.UNSIGNED, from);
+      return null;
+    }
+    Entry entry = core.members().create(said);
+    entry.since = now;
+    return entry;
+  }
+
+  private void compare(long now, Alive claim, Entry entry, MemberAddress from, Effects out) {
+    boolean moved = !entry.address().samePlace(claim.address());
+    boolean takeover = moved && reclaimable(now, entry);
+    if (moved && !takeover) {
+      conflict(now, claim, entry, from, out);
+    } else if (core.self().is(claim.node())) {
+      aboutUs(now, claim, entry, from, out);
+    } else if (claim.incarnation() > entry.incarnation() || takeover) {
+      accept(now, claim, entry, from, out);
+    } else if (!entry.present()) {
+      out.refused(Refusal.STALE, from);
+      tellWhatWeHold(now, claim, entry, out);
+    }
+  }
+
+  /** A name is free again once its owner left, or has been dead for a while. */
+  private boolean reclaimable(long now, Entry entry) {
+    long reclaim = core.config().memory().reclaimMillis();
+    return entry.is(LEFT) || (entry.is(DEAD) && reclaim > 0 && now - entry.since > reclaim);
+  }
+
+  private void conflict(long now, Alive claim, Entry entry, MemberAddress from, Effects out) {
+    out.refused(Refusal.CONFLICT, from);
+    if (core.self().is(claim.node())) {
+      core.self().contested = true;
+      out.conflicted(entry.name(), entry.address(), claim.address());
+    } else if (claim.announcement().announced() && claim.incarnation() > entry.incarnation()) {
+      addressCheck.start(now, claim, entry, out);
+    } else {
+      out.conflicted(entry.name(), entry.address(), claim.address());
+    }
+  }
+
+  private void aboutUs(long now, Alive claim, Entry own, MemberAddress from, Effects out) {
+    if (claim.incarnation() < own.incarnation()) {
+      return;
+    }
+    boolean same =
+        claim.incarnation() == own.incarnation()
+            && claim.meta().equals(own.meta())
+            && claim.versions().equals(own.versions());
+    if (!same) {
+      String reason =
+          "refuted conflicting information about itself at incarnation " + claim.incarnation();
+      refutation.refute(now, claim.incarnation(), reason, Evidence.of("", from), out);
+    }
+  }
+
+  private void accept(long now, Alive claim, Entry entry, MemberAddress from, Effects out) {
+    final MemberState before = entry.state();
+    final boolean changed = !entry.meta().equals(claim.meta());
+    final boolean moved = !entry.address().samePlace(claim.address());
+    final MemberAddress oldAddress = entry.address();
+    final Evidence evidence = core.evidence(entry, entry.name(), from, entry.suspicion());
+    rejectedPorts.announced(
+        now, entry, claim.incarnation(), moved || before == LEFT, before != ALIVE);
+    if (before == SUSPECT && !causedByAnother(now, entry)) {
+      core.flapped(now, entry, false);
+    }
+    entry.suspicion(null);
+    core.members().claimed(entry, claim.incarnation(), said(now, claim, entry));
+    contacts.claimed(entry, claim, from, !before.present(), out);
+    final boolean away = maintenance.heard(now, claim, entry, out);
+    core.broadcast(entry.name(), claim);
+    core.members().become(entry, ALIVE, now);
+    core.members().enter(entry);
+    if (moved) {
+      entry.mark(Entry.Mark.ACCEPTED, false);
+    }
+    String where = moved ? "moved from " + oldAddress + " to " + entry.address() : "";
+    String news = away ? awayNews(entry) : where;
+    announce(now, entry, before, changed || moved || away, news, evidence, out);
+  }
+
+  /** With the signature that is held, if the claim tells nothing that it does not cover. */
+  private Identity said(long now, Alive claim, Entry entry) {
+    Identity said = core.identity(claim, entry.versions());
+    Signature held = entry.identity().signature();
+    boolean covered =
+        !held.missing()
+            && !held.parting()
+            && sameContent(said, entry.identity())
+            && !maintenance.news(now, claim, entry);
+    return covered ? entry.identity() : said;
+  }
+
+  private static String awayNews(Entry entry) {
+    return entry.awayUntil() > 0 ? "started maintenance" : "ended maintenance";
+  }
+
+  private void announce(
+      long now,
+      Entry entry,
+      MemberState before,
+      boolean changed,
+      String where,
+      Evidence evidence,
+      Effects out) {
+    boolean newcomer = !entry.shown() || before == LEFT;
+    if (!entry.shown() || before == LEFT || before == DEAD) {
+      core.members().leaving(entry, false);
+    }
+    core.members().show(entry, true);
+    if (newcomer) {
+      publish(now, MemberEventType.JOIN, entry, where, evidence, out);
+    } else if (before == DEAD) {
+      core.flapped(now, entry, true);
+      returned = entry.name();
+      returnedAt = now;
+      publish(now, MemberEventType.ALIVE, entry, join("is back", where), evidence, out);
+    } else if (before == SUSPECT) {
+      publish(now, MemberEventType.ALIVE, entry, join("refuted a suspicion", where), evidence, out);
+    }
+    if (changed && !newcomer && before != DEAD) {
+      publish(now, MemberEventType.UPDATE, entry, where, evidence, out);
+    }
+  }
+
+  /**
+   * Whether a refuted suspicion stems from another member's outage. A member that was cut off
+   * suspects everyone, and spreads that when it returns.
+   */
+  private boolean causedByAnother(long now, Entry entry) {
+    Judgement judgement = core.judgement();
+    Suspicion suspicion = entry.suspicion();
+    if (suspicion == null) {
+      return false;
+    }
+    Entry accuser = core.members().get(suspicion.accuser());
+    boolean accuserWasOut =
+        accuser == core.self().entry
+            ? judgement.apart(now) || judgement.wasApart(suspicion)
+            : accuser != null && !accuser.is(ALIVE);
+    return accuserWasOut
+        || !returned.equals(entry.name()) && now < returnedAt + judgement.shortestSuspicionMillis();
+  }
+
+  private static String join(String what, String where) {
+    return where.isEmpty() ? what : what + ", " + where;
+  }
+
+  private static void publish(
+      long now, MemberEventType type, Entry entry, String reason, Evidence evidence, Effects out) {
+    out.changed(new MemberChange(type, entry.record(now), reason, evidence));
+  }
+
+  /**
+   * A member that restarted without its memory claims an incarnation that is dead here. It is told
+   * so at the address it names: if it lives, it rises above it; if not, nobody hears it.
+   */
+  private void tellWhatWeHold(long now, Alive claim, Entry entry, Effects out) {
+    long pause = core.config().probing().intervalMillis();
+    Long toldAt = told.get(entry.name());
+    if (toldAt != null && now - toldAt < pause) {
+      return;
+    }
+    told.put(entry.name(), now);
+    boolean dead = entry.is(DEAD) && claim.announcement().announced();
+    GossipMessage held =
+        dead
+            ? new Dead(entry.incarnation(), entry.name(), core.self().name)
+            : new Suspect(entry.incarnation(), entry.name(), core.self().name);
+    boolean checksummed = Versions.takesChecksum(claim.versions());
+    out.sendPacket(claim.address(), List.of(core.encoder().encode(held)), checksummed);
+  }
+
+  /** Whether two identities have the same content, ignoring their signatures. */
+  private static boolean sameContent(Identity one, Identity other) {
+    return one.address().equals(other.address())
+        && one.meta().equals(other.meta())
+        && one.versions().equals(other.versions());
+  }
+}

@@ -1,0 +1,69 @@
+package io.gossip.protocol.membership;
+
+import io.gossip.member.MemberEventType;
+import io.gossip.member.MemberState;
+import io.gossip.protocol.Effects;
+import io.gossip.protocol.MemberChange;
+import io.gossip.protocol.ProtocolConfig;
+import io.gossip.protocol.Wakeup;
+import io.gossip.protocol.context.Core;
+import io.gossip.protocol.table.Entry;
+import java.util.ArrayList;
+
+/**
+ * Forgets in three steps: out of the probe order, then out of sight, then out of memory. The last
+ * step comes late, so that the dead stay dead.
+ */
+public final class Reaper {
+  private static final long EVERY_MILLIS = 15_000;
+
+  private final Core core;
+
+  public Reaper(Core core) {
+    this.core = core;
+  }
+
+  public void start(Effects out) {
+    out.wakeAfter(EVERY_MILLIS, new Wakeup.ReapDue());
+  }
+
+  /** Takes dead and left members that need no more gossip out of the probe order. */
+  public void dropGone(long now) {
+    long keep = core.config().gossip().toTheDeadMillis();
+    core.members()
+        .dropIf(
+            entry -> !entry.present() && now - entry.since > keep && entry != core.self().entry);
+  }
+
+  public void due(long now, Effects out) {
+    ProtocolConfig.Memory memory = core.config().memory();
+    for (Entry entry : new ArrayList<>(core.members().gone())) {
+      long age = now - entry.since;
+      if (entry.shown() && age > memory.reapMillis()) {
+        hide(now, entry, "removed after the retention period", out);
+      }
+      if (age > memory.reapMillis() + memory.tombstoneMillis()) {
+        core.members().forget(entry);
+      }
+    }
+    out.wakeAfter(EVERY_MILLIS, new Wakeup.ReapDue());
+  }
+
+  /** Forgets the longest gone member, so that a newcomer fits; false if there is none. */
+  public boolean makeRoom(long now, Effects out) {
+    Entry oldest = core.members().longestGone();
+    if (oldest == null) {
+      return false;
+    }
+    hide(now, oldest, "removed because the member table is full (maxMembers)", out);
+    core.members().forget(oldest);
+    return true;
+  }
+
+  private void hide(long now, Entry entry, String reason, Effects out) {
+    if (entry.shown() && entry.state() != MemberState.ALIVE) {
+      core.members().show(entry, false);
+      out.changed(new MemberChange(MemberEventType.REAP, entry.record(now), reason));
+    }
+  }
+}

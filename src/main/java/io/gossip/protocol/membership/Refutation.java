@@ -1,0 +1,68 @@
+package io.gossip.protocol.membership;
+
+import io.gossip.member.Evidence;
+import io.gossip.member.MemberEventType;
+import io.gossip.member.MemberState;
+import io.gossip.message.Alive;
+import io.gossip.message.Encoded;
+import io.gossip.protocol.Effects;
+import io.gossip.protocol.MemberChange;
+import io.gossip.protocol.context.Core;
+import io.gossip.protocol.context.Trust;
+import io.gossip.protocol.table.Entry;
+import java.util.List;
+
+/** Answers claims about ourselves with a higher incarnation (SWIM §4.2). */
+public final class Refutation {
+  /** Members that are told directly: in a small group all of them. */
+  private static final int TOLD_DIRECTLY = 8;
+
+  private final Core core;
+
+  public Refutation(Core core) {
+    this.core = core;
+  }
+
+  /**
+   * Rises above the accused incarnation and tells everybody.
+   *
+   * @param reason in plain words, for our own event
+   * @param evidence who accused us
+   */
+  void refute(long now, long accused, String reason, Evidence evidence, Effects out) {
+    Entry own = core.self().entry;
+    core.members().claimed(own, Math.max(own.incarnation(), accused) + 1);
+    core.judgement().health().change(1);
+    // Queued under the address, so that it does not replace an earlier rumour under our name.
+    core.broadcast(own.address().toString(), claim());
+    tellDirectly(own, out);
+    out.changed(new MemberChange(MemberEventType.ALIVE, own.record(now), reason, evidence));
+  }
+
+  /**
+   * Whoever should pass it on may be as slow as we have been. Those that we hold for dead hear it
+   * too: they may hold us for dead.
+   */
+  private void tellDirectly(Entry own, Effects out) {
+    if (!core.config().spreading().atOnce()) {
+      return;
+    }
+    List<Encoded> claim = List.of(core.encoder().encode(claim()));
+    for (Entry other :
+        core.members().pick(TOLD_DIRECTLY, entry -> entry != own && !entry.is(MemberState.LEFT))) {
+      out.sendPacket(other.address(), claim, other.takesChecksum());
+    }
+  }
+
+  /** What we say about ourselves now. */
+  public Alive claim() {
+    Entry own = core.self().entry;
+    return new Alive(
+        own.incarnation(),
+        own.name(),
+        own.address(),
+        own.meta(),
+        own.versions(),
+        Trust.announcement(core, own));
+  }
+}

@@ -1,0 +1,11 @@
+/**
+ * Updates that wait to be sent, and the history of recently received ones.
+ *
+ * <p>{@link BroadcastQueue} orders membership updates by transmission count, and {@link Lanes}
+ * holds the queues of the Serf layer. {@link Rumours} remembers recent updates by ID. {@link
+ * Budget} limits the rate of immediate sends.
+ *
+ * <p>This package is internal. It may import {@code member}, {@code message} and the value types
+ * and interfaces of {@code protocol}, and the subpackage {@code table}.
+ */
+package io.gossip.protocol.queue;

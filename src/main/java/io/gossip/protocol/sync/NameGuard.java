@@ -1,0 +1,180 @@
+package io.gossip.protocol.sync;
+
+import io.gossip.member.MemberAddress;
+import io.gossip.message.Announcement;
+import io.gossip.message.GossipMessage;
+import io.gossip.message.NodeState;
+import io.gossip.message.Ping;
+import io.gossip.message.PushPull;
+import io.gossip.message.Source;
+import io.gossip.protocol.Effects;
+import io.gossip.protocol.StreamFailure;
+import io.gossip.protocol.Wakeup;
+import io.gossip.protocol.context.Core;
+import io.gossip.protocol.context.Streams;
+import java.util.HashMap;
+import java.util.Map;
+
+/**
+ * Tells no group of us while somebody else lives there under our name. A Serf agent that hears of a
+ * second owner of its name asks the others for their votes, and ends itself if too few answer: so
+ * we look first, with a question that says nothing of us, and announce ourselves afterwards.
+ *
+ * <p>An entry of our name stops us only if its address answers. Whoever moved, or restarted
+ * elsewhere, finds its own old entry: if that stays silent it is ours, provided that we remember a
+ * later incarnation; without that memory we wait until the group takes it for dead.
+ */
+final class NameGuard {
+  /** What became of an attempt to join. */
+  interface Attempts {
+    /** We are in this group already, by another way. */
+    void alreadyIn(MemberAddress to);
+
+    /** Our name is held elsewhere, and whoever holds it may be dead: it is worth trying soon. */
+    void waiting(Effects out);
+  }
+
+  private final Core core;
+  private final Streams streams;
+  private final PushPulls pushPulls;
+  private final Listing listing;
+  private final Map<Long, Attempt> looks = new HashMap<>();
+  private final Map<Long, Rival> rivals = new HashMap<>();
+
+  /**
+   * @param join token of the join that a user waits for; 0 for our own attempt
+   * @param alias whether no member is known at this address
+   */
+  private record Attempt(MemberAddress to, long join, boolean alias) {}
+
+  private record Rival(Attempt attempt, NodeState held) {}
+
+  NameGuard(Core core, Streams streams, PushPulls pushPulls, Listing listing) {
+    this.core = core;
+    this.streams = streams;
+    this.pushPulls = pushPulls;
+    this.listing = listing;
+  }
+
+  /** Joins the group at an address if it may. */
+  void join(MemberAddress to, long join, boolean alias, Effects out) {
+    Attempt attempt = new Attempt(to, join, alias);
+    if (core.above().layer.guardsName() || (alias && join == 0 && inGroup())) {
+      PushPull question = PushPull.about(core.self().name);
+      looks.put(streams.open(Streams.Purpose.NAME_LOOK, to, question, out), attempt);
+    } else {
+      enter(attempt, out);
+    }
+  }
+
+  private boolean inGroup() {
+    return core.self().merged && core.others() > 0;
+  }
+
+  private void enter(Attempt attempt, Effects out) {
+    PushPull request = pushPulls.request(true);
+    if (attempt.join() == 0) {
+      streams.open(Streams.Purpose.REJOIN, attempt.to(), request, out);
+    } else {
+      streams.openAs(attempt.join(), Streams.Purpose.JOIN, attempt.to(), request, out);
+    }
+  }
+
+  /** A group has answered our question, or the other owner of our name our ping. */
+  void answered(long token, GossipMessage answer, Attempts attempts, Effects out) {
+    Rival rival = rivals.remove(token);
+    if (rival != null) {
+      taken(rival, attempts, out);
+      return;
+    }
+    Attempt attempt = looks.remove(token);
+    if (attempt == null) {
+      return;
+    }
+    if (core.self().leaving) {
+      end(attempt, "this peer is leaving the cluster", out);
+    } else if (answer instanceof PushPull exchange) {
+      NodeState held = listing.named(exchange);
+      if (held == null || !Listing.present(held)) {
+        enter(attempt, out);
+      } else if (!held.address().samePlace(core.self().address())) {
+        ping(new Rival(attempt, held), out);
+      } else if (attempt.alias() && attempt.join() == 0 && inGroup()) {
+        attempts.alreadyIn(attempt.to());
+      } else {
+        enter(attempt, out);
+      }
+    } else {
+      // Whoever cannot say what it holds can still say why it takes nobody in.
+      enter(attempt, out);
+    }
+  }
+
+  /** A stream has come to nothing. */
+  void failed(long token, StreamFailure why, Attempts attempts, Effects out) {
+    Rival rival = rivals.remove(token);
+    if (rival != null) {
+      silent(rival, attempts, out);
+    }
+    Attempt attempt = looks.remove(token);
+    if (attempt != null) {
+      end(attempt, why.text(), out);
+    }
+  }
+
+  /** Whoever holds our name has had time to answer; true if this was such a reminder. */
+  boolean late(long number, Attempts attempts, Effects out) {
+    Rival rival = rivals.remove(-number);
+    if (rival != null) {
+      streams.close(-number);
+      silent(rival, attempts, out);
+    }
+    return number < 0;
+  }
+
+  private void ping(Rival rival, Effects out) {
+    Ping ping = new Ping(core.nextSeqNo(), core.self().name, Source.NONE, Announcement.PLAIN);
+    long token = streams.open(Streams.Purpose.NAME_PING, rival.held().address(), ping, out);
+    rivals.put(token, rival);
+    out.wakeAfter(core.config().probing().timeoutMillis(), new Wakeup.RejoinDue(-token));
+  }
+
+  private void taken(Rival rival, Attempts attempts, Effects out) {
+    MemberAddress owner = rival.held().address();
+    Attempt attempt = rival.attempt();
+    if (attempt.join() != 0) {
+      end(
+          attempt,
+          "the name " + core.self().name + " is already used by the live member at " + owner,
+          out);
+    } else if (inGroup()) {
+      out.conflicted(core.self().name, core.self().address(), owner);
+      attempts.alreadyIn(attempt.to());
+    } else {
+      out.rivalAnswered(owner);
+    }
+  }
+
+  private void silent(Rival rival, Attempts attempts, Effects out) {
+    NodeState held = rival.held();
+    Attempt attempt = rival.attempt();
+    if (core.self().entry.incarnation() > held.incarnation()) {
+      enter(attempt, out);
+      return;
+    }
+    String problem =
+        "the name "
+            + core.self().name
+            + " is already used by the member at "
+            + held.address()
+            + ", which does not respond but has not been declared failed yet. Retry later";
+    end(attempt, problem, out);
+    attempts.waiting(out);
+  }
+
+  private static void end(Attempt attempt, String problem, Effects out) {
+    if (attempt.join() != 0) {
+      out.joinEnded(attempt.join(), attempt.to(), problem);
+    }
+  }
+}

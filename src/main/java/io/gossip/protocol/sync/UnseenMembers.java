@@ -1,0 +1,172 @@
+package io.gossip.protocol.sync;
+
+import io.gossip.member.EventReasons;
+import io.gossip.member.Evidence;
+import io.gossip.member.MemberAddress;
+import io.gossip.member.MemberEventType;
+import io.gossip.member.MemberState;
+import io.gossip.message.GossipMessage;
+import io.gossip.message.NodeState;
+import io.gossip.message.PushPull;
+import io.gossip.protocol.Effects;
+import io.gossip.protocol.MemberChange;
+import io.gossip.protocol.MemberRecord;
+import io.gossip.protocol.context.Core;
+import io.gossip.protocol.context.Streams;
+import io.gossip.protocol.table.Entry;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Accounts for members that were present when the previous run ended and have not been seen since.
+ * A join transfers only present members, so this peer asks other peers about the rest.
+ *
+ * <p>A member that no peer knows by the end of the longest suspicion is listed as failed, unless
+ * new members have taken its place. The outcome is local and is never gossiped.
+ */
+public final class UnseenMembers {
+  private static final int QUESTIONS_PER_PROBE = 16;
+
+  private final Core core;
+  private final Streams streams;
+  private final Set<String> remembered = new HashSet<>();
+  private final Map<String, Unseen> unseen = new TreeMap<>();
+
+  /** Counted in probe intervals, which a stalled process or a clock change cannot use up. */
+  private long probes;
+
+  private boolean accompanied;
+
+  private static final class Unseen {
+    final MemberRecord record;
+    long waitingSince;
+    long askedAt;
+
+    Unseen(MemberRecord record) {
+      this.record = record;
+    }
+  }
+
+  public UnseenMembers(Core core, Streams streams) {
+    this.core = core;
+    this.streams = streams;
+  }
+
+  public void remember(MemberRecord record) {
+    remembered.add(record.name());
+    unseen.put(record.name(), new Unseen(record));
+  }
+
+  /** The members that are still unaccounted for, sorted by name. */
+  public List<String> names() {
+    return unseen.keySet().stream().filter(name -> core.members().get(name) == null).toList();
+  }
+
+  /** Called once per probe interval. */
+  public void due(long now, Effects out) {
+    if (unseen.isEmpty() || core.self().leaving) {
+      return;
+    }
+    probes++;
+    unseen.keySet().removeIf(name -> core.members().get(name) != null);
+    if (!accompanied && core.others() > 0) {
+      accompanied = true;
+      unseen.values().forEach(member -> member.waitingSince = probes);
+    }
+    giveUp(now, out);
+    unseen.values().stream()
+        .sorted(Comparator.comparingLong(member -> member.askedAt))
+        .limit(QUESTIONS_PER_PROBE)
+        .toList()
+        .forEach(member -> ask(member, out));
+  }
+
+  private void ask(Unseen member, Effects out) {
+    member.askedAt = probes;
+    for (Entry peer :
+        core.members()
+            .pick(
+                1,
+                each -> each.is(MemberState.ALIVE) && each.ours() && each != core.self().entry)) {
+      streams.open(
+          Streams.Purpose.UNSEEN, peer.address(), PushPull.about(member.record.name()), out);
+    }
+  }
+
+  public void answered(long now, MemberAddress from, GossipMessage answer, Effects out) {
+    if (!(answer instanceof PushPull reply)) {
+      return;
+    }
+    for (NodeState node : reply.nodes()) {
+      Unseen member = unseen.get(node.name());
+      if (member == null) {
+        continue;
+      }
+      if (node.state() == NodeState.DEAD) {
+        list(now, member.record, MemberState.DEAD, from, out);
+      } else if (node.state() == NodeState.LEFT) {
+        list(now, member.record, MemberState.LEFT, from, out);
+      } else {
+        member.waitingSince = probes;
+      }
+    }
+  }
+
+  private void giveUp(long now, Effects out) {
+    long patience =
+        core.judgement().longestSuspicionMillis() / core.config().probing().intervalMillis();
+    for (Unseen member : new ArrayList<>(unseen.values())) {
+      if (member.askedAt == 0 || probes - member.waitingSince <= patience) {
+        continue;
+      }
+      if (replaced()) {
+        unseen.remove(member.record.name());
+        MemberRecord gone = inState(member.record, MemberState.LEFT, now);
+        out.changed(new MemberChange(MemberEventType.REAP, gone, EventReasons.REPLACED));
+      } else {
+        list(now, member.record, MemberState.DEAD, null, out);
+      }
+    }
+  }
+
+  /** Whether the cluster has regained its former size, or consists of new members only. */
+  private boolean replaced() {
+    return core.others() >= remembered.size()
+        || (core.others() > 0
+            && core.members().ring().stream()
+                .noneMatch(entry -> entry.present() && remembered.contains(entry.name())));
+  }
+
+  private void list(
+      long now, MemberRecord record, MemberState state, @Nullable MemberAddress via, Effects out) {
+    unseen.remove(record.name());
+    if (core.members().get(record.name()) != null || core.members().full()) {
+      return;
+    }
+    MemberRecord gone = inState(record, state, now);
+    core.members().createGone(gone);
+    MemberEventType type =
+        state == MemberState.DEAD ? MemberEventType.FAILED : MemberEventType.LEAVE;
+    Evidence evidence = via == null ? Evidence.NONE : Evidence.of("", via);
+    out.changed(new MemberChange(type, gone, EventReasons.AFTER_RESTART, evidence));
+  }
+
+  private static MemberRecord inState(MemberRecord record, MemberState state, long now) {
+    return new MemberRecord(
+        record.name(),
+        record.address(),
+        record.meta(),
+        record.versions(),
+        record.incarnation(),
+        state,
+        now,
+        Double.NaN,
+        0);
+  }
+}

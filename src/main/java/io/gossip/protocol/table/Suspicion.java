@@ -1,0 +1,107 @@
+package io.gossip.protocol.table;
+
+import io.gossip.member.Evidence;
+import io.gossip.member.Evidence.Attempt;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+
+/** One running suspicion: who raised it, who confirmed it, and when it ends. */
+public final class Suspicion {
+  private final String accuser;
+  private final long started;
+  private final int k;
+  private final long minMillis;
+  private final long maxMillis;
+  private final Set<String> confirmers = new LinkedHashSet<>();
+  private final List<Attempt> attempts = new ArrayList<>();
+  private long postponedTo = Long.MIN_VALUE;
+
+  /**
+   * @param k confirmations that make it as short as it gets
+   * @param minMillis its length with k confirmations, or with k below 1
+   * @param maxMillis its length without any
+   */
+  public Suspicion(String accuser, long started, int k, long minMillis, long maxMillis) {
+    this.accuser = accuser;
+    this.started = started;
+    this.k = k;
+    this.minMillis = minMillis;
+    this.maxMillis = maxMillis;
+  }
+
+  /** Counts a confirmation; false if it tells nothing new or no more are needed. */
+  public boolean confirm(String from) {
+    return confirmers.size() < k && !from.equals(accuser) && confirmers.add(from);
+  }
+
+  /** Keeps what we tried meanwhile: the first attempts and the last ones. */
+  public void note(List<Attempt> tried) {
+    for (Attempt attempt : tried) {
+      if (attempts.size() >= Evidence.MAX_ATTEMPTS) {
+        attempts.remove(Evidence.MAX_ATTEMPTS / 2);
+      }
+      attempts.add(attempt);
+    }
+  }
+
+  public List<Attempt> attempts() {
+    return attempts;
+  }
+
+  /** As users are told of it. */
+  public Evidence.Accusation accusation() {
+    return new Evidence.Accusation(accuser, confirmers(), started, endsAt() - started);
+  }
+
+  /** Gives the member more time, as the silence may be ours. */
+  public void postpone(long until) {
+    postponedTo = until;
+  }
+
+  public boolean postponed() {
+    return postponedTo != Long.MIN_VALUE;
+  }
+
+  public long postponedTo() {
+    return postponedTo;
+  }
+
+  public long started() {
+    return started;
+  }
+
+  public String accuser() {
+    return accuser;
+  }
+
+  public List<String> confirmers() {
+    return new ArrayList<>(confirmers);
+  }
+
+  public long endsAt() {
+    return started + timeoutMillis(confirmers.size(), k, minMillis, maxMillis);
+  }
+
+  /** Share of it that has run, 0 to 1. */
+  double share(long now) {
+    long length = Math.max(1, endsAt() - started);
+    return Math.min(1.0, Math.max(0.0, (double) (now - started) / length));
+  }
+
+  /**
+   * Time that a suspect has from its first suspicion on, in milliseconds (Lifeguard §IV-B).
+   *
+   * @param confirmations independent ones, the first suspicion not counted
+   * @param k confirmations after which the shortest time holds; below 1 it always holds
+   */
+  public static long timeoutMillis(int confirmations, int k, long minMillis, long maxMillis) {
+    if (k < 1) {
+      return minMillis;
+    }
+    double share = Math.log(confirmations + 1.0) / Math.log(k + 1.0);
+    double seconds = maxMillis / 1000.0 - share * (maxMillis - minMillis) / 1000.0;
+    return Math.max(minMillis, (long) Math.floor(1000.0 * seconds));
+  }
+}

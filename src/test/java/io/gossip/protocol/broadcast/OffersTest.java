@@ -1,0 +1,171 @@
+package io.gossip.protocol.broadcast;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.gossip.message.Encoded;
+import io.gossip.message.Offer;
+import io.gossip.message.Offer.Sense;
+import io.gossip.message.Suspect;
+import io.gossip.message.Wave;
+import io.gossip.protocol.Fixture;
+import io.gossip.protocol.ProtocolConfig;
+import io.gossip.protocol.RecordedEffects;
+import io.gossip.protocol.Refusal;
+import io.gossip.protocol.context.Packer;
+import io.gossip.protocol.queue.Heard;
+import io.gossip.protocol.table.Entry;
+import io.gossip.protocol.table.RumourId;
+import java.util.List;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** Rumours are repaired by their numbers: who has one says so, and who misses it asks. */
+class OffersTest {
+  private final Fixture peer = new Fixture(ProtocolConfig.lan());
+  private final RecordedEffects out = peer.out;
+  private final Offers offers = peer.rules.offers();
+  private Entry other;
+
+  @BeforeEach
+  void group() {
+    peer.core.above().now = peer.now;
+    other = peer.ours("other", 1);
+    for (int i = 2; i <= 4; i++) {
+      peer.ours("n" + i, i);
+    }
+  }
+
+  /** A rumour of ours; returns its number. */
+  private int tell(int number) {
+    Suspect rumour = new Suspect(number, "n2", "self");
+    peer.core.broadcast("n2/" + number, rumour);
+    return RumourId.of(rumour);
+  }
+
+  private List<Offer> sent() {
+    List<Offer> sent =
+        out.packets.stream()
+            .filter(packet -> packet.first(Offer.class) != null)
+            .map(packet -> packet.first(Offer.class))
+            .toList();
+    out.packets.clear();
+    return sent;
+  }
+
+  @Test
+  void whatWeHaveIsToldUntilEnoughHaveHeardOfIt() {
+    int id = tell(1);
+    int told = 0;
+    while (offers.any(peer.now)) {
+      offers.offer(peer.now, other, out);
+      assertEquals(List.of(new Offer(Sense.HELD, List.of(id))), sent());
+      told++;
+    }
+    assertEquals(peer.core.retransmitLimit(), told);
+    offers.offer(peer.now, other, out);
+    assertEquals(List.of(), sent());
+  }
+
+  @Test
+  void whoMissesARumourAsksForItAndAgainWithEachTick() {
+    Offer offer = new Offer(Sense.HELD, List.of(4_711, 4_712));
+    offers.received(peer.now, offer, other.address(), out);
+    Offer wanted = new Offer(Sense.WANTED, List.of(4_711, 4_712));
+    assertEquals(List.of(wanted), sent());
+    offers.received(peer.now, offer, other.address(), out);
+    assertEquals(List.of(), sent(), "it has been asked for");
+    assertTrue(offers.any(peer.now));
+    for (int tick = 0; tick < 5; tick++) {
+      offers.askAgain(peer.now, out);
+      assertEquals(List.of(wanted), sent());
+    }
+    offers.askAgain(peer.now, out);
+    assertEquals(List.of(), sent(), "five times are enough");
+    assertFalse(offers.any(peer.now));
+  }
+
+  @Test
+  void whoAsksIsGivenWhatWeStillHaveAndItIsToldForLongerThen() {
+    int id = tell(1);
+    offers.received(peer.now, new Offer(Sense.WANTED, List.of(id, 4_711)), other.address(), out);
+    Wave wave = out.packets.get(0).first(Wave.class);
+    assertEquals(1, wave.rumours().size());
+    assertEquals(id, RumourId.of(wave.rumours().get(0).message()));
+    out.packets.clear();
+    int told = 0;
+    while (offers.any(peer.now)) {
+      offers.offer(peer.now, other, out);
+      assertEquals(Sense.MISSED_BY_SOME, sent().get(0).sense());
+      told++;
+    }
+    assertEquals(2 * peer.core.retransmitLimit(), told);
+  }
+
+  @Test
+  void whatOthersHaveTooIsToldLessOften() {
+    int id = tell(1);
+    offers.received(peer.now, new Offer(Sense.HELD, List.of(id)), other.address(), out);
+    assertEquals(List.of(), sent(), "we have it");
+    int told = 0;
+    while (offers.any(peer.now)) {
+      offers.offer(peer.now, other, out);
+      told++;
+    }
+    assertEquals(peer.core.retransmitLimit() - Heard.ECHO_WORTH, told);
+  }
+
+  @Test
+  void aRumourThatSaysNothingNewOfAMemberIsNotAskedFor() {
+    int held = RumourId.alive(other.name(), other.incarnation(), other.address(), other.meta());
+    offers.received(peer.now, new Offer(Sense.HELD, List.of(held)), other.address(), out);
+    assertEquals(List.of(), sent());
+  }
+
+  @Test
+  void aPacketHas255NumbersAtMost() {
+    IntStream.range(0, 300).forEach(this::tell);
+    offers.offer(peer.now, other, out);
+    assertEquals(255, sent().get(0).rumours().size());
+  }
+
+  @Test
+  void nobodyElseIsListenedTo() {
+    offers.received(peer.now, new Offer(Sense.HELD, List.of(1)), Fixture.SECOND, out);
+    Entry known = peer.core.members().at(Fixture.SECOND);
+    peer.core.members().announced(known, false);
+    out.clear();
+    offers.received(peer.now, new Offer(Sense.HELD, List.of(2)), Fixture.SECOND, out);
+    assertEquals(List.of(Refusal.UNEXPECTED), out.refusals);
+    assertEquals(List.of(), sent());
+  }
+
+  @Test
+  void rumoursAreCutIntoPacketsThatFit() {
+    WavePacker packer = new WavePacker(peer.core, peer.rules.contacts());
+    Encoded half = new Encoded(new Suspect(1, "a", "b"), new byte[600]);
+    Encoded small = new Encoded(new Suspect(1, "a", "b"), new byte[10]);
+    assertEquals(
+        List.of(2, 1), packer.packets(List.of(half, half, half)).stream().map(List::size).toList());
+    assertEquals(List.of(), packer.packets(List.of()));
+    List<Encoded> many = IntStream.range(0, 200).mapToObj(i -> small).toList();
+    int room = Packer.room(peer.core.config()) - 24 - 96;
+    assertEquals(room / 12, packer.packets(many).get(0).size());
+  }
+
+  /** Whoever comes back after an hour, or is told nonsense, asks for a bounded part of it. */
+  @Test
+  void whoMissesVeryMuchAsksFor1024RumoursAnd255InAPacket() {
+    int asked = 0;
+    for (int first = 1; first < 2_000; first += 200) {
+      List<Integer> ids = IntStream.range(first, first + 200).boxed().toList();
+      offers.received(peer.now, new Offer(Sense.HELD, ids), other.address(), out);
+      asked += sent().stream().mapToInt(offer -> offer.rumours().size()).sum();
+    }
+    assertEquals(1_024, asked);
+    offers.askAgain(peer.now, out);
+    assertEquals(List.of(255), sent().stream().map(offer -> offer.rumours().size()).toList());
+  }
+}

@@ -1,0 +1,41 @@
+package io.gossip.protocol.context;
+
+import io.gossip.member.Bytes;
+import io.gossip.message.Signer;
+import java.nio.ByteBuffer;
+import java.util.Arrays;
+
+/** A key pair that is as good as a real one as long as nobody tries to break it. */
+final class FakeKey implements Signer {
+  private final Bytes key;
+
+  /** Signatures that were checked here. */
+  int checks;
+
+  FakeKey(int number) {
+    byte[] bytes = new byte[32];
+    Arrays.fill(bytes, (byte) number);
+    key = Bytes.wrap(bytes);
+  }
+
+  @Override
+  public Bytes key() {
+    return key;
+  }
+
+  @Override
+  public Bytes sign(byte[] text) {
+    return signature(key, text);
+  }
+
+  @Override
+  public boolean signed(Bytes by, byte[] text, Bytes signature) {
+    checks++;
+    return signature.equals(signature(by, text));
+  }
+
+  private static Bytes signature(Bytes key, byte[] text) {
+    int sum = 31 * key.hashCode() + Arrays.hashCode(text);
+    return Bytes.wrap(ByteBuffer.allocate(64).putInt(sum).array());
+  }
+}

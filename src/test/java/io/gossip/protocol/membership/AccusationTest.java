@@ -1,0 +1,238 @@
+package io.gossip.protocol.membership;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.gossip.member.Bytes;
+import io.gossip.member.MemberAddress;
+import io.gossip.member.MemberState;
+import io.gossip.message.Dead;
+import io.gossip.message.GossipMessage;
+import io.gossip.message.Suspect;
+import io.gossip.protocol.Fixture;
+import io.gossip.protocol.ProtocolConfig;
+import io.gossip.protocol.RecordedEffects;
+import io.gossip.protocol.Wakeup;
+import io.gossip.protocol.table.Entry;
+import io.gossip.protocol.table.Suspicion;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** Whose word counts, and that the accused always has the last one. */
+class AccusationTest {
+  private static final int OTHERS = 5;
+
+  private final Fixture fixture = new Fixture(ProtocolConfig.lan());
+  private final RecordedEffects out = fixture.out;
+  private Entry well;
+
+  @BeforeEach
+  void group() {
+    for (int i = 0; i < OTHERS; i++) {
+      well = fixture.ours("n" + i, 10 + i);
+    }
+  }
+
+  private void hear(GossipMessage claim) {
+    if (claim instanceof Dead dead) {
+      fixture.rules.deadRule().apply(fixture.now, dead, Fixture.FIRST, out);
+    } else if (claim instanceof Suspect suspect) {
+      fixture.rules.suspectRule().apply(fixture.now, suspect, Fixture.FIRST, out);
+    }
+  }
+
+  /** Others are heard all the while, but do not answer. */
+  private void hearUntil(long end) {
+    while (fixture.now < end) {
+      fixture.now = Math.min(end, fixture.now + 500);
+      fixture.core.judgement().heard(fixture.now);
+    }
+  }
+
+  private long ownIncarnation() {
+    return fixture.core.self().entry.incarnation();
+  }
+
+  /** Nobody answers it, so its line may be bad: all the same it says at once that it is there. */
+  @Test
+  void whoHearsThatItIsSuspectedOrDeadRefutesAtOnceWhateverItsOwnPingsFound() {
+    for (int i = 1; i <= 10; i++) {
+      fixture.rules.prober().due(fixture.now, out);
+      fixture.now += 10_000;
+      long seqNo = fixture.core.nextSeqNo() - 1;
+      fixture.rules.prober().over(fixture.now, seqNo, out);
+      hear(new Suspect(ownIncarnation(), "self", "n1"));
+      assertEquals(2L * i, ownIncarnation());
+      hear(new Dead(ownIncarnation(), "self", "n1"));
+      assertEquals(2L * i + 1, ownIncarnation());
+    }
+  }
+
+  @Test
+  void theWordOfADeadMemberAccusesNobodyButIsAnsweredByTheAccused() {
+    fixture.add("apart", Fixture.FIRST, MemberState.DEAD, 3, Bytes.EMPTY);
+    hear(new Suspect(well.incarnation(), well.name(), "apart"));
+    hear(new Dead(well.incarnation(), well.name(), "apart"));
+    assertEquals(MemberState.ALIVE, well.state());
+    hear(new Dead(1, "self", "apart"));
+    assertEquals(2, ownIncarnation());
+    hear(new Dead(well.incarnation(), well.name(), "n1"));
+    assertEquals(MemberState.DEAD, well.state());
+  }
+
+  /** While nobody heard us nobody could refute what we suspected. */
+  @Test
+  void aSuspicionRunsItsShortestTimeOnceWeAreHeard() {
+    fixture.core.judgement().inTouch(fixture.now);
+    fixture.rules.suspectRule().accuse(fixture.now, well, List.of(), out);
+    Wakeup over = out.wakeups.get(out.wakeups.size() - 1).wakeup();
+    hearUntil(well.suspicion().endsAt());
+    fixture.core.judgement().inTouch(fixture.now);
+    fixture.rules.woken(fixture.now, over, out);
+    assertEquals(MemberState.SUSPECT, well.state());
+    hearUntil(fixture.now + fixture.core.judgement().shortestSuspicionMillis());
+    fixture.core.judgement().inTouch(fixture.now);
+    fixture.rules.woken(fixture.now, over, out);
+    assertEquals(MemberState.DEAD, well.state());
+  }
+
+  /** To find each of them silent one after the other took a lone host up to 100 s. */
+  @Test
+  void whoHearsNobodyForTheLongestSuspicionSuspectsAllAtOnce() {
+    fixture.core.judgement().heard(fixture.now);
+    fixture.now += fixture.core.judgement().longestSuspicionMillis() + 1;
+    out.packets.clear();
+    fixture.rules.prober().due(fixture.now, out);
+    fixture.now += 1_000;
+    fixture.rules.prober().over(fixture.now, fixture.core.nextSeqNo() - 1, out);
+    assertEquals(OTHERS, fixture.core.members().count(MemberState.SUSPECT));
+    assertEquals(
+        fixture.core.judgement().shortestSuspicionMillis(),
+        well.suspicion().endsAt() - fixture.now);
+  }
+
+  private String lastReason() {
+    return out.changes.get(out.changes.size() - 1).reason();
+  }
+
+  @Test
+  void ourOwnEventSaysWhomWeHadToContradict() {
+    hear(new Dead(1, "self", "n1"));
+    assertEquals("refuted a failure declared by n1", lastReason());
+    hear(new Dead(2, "self", "self"));
+    assertEquals("refuted a failure reported by another member", lastReason());
+    hear(new Suspect(3, "self", "n1"));
+    assertEquals("refuted a suspicion raised by n1", lastReason());
+    hear(new Suspect(4, "self", "self"));
+    assertEquals("refuted a suspicion reported by another member", lastReason());
+    hear(new Dead(well.incarnation(), well.name(), "n1"));
+    assertEquals("declared failed by n1", lastReason());
+  }
+
+  /** When many go at once the fault is more likely between us than theirs. */
+  @Test
+  void theThirdDeathWithinTenSecondsNeedsASuspicionWhoeverDeclaredTheOthers() {
+    Entry first = fixture.core.members().get("n0");
+    final Entry second = fixture.core.members().get("n1");
+    assertTrue(fixture.rules.deadRule().convict(fixture.now, first, fixture.now, List.of(), out));
+    hear(new Dead(second.incarnation(), "n1", "n2"));
+    assertEquals(MemberState.DEAD, second.state());
+    assertFalse(fixture.rules.deadRule().convict(fixture.now, well, fixture.now, List.of(), out));
+    assertEquals(MemberState.ALIVE, well.state());
+    fixture.now += 10_000;
+    fixture.rules.suspectRule().accuse(fixture.now, well, List.of(), out);
+    assertTrue(fixture.rules.deadRule().convict(fixture.now, well, fixture.now, List.of(), out));
+    assertNull(well.suspicion());
+  }
+
+  @Test
+  void aLeaveAndASuspicionThatRanOutCountForNothingThere() {
+    hear(new Dead(3, "n0", "n0"));
+    Entry silent = fixture.core.members().get("n1");
+    silent.suspicion(new Suspicion("n2", fixture.now, 0, 1, 1));
+    hear(new Dead(3, "n1", "n2"));
+    hear(new Dead(3, "n2", "n3"));
+    assertTrue(fixture.rules.deadRule().convict(fixture.now, well, fixture.now, List.of(), out));
+  }
+
+  /** We were apart, so the accused may never have heard what we suspect. */
+  @Test
+  void whoWeCouldNotReachIsToldOfTheSuspicionBeforeTheVerdict() {
+    fixture.core.judgement().inTouch(fixture.now);
+    fixture.rules.suspectRule().accuse(fixture.now, well, List.of(), out);
+    Wakeup over = out.wakeups.get(out.wakeups.size() - 1).wakeup();
+    hearUntil(well.suspicion().endsAt());
+    fixture.core.judgement().inTouch(fixture.now);
+    out.clear();
+    fixture.rules.woken(fixture.now, over, out);
+    assertEquals(well.address(), out.packets.get(0).to());
+    assertEquals(new Suspect(3, well.name(), "self"), out.packets.get(0).first(Suspect.class));
+    assertEquals(fixture.core.judgement().shortestSuspicionMillis(), out.wakeups.get(0).millis());
+  }
+
+  @Test
+  void whileWeHaveJustStoodStillNobodyIsDeclaredDead() {
+    fixture.core.judgement().inTouch(fixture.now);
+    fixture.rules.suspectRule().accuse(fixture.now, well, List.of(), out);
+    Wakeup over = out.wakeups.get(out.wakeups.size() - 1).wakeup();
+    while (fixture.now < well.suspicion().endsAt()) {
+      hearUntil(fixture.now + 1_000);
+      fixture.core.judgement().inTouch(fixture.now);
+    }
+    fixture.core.judgement().stoodStill(fixture.now, 600);
+    out.clear();
+    fixture.rules.woken(fixture.now, over, out);
+    assertEquals(200, out.wakeups.get(0).millis(), "what our sockets hold is read first");
+    fixture.now += 201;
+    fixture.core.judgement().heard(fixture.now);
+    fixture.rules.woken(fixture.now, over, out);
+    assertEquals(799, out.wakeups.get(1).millis(), "and for as long as we doubt");
+    fixture.now += 799;
+    fixture.core.judgement().heard(fixture.now);
+    fixture.rules.woken(fixture.now, over, out);
+    assertEquals(MemberState.DEAD, well.state());
+  }
+
+  /** Whoever should pass it on may be as slow as we have been. */
+  @Test
+  void whoRefutesTellsOthersItselfAndAlsoTheDeadButNobodyWhoHasLeft() {
+    Entry dead = fixture.core.members().get("n0");
+    Entry left = fixture.core.members().get("n1");
+    fixture.core.members().become(dead, MemberState.DEAD, fixture.now);
+    fixture.core.members().become(left, MemberState.LEFT, fixture.now);
+    for (int i = 0; i < 5; i++) {
+      hear(new Suspect(ownIncarnation(), "self", "n2"));
+    }
+    Set<MemberAddress> told =
+        out.packets.stream().map(RecordedEffects.Packet::to).collect(Collectors.toSet());
+    Set<MemberAddress> expected = new HashSet<>();
+    for (Entry entry : fixture.core.members().ring()) {
+      if (entry != left && entry != fixture.core.self().entry) {
+        expected.add(entry.address());
+      }
+    }
+    assertEquals(expected, told);
+  }
+
+  /** Its accuser may have a bad line, and have told everybody else. */
+  @Test
+  void ofAllWhoHearOfASuspicionAboutThreeTellTheSuspect() {
+    for (int i = 0; i < 24; i++) {
+      fixture.ours("more-" + i, 50 + i);
+    }
+    int rounds = 300;
+    for (int round = 0; round < rounds; round++) {
+      hear(new Suspect(well.incarnation(), well.name(), "n1"));
+      well.suspicion(null);
+      fixture.core.members().become(well, MemberState.ALIVE, fixture.now);
+    }
+    double tellers = 30.0 * out.packets.size() / rounds;
+    assertTrue(tellers > 2 && tellers < 4, tellers + " of 30");
+  }
+}

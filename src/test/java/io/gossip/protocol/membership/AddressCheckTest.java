@@ -1,0 +1,116 @@
+package io.gossip.protocol.membership;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.gossip.member.Bytes;
+import io.gossip.member.MemberAddress;
+import io.gossip.member.MemberState;
+import io.gossip.message.Alive;
+import io.gossip.message.Announcement;
+import io.gossip.message.Ping;
+import io.gossip.protocol.Fixture;
+import io.gossip.protocol.ProtocolConfig;
+import io.gossip.protocol.RecordedEffects;
+import io.gossip.protocol.table.Entry;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/** One of ours claims a present member's name at a new address: has it moved, or are there two? */
+class AddressCheckTest {
+  private static final MemberAddress ELSEWHERE = MemberAddress.parse("10.0.0.99:7946");
+
+  private final Fixture peer = new Fixture(ProtocolConfig.lan());
+  private final RecordedEffects out = peer.out;
+  private final Entry member = peer.ours("n", 1);
+  private final MemberAddress old = member.address();
+
+  private void claim(MemberAddress address, long incarnation) {
+    Alive claim =
+        new Alive(incarnation, "n", address, Bytes.EMPTY, Fixture.PLAIN, Announcement.PLAIN);
+    peer.rules.aliveRule().apply(peer.now, claim, address, out);
+  }
+
+  private Ping asked() {
+    assertEquals(old, out.packets.get(0).to());
+    return out.packets.get(0).first(Ping.class);
+  }
+
+  @Test
+  void whereNobodyAnswersAnyMoreTheMemberHasMoved() {
+    claim(ELSEWHERE, 4);
+    assertEquals("n", asked().node());
+    assertEquals(old, member.address(), "not yet");
+    claim(ELSEWHERE, 4);
+    assertEquals(1, out.packets.size(), "it is being looked into");
+    assertEquals(500, out.wakeups.get(0).millis());
+    peer.rules.woken(peer.now + 500, out.wakeups.get(0).wakeup(), out);
+    peer.rules.woken(peer.now + 1_000, out.wakeups.get(1).wakeup(), out);
+    assertEquals(ELSEWHERE, member.address());
+    assertEquals(4, member.incarnation());
+    assertEquals(List.of(), out.conflicts);
+    assertTrue(out.changes.get(0).reason().startsWith("moved from " + old));
+  }
+
+  /** A lost packet, or a pause of ours, must not give its name to another. */
+  @Test
+  void whoHasNotAnsweredIsAskedOnceMore() {
+    claim(ELSEWHERE, 4);
+    Ping first = asked();
+    out.packets.clear();
+    peer.rules.woken(peer.now + 500, out.wakeups.get(0).wakeup(), out);
+    assertEquals(old, member.address());
+    assertEquals(first, asked(), "an answer to either will do");
+    assertTrue(peer.rules.addressCheck().acked(first.seqNo(), out));
+    peer.rules.woken(peer.now + 1_000, out.wakeups.get(1).wakeup(), out);
+    assertEquals(old, member.address());
+    assertEquals(List.of("n"), out.conflicts);
+  }
+
+  /** As when the word that it left its old place comes after the first from its new one. */
+  @Test
+  void whoHasMovedMeanwhileIsNoRivalOfItself() {
+    claim(ELSEWHERE, 4);
+    assertEquals("n", asked().node());
+    peer.core.members().become(member, MemberState.LEFT, peer.now);
+    claim(ELSEWHERE, 4);
+    assertEquals(ELSEWHERE, member.address());
+    out.packets.clear();
+    peer.rules.woken(peer.now + 500, out.wakeups.get(0).wakeup(), out);
+    assertEquals(List.of(), out.packets);
+    assertEquals(List.of(), out.conflicts);
+  }
+
+  @Test
+  void whereSomebodyAnswersTwoHaveOneName() {
+    claim(ELSEWHERE, 4);
+    Ping ping = asked();
+    assertTrue(peer.rules.addressCheck().acked(ping.seqNo(), out));
+    assertEquals(List.of("n"), out.conflicts);
+    peer.rules.woken(peer.now + 500, out.wakeups.get(0).wakeup(), out);
+    assertEquals(old, member.address());
+    assertFalse(peer.rules.addressCheck().acked(ping.seqNo(), out));
+  }
+
+  @Test
+  void anOlderClaimOrOneOfAPlainPeerIsAConflictAtOnce() {
+    claim(ELSEWHERE, 3);
+    assertEquals(List.of("n"), out.conflicts);
+    Alive plain = new Alive(4, "n", ELSEWHERE, Bytes.EMPTY, Fixture.PLAIN, Announcement.NONE);
+    peer.rules.aliveRule().apply(peer.now, plain, ELSEWHERE, out);
+    assertEquals(List.of("n", "n"), out.conflicts);
+    assertEquals(List.of(), out.packets);
+  }
+
+  @Test
+  void aRivalOfOurOwnNameIsAskedOnceAtATime() {
+    peer.rules.addressCheck().pingRival(ELSEWHERE, out);
+    peer.rules.addressCheck().pingRival(ELSEWHERE, out);
+    assertEquals(1, out.packets.size());
+    assertEquals("self", out.packets.get(0).first(Ping.class).node());
+    peer.rules.woken(peer.now, out.wakeups.get(0).wakeup(), out);
+    peer.rules.addressCheck().pingRival(ELSEWHERE, out);
+    assertEquals(2, out.packets.size());
+  }
+}

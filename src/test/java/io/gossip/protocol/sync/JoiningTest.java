@@ -1,0 +1,539 @@
+package io.gossip.protocol.sync;
+
+import static io.gossip.member.MemberState.ALIVE;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotNull;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.gossip.member.Bytes;
+import io.gossip.member.MemberAddress;
+import io.gossip.member.MemberState;
+import io.gossip.message.Ack;
+import io.gossip.message.Alive;
+import io.gossip.message.Announcement;
+import io.gossip.message.NodeState;
+import io.gossip.message.Ping;
+import io.gossip.message.PushPull;
+import io.gossip.protocol.Fixture;
+import io.gossip.protocol.Layer;
+import io.gossip.protocol.NotListed;
+import io.gossip.protocol.ProtocolConfig;
+import io.gossip.protocol.RecordedEffects;
+import io.gossip.protocol.Refusal;
+import io.gossip.protocol.StreamFailure;
+import io.gossip.protocol.Wakeup;
+import io.gossip.protocol.dispatch.Rules;
+import io.gossip.protocol.table.Entry;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** Whom a peer joins, what it finds out before, and whether it is then listed. */
+class JoiningTest {
+  private static final MemberAddress BALANCER = MemberAddress.parse("10.9.9.9:7946");
+  private static final MemberAddress ELSEWHERE = MemberAddress.parse("10.0.0.77:7946");
+
+  /** 10.0.0.1 as a program bound to 0.0.0.0 tells it. */
+  private static final MemberAddress LONG =
+      new MemberAddress(Bytes.ofHex("00000000000000000000ffff0a000001"), 7946);
+
+  private static final Layer GUARDED =
+      new Layer() {
+        @Override
+        public Bytes localState() {
+          return Bytes.EMPTY;
+        }
+
+        @Override
+        public Bytes ackPayload() {
+          return Bytes.NIL;
+        }
+
+        @Override
+        public long beside() {
+          return 0;
+        }
+
+        @Override
+        public Bytes stateOf(Set<String> names) {
+          return Bytes.EMPTY;
+        }
+
+        @Override
+        public boolean guardsName() {
+          return true;
+        }
+      };
+
+  private final Fixture fixture = new Fixture(ProtocolConfig.lan());
+  private final RecordedEffects out = fixture.out;
+
+  @BeforeEach
+  void start() {
+    fixture.core.above().now = fixture.now;
+    out.clear();
+  }
+
+  private void resolved(MemberAddress address) {
+    out.clear();
+    fixture.rules.rejoiner().resolved("seed", List.of(address), out);
+  }
+
+  private void inGroup() {
+    fixture.add("first", Fixture.FIRST, MemberState.ALIVE, 3, Bytes.EMPTY);
+    fixture.core.self().merged = true;
+  }
+
+  private static NodeState self(MemberAddress address, int state, long incarnation) {
+    return new NodeState(
+        "self", address, Bytes.EMPTY, incarnation, state, Fixture.PLAIN, Announcement.NONE);
+  }
+
+  private void answer(NodeState... held) {
+    long token = out.streams.get(out.streams.size() - 1).token();
+    out.clear();
+    PushPull answer = new PushPull(false, List.of(held), Bytes.EMPTY);
+    fixture.rules.client().answered(fixture.now, token, answer, out);
+  }
+
+  private boolean joins() {
+    return out.streams.stream()
+        .anyMatch(stream -> stream.request() instanceof PushPull request && request.join());
+  }
+
+  @Test
+  void bothFormsOfAnAddressAreOneMember() {
+    Entry first = fixture.add("first", LONG, MemberState.ALIVE, 3, Bytes.EMPTY);
+
+    assertEquals(first, fixture.core.members().at(Fixture.FIRST));
+    assertEquals(first, fixture.core.members().at(LONG));
+    resolved(Fixture.FIRST);
+    assertEquals(List.of(), out.streams);
+  }
+
+  @Test
+  void whoTellsHisAddressInItsOtherFormHasNotMoved() {
+    Entry first = fixture.add("first", LONG, MemberState.ALIVE, 3, Bytes.EMPTY);
+    Alive claim =
+        new Alive(4, "first", Fixture.FIRST, Bytes.EMPTY, Fixture.PLAIN, Announcement.NONE);
+    fixture.rules.aliveRule().apply(fixture.now, claim, Fixture.FIRST, out);
+    assertEquals(4, first.incarnation());
+    assertEquals(List.of(), out.conflicts);
+  }
+
+  @Test
+  void aSeedThatLeadsToOurOwnGroupIsAskedEverMoreRarelyAndNotJoined() {
+    inGroup();
+    int asked = 0;
+    long end = fixture.now + 3_600_000;
+    for (; fixture.now < end; fixture.now += 30_000) {
+      fixture.core.above().now = fixture.now;
+      resolved(BALANCER);
+      if (!out.streams.isEmpty()) {
+        asked++;
+        assertFalse(joins());
+        answer(self(Fixture.OWN, NodeState.ALIVE, 1));
+        assertFalse(joins());
+      }
+    }
+    assertTrue(asked >= 2 && asked <= 10, "asked " + asked + " times in an hour");
+  }
+
+  @Test
+  void aSeedThatLeadsToAnotherGroupIsJoined() {
+    inGroup();
+    resolved(BALANCER);
+    answer();
+    assertTrue(joins());
+  }
+
+  /** A list of a hundred hosts of which the first third is down must lead to the others. */
+  @Test
+  void seedsThatDoNotAnswerKeepNoLivingOneFromItsTurn() {
+    Rejoiner rejoiner = fixture.rules.rejoiner();
+    Set<MemberAddress> dialled = new HashSet<>();
+    for (int i = 1; i <= 100; i++) {
+      rejoiner.resolved("seed", List.of(MemberAddress.parse("10.1.1." + i + ":7946")), out);
+    }
+    for (int round = 0; round < 4; round++) {
+      List<RecordedEffects.Stream> open = List.copyOf(out.streams);
+      out.clear();
+      for (RecordedEffects.Stream stream : open) {
+        dialled.add(stream.to());
+        fixture.rules.client().failed(fixture.now, stream.token(), StreamFailure.TIMEOUT, out);
+      }
+      rejoiner.noticeLosses(out);
+    }
+    assertEquals(100, dialled.size());
+  }
+
+  @Test
+  void aNameThatLivesElsewhereIsNotAnnounced() {
+    fixture.core.above().layer = GUARDED;
+    resolved(BALANCER);
+    assertFalse(joins());
+    assertEquals(PushPull.about("self"), out.streams.get(0).request());
+
+    answer(self(ELSEWHERE, NodeState.ALIVE, 1));
+    assertEquals(ELSEWHERE, out.streams.get(0).to());
+    Ping ping = (Ping) out.streams.get(0).request();
+    long token = out.streams.get(0).token();
+    Ack ack = new Ack(ping.seqNo(), Bytes.NIL, Announcement.NONE);
+    fixture.rules.client().answered(fixture.now, token, ack, out);
+    assertFalse(joins());
+  }
+
+  @Test
+  void aNameThatIsGoneElsewhereIsFree() {
+    fixture.core.above().layer = GUARDED;
+    for (int gone : new int[] {NodeState.DEAD, NodeState.LEFT}) {
+      resolved(BALANCER);
+      answer(self(ELSEWHERE, gone, 9));
+      assertTrue(joins());
+      fixture.rules.client().failed(fixture.now, last(), StreamFailure.RESET, out);
+    }
+  }
+
+  @Test
+  void whoHasJoinedAsksOnceWhetherItIsListed() {
+    resolved(Fixture.FIRST);
+    answer(
+        new NodeState("first", Fixture.FIRST, Bytes.EMPTY, 3, 0, Fixture.PLAIN, Announcement.NONE));
+    fixture.core.above().now = fixture.now + 10_000;
+    for (int i = 0; i < 3; i++) {
+      out.clear();
+      fixture.rules.rejoiner().start(out);
+      fixture
+          .rules
+          .pushPulls()
+          .listing()
+          .joined(fixture.now - 10_000, PushPull.about("self"), Fixture.FIRST, false, out);
+      fixture.rules.woken(fixture.now, out.wakeup(Wakeup.RejoinDue.class), out);
+      assertEquals(PushPull.about("self"), out.streams.get(0).request());
+      Wakeup next = nextRejoin();
+      answer(self(Fixture.OWN, NodeState.ALIVE, 1));
+      fixture.rules.woken(fixture.now, next, out);
+      assertEquals(List.of(), out.streams, "once is enough");
+      assertNotNull(out.wakeup(Wakeup.RejoinDue.class), "it has looked");
+    }
+  }
+
+  private Wakeup nextRejoin() {
+    Wakeup.RejoinDue due = new Wakeup.RejoinDue(0);
+    for (RecordedEffects.Delay delay : out.wakeups) {
+      due = delay.wakeup() instanceof Wakeup.RejoinDue next ? next : due;
+    }
+    return due;
+  }
+
+  private long last() {
+    return out.streams.get(out.streams.size() - 1).token();
+  }
+
+  @Test
+  void ourOwnEntryOfAnEarlierRunElsewhereStopsUsForATimeoutAtMost() {
+    fixture.core.above().layer = GUARDED;
+    fixture.core.self().entry.incarnation(1_001);
+    resolved(BALANCER);
+    answer(self(ELSEWHERE, NodeState.ALIVE, 4));
+    Wakeup.RejoinDue late = out.wakeup(Wakeup.RejoinDue.class);
+    fixture.rules.woken(fixture.now, late, out);
+    assertTrue(joins());
+    assertEquals(1, fixture.rules.streams().count(), "nobody waits for the other any more");
+  }
+
+  @Test
+  void withoutMemoryWeWaitUntilTheOldEntryIsTakenForDead() {
+    fixture.core.above().layer = GUARDED;
+    resolved(BALANCER);
+    answer(self(ELSEWHERE, NodeState.ALIVE, 4));
+    fixture.rules.client().failed(fixture.now, last(), StreamFailure.REFUSED, out);
+    assertFalse(joins());
+    resolved(BALANCER);
+    answer(self(ELSEWHERE, NodeState.DEAD, 4));
+    assertTrue(joins());
+  }
+
+  @Test
+  void whoJoinsUsFromAGroupWithAnotherOfOurNameIsNotToldOfUs() {
+    fixture.core.above().layer = GUARDED;
+    PushPull request =
+        new PushPull(true, List.of(self(ELSEWHERE, NodeState.ALIVE, 4)), Bytes.EMPTY);
+    fixture.rules.server().received(fixture.now, 1, Fixture.FIRST, request, out);
+    assertEquals(List.of(new PushPull(true, List.of(), Bytes.EMPTY)), out.replies);
+    assertEquals(List.of("self"), out.conflicts);
+    assertEquals(List.of(Refusal.CONFLICT), out.refusals);
+  }
+
+  @Test
+  void aJoinOfAUserEndsWithTheOwnerOfTheName() {
+    fixture.core.above().layer = GUARDED;
+    long join = fixture.rules.rejoiner().join(BALANCER, out);
+    answer(self(ELSEWHERE, NodeState.ALIVE, 4));
+    Ping ping = (Ping) out.streams.get(0).request();
+    Ack ack = new Ack(ping.seqNo(), Bytes.NIL, Announcement.NONE);
+    fixture.rules.client().answered(fixture.now, last(), ack, out);
+    assertEquals(1, out.joinProblems.size());
+    assertTrue(out.joinProblems.get(0).contains(ELSEWHERE.toString()), "join " + join);
+    assertFalse(joins());
+  }
+
+  @Test
+  void nobodyIsNamedSoonerBecauseTheClockIsSetForward() {
+    resolved(Fixture.FIRST);
+    NodeState first =
+        new NodeState("first", Fixture.FIRST, Bytes.EMPTY, 3, 0, Fixture.PLAIN, Announcement.NONE);
+    answer(first);
+    fixture.now += 10_000;
+    for (int i = 0; i < 2; i++) {
+      out.clear();
+      fixture.rules.pushPulls().due(out);
+      answer(first);
+    }
+    fixture.now += 3_600_000;
+    fixture.rules.rejoiner().clockSet(3_600_000);
+    assertTrue(fixture.rules.pushPulls().listing().notListed().isEmpty());
+  }
+
+  @Test
+  void whoeverAnswersAndNeverListsUsIsNamed() {
+    resolved(Fixture.FIRST);
+    NodeState first =
+        new NodeState("first", Fixture.FIRST, Bytes.EMPTY, 3, 0, Fixture.PLAIN, Announcement.NONE);
+    answer(first);
+    for (int i = 0; i < 2; i++) {
+      assertTrue(fixture.rules.pushPulls().listing().notListed().isEmpty());
+      fixture.now += 10_000;
+      fixture.core.above().now = fixture.now;
+      out.clear();
+      fixture.rules.pushPulls().due(out);
+      answer(first);
+    }
+    NotListed refused = fixture.rules.pushPulls().listing().notListed().orElseThrow();
+    assertEquals(List.of("first"), refused.by());
+    assertEquals(fixture.now - 10_000, refused.since());
+
+    out.clear();
+    fixture.rules.pushPulls().due(out);
+    answer(first, self(Fixture.OWN, NodeState.ALIVE, 1));
+    assertTrue(fixture.rules.pushPulls().listing().notListed().isEmpty());
+  }
+
+  private static final String SEED = "seed.example:7946";
+
+  /** The rules of a peer that was given a seed. */
+  private Rules seeded() {
+    Rules rules = new Rules(fixture.core, List.of(SEED));
+    rules.rejoiner().start(out);
+    return rules;
+  }
+
+  /** The next round of attempts takes place; returns how long it was waited for. */
+  private long nextRound(Rules rules) {
+    Wakeup next = nextRejoin();
+    RecordedEffects.Delay planned =
+        out.wakeups.stream().filter(delay -> delay.wakeup().equals(next)).findFirst().orElseThrow();
+    fixture.now += planned.millis();
+    fixture.core.above().now = fixture.now;
+    out.clear();
+    out.resolves.clear();
+    rules.woken(fixture.now, next, out);
+    return planned.millis();
+  }
+
+  /** Pauses vary by half, so that not all peers of a group try at the same moment. */
+  private static void assertAbout(long expected, long pause) {
+    boolean near = pause >= expected / 2 - 1 && pause <= expected * 3 / 2 + 1;
+    assertTrue(near, pause + " ms, not about " + expected);
+  }
+
+  /** So nobody waits much longer than its seed took to start. */
+  @Test
+  void untilAGroupAnswersASeedIsTriedEachQuarterOfTheTimeThatItWasSought() {
+    Rules rules = seeded();
+    assertEquals(0, nextRound(rules));
+    final long began = fixture.now;
+    assertEquals(List.of(SEED), out.resolves);
+    assertTrue(rules.rejoiner().seeking());
+    while (fixture.now < began + 300_000) {
+      long sought = fixture.now - began;
+      assertAbout(Math.min(30_000, Math.max(100, sought / 4)), nextRound(rules));
+      assertEquals(List.of(SEED), out.resolves);
+    }
+  }
+
+  @Test
+  void inAGroupSeedsAreTriedHalfAsOftenEachTimeAndSoonAfterALoss() {
+    Rules rules = seeded();
+    nextRound(rules);
+    inGroup();
+    assertFalse(rules.rejoiner().seeking());
+    nextRound(rules);
+    assertEquals(List.of(), out.resolves, "it was planned in haste, before the group had answered");
+    for (long expected : new long[] {1_000, 1_000, 2_000, 4_000, 8_000, 16_000, 30_000, 30_000}) {
+      assertAbout(expected, nextRound(rules));
+      assertEquals(List.of(SEED), out.resolves);
+    }
+    out.clear();
+    rules.rejoiner().noticeLosses(out);
+    assertEquals(List.of(), out.wakeups, "nobody was lost");
+    Entry first = fixture.core.members().get("first");
+    fixture.core.members().become(first, MemberState.DEAD, fixture.now);
+    rules.rejoiner().noticeLosses(out);
+    assertAbout(1_000, nextRound(rules));
+    out.clear();
+    fixture.core.members().become(first, MemberState.ALIVE, fixture.now);
+    rules.rejoiner().noticeLosses(out);
+    assertEquals(List.of(), out.wakeups);
+  }
+
+  /** A load balancer may now lead to those who were lost. */
+  @Test
+  void aSeedThatLedToOurOwnGroupIsAskedAgainAfterALoss() {
+    inGroup();
+    resolved(BALANCER);
+    answer(self(Fixture.OWN, NodeState.ALIVE, 1));
+    resolved(BALANCER);
+    assertEquals(List.of(), out.streams);
+    fixture.add("lost", Fixture.SECOND, MemberState.DEAD, 3, Bytes.EMPTY);
+    fixture.rules.rejoiner().noticeLosses(out);
+    resolved(BALANCER);
+    assertEquals(1, out.streams.size());
+  }
+
+  /** It may be there all the same, as the other half of a group that was cut in two. */
+  @Test
+  void aSeedAtWhichAMemberIsHeldDeadIsJoinedAtOnce() {
+    inGroup();
+    fixture.add("lost", Fixture.SECOND, MemberState.DEAD, 3, Bytes.EMPTY);
+    resolved(Fixture.SECOND);
+    assertTrue(joins());
+    resolved(BALANCER);
+    assertFalse(joins(), "nobody is known there, so it is only asked");
+  }
+
+  @Test
+  void whoIsAloneTriesFourOfThoseItRemembersAtATime() {
+    for (int i = 0; i < 10; i++) {
+      MemberAddress address = MemberAddress.parse("10.2.0." + i + ":7946");
+      fixture.rules.rejoiner().remember("old-" + i, address);
+    }
+    assertTrue(fixture.rules.rejoiner().seeking());
+    fixture.rules.rejoiner().start(out);
+    nextRound(fixture.rules);
+    assertEquals(4, out.streams.stream().map(RecordedEffects.Stream::to).distinct().count());
+    assertFalse(joins(), "no state is sent before the member has identified itself");
+    RecordedEffects.Stream first = out.streams.get(0);
+    Ping ping = (Ping) first.request();
+    assertEquals("old-" + first.to().ip().at(3), ping.node());
+    Ack ack = new Ack(ping.seqNo(), Bytes.NIL, Announcement.NONE);
+    fixture.rules.client().answered(fixture.now, first.token(), ack, out);
+    assertTrue(joins());
+  }
+
+  /** All of them together about three times in each pause, however many they are. */
+  @Test
+  void ofAGroupAFewTryWhoWasLost() {
+    inGroup();
+    for (int i = 1; i < 29; i++) {
+      fixture.add("n" + i, MemberAddress.parse("10.2.0." + i + ":1"), ALIVE, 1, Bytes.EMPTY);
+    }
+    fixture.add("lost", Fixture.SECOND, MemberState.DEAD, 3, Bytes.EMPTY);
+    fixture.rules.rejoiner().start(out);
+    int tried = 0;
+    for (int round = 0; round < 400; round++) {
+      nextRound(fixture.rules);
+      for (RecordedEffects.Stream stream : List.copyOf(out.streams)) {
+        assertEquals(Fixture.SECOND, stream.to());
+        tried++;
+        fixture.rules.client().failed(fixture.now, stream.token(), StreamFailure.TIMEOUT, out);
+      }
+    }
+    assertTrue(tried > 20 && tried < 70, "a tenth of 400 times, not " + tried);
+  }
+
+  @Test
+  void whoIsInTheTableIsNotLookedForAtItsOldAddress() {
+    fixture.rules.rejoiner().remember("first", ELSEWHERE);
+    inGroup();
+    fixture.rules.rejoiner().start(out);
+    for (int round = 0; round < 40; round++) {
+      nextRound(fixture.rules);
+      assertEquals(List.of(), out.streams);
+    }
+  }
+
+  /** Others took the old owner of our name for alive, and may have found out meanwhile. */
+  @Test
+  void whoseAddressWasRefusedTellsItOnceMore() {
+    inGroup();
+    fixture.core.self().contested = true;
+    fixture.rules.rejoiner().start(out);
+    nextRound(fixture.rules);
+    assertEquals(Fixture.FIRST, out.streams.get(0).to());
+    assertTrue(joins());
+    fixture.rules.client().failed(fixture.now, last(), StreamFailure.RESET, out);
+    nextRound(fixture.rules);
+    assertEquals(List.of(), out.streams);
+  }
+
+  @Test
+  void aUserIsToldWhyNobodyCouldBeJoined() {
+    fixture.core.above().layer = GUARDED;
+    fixture.rules.rejoiner().join(BALANCER, out);
+    fixture.rules.client().failed(fixture.now, last(), StreamFailure.REFUSED, out);
+    assertEquals(List.of(StreamFailure.REFUSED.text()), out.joinProblems);
+  }
+
+  @Test
+  void whoLeavesTriesNobodyAnyMore() {
+    Rules rules = seeded();
+    fixture.core.self().leaving = true;
+    nextRound(rules);
+    assertEquals(List.of(), out.resolves);
+    resolved(BALANCER);
+    assertEquals(List.of(), out.streams);
+  }
+
+  /** Whoever holds our name may be dead, which its group finds out within seconds. */
+  @Test
+  void whoseNameIsHeldBySomebodySilentTriesAgainSoon() {
+    fixture.core.above().layer = GUARDED;
+    inGroup();
+    fixture.rules.rejoiner().start(out);
+    for (int round = 0; round < 6; round++) {
+      nextRound(fixture.rules);
+    }
+    resolved(BALANCER);
+    answer(self(ELSEWHERE, NodeState.ALIVE, 4));
+    final long ping = last();
+    out.clear();
+    fixture.rules.client().failed(fixture.now, ping, StreamFailure.TIMEOUT, out);
+    assertAbout(1_000, nextRound(fixture.rules));
+  }
+
+  @Test
+  void ofManySeedsThirtyTwoAreDialledAtATimeAndEachOnce() {
+    List<MemberAddress> seeds = new ArrayList<>();
+    for (int i = 1; i <= 100; i++) {
+      seeds.add(MemberAddress.parse("10.1.1." + i + ":7946"));
+    }
+    fixture.rules.rejoiner().resolved("seed", seeds.subList(0, 1), out);
+    fixture.rules.rejoiner().resolved("seed", seeds, out);
+    List<MemberAddress> dialled = out.streams.stream().map(RecordedEffects.Stream::to).toList();
+    assertEquals(seeds.subList(0, 32), dialled);
+  }
+
+  @Test
+  void whoIsTakenInIsToldByWhom() {
+    resolved(Fixture.FIRST);
+    assertEquals(List.of(), out.joinedBy);
+    answer(
+        new NodeState("first", Fixture.FIRST, Bytes.EMPTY, 3, 0, Fixture.PLAIN, Announcement.NONE));
+    assertEquals(List.of(Fixture.FIRST), out.joinedBy);
+  }
+}
