@@ -20,7 +20,7 @@ class LimitsTest {
   @CsvSource({
     "Member name,bus.Requests,MAX_NAME_BYTES",
     "Tags per member,node.GossipOptions,MAX_TAG_BYTES",
-    "Seeds contacted concurrently,protocol.Rejoiner,MAX_OPEN",
+    "Seeds contacted concurrently,protocol.sync.Rejoiner,MAX_OPEN",
     "Addresses per `join` request,bus.Requests,MAX_ADDRESSES",
     "Addresses per `join` request,node.JoinAll,AT_ONCE",
     "'User event, name and payload',serf.SerfConfig,EVENT_BYTES",
