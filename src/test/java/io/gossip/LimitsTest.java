@@ -22,7 +22,7 @@ class LimitsTest {
     "Tags per member,node.GossipOptions,MAX_TAG_BYTES",
     "Seeds contacted concurrently,protocol.sync.Rejoiner,MAX_OPEN",
     "Addresses per `join` request,bus.Requests,MAX_ADDRESSES",
-    "Addresses per `join` request,node.JoinAll,AT_ONCE",
+    "Addresses per `join` request,node.Joins,MAX_CONCURRENT",
     "'User event, name and payload',serf.SerfConfig,EVENT_BYTES",
     "Query including filters,serf.SerfConfig,QUERY_BYTES",
     "Query response,serf.SerfConfig,QUERY_BYTES",

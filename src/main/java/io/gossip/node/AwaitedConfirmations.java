@@ -10,8 +10,11 @@ import java.util.Map;
 final class AwaitedConfirmations {
   private final Map<Long, Promise<List<String>>> waiting = new HashMap<>();
 
+  /** The token 0 means that there is nothing to wait for. */
   Future<List<String>> await(long token) {
-    return waiting.computeIfAbsent(token, key -> Promise.promise()).future();
+    return token == 0
+        ? Future.succeededFuture(List.of())
+        : waiting.computeIfAbsent(token, key -> Promise.promise()).future();
   }
 
   void ended(long token, List<String> missing) {

@@ -114,7 +114,7 @@ final class BusDoor {
 
   private Future<JsonObject> join(Object body) {
     List<HostAndPort> hosts = Requests.join(body);
-    return new JoinAll(hosts, JoinAll.PATIENCE_MILLIS, node::join).start().map(JoinResult::toJson);
+    return Joins.joinAll(hosts, Joins.BATCH_MILLIS, node::join).map(JoinResult::toJson);
   }
 
   private Future<JsonObject> tags(Object body) {

@@ -6,7 +6,6 @@ import io.gossip.member.Bytes;
 import io.gossip.member.Member;
 import io.gossip.member.MemberAddress;
 import io.gossip.member.MemberState;
-import io.gossip.member.UnknownMember;
 import io.gossip.peer.Peer;
 import io.gossip.peer.PeerEffects;
 import io.gossip.serf.IncomingQuery;
@@ -49,9 +48,6 @@ final class EvidenceQueries {
 
   /** Ends when all have answered, or when their time is over. */
   Future<OthersAnswer> ask(String member) {
-    if (!peer.knows(member)) {
-      throw new UnknownMember(member, "is not a member");
-    }
     Map<String, MemberAddress> asked = choose(member);
     Map<String, Testimony> answers = new LinkedHashMap<>();
     Promise<OthersAnswer> all = Promise.promise();

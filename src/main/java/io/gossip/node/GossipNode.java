@@ -29,6 +29,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
@@ -263,7 +264,7 @@ public final class GossipNode {
 
   /** Returns this peer's current member list. */
   public Future<MemberList> members() {
-    return call(peer -> Future.succeededFuture(peer.members()));
+    return get(peer -> peer.members());
   }
 
   /**
@@ -286,7 +287,7 @@ public final class GossipNode {
    * {@code timeout}.
    */
   public Future<Void> inStep() {
-    return call(peer -> peer.state().caughtUp(true));
+    return call(peer -> peer.caughtUp(true));
   }
 
   /**
@@ -294,7 +295,7 @@ public final class GossipNode {
    * if they are too large.
    */
   public Future<Map<String, String>> setTags(Map<String, String> tags) {
-    return call(peer -> Future.succeededFuture(peer.setTags(tags)));
+    return get(peer -> peer.setTags(tags));
   }
 
   /**
@@ -315,11 +316,7 @@ public final class GossipNode {
    * @param millis the duration in milliseconds, up to seven days; 0 ends the window
    */
   public Future<Void> away(long millis) {
-    return call(
-        peer -> {
-          peer.away(millis);
-          return Future.succeededFuture();
-        });
+    return execute(peer -> peer.away(millis));
   }
 
   /** Leaves the cluster and waits until the leave has been broadcast. The node keeps running. */
@@ -329,11 +326,7 @@ public final class GossipNode {
 
   /** Rejoins the cluster after {@link #leaveGroup}. Has no effect if the peer has not left. */
   public Future<Void> rejoin() {
-    return call(
-        peer -> {
-          peer.rejoin();
-          return Future.succeededFuture();
-        });
+    return execute(peer -> peer.rejoin());
   }
 
   /** Returns the API for sending to the cluster. */
@@ -348,14 +341,14 @@ public final class GossipNode {
 
   /** Returns the peer's counters, gauges and histograms. */
   public Future<JsonObject> stats() {
-    return call(peer -> Future.succeededFuture(peer.stats()));
+    return get(peer -> peer.stats());
   }
 
   /**
    * Reports whether all members have the same view, in the format of {@code schema/agreement.json}.
    */
   public Future<JsonObject> agreement() {
-    return call(peer -> Future.succeededFuture(peer.agreement()));
+    return get(peer -> peer.agreement());
   }
 
   /** Brings the count of datagrams that the system has dropped up to date, for {@link #stats}. */
@@ -368,7 +361,7 @@ public final class GossipNode {
    * schema/drift.json}.
    */
   public Future<JsonObject> drift() {
-    return told().compose(own -> call(peer -> Future.succeededFuture(peer.drift(own))));
+    return told().compose(own -> get(peer -> peer.drift(own)));
   }
 
   /**
@@ -376,7 +369,7 @@ public final class GossipNode {
    * there is no such member.
    */
   public Future<WatchesAnswer> watches(String member) {
-    return call(peer -> Future.succeededFuture(peer.watches(member)));
+    return get(peer -> peer.watches(member));
   }
 
   /**
@@ -423,9 +416,7 @@ public final class GossipNode {
     if (parts != null) {
       parts.close();
     }
-    if (peer != null) {
-      peer.close();
-    }
+    commands.close();
     if (end != null) {
       end.forget();
     }
@@ -443,6 +434,20 @@ public final class GossipNode {
             throw new IllegalStateException(fate);
           }
           return body.apply(peer);
+        });
+  }
+
+  /** Like {@link #call}, for a result that is available immediately. */
+  <T> Future<T> get(Function<RunningPeer, T> body) {
+    return call(peer -> Future.succeededFuture(body.apply(peer)));
+  }
+
+  /** Like {@link #call}, for an action without a result. */
+  Future<Void> execute(Consumer<RunningPeer> action) {
+    return call(
+        peer -> {
+          action.accept(peer);
+          return Future.succeededFuture();
         });
   }
 
@@ -469,11 +474,7 @@ public final class GossipNode {
 
   /** Answered after the input that brought the question has ended. */
   private void askedWhy(IncomingQuery query) {
-    call(
-        peer -> {
-          peer.testify(query);
-          return Future.succeededFuture();
-        });
+    execute(peer -> peer.testify(query, commands));
   }
 
   private <T> Future<T> onContext(Supplier<Future<T>> body) {

@@ -5,10 +5,24 @@ import io.gossip.bus.KeysAnswer;
 import io.gossip.bus.QueryAnswers;
 import io.gossip.bus.QueryRequest;
 import io.gossip.member.Bytes;
+import io.gossip.member.LimitExceeded;
+import io.gossip.member.UnknownMember;
+import io.gossip.message.serf.QueryFilter;
+import io.gossip.message.serf.UserEvent;
+import io.gossip.node.stats.Sparing;
+import io.gossip.peer.SerfCommands;
 import io.gossip.serf.KeyOperation;
+import io.gossip.serf.KeyOutcome;
+import io.gossip.serf.Question;
 import io.vertx.core.Future;
+import io.vertx.core.Promise;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
 import java.util.function.Consumer;
-import java.util.function.Function;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * The operations with which a node sends to the cluster. Thread-safe. Futures fail with {@link
@@ -17,7 +31,14 @@ import java.util.function.Function;
  * IllegalStateException} if the node is not running or has left.
  */
 public final class NodeCommands {
+  private static final Logger LOG = LoggerFactory.getLogger(GossipNode.class);
+  private static final long LOG_PAUSE_MILLIS = 10_000;
+
   private final GossipNode node;
+
+  // Both are used on the node's context only.
+  private final Set<Promise<KeysAnswer>> pendingKeyOperations = new HashSet<>();
+  private final Sparing oversizedResponseLog = new Sparing(LOG_PAUSE_MILLIS);
 
   NodeCommands(GossipNode node) {
     this.node = node;
@@ -25,7 +46,10 @@ public final class NodeCommands {
 
   /** Sends a user event and returns it as members receive it. */
   public Future<EventHeard> event(String name, Bytes payload, boolean coalesce) {
-    return call(talk -> Future.succeededFuture(talk.event(name, payload, coalesce)));
+    return node.get(
+        running ->
+            toEventHeard(
+                serf(running).event(running.now(), name, payload, coalesce, running.effects())));
   }
 
   /**
@@ -44,7 +68,15 @@ public final class NodeCommands {
    */
   public Future<QueryAnswers> ask(
       QueryRequest request, Consumer<QueryAnswers.Response> each, Consumer<String> eachAck) {
-    return call(talk -> talk.ask(request, each, eachAck));
+    return node.call(
+        running -> {
+          SerfCommands serf = serf(running);
+          Question question = question(request);
+          return running
+              .parts()
+              .asked()
+              .start(() -> serf.ask(running.now(), question, running.effects()), each, eachAck);
+        });
   }
 
   /**
@@ -52,19 +84,49 @@ public final class NodeCommands {
    * not sent; the error is logged and counted.
    */
   public Future<Void> answer(long token, Bytes payload) {
-    return call(talk -> done(() -> talk.answer(token, payload)));
+    return node.execute(running -> respond(running, token, payload));
+  }
+
+  /** Sends a query response. Must be called on the node's context. */
+  void respond(RunningPeer running, long token, Bytes payload) {
+    SerfCommands serf = running.peer().serf();
+    try {
+      serf.answer(running.now(), token, payload, running.effects());
+      running.parts().counters().add("queries.answered");
+    } catch (LimitExceeded e) {
+      serf.decline(token);
+      running.parts().counters().add("queries.too-long-answers");
+      if (oversizedResponseLog.due(running.now())) {
+        LOG.warn(
+            "Cannot send a query response: {} ({} similar messages suppressed)",
+            e.getMessage(),
+            oversizedResponseLog.takeSkipped());
+      }
+    }
   }
 
   /** Declines to respond to an incoming query. */
   public Future<Void> decline(long token) {
-    return call(talk -> done(() -> talk.decline(token)));
+    return node.execute(running -> running.peer().serf().decline(token));
   }
 
   /**
    * Changes or lists the keys of all members. Completes once all members have had time to respond.
    */
   public Future<KeysAnswer> keys(KeyOperation operation, Bytes key) {
-    return call(talk -> talk.keys(operation, key));
+    return node.call(
+        running -> {
+          Promise<KeysAnswer> result = Promise.promise();
+          serf(running)
+              .keys(
+                  running.now(),
+                  operation,
+                  key,
+                  outcome -> result.tryComplete(toKeysAnswer(outcome)),
+                  running.effects());
+          pendingKeyOperations.add(result);
+          return result.future().onComplete(done -> pendingKeyOperations.remove(result));
+        });
   }
 
   /**
@@ -74,7 +136,12 @@ public final class NodeCommands {
    * @param prune whether to also remove the member from the member list
    */
   public Future<Void> forceLeave(String name, boolean prune) {
-    return call(talk -> done(() -> talk.forceLeave(name, prune)));
+    return node.execute(
+        running -> {
+          SerfCommands serf = serf(running);
+          running.requireMember(name);
+          serf.forceLeave(running.now(), name, prune, running.effects());
+        });
   }
 
   /**
@@ -84,7 +151,20 @@ public final class NodeCommands {
    * @param b the second member; empty for this peer
    */
   public Future<Double> rttMillis(String a, String b) {
-    return call(talk -> Future.succeededFuture(talk.rttMillis(a, b)));
+    return node.get(
+        running -> {
+          SerfCommands serf = running.peer().serf();
+          String other = b.isEmpty() ? running.name() : b;
+          running.requireMember(a);
+          running.requireMember(other);
+          double seconds =
+              serf.rttSeconds(a, other)
+                  .orElseThrow(
+                      () ->
+                          new UnknownMember(
+                              a + " or " + other, "has not reported its network coordinate yet"));
+          return seconds * 1_000;
+        });
   }
 
   /**
@@ -94,20 +174,60 @@ public final class NodeCommands {
    *     packet
    */
   public Future<Void> message(Bytes payload, String to) {
-    return call(talk -> done(() -> talk.message(payload, to, "")));
+    return send(payload, to, "");
   }
 
   /** Sends an opaque message to the members of a channel. The message must fit in a packet. */
   public Future<Void> messageToChannel(Bytes payload, String channel) {
-    return call(talk -> done(() -> talk.message(payload, "", channel)));
+    return send(payload, "", channel);
   }
 
-  private static Future<Void> done(Runnable action) {
-    action.run();
-    return Future.succeededFuture();
+  private Future<Void> send(Bytes payload, String to, String channel) {
+    return node.execute(
+        running -> {
+          running.needPresent();
+          if (to.isEmpty()) {
+            running.peer().sendToChannel(running.now(), payload, channel, running.effects());
+          } else {
+            running.peer().sendToOne(running.now(), payload, to, running.effects());
+          }
+          running.parts().counters().add("messages.sent");
+        });
   }
 
-  private <T> Future<T> call(Function<GroupTalk, Future<T>> body) {
-    return node.call(peer -> body.apply(peer.talk()));
+  /** Fails the pending key operations. Must be called on the node's context. */
+  void close() {
+    IllegalStateException stopped = new IllegalStateException("the peer has stopped");
+    List.copyOf(pendingKeyOperations).forEach(pending -> pending.tryFail(stopped));
+  }
+
+  /** Checks the dialect first, and then that the peer has not left. */
+  private static SerfCommands serf(RunningPeer running) {
+    SerfCommands serf = running.peer().serf();
+    running.needPresent();
+    return serf;
+  }
+
+  static EventHeard toEventHeard(UserEvent event) {
+    return new EventHeard(event.name(), event.payload(), event.time(), event.coalesce());
+  }
+
+  private static Question question(QueryRequest request) {
+    List<QueryFilter> filters = new ArrayList<>();
+    if (!request.nodes().isEmpty()) {
+      filters.add(new QueryFilter.Nodes(request.nodes()));
+    }
+    request.tags().forEach((tag, regex) -> filters.add(new QueryFilter.Tag(tag, regex)));
+    return new Question(
+        request.name(),
+        request.payload(),
+        filters,
+        request.acknowledge(),
+        request.relayFactor(),
+        request.timeoutMillis());
+  }
+
+  private static KeysAnswer toKeysAnswer(KeyOutcome outcome) {
+    return new KeysAnswer(outcome.members(), outcome.obeyed(), outcome.keys(), outcome.errors());
   }
 }

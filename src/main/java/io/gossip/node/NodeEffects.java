@@ -129,7 +129,7 @@ final class NodeEffects implements PeerEffects {
   @Override
   public void event(UserEvent event) {
     parts.counters().add("user-events.heard");
-    parts.listener().event(GroupTalk.heard(event));
+    parts.listener().event(NodeCommands.toEventHeard(event));
   }
 
   @Override

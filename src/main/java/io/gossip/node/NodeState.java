@@ -4,10 +4,12 @@ import io.gossip.bus.StateList;
 import io.gossip.member.Bytes;
 import io.gossip.member.StateEntry;
 import io.gossip.member.StateVersion;
+import io.gossip.peer.StateCommands;
 import io.vertx.core.Future;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 
 /**
  * A node's shared state API. Thread-safe. Futures fail with {@link io.gossip.member.LimitExceeded}
@@ -29,8 +31,9 @@ public final class NodeState {
    * @param channel the channel whose members can see the entry; empty for all members
    */
   public Future<StateEntry> set(String key, Bytes value, long ttlMillis, String channel) {
-    return node.call(
-        peer -> Future.succeededFuture(peer.state().set(key, value, ttlMillis, channel)));
+    return write(
+        running ->
+            state(running).set(running.now(), key, value, ttlMillis, channel, running.effects()));
   }
 
   /**
@@ -52,10 +55,11 @@ public final class NodeState {
    */
   public Future<StateChange> setAll(Map<String, Bytes> values, long ttlMillis, String channel) {
     Map<String, Bytes> written = Map.copyOf(values);
-    return node.call(
-        peer ->
-            Future.succeededFuture(
-                new StateChange(this, peer.state().setAll(written, ttlMillis, channel))));
+    return write(
+            running ->
+                state(running)
+                    .setAll(running.now(), written, ttlMillis, channel, running.effects()))
+        .map(version -> new StateChange(this, version));
   }
 
   /**
@@ -71,12 +75,12 @@ public final class NodeState {
     if (millis < 1) {
       throw new IllegalArgumentException("millis must be at least 1, was " + millis);
     }
-    return node.call(peer -> peer.state().confirmed(version, millis));
+    return node.call(running -> running.confirmed(version, millis));
   }
 
   /** Deletes a key of this node. The result is false if the key does not exist. */
   public Future<Boolean> delete(String key) {
-    return node.call(peer -> Future.succeededFuture(peer.state().delete(key)));
+    return write(running -> state(running).delete(running.now(), key, running.effects()));
   }
 
   /**
@@ -85,11 +89,28 @@ public final class NodeState {
    * @param owner the member's name; empty for this node
    */
   public Future<Optional<StateEntry>> get(String owner, String key) {
-    return node.call(peer -> Future.succeededFuture(peer.state().get(owner, key)));
+    return node.get(
+        running ->
+            Optional.ofNullable(
+                state(running).get(running.now(), owner.isEmpty() ? running.name() : owner, key)));
   }
 
   /** Lists all entries that are visible to this node. */
   public Future<StateList> list() {
-    return node.call(peer -> Future.succeededFuture(peer.state().list()));
+    return node.get(
+        running -> new StateList(state(running).owners(), state(running).list(running.now())));
+  }
+
+  /** Runs a write, which requires that the peer has not left. */
+  private <T> Future<T> write(Function<RunningPeer, T> change) {
+    return node.get(
+        running -> {
+          running.needPresent();
+          return change.apply(running);
+        });
+  }
+
+  private static StateCommands state(RunningPeer running) {
+    return running.peer().state();
   }
 }

@@ -9,12 +9,15 @@ import io.gossip.member.HostAndPort;
 import io.gossip.member.Member;
 import io.gossip.member.MemberAddress;
 import io.gossip.member.MemberCounts;
+import io.gossip.member.StateEntry;
+import io.gossip.member.StateVersion;
 import io.gossip.member.UnknownMember;
 import io.gossip.message.Announcement;
 import io.gossip.message.TagCodec;
 import io.gossip.peer.Peer;
 import io.gossip.peer.PeerCodecs;
 import io.gossip.peer.PeerConfig;
+import io.gossip.peer.PeerEffects;
 import io.gossip.peer.ViewAgreement;
 import io.gossip.protocol.Ties;
 import io.gossip.serf.IncomingQuery;
@@ -37,9 +40,6 @@ import java.util.random.RandomGenerator;
 
 /** A started peer and what can be asked of it. Used on the node's context only. */
 final class RunningPeer {
-  /** What those are told who ask it to speak after it has left. */
-  static final String LEFT = "this peer has left the cluster; rejoin first";
-
   /** A join waits for the group's state for so long. */
   private static final long STATE_MILLIS = 1_000;
 
@@ -47,11 +47,9 @@ final class RunningPeer {
   private final NodeParts parts;
   private final Peer peer;
   private final NodeEffects effects;
-  private final GroupTalk talk;
   private final EvidenceQueries witnesses;
   private final MemberAddress advertised;
   private final String name;
-  private final RunningState state;
 
   RunningPeer(
       PeerConfig config,
@@ -78,9 +76,7 @@ final class RunningPeer {
     if (parts.carried().anything()) {
       peer.carry(parts.carried()::local);
     }
-    talk = new GroupTalk(peer, effects, parts, config.name());
     witnesses = new EvidenceQueries(peer, effects, parts);
-    state = new RunningState(peer, effects, parts, config.name());
     parts.inputs().attach(peer, effects);
     peer.start(now(), effects);
   }
@@ -89,13 +85,20 @@ final class RunningPeer {
     return new MemberList(run, peer.seq(), peer.members(now()));
   }
 
-  GroupTalk talk() {
-    return talk;
+  Peer peer() {
+    return peer;
   }
 
-  /** Ends all that still wait. */
-  void close() {
-    talk.close();
+  PeerEffects effects() {
+    return effects;
+  }
+
+  NodeParts parts() {
+    return parts;
+  }
+
+  String name() {
+    return name;
   }
 
   /** Begins to tell the group of its view; the answer ends it. */
@@ -115,9 +118,8 @@ final class RunningPeer {
     Map<String, Bytes> others = new HashMap<>();
     for (Member member : peer.members(now())) {
       if (!member.self() && member.state().present()) {
-        others.put(
-            member.name(),
-            state.get(member.name(), OwnSettings.KEY).map(e -> e.value()).orElse(null));
+        StateEntry settings = peer.state().get(now(), member.name(), OwnSettings.KEY);
+        others.put(member.name(), settings == null ? null : settings.value());
       }
     }
     return Drift.of(name, own, others);
@@ -134,19 +136,31 @@ final class RunningPeer {
   /** What some other members know of one. */
   Future<OthersAnswer> whyOthers(String member) {
     needPresent();
+    requireMember(member);
     return witnesses.ask(member);
   }
 
   /** Answers a member that asks what we know of another. */
-  void testify(IncomingQuery query) {
+  void testify(IncomingQuery query, NodeCommands commands) {
     witnesses
         .tell(query)
         .ifPresentOrElse(
-            told -> talk.answer(query.token(), told), () -> talk.decline(query.token()));
+            told -> commands.respond(this, query.token(), told),
+            () -> peer.serf().decline(query.token()));
   }
 
-  RunningState state() {
-    return state;
+  /** Waits for the members to confirm a state version, and returns those that did not. */
+  Future<List<String>> confirmed(StateVersion version, long millis) {
+    return parts.confirmations().await(peer.state().confirm(now(), version, millis, effects));
+  }
+
+  /**
+   * Completes when this peer has all the state of another member.
+   *
+   * @param patient whether to also wait while no seed has responded
+   */
+  Future<Void> caughtUp(boolean patient) {
+    return parts.confirmations().await(peer.state().catchUp(now(), patient, effects)).mapEmpty();
   }
 
   /** Whether anybody else is present. */
@@ -174,8 +188,7 @@ final class RunningPeer {
     if (!problem.isEmpty() || !parts.inputs().attached()) {
       return Future.succeededFuture(problem);
     }
-    return state
-        .caughtUp(false)
+    return caughtUp(false)
         .timeout(STATE_MILLIS, TimeUnit.MILLISECONDS)
         .transform(done -> Future.succeededFuture(problem));
   }
@@ -188,7 +201,7 @@ final class RunningPeer {
         addresses.stream()
             .map(to -> parts.joins().start(() -> peer.join(now(), to, effects)))
             .toList();
-    return FirstJoined.of(attempts);
+    return Joins.firstSuccess(attempts);
   }
 
   /** Replaces the own tags; what the peer throws says why it refused. */
@@ -201,10 +214,9 @@ final class RunningPeer {
   /** Waits for the others to have tags and state; who has not both is missing. */
   Future<List<String>> everywhere(long millis) {
     needPresent();
-    long token = peer.confirmTags(now(), millis, effects);
     Future<List<String>> tags =
-        token == 0 ? Future.succeededFuture(List.of()) : parts.confirmations().await(token);
-    return Future.all(tags, state.confirmed(millis))
+        parts.confirmations().await(peer.confirmTags(now(), millis, effects));
+    return Future.all(tags, confirmed(peer.state().version(), millis))
         .map(
             both ->
                 both.<List<String>>list().stream()
@@ -297,13 +309,19 @@ final class RunningPeer {
         .put("layer", HexFormat.of().toHexDigits(own.layer()));
   }
 
-  private void needPresent() {
-    if (parts.leave().begun()) {
-      throw new IllegalStateException(LEFT);
+  void requireMember(String member) {
+    if (!peer.knows(member)) {
+      throw new UnknownMember(member, "is not a member");
     }
   }
 
-  private long now() {
+  void needPresent() {
+    if (parts.leave().begun()) {
+      throw new IllegalStateException("this peer has left the cluster; rejoin first");
+    }
+  }
+
+  long now() {
     return parts.clock().now();
   }
 }

@@ -135,10 +135,10 @@ class DnsSeedsTest {
   void theFirstJoinThatWorksDecides() throws Exception {
     Promise<String> hangs = Promise.promise();
     Future<String> first =
-        FirstJoined.of(List.of(hangs.future(), Future.succeededFuture(""), hangs.future()));
+        Joins.firstSuccess(List.of(hangs.future(), Future.succeededFuture(""), hangs.future()));
     assertEquals("", first.await(5, TimeUnit.SECONDS));
     Future<String> none =
-        FirstJoined.of(List.of(Future.succeededFuture("refused"), hangs.future()));
+        Joins.firstSuccess(List.of(Future.succeededFuture("refused"), hangs.future()));
     assertTrue(!none.isComplete(), "one may still work");
     hangs.complete("timed out");
     assertEquals("refused; timed out", none.await(5, TimeUnit.SECONDS));
