@@ -88,7 +88,7 @@ class LayersTest {
           // Sockets and statistics
           entry("node", new Subpackages(allExcept(), List.of("transport", "stats"))),
           // The HTTP server
-          entry("web", new Subpackages(allExcept(), List.of())));
+          entry("web", new Subpackages(allExcept(), List.of("metrics", "api", "http"))));
 
   /** Released exports must stay. A new implementation package belongs in SUBPACKAGES instead. */
   private static final Set<String> EXPORTED =

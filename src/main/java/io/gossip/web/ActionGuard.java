@@ -1,5 +1,9 @@
 package io.gossip.web;
 
+import io.gossip.web.http.Loopback;
+import io.gossip.web.http.Problem;
+import io.gossip.web.http.RequestBodies;
+import io.gossip.web.http.Source;
 import io.vertx.core.Future;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.http.HttpVersion;

@@ -1,5 +1,7 @@
 package io.gossip.web;
 
+import io.gossip.web.http.Asset;
+import io.gossip.web.http.Problem;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpHeaders;
 import io.vertx.ext.web.Router;

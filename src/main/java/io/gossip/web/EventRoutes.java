@@ -1,6 +1,14 @@
 package io.gossip.web;
 
 import io.gossip.bus.FailureCode;
+import io.gossip.web.api.EventLog;
+import io.gossip.web.api.EventStream;
+import io.gossip.web.api.EventStreams;
+import io.gossip.web.api.PeerWatch;
+import io.gossip.web.http.JsonResponse;
+import io.gossip.web.http.Problem;
+import io.gossip.web.http.ServerSent;
+import io.gossip.web.http.Source;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.ext.web.Router;
@@ -72,7 +80,7 @@ final class EventRoutes {
     }
     page.append("],\"truncated\":").append(!whole);
     page.append(",\"notices\":").append(streams.notices().toJson().encode()).append('}');
-    JsonAnswer.of(rc.vertx(), Buffer.buffer(page.toString()))
+    JsonResponse.of(rc.vertx(), Buffer.buffer(page.toString()))
         .onComplete(answer -> answer.send(rc), problem -> Problem.send(rc, problem));
   }
 

@@ -1,6 +1,9 @@
 package io.gossip.web;
 
 import io.gossip.bus.FailureCode;
+import io.gossip.web.http.JsonResponse;
+import io.gossip.web.http.Problem;
+import io.gossip.web.http.RequestBodies;
 import io.vertx.core.Future;
 import io.vertx.ext.web.Router;
 import io.vertx.ext.web.RoutingContext;
@@ -41,7 +44,7 @@ final class ExplainRoute {
     Future.succeededFuture()
         .compose(begin -> RequestBodies.upload(rc, MAX_BYTES, UPLOAD_SECONDS))
         .compose(body -> rc.vertx().executeBlocking(() -> Explanation.of(body), false))
-        .compose(json -> JsonAnswer.of(rc.vertx(), json))
+        .compose(json -> JsonResponse.of(rc.vertx(), json))
         .andThen(done -> busy = false)
         .onComplete(answer -> answer.send(rc), problem -> Problem.send(rc, problem));
   }

@@ -4,6 +4,8 @@ import io.gossip.bus.AuditEntry;
 import io.gossip.bus.Film;
 import io.gossip.bus.HistoryNote;
 import io.gossip.health.History;
+import io.gossip.web.api.FilmRoute;
+import io.gossip.web.http.CoalescedResponses;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonObject;
 import io.vertx.ext.web.Router;
@@ -14,7 +16,7 @@ import java.util.List;
 final class HistoryRoutes {
   private final FilmRoute films;
   private final AuditTrail trail;
-  private final SharedAnswers shared = new SharedAnswers();
+  private final CoalescedResponses shared = new CoalescedResponses();
 
   HistoryRoutes(FilmRoute films, AuditTrail trail) {
     this.films = films;

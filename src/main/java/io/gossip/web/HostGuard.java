@@ -1,5 +1,8 @@
 package io.gossip.web;
 
+import io.gossip.web.http.Loopback;
+import io.gossip.web.http.Problem;
+import io.gossip.web.http.Source;
 import io.netty.util.NetUtil;
 import io.vertx.core.net.HostAndPort;
 import io.vertx.ext.web.RoutingContext;

@@ -1,5 +1,6 @@
 package io.gossip.web;
 
+import io.gossip.web.http.Problem;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.ext.web.RoutingContext;
 import io.vertx.ext.web.handler.SecurityPolicyHandler;

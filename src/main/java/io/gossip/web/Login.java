@@ -1,5 +1,8 @@
 package io.gossip.web;
 
+import io.gossip.web.http.Loopback;
+import io.gossip.web.http.Source;
+import io.gossip.web.http.TrustedProxies;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.CookieSameSite;
@@ -51,7 +54,7 @@ final class Login {
 
   private final Vertx vertx;
   private final Users users;
-  private final Proxies proxies;
+  private final TrustedProxies proxies;
   private final Source source;
   private final @Nullable String userHeader;
   private final boolean passwords;
@@ -60,7 +63,7 @@ final class Login {
   private final String cookie;
   private final LocalSessionStore store;
   private final LoginLimit limit = new LoginLimit();
-  private final NameLimit names = new NameLimit();
+  private final UserLoginLimit names = new UserLoginLimit();
   private final SessionHandler plain;
   private final SessionHandler secure;
   private int held;
@@ -70,7 +73,7 @@ final class Login {
     int port = mounted ? 0 : options.getPort();
     this.vertx = vertx;
     this.users = users;
-    this.proxies = new Proxies(options.getTrustedProxies());
+    this.proxies = new TrustedProxies(options.getTrustedProxies());
     this.source = new Source(proxies);
     this.userHeader = options.getUserHeader();
     this.passwords = options.getUsers() != null;

@@ -1,29 +1,22 @@
 package io.gossip.web;
 
-import io.vertx.core.VertxException;
+import io.gossip.web.http.AccessFailure;
 import java.nio.file.Path;
 import java.util.Optional;
 
 /** Why somebody is not logged in, as HTTP tells it. */
-final class LoginFailure extends VertxException {
+final class LoginFailure extends AccessFailure {
   private static final int UNAUTHORIZED = 401;
   private static final int FORBIDDEN = 403;
   private static final int TOO_MANY = 429;
   private static final int UNAVAILABLE = 503;
-
-  private final int status;
-  private final long retryAfterSeconds;
-  private final String tokenFile;
 
   private LoginFailure(int status, String text, long retryAfterSeconds) {
     this(status, text, retryAfterSeconds, "");
   }
 
   private LoginFailure(int status, String text, long retryAfterSeconds, String tokenFile) {
-    super(text, true);
-    this.status = status;
-    this.retryAfterSeconds = retryAfterSeconds;
-    this.tokenFile = tokenFile;
+    super(status, text, retryAfterSeconds, tokenFile);
   }
 
   /**
@@ -103,20 +96,6 @@ final class LoginFailure extends VertxException {
 
   /** Whether it counts as a guess. */
   boolean wrong() {
-    return status == UNAUTHORIZED;
-  }
-
-  int status() {
-    return status;
-  }
-
-  /** Path of the file that proves who runs the peer; empty if that does not help. */
-  String tokenFile() {
-    return tokenFile;
-  }
-
-  /** 0 if waiting does not help. */
-  long retryAfterSeconds() {
-    return retryAfterSeconds;
+    return status() == UNAUTHORIZED;
   }
 }

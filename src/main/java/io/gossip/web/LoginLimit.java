@@ -15,11 +15,11 @@ final class LoginLimit {
 
   private static final long FIRST_WAIT_MILLIS = 1_000;
 
-  private final Map<String, Failures> bySource = Newest.used(MAX_SOURCES);
+  private final Map<String, FailedLogins> bySource = Newest.used(MAX_SOURCES);
 
   /** How long this source still has to wait, in milliseconds; 0 if it may try. */
   long waitMillis(String source, long now) {
-    Failures failures = bySource.get(source);
+    FailedLogins failures = bySource.get(source);
     if (failures == null || failures.count() < FREE_FAILURES) {
       return 0;
     }
@@ -35,7 +35,7 @@ final class LoginLimit {
    * @return whether it was charged, so that a failure is not counted again
    */
   boolean taken(String source, long now) {
-    Failures failures = bySource.get(source);
+    FailedLogins failures = bySource.get(source);
     if (failures == null || failures.count() < FREE_FAILURES) {
       return false;
     }
@@ -45,7 +45,7 @@ final class LoginLimit {
 
   /** A wrong password came from there. */
   void failed(String source, long now) {
-    bySource.computeIfAbsent(source, key -> new Failures()).add(now);
+    bySource.computeIfAbsent(source, key -> new FailedLogins()).add(now);
   }
 
   /** A right password came from there. */

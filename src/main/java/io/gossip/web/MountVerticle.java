@@ -1,6 +1,9 @@
 package io.gossip.web;
 
 import io.gossip.bus.OptionRule;
+import io.gossip.web.http.Loopback;
+import io.gossip.web.http.MountedRequest;
+import io.gossip.web.http.RequestBodies;
 import io.vertx.core.Future;
 import io.vertx.core.MultiMap;
 import io.vertx.core.Promise;
@@ -108,7 +111,7 @@ final class MountVerticle extends VerticleBase {
       RequestBodies.defer(application);
       handOver.accept(Buffer.buffer());
     } else {
-      RequestBodies.read(application, handOver);
+      RequestBodies.read(application, ActionRoutes.MAX_STATE_BYTES, handOver);
     }
   }
 

@@ -1,5 +1,6 @@
 package io.gossip.web;
 
+import io.gossip.web.http.Asset;
 import io.vertx.core.Future;
 import io.vertx.core.Handler;
 import io.vertx.core.Vertx;

@@ -1,5 +1,6 @@
 package io.gossip.web;
 
+import io.gossip.web.http.Asset;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

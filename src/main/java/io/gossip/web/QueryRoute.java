@@ -1,5 +1,9 @@
 package io.gossip.web;
 
+import io.gossip.web.api.PeerRequests;
+import io.gossip.web.api.PeerRoutes;
+import io.gossip.web.http.Problem;
+import io.gossip.web.http.ServerSent;
 import io.vertx.core.Future;
 import io.vertx.core.Handler;
 import io.vertx.core.http.HttpServerResponse;

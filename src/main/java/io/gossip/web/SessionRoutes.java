@@ -1,6 +1,9 @@
 package io.gossip.web;
 
 import io.gossip.bus.FailureCode;
+import io.gossip.web.api.PeerRoutes;
+import io.gossip.web.http.Problem;
+import io.gossip.web.http.RequestBodies;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonObject;
 import io.vertx.ext.web.Router;

@@ -1,6 +1,7 @@
 package io.gossip.web;
 
 import io.gossip.bus.OptionRule;
+import io.gossip.web.http.TrustedProxies;
 import io.vertx.codegen.annotations.DataObject;
 import io.vertx.codegen.json.annotations.JsonGen;
 import io.vertx.core.json.JsonObject;
@@ -160,7 +161,7 @@ public final class WebOptions {
    */
   public WebOptions setTrustedProxies(List<String> value) {
     trustedProxies = value == null ? List.of() : List.copyOf(value);
-    new Proxies(trustedProxies);
+    new TrustedProxies(trustedProxies);
     return this;
   }
 

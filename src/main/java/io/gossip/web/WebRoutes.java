@@ -6,6 +6,26 @@ import io.gossip.bus.LocalBus;
 import io.gossip.client.GossipClient;
 import io.gossip.health.Finding;
 import io.gossip.health.Severity;
+import io.gossip.web.api.EventLog;
+import io.gossip.web.api.EventStreams;
+import io.gossip.web.api.FilmRoute;
+import io.gossip.web.api.HealthMonitor;
+import io.gossip.web.api.HealthRoutes;
+import io.gossip.web.api.PeerRequests;
+import io.gossip.web.api.PeerRoutes;
+import io.gossip.web.api.PeerWatch;
+import io.gossip.web.api.RecentNotes;
+import io.gossip.web.http.Loopback;
+import io.gossip.web.http.PathGuard;
+import io.gossip.web.http.Problem;
+import io.gossip.web.http.RouteMethods;
+import io.gossip.web.http.SecurityHeaders;
+import io.gossip.web.http.Source;
+import io.gossip.web.http.TrustedProxies;
+import io.gossip.web.metrics.ActionCounts;
+import io.gossip.web.metrics.MetricsRoute;
+import io.gossip.web.metrics.SampleRoute;
+import io.gossip.web.metrics.Sampler;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.ext.web.Route;
@@ -134,7 +154,7 @@ final class WebRoutes {
     Sampler sampler = new Sampler(peer);
     sampler.start(vertx);
     ActionGuard guard = new ActionGuard(options.getActions(), login, owner);
-    Source source = new Source(new Proxies(options.getTrustedProxies()));
+    Source source = new Source(new TrustedProxies(options.getTrustedProxies()));
     ActionCounts counts = new ActionCounts();
     AuditTrail trail = new AuditTrail(peer, counts, audit);
     boolean closed = Login.forReading(options);
@@ -172,9 +192,9 @@ final class WebRoutes {
     if (closed) {
       guard.guardLooking(router.route(MetricsRoute.PATH));
     }
-    new MetricsRoute(peer, monitor, problems, counts).mount(router);
+    new MetricsRoute(peer, monitor, problems::certificateExpiry, counts).mount(router);
     PageAssets.mount(vertx, router, mounted);
-    Methods.headLikeGet(router);
+    RouteMethods.headLikeGet(router);
     Problem.answerFailuresOf(router);
   }
 }

@@ -1,6 +1,7 @@
 package io.gossip.web;
 
 import io.gossip.member.HostAndPort;
+import io.gossip.web.http.Problem;
 import io.vertx.core.Future;
 import io.vertx.core.VerticleBase;
 import io.vertx.core.http.HttpServer;
@@ -71,7 +72,7 @@ public final class WebVerticle extends VerticleBase {
 
   @Override
   public Future<?> start() {
-    VertxWeb.mustBeThere(getClass().getClassLoader());
+    VertxWebCheck.mustBeThere(getClass().getClassLoader());
     WebOptions options = given == null ? new WebOptions(config()) : given;
     TlsFiles.checkTogether(options);
     Login.checkTogether(options);

@@ -1,10 +1,11 @@
 /**
- * The peer over HTTP: the API of contract §3, the live stream of events, health, metrics, and the
- * dashboard.
+ * The HTTP API and the dashboard: the public entry points, authentication, TLS, the audit log, the
+ * routes that check permissions, and the pages. The subpackages {@code metrics}, {@code api} and
+ * {@code http} hold the rest of the implementation.
  *
- * <p>May import {@code client}, {@code health}, {@code bus}, {@code member}, vertx-web, Micrometer
- * and slf4j; never {@code message}, {@code protocol}, {@code wire}, {@code node} or {@code
- * storage}.
+ * <p>May import its subpackages, {@code client}, {@code health}, {@code bus}, {@code member},
+ * vertx-web, Micrometer and slf4j; never {@code message}, {@code protocol}, {@code wire}, {@code
+ * node} or {@code storage}.
  */
 @ModuleGen(name = "vertx-gossip-web", groupPackage = "io.gossip")
 package io.gossip.web;

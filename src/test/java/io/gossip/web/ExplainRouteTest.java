@@ -1,6 +1,6 @@
 package io.gossip.web;
 
-import static io.gossip.web.PeerRoutesTest.assertProblem;
+import static io.gossip.web.api.PeerRoutesTest.assertProblem;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.junit.jupiter.api.Assertions.assertEquals;

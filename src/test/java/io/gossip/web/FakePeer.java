@@ -37,7 +37,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.ToDoubleBiFunction;
 
 /** Serves a peer's addresses from a map of members that the test changes as it likes. */
-final class FakePeer {
+public final class FakePeer {
   private static final int MAX_TAGS = 512;
 
   private final LocalBus bus;
@@ -52,7 +52,7 @@ final class FakePeer {
   private long seq;
   private volatile JsonObject stats = stats();
 
-  FakePeer(Vertx vertx, String prefix, String run) {
+  public FakePeer(Vertx vertx, String prefix, String run) {
     this.bus = new LocalBus(vertx);
     this.addresses = new Addresses(prefix);
     this.run = run;
@@ -92,7 +92,7 @@ final class FakePeer {
   }
 
   /** A member that is there; its last change of state was so many seconds ago. */
-  static Member member(String name, int host, MemberState state, long secondsAgo) {
+  public static Member member(String name, int host, MemberState state, long secondsAgo) {
     return new Member(
         name,
         MemberAddress.parse("10.0.4." + host + ":7946"),
@@ -106,7 +106,7 @@ final class FakePeer {
   }
 
   /** In the list from the start, without an event. */
-  synchronized FakePeer with(Member... known) {
+  public synchronized FakePeer with(Member... known) {
     for (Member member : known) {
       members.put(member.name(), member);
     }
@@ -114,15 +114,15 @@ final class FakePeer {
   }
 
   /** A member changes, and all hear of it. */
-  void happens(MemberEventType type, Member member, String reason) {
+  public void happens(MemberEventType type, Member member, String reason) {
     happened(type, member, reason, 0);
   }
 
-  void happened(MemberEventType type, Member member, String reason, long secondsAgo) {
+  public void happened(MemberEventType type, Member member, String reason, long secondsAgo) {
     happened(type, member, reason, secondsAgo, Evidence.NONE);
   }
 
-  synchronized void happened(
+  public synchronized void happened(
       MemberEventType type, Member member, String reason, long secondsAgo, Evidence evidence) {
     if (type == MemberEventType.REAP) {
       members.remove(member.name());
@@ -140,11 +140,11 @@ final class FakePeer {
   }
 
   /** Publishes that two nodes have its name. */
-  void conflicts(JsonObject conflict) {
+  public void conflicts(JsonObject conflict) {
     bus.publish(addresses.conflict(), conflict);
   }
 
-  synchronized JsonObject list() {
+  public synchronized JsonObject list() {
     return MemberJson.encodeList(run, seq, members.values());
   }
 
@@ -156,7 +156,7 @@ final class FakePeer {
     return List.copyOf(members.keySet());
   }
 
-  synchronized Member known(String name) {
+  public synchronized Member known(String name) {
     return members.get(name);
   }
 
@@ -174,7 +174,7 @@ final class FakePeer {
   }
 
   /** Serves nothing any more, as when its verticle is undeployed. */
-  void stop() {
+  public void stop() {
     consumers.forEach(MessageConsumer::unregister);
   }
 
@@ -188,11 +188,11 @@ final class FakePeer {
   }
 
   /** What it answers from now on. */
-  void stats(JsonObject other) {
+  public void stats(JsonObject other) {
     stats = other;
   }
 
-  static JsonObject stats() {
+  public static JsonObject stats() {
     return new JsonObject("{\"counters\":{\"packets\":1},\"gauges\":{},\"histograms\":{}}");
   }
 
@@ -226,7 +226,7 @@ final class FakePeer {
   }
 
   /** The round trip between any two, instead of an answer with what was asked; NaN is unknown. */
-  void distances(ToDoubleBiFunction<String, String> millis) {
+  public void distances(ToDoubleBiFunction<String, String> millis) {
     distances = millis;
   }
 

@@ -12,6 +12,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.gossip.cli.Console;
 import io.gossip.member.MemberEventType;
 import io.gossip.member.MemberState;
+import io.gossip.web.http.BodyWriter;
 import io.vertx.core.Future;
 import io.vertx.core.MultiMap;
 import io.vertx.core.ThreadingModel;
@@ -104,7 +105,7 @@ class GossipDashboardTest {
     application.dashboard().mount(nested, "/a/cluster/");
     for (String base : List.of("/gossip", "/ops/eu/a/cluster")) {
       assertTrue(site.get(base + "/").type().startsWith("text/html"));
-      assertTrue(site.get(base + "/page.js").body().length() > Pieces.SIZE);
+      assertTrue(site.get(base + "/page.js").body().length() > BodyWriter.SIZE);
       assertTrue(site.get(base + "/metrics").body().contains("gossip_up 1"));
       assertEquals("api-1", site.get(base + "/api/members/api-1").json().getString("name"));
       String location = site.get(base + "?page=map").headers().get("location");

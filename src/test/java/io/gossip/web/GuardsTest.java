@@ -1,6 +1,6 @@
 package io.gossip.web;
 
-import static io.gossip.web.PeerRoutesTest.assertProblem;
+import static io.gossip.web.api.PeerRoutesTest.assertProblem;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -172,7 +172,7 @@ class GuardsTest {
   @Test
   void guessersFromManyPlacesShutNobodyOut() throws Exception {
     Site site = withPeople();
-    for (int i = 0; i < NameLimit.FREE_FAILURES + 2; i++) {
+    for (int i = 0; i < UserLoginLimit.FREE_FAILURES + 2; i++) {
       assertProblem(
           401, "Invalid user name or password.", guess(site, "no" + i, "198.51.100." + i));
     }

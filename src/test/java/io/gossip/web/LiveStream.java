@@ -12,18 +12,18 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 
 /** Reads server-sent events, one block after the other. */
-final class LiveStream {
+public final class LiveStream {
   private static final long PATIENCE_SECONDS = 20;
 
   /** One block: its fields by name, and whether it had a comment. */
-  record Block(String text) {
+  public record Block(String text) {
     String field(String name) {
       Optional<String> line =
           Arrays.stream(text.split("\n")).filter(each -> each.startsWith(name + ":")).findFirst();
       return line.map(found -> found.substring(name.length() + 1).trim()).orElse("");
     }
 
-    JsonObject data() {
+    public JsonObject data() {
       return new JsonObject(field("data"));
     }
   }
@@ -42,11 +42,11 @@ final class LiveStream {
   }
 
   /** The next block that is neither {@code now} nor the setting of the retry time. */
-  Block next() throws InterruptedException {
+  public Block next() throws InterruptedException {
     return first(block -> !block.field("event").equals("now") && block.field("retry").isEmpty());
   }
 
-  Block next(String event) throws InterruptedException {
+  public Block next(String event) throws InterruptedException {
     return first(block -> block.field("event").equals(event));
   }
 

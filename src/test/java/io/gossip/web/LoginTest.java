@@ -1,6 +1,6 @@
 package io.gossip.web;
 
-import static io.gossip.web.PeerRoutesTest.assertProblem;
+import static io.gossip.web.api.PeerRoutesTest.assertProblem;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;

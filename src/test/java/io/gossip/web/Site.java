@@ -15,33 +15,33 @@ import java.util.Arrays;
 import java.util.concurrent.TimeUnit;
 
 /** A deployed {@link WebVerticle} and a client that asks it. Headers are given as name, value. */
-final class Site {
+public final class Site {
   private static final long PATIENCE_SECONDS = 30;
   private static final int MOST_AT_ONCE = 64;
   private static final String EVENTS = "/api/v1/events";
 
   /** What came back. */
-  record Answer(int status, MultiMap headers, String body) {
-    JsonObject json() {
+  public record Answer(int status, MultiMap headers, String body) {
+    public JsonObject json() {
       return new JsonObject(body);
     }
 
-    String type() {
+    public String type() {
       return headers.get("content-type");
     }
   }
 
-  final WebVerticle verticle;
+  public final WebVerticle verticle;
   private final HttpClient client;
   private final String deployment;
   private final Vertx vertx;
   private final int port;
 
-  Site(Vertx vertx, WebOptions options) throws Exception {
+  public Site(Vertx vertx, WebOptions options) throws Exception {
     this(vertx, new WebVerticle(options));
   }
 
-  Site(Vertx vertx, WebVerticle verticle) throws Exception {
+  public Site(Vertx vertx, WebVerticle verticle) throws Exception {
     this.vertx = vertx;
     this.verticle = verticle;
     this.client = vertx.createHttpClient(new PoolOptions().setHttp1MaxSize(MOST_AT_ONCE));
@@ -50,7 +50,7 @@ final class Site {
   }
 
   /** A client of an application's server, which has no {@link WebVerticle}. */
-  Site(Vertx vertx, String deployment, int port, HttpClientOptions options) {
+  public Site(Vertx vertx, String deployment, int port, HttpClientOptions options) {
     this.vertx = vertx;
     this.verticle = null;
     this.client = vertx.createHttpClient(options, new PoolOptions().setHttp1MaxSize(MOST_AT_ONCE));
@@ -58,12 +58,12 @@ final class Site {
     this.port = port;
   }
 
-  static Site on(Vertx vertx, String prefix) throws Exception {
+  public static Site on(Vertx vertx, String prefix) throws Exception {
     return new Site(vertx, new WebOptions().setPort(0).setAddress(prefix));
   }
 
   /** Waits until the peer's list was read: from then on no event is missed. */
-  Site following() throws Exception {
+  public Site following() throws Exception {
     return heard(0);
   }
 
@@ -71,7 +71,7 @@ final class Site {
    * Waits until the event of this number has come: what a test's thread publishes is delivered by
    * an event loop, and a request may overtake it.
    */
-  Site heard(long seq) throws Exception {
+  public Site heard(long seq) throws Exception {
     String after = EVENTS + "?since=" + seq;
     long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(3 * PATIENCE_SECONDS);
     for (Answer page = get(after); !stands(page, seq); page = get(after)) {
@@ -86,7 +86,7 @@ final class Site {
     return page.status() == 200 && page.json().getLong("seq") >= seq;
   }
 
-  Answer get(String path, String... headers) throws Exception {
+  public Answer get(String path, String... headers) throws Exception {
     return ask(HttpMethod.GET, path, null, headers);
   }
 
@@ -94,16 +94,17 @@ final class Site {
     return ask(HttpMethod.POST, path, body, headers);
   }
 
-  Answer postJson(String path, String body) throws Exception {
+  public Answer postJson(String path, String body) throws Exception {
     return post(path, body, "content-type", "application/json");
   }
 
-  Answer ask(HttpMethod method, String path, String body, String... headers) throws Exception {
+  public Answer ask(HttpMethod method, String path, String body, String... headers)
+      throws Exception {
     return asked(method, path, body, headers).await(PATIENCE_SECONDS, TimeUnit.SECONDS);
   }
 
   /** Asks and does not wait for the answer. */
-  Future<Answer> getting(String path) {
+  public Future<Answer> getting(String path) {
     return asked(HttpMethod.GET, path, null);
   }
 
@@ -140,7 +141,7 @@ final class Site {
     return all;
   }
 
-  LiveStream stream(String path, String... headers) throws Exception {
+  public LiveStream stream(String path, String... headers) throws Exception {
     LiveStream stream = new LiveStream();
     client
         .request(HttpMethod.GET, port, "127.0.0.1", path)

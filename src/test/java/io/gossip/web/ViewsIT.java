@@ -15,6 +15,7 @@ import io.gossip.bus.Schemas;
 import io.gossip.member.Member;
 import io.gossip.member.MemberEventType;
 import io.gossip.member.MemberState;
+import io.gossip.web.metrics.Sampler;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.nio.file.Files;

@@ -1,0 +1,77 @@
+package io.gossip.web.api;
+
+import io.gossip.bus.HistoryNote;
+import io.gossip.bus.MemberJson;
+import io.gossip.health.Finding;
+import io.gossip.health.Health;
+import io.gossip.health.Observation;
+import io.gossip.health.Severity;
+import io.gossip.member.Condition;
+import io.vertx.core.Future;
+import io.vertx.core.Vertx;
+import io.vertx.core.json.JsonObject;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Supplier;
+
+/** Collects the input of {@link Health#of} for every route that reports health. */
+public final class HealthMonitor {
+  private final Vertx vertx;
+  private final PeerRequests peer;
+  private final PeerWatch watch;
+  private final RecentNotes notes;
+  private final List<Supplier<List<Finding>>> sources = new ArrayList<>();
+
+  public HealthMonitor(Vertx vertx, PeerRequests peer, PeerWatch watch, RecentNotes notes) {
+    this.vertx = vertx;
+    this.peer = peer;
+    this.watch = watch;
+    this.notes = notes;
+  }
+
+  /** Adds a source of problems of the HTTP server. It is called on the event loop. */
+  public void include(Supplier<List<Finding>> source) {
+    sources.add(source);
+  }
+
+  /** The current problems of the HTTP server. */
+  List<Finding> serverFindings() {
+    return sources.stream().flatMap(source -> source.get().stream()).toList();
+  }
+
+  /** Fails if the peer does not respond. */
+  public Future<Health> current() {
+    return peer.stats().compose(this::current);
+  }
+
+  /** The same for statistics that the caller has just read. */
+  public Future<Health> current(JsonObject stats) {
+    Future<JsonObject> drift = peer.drift().otherwise(new JsonObject());
+    return peer.list()
+        .compose(list -> drift.compose(differing -> evaluate(list, stats, differing)));
+  }
+
+  private Future<Health> evaluate(JsonObject list, JsonObject stats, JsonObject drift) {
+    List<Finding> own = new ArrayList<>(serverFindings());
+    if (!watch.nameLost().isEmpty()) {
+      own.add(Finding.of(Condition.CONFLICT, Severity.CRITICAL, "Name conflict", watch.nameLost()));
+    }
+    List<HistoryNote> latest = notes.latest();
+    Set<String> refusing = watch.refusing();
+    long changedAt = watch.changedAt();
+    return vertx.executeBlocking(
+        () ->
+            Health.of(
+                new Observation(
+                    System.currentTimeMillis(),
+                    MemberJson.decode(list.getJsonArray("members")),
+                    stats,
+                    drift,
+                    latest,
+                    refusing,
+                    changedAt,
+                    own)),
+        false);
+  }
+}

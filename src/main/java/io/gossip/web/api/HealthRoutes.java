@@ -1,0 +1,88 @@
+package io.gossip.web.api;
+
+import io.gossip.health.Health;
+import io.gossip.web.http.Problem;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
+import io.vertx.ext.web.Router;
+import io.vertx.ext.web.RoutingContext;
+
+/**
+ * Live while HTTP is answered; ready while the peer answers as well, has its name and says that its
+ * view can be relied on. A trouble with which it serves all the same is named, no more.
+ */
+public final class HealthRoutes {
+  private static final int UNAVAILABLE = 503;
+
+  private final PeerRequests peer;
+  private final PeerWatch watch;
+  private final HealthMonitor monitor;
+  private final boolean told;
+
+  /**
+   * The routes.
+   *
+   * @param told whether whoever asks may know the reasons, which name members and addresses
+   */
+  public HealthRoutes(PeerRequests peer, PeerWatch watch, HealthMonitor monitor, boolean told) {
+    this.monitor = monitor;
+    this.told = told;
+    this.peer = peer;
+    this.watch = watch;
+  }
+
+  public void mount(Router router) {
+    router.get("/health").handler(this::cluster);
+    router.get("/health/live").handler(HealthRoutes::up);
+    router.get("/health/ready").handler(this::ready);
+  }
+
+  /** Adds the same result to the API, where readers are authenticated if that is required. */
+  public void mount(Router router, String api) {
+    router
+        .get(api + "/health")
+        .handler(rc -> PeerRoutes.answer(rc, monitor.current().map(Health::toJson)));
+  }
+
+  private void cluster(RoutingContext rc) {
+    monitor
+        .current()
+        .onComplete(
+            health ->
+                rc.json(
+                    told
+                        ? health.toJson()
+                        : new JsonObject().put("status", health.status().text())),
+            why -> down(rc, Problem.text(why)));
+  }
+
+  private void ready(RoutingContext rc) {
+    if (watch.nameLost().isEmpty()) {
+      peer.stats().onComplete(stats -> ready(rc, stats), why -> down(rc, Problem.text(why)));
+    } else {
+      down(rc, watch.nameLost());
+    }
+  }
+
+  private void ready(RoutingContext rc, JsonObject stats) {
+    String reason = stats.getString("notReady", "");
+    if (!reason.isEmpty()) {
+      down(rc, reason);
+      return;
+    }
+    JsonObject up = new JsonObject().put("status", "UP");
+    JsonArray problems = stats.getJsonArray("problems", new JsonArray()).copy();
+    monitor.serverFindings().forEach(finding -> problems.add(finding.text()));
+    rc.json(told && !problems.isEmpty() ? up.put("problems", problems) : up);
+  }
+
+  private static void up(RoutingContext rc) {
+    rc.json(new JsonObject().put("status", "UP"));
+  }
+
+  private void down(RoutingContext rc, String reason) {
+    rc.response().setStatusCode(UNAVAILABLE);
+    JsonObject down = new JsonObject().put("status", "DOWN");
+    rc.json(told ? down.put("reason", reason) : down);
+  }
+}

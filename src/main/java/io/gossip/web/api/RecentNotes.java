@@ -1,0 +1,32 @@
+package io.gossip.web.api;
+
+import io.gossip.bus.HistoryNote;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/** The history notes since this server started. Confined to one event loop. */
+public final class RecentNotes {
+  private final Deque<HistoryNote> notes = new ArrayDeque<>();
+  private final Map<String, HistoryNote> latest = new HashMap<>();
+
+  public void add(HistoryNote note) {
+    if (notes.size() == HistoryNote.MAX_LISTED) {
+      notes.removeFirst();
+    }
+    notes.addLast(note);
+    latest.put(note.type(), note);
+  }
+
+  /** The notes after {@code from} and up to {@code until}, oldest first. */
+  List<HistoryNote> between(long from, long until) {
+    return notes.stream().filter(note -> note.at() > from && note.at() <= until).toList();
+  }
+
+  /** The latest note of each type. */
+  List<HistoryNote> latest() {
+    return List.copyOf(latest.values());
+  }
+}
