@@ -13,9 +13,9 @@ import io.gossip.message.Ping;
 import io.gossip.message.Repair;
 import io.gossip.message.Signature;
 import io.gossip.message.UserMessage;
-import io.gossip.protocol.context.Core;
 import io.gossip.protocol.context.Packer;
 import io.gossip.protocol.context.Streams;
+import io.gossip.protocol.context.SwimContext;
 import io.gossip.protocol.dispatch.Rules;
 import io.gossip.protocol.table.Entry;
 import io.gossip.protocol.table.RumourId;
@@ -24,10 +24,10 @@ import java.util.function.Predicate;
 
 /** What the layer above may ask of SWIM and tell it. */
 public final class LayerDoor {
-  private final Core core;
+  private final SwimContext core;
   private final Rules rules;
 
-  LayerDoor(Core core, Rules rules) {
+  LayerDoor(SwimContext core, Rules rules) {
     this.core = core;
     this.rules = rules;
   }
@@ -71,7 +71,7 @@ public final class LayerDoor {
     if (message.size() > Packer.room(core.config())) {
       return false;
     }
-    if (core.accompaniedByOurs()) {
+    if (core.hasPeers()) {
       core.broadcast(Lane.NOTICE, message);
     }
     return true;
@@ -88,7 +88,7 @@ public final class LayerDoor {
     if (message.size() > Packer.room(core.config())) {
       return false;
     }
-    if (core.accompaniedByOurs()) {
+    if (core.hasPeers()) {
       if (RumourId.of(repair) == RumourId.NONE) {
         core.lanes().add(Lane.STATE, name, message);
       } else {
@@ -199,7 +199,7 @@ public final class LayerDoor {
   /** Addresses of the other members that are present and are none of ours. */
   public List<MemberAddress> strangers() {
     return core.members().ring().stream()
-        .filter(entry -> entry != core.self().entry && entry.present() && !entry.ours())
+        .filter(entry -> entry != core.self().entry() && entry.present() && !entry.ours())
         .map(entry -> entry.address())
         .toList();
   }
@@ -221,7 +221,7 @@ public final class LayerDoor {
 
   /** Epoch milliseconds of the last input. */
   public long now() {
-    return core.above().now;
+    return core.now();
   }
 
   /** Whether there should be a group, and nobody of it has answered yet. */
@@ -304,8 +304,8 @@ public final class LayerDoor {
    */
   public void suspect(long now, String name, Attempt attempt, Effects out) {
     Entry entry = core.members().get(name);
-    boolean stoodStill = core.judgement().stoodStillSince(now, attempt.at());
-    if (entry != null && entry != core.self().entry && entry.present() && !stoodStill) {
+    boolean stoodStill = core.health().stalledSince(now, attempt.at());
+    if (entry != null && entry != core.self().entry() && entry.present() && !stoodStill) {
       rules.suspectRule().accuse(now, entry, List.of(attempt), out);
     }
   }
@@ -328,7 +328,7 @@ public final class LayerDoor {
             count,
             entry ->
                 entry.is(MemberState.ALIVE)
-                    && entry != core.self().entry
+                    && entry != core.self().entry()
                     && fits.test(entry.record(now)))
         .stream()
         .map(entry -> entry.record(now))
@@ -337,7 +337,7 @@ public final class LayerDoor {
 
   /** How long a suspicion lasts that nobody confirms. */
   public long suspicionMaxMillis() {
-    return core.judgement().longestSuspicionMillis();
+    return core.health().longestSuspicionMillis();
   }
 
   public MemberAddress selfAddress() {
@@ -362,38 +362,38 @@ public final class LayerDoor {
 
   /** Failed members that are trying to return with another signing key. */
   public List<RejectedKey> rejectedKeys(long now) {
-    return core.above().trust.rejected(now, core.members());
+    return core.signatures().rejected(now, core.members());
   }
 
   /** Whether we sign what we say. */
   public boolean signs() {
-    return core.above().trust.on();
+    return core.signatures().on();
   }
 
   /** With what we say in words of the layer above; {@link Signature#NONE} if we do not sign. */
   public Signature sign(List<Bytes> words) {
-    return core.above().trust.word(core.self().name, words);
+    return core.signatures().word(core.self().name, words);
   }
 
   /** Whether a member has said this: no if it is known by a key and this is not signed with it. */
   public boolean said(String name, Signature by, List<Bytes> words) {
-    return core.above().trust.said(core.members(), name, by, words);
+    return core.signatures().said(core.members(), name, by, words);
   }
 
   /** Whether words in this name count only with the signature of the member that has it. */
   public boolean needsSignature(String name) {
-    return core.above().trust.needs(core.members(), name);
+    return core.signatures().needs(core.members(), name);
   }
 
   /** Whether the member that is known by a key has signed these words with it. */
   public boolean signed(String name, List<Bytes> words, Bytes value) {
-    return core.above().trust.signed(core, name, words, value);
+    return core.signatures().signed(core, name, words, value);
   }
 
   /** With what we say that we leave, or that another has left for good. */
   public Signature parting(String name) {
     Entry entry = core.members().get(name);
-    return entry == null ? Signature.NONE : core.above().trust.parting(core, entry);
+    return entry == null ? Signature.NONE : core.signatures().parting(core, entry);
   }
 
   /**
@@ -402,10 +402,10 @@ public final class LayerDoor {
    */
   public boolean parts(String name, Signature by) {
     Entry entry = core.members().get(name);
-    if (entry == null || entry == core.self().entry) {
+    if (entry == null || entry == core.self().entry()) {
       return true;
     }
-    boolean parts = core.above().trust.parts(core.members(), entry, by);
+    boolean parts = core.signatures().parts(core.members(), entry, by);
     if (parts && !by.missing() && (!entry.present() || by.sense() == Signature.Sense.LEFT)) {
       entry.identity(entry.identity().signed(by));
     }

@@ -12,10 +12,10 @@ import io.gossip.message.GossipMessage;
 import io.gossip.message.Origin;
 import io.gossip.message.Signer;
 import io.gossip.message.Watch;
-import io.gossip.protocol.context.Core;
 import io.gossip.protocol.context.Maintenance;
+import io.gossip.protocol.context.MemberSignatures;
 import io.gossip.protocol.context.OwnWord;
-import io.gossip.protocol.context.Trust;
+import io.gossip.protocol.context.SwimContext;
 import io.gossip.protocol.dispatch.PacketDelivery;
 import io.gossip.protocol.dispatch.Rules;
 import io.gossip.protocol.membership.Plausibility;
@@ -34,7 +34,7 @@ import java.util.random.RandomGenerator;
  * routes inputs; each rule has its own class beside it.
  */
 public final class Swim {
-  private final Core core;
+  private final SwimContext core;
   private final Rules rules;
 
   /**
@@ -48,13 +48,13 @@ public final class Swim {
       List<String> seeds,
       RandomGenerator random,
       Encoded.Encoder encoder) {
-    this.core = Core.of(name, versions, config, random, encoder);
+    this.core = new SwimContext(name, versions, config, random, encoder);
     this.rules = new Rules(core, seeds);
   }
 
   /** Puts a layer above; before the start, if at all. */
   public void under(Layer layer) {
-    core.above().layer = layer;
+    core.layer(layer);
     if (layer.marksMembers()) {
       core.members().layered();
     }
@@ -62,7 +62,7 @@ public final class Swim {
 
   /** Shares identities with other peers of the process; before the start, if at all. */
   public void sharing(Identity.Pool identities) {
-    core.above().identities = identities;
+    core.identities(identities);
   }
 
   /**
@@ -72,7 +72,7 @@ public final class Swim {
    * @param listed public keys of members that are believed with no other, by name
    */
   public void signing(Signer signer, Map<String, Bytes> listed) {
-    core.above().trust = new Trust(signer, listed);
+    core.signatures(new MemberSignatures(signer, listed));
   }
 
   /** What the layer above may ask for. */
@@ -82,7 +82,7 @@ public final class Swim {
 
   /** Sets the fine clock that round trips are measured with; called before each input. */
   public void at(long nanos) {
-    core.above().nanos = nanos;
+    core.nanos(nanos);
   }
 
   /** Remembers a member of an earlier run: an address to try, or a tombstone. */
@@ -105,7 +105,7 @@ public final class Swim {
    */
   public void start(long now, MemberAddress address, Bytes meta, long incarnation, Effects out) {
     Self self = core.self();
-    self.startedAt = now;
+    self.startedAt(now);
     enter(core.identity(self.name, address, meta, self.versions), incarnation);
     appear(now, "started", out);
     rules.start(out);
@@ -121,7 +121,7 @@ public final class Swim {
   public void startAmong(long now, Identity own, List<Identity> group, Effects out) {
     core.members().expect(group.size());
     enter(own, 1);
-    core.members().become(core.self().entry, MemberState.ALIVE, now);
+    core.members().become(core.self().entry(), MemberState.ALIVE, now);
     for (Identity other : group) {
       if (!core.self().is(other.name())) {
         Entry entry = core.members().create(other);
@@ -138,7 +138,7 @@ public final class Swim {
   /** Puts this member into its own table. */
   private void enter(Identity said, long incarnation) {
     Entry own = core.members().create(said);
-    core.self().entry = own;
+    core.self().entry(own);
     own.incarnation(incarnation);
     core.members().announced(own, true);
     core.members().show(own, true);
@@ -149,7 +149,7 @@ public final class Swim {
    * Comes before the wakeup that was late.
    */
   public void lagged(long now, long millis, Effects out) {
-    if (core.judgement().stoodStill(now, millis)) {
+    if (core.health().stalled(now, millis)) {
       rules.prober().stoodStill(millis);
       after(now, out);
     }
@@ -157,31 +157,31 @@ public final class Swim {
 
   /** The clock was set forward by so much: what was so for a minute still was, and lasts on. */
   public void clockSet(long now, long by, Effects out) {
-    core.above().now = now;
-    core.self().startedAt += by;
-    core.members().all().forEach(entry -> entry.since += by);
+    core.now(now);
+    core.self().startedAt(core.self().startedAt() + by);
+    core.members().all().forEach(entry -> entry.since(entry.since() + by));
     rules.rejoiner().clockSet(by);
     rules.maintenance().clockSet(now, by, out);
   }
 
   public void received(long now, Origin origin, GossipMessage message, Effects out) {
-    core.judgement().heard(now);
-    core.echo(message);
+    core.health().messageReceived(now);
+    core.noteDuplicate(message);
     message.deliverTo(new PacketDelivery(core, rules, now, origin.address(), out));
     after(now, out);
   }
 
   public void streamReceived(
       long now, long token, MemberAddress from, GossipMessage request, Effects out) {
-    core.judgement().heard(now);
-    core.judgement().inTouch(now);
+    core.health().messageReceived(now);
+    core.health().contactConfirmed(now);
     rules.server().received(now, token, from, request, out);
     after(now, out);
   }
 
   public void streamAnswered(long now, long token, GossipMessage answer, Effects out) {
-    core.judgement().heard(now);
-    core.judgement().inTouch(now);
+    core.health().messageReceived(now);
+    core.health().contactConfirmed(now);
     rules.client().answered(now, token, answer, out);
     after(now, out);
   }
@@ -193,7 +193,7 @@ public final class Swim {
 
   /** A stream that watches another stands. */
   public void watchOpened(long now, long token, GossipMessage answer, Effects out) {
-    core.judgement().heard(now);
+    core.health().messageReceived(now);
     if (answer instanceof Watch hello) {
       rules.watches().opened(now, token, hello, out);
     } else {
@@ -248,10 +248,10 @@ public final class Swim {
     if (meta.length() > Plausibility.MAX_META_BYTES) {
       throw new LimitExceeded("metadata", meta.length(), Plausibility.MAX_META_BYTES);
     }
-    Entry own = core.self().entry;
+    Entry own = core.self().entry();
     if (!meta.equals(own.meta())) {
       Identity said = core.identity(own.name(), own.address(), meta, own.versions());
-      if (core.self().leaving) {
+      if (core.self().leaving()) {
         // A claim of ours would bring us back: whoever has left tells its tags when it returns.
         core.members().claimed(own, own.incarnation(), said);
         return;
@@ -276,7 +276,7 @@ public final class Swim {
               + " ms, was "
               + millis);
     }
-    Entry own = core.self().entry;
+    Entry own = core.self().entry();
     rules.maintenance().begin(now, own, millis == 0 ? 0 : now + millis, out);
     core.members().claimed(own, own.incarnation() + 1);
     core.broadcast(own.name(), rules.refutation().claim());
@@ -293,14 +293,14 @@ public final class Swim {
 
   /** Comes back after a leave, above the incarnation that left. */
   public void rejoin(long now, Effects out) {
-    if (!core.self().leaving) {
+    if (!core.self().leaving()) {
       return;
     }
-    core.self().leaving = false;
-    core.self().merged = false;
-    core.self().agreed = false;
+    core.self().leaving(false);
+    core.self().merged(false);
+    core.self().agreed(false);
     rules.leaver().cancel();
-    Entry own = core.self().entry;
+    Entry own = core.self().entry();
     core.members().claimed(own, own.incarnation() + 1);
     appear(now, "came back", out);
     rules.rejoiner().start(out);
@@ -333,7 +333,7 @@ public final class Swim {
 
   /** Our own incarnation. */
   public long incarnation() {
-    return core.self().entry.incarnation();
+    return core.self().entry().incarnation();
   }
 
   public String name() {
@@ -341,16 +341,16 @@ public final class Swim {
   }
 
   public boolean leaving() {
-    return core.self().leaving;
+    return core.self().leaving();
   }
 
   /** Whether our view was once that of our group since we came, or nobody is there to have one. */
   public boolean settled() {
-    return core.self().agreed || core.self().ownSeed;
+    return core.self().agreed() || core.self().ownSeed();
   }
 
   public int healthScore() {
-    return core.judgement().health().score();
+    return core.health().score();
   }
 
   /** Rumours waiting to be sent. */
@@ -375,12 +375,12 @@ public final class Swim {
 
   /** Who answers us and does not list us as present; empty if nobody, or if we are too young. */
   public Optional<NotListed> notListed() {
-    return rules.pushPulls().listing().notListed();
+    return rules.pushPulls().joinVerifier().notListed();
   }
 
   /** The seeds that have responded to the initial join but have not listed this peer yet. */
   public List<String> awaitedSeeds() {
-    return rules.pushPulls().listing().awaited();
+    return rules.pushPulls().joinVerifier().awaited();
   }
 
   /** The names of the running members whose firewall rejects this peer's connections, sorted. */
@@ -404,7 +404,7 @@ public final class Swim {
   }
 
   private void appear(long now, String reason, Effects out) {
-    Entry own = core.self().entry;
+    Entry own = core.self().entry();
     core.members().become(own, MemberState.ALIVE, now);
     core.broadcast(own.name(), rules.refutation().claim());
     out.changed(new MemberChange(MemberEventType.JOIN, own.record(now), reason));
@@ -416,12 +416,12 @@ public final class Swim {
   }
 
   private void after(long now, Effects out) {
-    core.above().now = now;
-    if (core.members().digest().look(now, core.above().layer.beside())) {
+    core.now(now);
+    if (core.members().digest().look(now, core.layer().beside())) {
       rules.watches().changed(out);
     }
-    if (core.self().merged && !core.self().agreed) {
-      core.self().agreed = rules.agreement().names().isEmpty();
+    if (core.self().merged() && !core.self().agreed()) {
+      core.self().agreed(rules.agreement().names().isEmpty());
     }
     rules.settleContacts(out);
     rules.rejoiner().noticeLosses(out);

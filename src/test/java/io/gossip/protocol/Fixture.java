@@ -4,7 +4,7 @@ import io.gossip.member.Bytes;
 import io.gossip.member.MemberAddress;
 import io.gossip.member.MemberState;
 import io.gossip.message.Encoded;
-import io.gossip.protocol.context.Core;
+import io.gossip.protocol.context.SwimContext;
 import io.gossip.protocol.dispatch.Rules;
 import io.gossip.protocol.table.Entry;
 import io.gossip.protocol.table.Suspicion;
@@ -24,7 +24,7 @@ public final class Fixture {
       message -> new Encoded(message, message.toString().getBytes(StandardCharsets.UTF_8));
 
   public final RecordedEffects out = new RecordedEffects();
-  public final Core core;
+  public final SwimContext core;
   public final Rules rules;
   public long now = 1_000_000;
 
@@ -36,16 +36,16 @@ public final class Fixture {
   }
 
   public Fixture(String name, MemberAddress address, ProtocolConfig config) {
-    core = Core.of(name, PLAIN, config, new Random(7), ENCODER);
+    core = new SwimContext(name, PLAIN, config, new Random(7), ENCODER);
     rules = new Rules(core, List.of());
-    core.self().entry = add(name, address, MemberState.ALIVE, 1, Bytes.EMPTY);
+    core.self().entry(add(name, address, MemberState.ALIVE, 1, Bytes.EMPTY));
   }
 
   public Entry add(
       String name, MemberAddress address, MemberState state, long incarnation, Bytes meta) {
     Entry entry = core.members().create(new Identity(name, address, meta, PLAIN));
     entry.incarnation(incarnation);
-    entry.since = now;
+    entry.since(now);
     core.members().show(entry, true);
     core.members().become(entry, state, now);
     if (state == MemberState.SUSPECT) {

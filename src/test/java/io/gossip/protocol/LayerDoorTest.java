@@ -207,7 +207,7 @@ class LayerDoorTest {
 
   @Test
   void itTellsWhoWeAreAndWhetherWeAreInAGroup() {
-    peer.core.above().now = peer.now;
+    peer.core.now(peer.now);
     assertEquals("self", door.self());
     assertEquals(Fixture.OWN, door.selfAddress());
     assertEquals(peer.now, door.now());

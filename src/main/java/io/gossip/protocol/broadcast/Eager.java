@@ -5,8 +5,8 @@ import io.gossip.message.Encoded;
 import io.gossip.message.Notice;
 import io.gossip.message.Repair;
 import io.gossip.protocol.Effects;
-import io.gossip.protocol.context.Core;
 import io.gossip.protocol.context.Packer;
+import io.gossip.protocol.context.SwimContext;
 import io.gossip.protocol.queue.Heard;
 import io.gossip.protocol.table.Entry;
 import java.util.ArrayList;
@@ -14,9 +14,9 @@ import java.util.List;
 
 /** Sends rumours at once to some members that no tree reaches, as plain packets. */
 public final class Eager {
-  private final Core core;
+  private final SwimContext core;
 
-  public Eager(Core core) {
+  public Eager(SwimContext core) {
     this.core = core;
   }
 
@@ -52,7 +52,7 @@ public final class Eager {
     }
     List<Entry> outside = new ArrayList<>();
     for (Entry entry : core.members().ring()) {
-      if (entry != core.self().entry && entry.present() && !(tree && entry.ours())) {
+      if (entry != core.self().entry() && entry.present() && !(tree && entry.ours())) {
         outside.add(entry);
       }
     }

@@ -4,10 +4,11 @@ import io.gossip.member.MemberState;
 import io.gossip.message.Dead;
 import io.gossip.protocol.Effects;
 import io.gossip.protocol.Lane;
+import io.gossip.protocol.Spreading;
 import io.gossip.protocol.Wakeup;
 import io.gossip.protocol.context.Contacts;
-import io.gossip.protocol.context.Core;
 import io.gossip.protocol.context.Packer;
+import io.gossip.protocol.context.SwimContext;
 import io.gossip.protocol.table.Deck;
 import io.gossip.protocol.table.Entry;
 import java.util.ArrayList;
@@ -15,7 +16,7 @@ import java.util.List;
 
 /** Sends rumours to a few members at a time; sleeps while there is nothing to say. */
 public final class Gossiper {
-  private final Core core;
+  private final SwimContext core;
   private final Packer packer;
   private final Offers offers;
   private final Contacts contacts;
@@ -25,7 +26,7 @@ public final class Gossiper {
   /** Where in an interval steady ticks fall; -1 until one is asked for. */
   private long phase = -1;
 
-  public Gossiper(Core core, Packer packer, Offers offers, Contacts contacts) {
+  public Gossiper(SwimContext core, Packer packer, Offers offers, Contacts contacts) {
     this.contacts = contacts;
     this.core = core;
     this.packer = packer;
@@ -34,7 +35,7 @@ public final class Gossiper {
 
   /** Called after every input: a fresh rumour need not wait longer than the interval. */
   public void wakeIfNeeded(long now, Effects out) {
-    if (awake || core.others() == 0 || core.silent() && !offering(now)) {
+    if (awake || core.others() == 0 || core.queuesEmpty() && !offering(now)) {
       return;
     }
     awake = true;
@@ -57,7 +58,7 @@ public final class Gossiper {
   }
 
   private boolean offering(long now) {
-    return core.config().spreading().feedback() && offers.any(now) && core.accompaniedByOurs();
+    return core.config().spreading().feedback() && offers.any(now) && core.hasPeers();
   }
 
   public void due(long now, Effects out) {
@@ -73,7 +74,7 @@ public final class Gossiper {
     for (Entry to : hearers) {
       if (to.is(MemberState.DEAD) && core.config().departures().knocking()) {
         tellOfFailure(to, out);
-      } else if (core.byNumber(to)) {
+      } else if (core.usesLazyPush(to)) {
         offers.offer(now, to, out);
         state(to, out);
       } else {
@@ -89,7 +90,7 @@ public final class Gossiper {
    * address, and would join the cluster if it were told of other members.
    */
   private void tellOfFailure(Entry failed, Effects out) {
-    if (!core.self().refused) {
+    if (!core.self().refused()) {
       Dead claim = new Dead(failed.incarnation(), failed.name(), core.self().name);
       packer.sendAlone(List.of(claim), failed, out);
     }
@@ -114,11 +115,14 @@ public final class Gossiper {
 
   /** Without one of ours in the group nobody would ever take what waits for them. */
   private void dropUnheard() {
-    if (core.config().spreading().feedback()) {
-      core.dropUnheard();
+    // Where all are ours, whole rumours have left at once, and the rest is repaired by numbers.
+    Spreading spreading = core.config().spreading();
+    if (spreading.feedback() && spreading.tree() && !core.members().strangers()) {
+      core.queue().clear();
+      core.lanes().clear();
     }
     boolean waiting = !core.lanes().isEmpty(Lane.NOTICE) || !core.lanes().isEmpty(Lane.STATE);
-    if (waiting && !core.accompaniedByOurs()) {
+    if (waiting && !core.hasPeers()) {
       core.lanes().clear(Lane.NOTICE);
       core.lanes().clear(Lane.STATE);
     }
@@ -144,8 +148,8 @@ public final class Gossiper {
   /** The recently dead hear rumours too, so that they can refute their death. */
   private boolean hears(Entry entry, long now, long toTheDead) {
     return switch (entry.state()) {
-      case ALIVE, SUSPECT, LEAVING -> entry != core.self().entry;
-      case DEAD -> now - entry.since <= toTheDead && entry.incarnation() > 0;
+      case ALIVE, SUSPECT, LEAVING -> entry != core.self().entry();
+      case DEAD -> now - entry.since() <= toTheDead && entry.incarnation() > 0;
       case LEFT -> false;
     };
   }

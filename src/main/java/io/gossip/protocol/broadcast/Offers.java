@@ -7,7 +7,7 @@ import io.gossip.message.Offer.Sense;
 import io.gossip.protocol.Effects;
 import io.gossip.protocol.Refusal;
 import io.gossip.protocol.context.Contacts;
-import io.gossip.protocol.context.Core;
+import io.gossip.protocol.context.SwimContext;
 import io.gossip.protocol.queue.Heard;
 import io.gossip.protocol.table.Entry;
 import java.util.ArrayList;
@@ -22,12 +22,12 @@ public final class Offers {
   /** Numbers in one packet. */
   static final int MAX_NUMBERS = 255;
 
-  private final Core core;
+  private final SwimContext core;
   private final Contacts contacts;
   private final WavePacker packer;
   private final Wanted wanted;
 
-  public Offers(Core core, Contacts contacts) {
+  public Offers(SwimContext core, Contacts contacts) {
     this.core = core;
     this.contacts = contacts;
     this.packer = new WavePacker(core, contacts);

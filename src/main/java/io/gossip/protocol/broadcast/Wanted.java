@@ -1,7 +1,7 @@
 package io.gossip.protocol.broadcast;
 
 import io.gossip.member.MemberAddress;
-import io.gossip.protocol.context.Core;
+import io.gossip.protocol.context.SwimContext;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
@@ -16,7 +16,7 @@ final class Wanted {
   /** Ticks after which nobody is asked any more. */
   private static final int MAX_ASKED = 5;
 
-  private final Core core;
+  private final SwimContext core;
   private final Map<Integer, Ask> asks = new LinkedHashMap<>();
 
   private static final class Ask {
@@ -28,7 +28,7 @@ final class Wanted {
     }
   }
 
-  Wanted(Core core) {
+  Wanted(SwimContext core) {
     this.core = core;
   }
 

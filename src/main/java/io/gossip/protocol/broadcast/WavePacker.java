@@ -4,8 +4,8 @@ import io.gossip.message.Encoded;
 import io.gossip.message.Wave;
 import io.gossip.protocol.Effects;
 import io.gossip.protocol.context.Contacts;
-import io.gossip.protocol.context.Core;
 import io.gossip.protocol.context.Packer;
+import io.gossip.protocol.context.SwimContext;
 import io.gossip.protocol.table.Entry;
 import java.util.ArrayList;
 import java.util.List;
@@ -23,10 +23,10 @@ final class WavePacker {
   /** What a ping adds that carries a wave, its receiver's name included. */
   private static final int CARRIED_BYTES = 96;
 
-  private final Core core;
+  private final SwimContext core;
   private final Contacts contacts;
 
-  WavePacker(Core core, Contacts contacts) {
+  WavePacker(SwimContext core, Contacts contacts) {
     this.core = core;
     this.contacts = contacts;
   }

@@ -7,8 +7,8 @@ import io.gossip.message.Wave;
 import io.gossip.protocol.Effects;
 import io.gossip.protocol.Wakeup;
 import io.gossip.protocol.context.Contacts;
-import io.gossip.protocol.context.Core;
 import io.gossip.protocol.context.Streams;
+import io.gossip.protocol.context.SwimContext;
 import io.gossip.protocol.queue.Heard;
 import io.gossip.protocol.table.Entry;
 import java.util.ArrayList;
@@ -26,7 +26,7 @@ public final class Waves {
   /** Waves that came before our group had told us who is in it. */
   private static final int MAX_HELD = 64;
 
-  private final Core core;
+  private final SwimContext core;
   private final Eager eager;
   private final Streams streams;
   private final WavePacker packer;
@@ -36,7 +36,7 @@ public final class Waves {
 
   private record Held(List<Encoded> rumours, String until, MemberAddress from) {}
 
-  public Waves(Core core, Eager eager, Streams streams, Contacts contacts) {
+  public Waves(SwimContext core, Eager eager, Streams streams, Contacts contacts) {
     this.core = core;
     this.eager = eager;
     this.streams = streams;
@@ -87,7 +87,7 @@ public final class Waves {
       long now, Wave wave, MemberAddress from, Consumer<GossipMessage> apply, Effects out) {
     List<Encoded> news = new ArrayList<>();
     for (Encoded rumour : wave.rumours()) {
-      core.echo(rumour.message());
+      core.noteDuplicate(rumour.message());
       if (core.rumours().pass(now, rumour, () -> apply.accept(rumour.message()))) {
         news.add(rumour);
       }
@@ -105,7 +105,7 @@ public final class Waves {
 
   /** Whether we are about to learn who is in our group: until then we cannot serve a range. */
   private boolean arriving() {
-    return !core.self().arrived && streams.joining();
+    return !core.self().arrived() && streams.joining();
   }
 
   private void release(long now, Effects out) {
@@ -119,7 +119,7 @@ public final class Waves {
     List<Entry> range = new ArrayList<>();
     for (Entry entry : core.members().between(core.self().name, until)) {
       boolean teller = from != null && entry.address().samePlace(from);
-      if (core.maybeOurs(entry) && !teller) {
+      if (core.isPeer(entry) && !teller) {
         range.add(entry);
       }
     }

@@ -42,7 +42,7 @@ public final class Contacts {
 
   private static final long MAX_SPREAD_MILLIS = 5_000;
 
-  private final Core core;
+  private final SwimContext core;
   private final Map<Long, Greeting> greeted = new LinkedHashMap<>();
   private final Set<String> unknown = new LinkedHashSet<>();
   private final List<Kept> kept = new ArrayList<>();
@@ -54,7 +54,7 @@ public final class Contacts {
 
   private record Kept(Entry to, GossipMessage message) {}
 
-  public Contacts(Core core) {
+  public Contacts(SwimContext core) {
     this.core = core;
   }
 
@@ -67,7 +67,7 @@ public final class Contacts {
 
   /** A ping, an ack or the like has come from a member itself, with {@code _g} or without. */
   public void heard(Entry member, boolean announced) {
-    if (member == null || member == core.self().entry) {
+    if (member == null || member == core.self().entry()) {
       return;
     }
     forgetLost(MAX_WAITING);
@@ -170,7 +170,7 @@ public final class Contacts {
   public Ping ping(Entry member, Announcement announcement) {
     forgetLost(MAX_WAITING - 1);
     long seqNo = core.nextSeqNo();
-    greeted.put(seqNo, new Greeting(member.name(), core.above().now));
+    greeted.put(seqNo, new Greeting(member.name(), core.now()));
     Source source = member.ours() ? Source.NONE : OwnWord.source(core, member);
     return new Ping(seqNo, member.name(), source, announcement);
   }
@@ -191,7 +191,7 @@ public final class Contacts {
   /** Many acks are lost in a storm, and nothing else would take those pings out. */
   private void forgetLost(int most) {
     for (Iterator<Greeting> oldest = greeted.values().iterator(); oldest.hasNext(); ) {
-      boolean late = core.above().now - oldest.next().at() > LOST_MILLIS;
+      boolean late = core.now() - oldest.next().at() > LOST_MILLIS;
       if (!late && greeted.size() <= most) {
         return;
       }

@@ -21,15 +21,15 @@ public final class Maintenance {
    */
   private static final long SAME_CLOCK_MILLIS = 2_000;
 
-  private final Core core;
+  private final SwimContext core;
 
-  public Maintenance(Core core) {
+  public Maintenance(SwimContext core) {
     this.core = core;
   }
 
   /** What a member says of itself with its claims. */
-  static Announcement announcement(Core core, Entry entry) {
-    long left = entry.awayUntil() - core.above().now;
+  static Announcement announcement(SwimContext core, Entry entry) {
+    long left = entry.awayUntil() - core.now();
     return left > 0 ? Announcement.of(new Away(entry.awayUntil(), left)) : Announcement.PLAIN;
   }
 
@@ -111,7 +111,7 @@ public final class Maintenance {
   /** Keeps nothing of a member that never was away. */
   private static void away(Entry entry, long until) {
     if (entry.awayUntil() != until) {
-      entry.remarked().awayUntil = until;
+      entry.awayUntil(until);
     }
   }
 }

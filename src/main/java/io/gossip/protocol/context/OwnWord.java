@@ -22,13 +22,13 @@ public final class OwnWord {
   private OwnWord() {}
 
   /** Where the answer to a ping shall go: one of ours need not be told (wire §3). */
-  public static Source source(Core core, Entry target) {
+  public static Source source(SwimContext core, Entry target) {
     return target != null && target.announced()
         ? Source.NONE
         : new Source(core.self().address(), core.self().name);
   }
 
-  public static Announcement withAck(Core core, long now, Ping ping, MemberAddress from) {
+  public static Announcement withAck(SwimContext core, long now, Ping ping, MemberAddress from) {
     if (!ping.announcement().announced()) {
       return Announcement.PLAIN;
     }
@@ -44,11 +44,11 @@ public final class OwnWord {
     return announcement(fields);
   }
 
-  public static Announcement withPing(Core core, long now, Entry target) {
+  public static Announcement withPing(SwimContext core, long now, Entry target) {
     List<Field> fields = new ArrayList<>(1);
     if (target.announced()) {
       doubt(core, now, fields);
-      if (core.above().trust.on() && target.identity().signature().missing()) {
+      if (core.signatures().on() && target.identity().signature().missing()) {
         fields.add(new SignatureAsked());
       }
     }
@@ -56,15 +56,15 @@ public final class OwnWord {
   }
 
   /** Takes to heart what a member told of itself. */
-  public static void heard(Core core, long now, String member, Announcement announcement) {
+  public static void heard(SwimContext core, long now, String member, Announcement announcement) {
     SelfDoubted doubted = announcement.field(SelfDoubted.class);
     if (doubted != null) {
-      core.judgement().doubtsItself(now, member, doubted.millis());
+      core.health().graceRequested(now, member, doubted.millis());
     }
   }
 
-  private static void doubt(Core core, long now, List<Field> fields) {
-    long millis = core.judgement().doubtMillis(now);
+  private static void doubt(SwimContext core, long now, List<Field> fields) {
+    long millis = core.health().doubtMillis(now);
     if (millis > 0) {
       fields.add(new SelfDoubted(millis));
     }
@@ -75,9 +75,9 @@ public final class OwnWord {
   }
 
   /** What we hold, as we tell others. */
-  public static Digest digest(Core core) {
+  public static Digest digest(SwimContext core) {
     ViewDigest digest = core.members().digest();
-    long beside = core.above().layer.beside();
+    long beside = core.layer().beside();
     return new Digest(digest.view(), digest.layer() + beside);
   }
 }

@@ -22,9 +22,9 @@ public final class Packer {
   /** CRC header, which memberlist forgets to count. */
   private static final int CRC_BYTES = 5;
 
-  private final Core core;
+  private final SwimContext core;
 
-  public Packer(Core core) {
+  public Packer(SwimContext core) {
     this.core = core;
   }
 
@@ -34,7 +34,7 @@ public final class Packer {
    */
   public void send(GossipMessage message, MemberAddress to, Effects out) {
     Encoded first = core.encoder().encode(message);
-    if (core.byNumber(core.members().at(to))) {
+    if (core.usesLazyPush(core.members().at(to))) {
       out.sendPacket(to, List.of(first), false);
       return;
     }
@@ -74,7 +74,7 @@ public final class Packer {
   }
 
   private List<Encoded> rumours(int used, boolean announced) {
-    if (core.silent()) {
+    if (core.queuesEmpty()) {
       return List.of();
     }
     int limit = core.retransmitLimit();

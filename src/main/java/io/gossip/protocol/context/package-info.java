@@ -1,11 +1,11 @@
 /**
  * State and services that all protocol handlers of one peer share.
  *
- * <p>{@link Core} holds the member table, the queues and the configuration. {@link Judgement}
- * decides whether this peer is healthy enough to accuse others. {@link Contacts} tracks which
- * members are vertx-gossip peers, {@link Trust} their signing keys, and {@link Maintenance} their
- * announced absences. {@link Streams} tracks outbound connections, and {@link Packer} fills
- * datagrams.
+ * <p>{@link SwimContext} holds the member table, the queues and the configuration. {@link
+ * LocalHealth} decides whether this peer is healthy enough to accuse others. {@link Contacts}
+ * tracks which members are vertx-gossip peers, {@link MemberSignatures} their signing keys, and
+ * {@link Maintenance} their announced absences. {@link Streams} tracks outbound connections, and
+ * {@link Packer} fills datagrams.
  *
  * <p>This package is internal. It may import {@code member}, {@code message} and the value types
  * and interfaces of {@code protocol}, and the subpackages {@code queue} and {@code table}.

@@ -14,9 +14,9 @@ import io.gossip.message.Ping;
 import io.gossip.message.Source;
 import io.gossip.protocol.Effects;
 import io.gossip.protocol.Wakeup;
-import io.gossip.protocol.context.Core;
 import io.gossip.protocol.context.OwnWord;
 import io.gossip.protocol.context.Streams;
+import io.gossip.protocol.context.SwimContext;
 import io.gossip.protocol.detection.Witnesses.Witness;
 import io.gossip.protocol.membership.DeadRule;
 import io.gossip.protocol.membership.RejectedPorts;
@@ -44,7 +44,7 @@ public final class Inquests {
   /** Those who watch a member know its port. */
   static final int WATCHERS = 2;
 
-  private final Core core;
+  private final SwimContext core;
   private final Streams streams;
   private final SuspectRule suspectRule;
   private final DeadRule deadRule;
@@ -54,7 +54,7 @@ public final class Inquests {
   private long number;
 
   public Inquests(
-      Core core,
+      SwimContext core,
       Streams streams,
       SuspectRule suspectRule,
       DeadRule deadRule,
@@ -98,7 +98,7 @@ public final class Inquests {
       long now, long seqNo, MemberAddress back, Entry asker, RefusalAsked about, Effects out) {
     Entry target = core.members().get(about.member());
     boolean known = target != null && target.incarnation() == about.incarnation();
-    boolean fit = known && asker != null && core.oneOfOurs(asker) && asker != target;
+    boolean fit = known && asker != null && core.isConfirmedPeer(asker) && asker != target;
     if (fit && target.is(MemberState.DEAD)) {
       tellDeath(target, seqNo, back, out);
       return true;
@@ -108,7 +108,7 @@ public final class Inquests {
       out.sendPacket(back, List.of(core.encoder().encode(objection)), false);
       return true;
     }
-    Inquest inquest = fit && target != core.self().entry ? open(now, target, out) : null;
+    Inquest inquest = fit && target != core.self().entry() ? open(now, target, out) : null;
     if (inquest == null || inquest.askers.size() >= MAX_RUNNING) {
       return false;
     }
@@ -129,7 +129,7 @@ public final class Inquests {
   }
 
   private Inquest open(long now, Entry target, Effects out) {
-    if (!core.config().detection().evidence() || !target.present() || core.self().leaving) {
+    if (!core.config().detection().evidence() || !target.present() || core.self().leaving()) {
       return null;
     }
     if (rejected.behindFirewall(target.name())) {
@@ -371,7 +371,7 @@ public final class Inquests {
       return;
     }
     // We may not have read the answer yet that came while we stood still: once more, awake.
-    boolean awake = !core.judgement().stoodStillSince(now, inquest.started);
+    boolean awake = !core.health().stalledSince(now, inquest.started);
     Inquest again = awake || inquest.again ? null : open(now, entry, out);
     if (again == null) {
       suspectRule.accuse(now, entry, attempts, out);
@@ -387,7 +387,7 @@ public final class Inquests {
     for (Entry entry : core.members().ring()) {
       Inquest about = running.get(entry.name());
       boolean refuses = about != null && about.ours && refuses(now, entry);
-      if (entry != target && core.maybeOurs(entry) && !refuses) {
+      if (entry != target && core.isPeer(entry) && !refuses) {
         return false;
       }
     }

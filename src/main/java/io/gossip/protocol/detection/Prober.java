@@ -17,11 +17,10 @@ import io.gossip.protocol.Effects;
 import io.gossip.protocol.StreamFailure;
 import io.gossip.protocol.Wakeup;
 import io.gossip.protocol.context.Contacts;
-import io.gossip.protocol.context.Core;
 import io.gossip.protocol.context.OwnWord;
 import io.gossip.protocol.context.Packer;
-import io.gossip.protocol.context.Probe;
 import io.gossip.protocol.context.Streams;
+import io.gossip.protocol.context.SwimContext;
 import io.gossip.protocol.membership.Reaper;
 import io.gossip.protocol.membership.SuspectRule;
 import io.gossip.protocol.sync.Agreement;
@@ -37,7 +36,7 @@ public final class Prober {
   /** So many pauses of one length in a probe are all of it. */
   private static final int MUCH = 4;
 
-  private final Core core;
+  private final SwimContext core;
   private final Packer packer;
   private final SuspectRule suspectRule;
   private final Reaper reaper;
@@ -50,7 +49,7 @@ public final class Prober {
   private int next;
 
   public Prober(
-      Core core,
+      SwimContext core,
       Packer packer,
       SuspectRule suspectRule,
       Reaper reaper,
@@ -76,7 +75,7 @@ public final class Prober {
 
   public void due(long now, Effects out) {
     out.wakeAfter(core.config().probing().intervalMillis(), new Wakeup.ProbeDue());
-    if (probe != null || core.self().leaving) {
+    if (probe != null || core.self().leaving()) {
       return;
     }
     Entry target = nextTarget(now);
@@ -87,7 +86,7 @@ public final class Prober {
 
   /** Something has happened to a member: it is probed now, or as soon as the probe has ended. */
   public void atOnce(long now, Entry target, Effects out) {
-    if (probe == null && !core.self().leaving) {
+    if (probe == null && !core.self().leaving()) {
       begin(now, target, out);
     } else {
       urgent = target;
@@ -108,7 +107,7 @@ public final class Prober {
         next = 0;
       }
       Entry entry = ring.get(next++);
-      if (entry != core.self().entry && entry.present()) {
+      if (entry != core.self().entry() && entry.present()) {
         return entry;
       }
     }
@@ -116,8 +115,8 @@ public final class Prober {
   }
 
   private void begin(long now, Entry target, Effects out) {
-    long whole = core.judgement().health().scale(core.config().probing().intervalMillis());
-    probe = new Probe(core.nextSeqNo(), target, now, core.above().nanos, now + whole);
+    long whole = core.health().scale(core.config().probing().intervalMillis());
+    probe = new Probe(core.nextSeqNo(), target, now, core.nanos(), now + whole);
     Source source = OwnWord.source(core, target);
     Ping ping = new Ping(probe.seqNo, target.name(), source, OwnWord.withPing(core, now, target));
     if (target.is(MemberState.ALIVE) || !core.config().lifeguard().buddy()) {
@@ -161,7 +160,8 @@ public final class Prober {
     return core.members()
         .pick(
             core.config().probing().indirectChecks(),
-            entry -> entry.is(MemberState.ALIVE) && entry != target && entry != core.self().entry);
+            entry ->
+                entry.is(MemberState.ALIVE) && entry != target && entry != core.self().entry());
   }
 
   /** True if the ack belongs to the probe under way. */
@@ -169,7 +169,7 @@ public final class Prober {
     if (probe == null || probe.seqNo != ack.seqNo()) {
       return false;
     }
-    double rttMillis = (core.above().nanos - probe.startedNanos) / 1e6;
+    double rttMillis = (core.nanos() - probe.startedNanos) / 1e6;
     // A relay's ack carries none of the member's own words, and before it is asked there is none.
     boolean own =
         !probe.asked()
@@ -228,14 +228,16 @@ public final class Prober {
       succeed(Way.TCP, now - probe.started);
       return;
     }
-    if (!core.judgement().mayAccuse(now, probe, !agreement.names().isEmpty())) {
-      core.judgement().health().change(1);
+    if (!core.health()
+        .maySuspect(
+            now, probe.target.name(), probe.started, probe.endsAt, !agreement.names().isEmpty())) {
+      core.health().adjustScore(1);
       probe = null;
       return;
     }
     // Relays that cannot even say no are a sign that it is us who is slow (Lifeguard §IV-A).
     int missing = probe.nacksExpected - probe.nacks;
-    core.judgement().health().change(probe.nacksExpected > 0 ? missing : 1);
+    core.health().adjustScore(probe.nacksExpected > 0 ? missing : 1);
     out.unanswered(true);
     Entry target = probe.target;
     List<Attempt> failures = probe.failures(now);
@@ -243,7 +245,7 @@ public final class Prober {
     if (target.present()) {
       suspectRule.accuse(now, target, failures, out);
     }
-    if (core.judgement().alone(now)) {
+    if (core.health().alone(now)) {
       accuseAll(now, out);
     }
   }
@@ -251,7 +253,7 @@ public final class Prober {
   /** The silence is everybody's: to probe one after the other would tell nothing new. */
   private void accuseAll(long now, Effects out) {
     for (Entry entry : List.copyOf(core.members().ring())) {
-      if (entry != core.self().entry && entry.is(MemberState.ALIVE)) {
+      if (entry != core.self().entry() && entry.is(MemberState.ALIVE)) {
         suspectRule.accuse(now, entry, List.of(), out);
       }
     }
@@ -263,7 +265,7 @@ public final class Prober {
    */
   public void stoodStill(long millis) {
     if (probe != null && MUCH * millis >= probe.endsAt - probe.started) {
-      core.judgement().health().change(1);
+      core.health().adjustScore(1);
       probe = null;
     }
   }
@@ -274,7 +276,7 @@ public final class Prober {
     if (suspicion != null) {
       suspicion.note(List.of(new Attempt(probe.started, way, "", Outcome.ANSWERED, millis)));
     }
-    core.judgement().health().change(-1);
+    core.health().adjustScore(-1);
     probe = null;
   }
 }

@@ -11,9 +11,9 @@ import io.gossip.message.Source;
 import io.gossip.protocol.Effects;
 import io.gossip.protocol.Refusal;
 import io.gossip.protocol.Wakeup;
-import io.gossip.protocol.context.Core;
 import io.gossip.protocol.context.OwnWord;
 import io.gossip.protocol.context.Packer;
+import io.gossip.protocol.context.SwimContext;
 import java.util.HashMap;
 import java.util.Map;
 
@@ -22,7 +22,7 @@ public final class Relays {
   /** More than any group asks of one member; a flood beyond is counted and dropped. */
   private static final int MAX_RELAYS = 1024;
 
-  private final Core core;
+  private final SwimContext core;
   private final Packer packer;
   private final Map<Long, Relay> running = new HashMap<>();
 
@@ -32,7 +32,7 @@ public final class Relays {
    */
   private record Relay(long seqNo, MemberAddress requester, boolean nack, boolean over) {}
 
-  public Relays(Core core, Packer packer) {
+  public Relays(SwimContext core, Packer packer) {
     this.core = core;
     this.packer = packer;
   }

@@ -1,7 +1,7 @@
 package io.gossip.protocol.detection;
 
 import io.gossip.protocol.Hash64;
-import io.gossip.protocol.context.Core;
+import io.gossip.protocol.context.SwimContext;
 import io.gossip.protocol.table.Entry;
 import java.util.ArrayList;
 import java.util.List;
@@ -13,26 +13,26 @@ final class Ring {
   private Ring() {}
 
   /** The next ones behind a member, nearest first; never that member or ourselves. */
-  static List<Entry> successors(Core core, Entry of, int count) {
+  static List<Entry> successors(SwimContext core, Entry of, int count) {
     return nearest(core, of, count, true, false);
   }
 
   /** Those of whom a member is a successor, nearest first; never that member or ourselves. */
-  static List<Entry> predecessors(Core core, Entry of, int count) {
+  static List<Entry> predecessors(SwimContext core, Entry of, int count) {
     return nearest(core, of, count, false, false);
   }
 
   /** The next ones behind a member, or before it, as it reckons them itself: we may be of them. */
-  static List<Entry> neighbours(Core core, Entry of, int count, boolean ahead) {
-    return count == 0 ? List.of() : nearest(core, of, count, ahead, !core.self().leaving);
+  static List<Entry> neighbours(SwimContext core, Entry of, int count, boolean ahead) {
+    return count == 0 ? List.of() : nearest(core, of, count, ahead, !core.self().leaving());
   }
 
   private static List<Entry> nearest(
-      Core core, Entry of, int count, boolean ahead, boolean withUs) {
+      SwimContext core, Entry of, int count, boolean ahead, boolean withUs) {
     long place = place(of);
     List<Distant> nearest = new ArrayList<>(count + 1);
     for (Entry entry : core.members().ring()) {
-      boolean counts = core.maybeOurs(entry) || withUs && entry == core.self().entry;
+      boolean counts = core.isPeer(entry) || withUs && entry == core.self().entry();
       if (entry == of || !counts || entry.is(Entry.Mark.LEAVING)) {
         continue;
       }

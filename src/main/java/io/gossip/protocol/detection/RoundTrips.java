@@ -1,6 +1,6 @@
 package io.gossip.protocol.detection;
 
-import io.gossip.protocol.context.Core;
+import io.gossip.protocol.context.SwimContext;
 import io.gossip.protocol.table.Entry;
 
 /**
@@ -23,51 +23,51 @@ final class RoundTrips {
   private RoundTrips() {}
 
   /** A member has answered after so long. */
-  static void measured(Core core, Entry entry, double millis) {
+  static void measured(SwimContext core, Entry entry, double millis) {
     measured(entry, millis);
-    measured(core.self().entry, millis);
+    measured(core.self().entry(), millis);
   }
 
   static void measured(Entry entry, double millis) {
     double off = millis / 2;
     double smoothed = millis;
-    if (entry.smoothedRtt != 0) {
-      double mean = millis(entry.smoothedRtt);
-      double deviation = millis(entry.rttDeviation);
+    if (entry.smoothedRtt() != 0) {
+      double mean = millis(entry.smoothedRtt());
+      double deviation = millis(entry.rttDeviation());
       off = deviation + DEVIATION_GAIN * (Math.abs(millis - mean) - deviation);
       smoothed = mean + GAIN * (millis - mean);
     }
-    entry.rttDeviation = code(off);
-    entry.smoothedRtt = code(smoothed);
+    entry.rttDeviation(code(off));
+    entry.smoothedRtt(code(smoothed));
   }
 
   /** Milliseconds to wait for a direct answer. */
   static long timeoutMillis(Entry entry, long ceiling) {
-    if (entry.smoothedRtt == 0) {
+    if (entry.smoothedRtt() == 0) {
       return ceiling;
     }
-    double measured = millis(entry.smoothedRtt) + 4 * millis(entry.rttDeviation);
+    double measured = millis(entry.smoothedRtt()) + 4 * millis(entry.rttDeviation());
     return Math.min(ceiling, Math.max(FLOOR_MILLIS, (long) Math.ceil(measured)));
   }
 
   /**
    * The same for a peer as healthy as ours, or the whole probe timeout if that is how it is set.
    */
-  static long patience(Core core, Entry entry) {
+  static long patience(SwimContext core, Entry entry) {
     long ceiling = core.config().probing().timeoutMillis();
     if (!core.config().detection().adaptiveTimeouts()) {
       return ceiling;
     }
     // Whom we never measured is taken for one like the others: our own row keeps their average.
-    Entry measured = entry.smoothedRtt == 0 ? core.self().entry : entry;
-    return Math.min(ceiling, core.judgement().health().scale(timeoutMillis(measured, ceiling)));
+    Entry measured = entry.smoothedRtt() == 0 ? core.self().entry() : entry;
+    return Math.min(ceiling, core.health().scale(timeoutMillis(measured, ceiling)));
   }
 
   /** What {@link #patience} is for a member that answers at once. */
-  static long shortestPatience(Core core) {
+  static long shortestPatience(SwimContext core) {
     long ceiling = core.config().probing().timeoutMillis();
     return core.config().detection().adaptiveTimeouts()
-        ? Math.min(ceiling, core.judgement().health().scale(FLOOR_MILLIS))
+        ? Math.min(ceiling, core.health().scale(FLOOR_MILLIS))
         : ceiling;
   }
 

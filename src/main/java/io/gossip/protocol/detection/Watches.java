@@ -12,9 +12,9 @@ import io.gossip.protocol.Effects;
 import io.gossip.protocol.Ties;
 import io.gossip.protocol.Wakeup;
 import io.gossip.protocol.context.Contacts;
-import io.gossip.protocol.context.Core;
 import io.gossip.protocol.context.OwnWord;
 import io.gossip.protocol.context.Streams;
+import io.gossip.protocol.context.SwimContext;
 import io.gossip.protocol.table.Entry;
 import java.util.HashMap;
 import java.util.List;
@@ -41,7 +41,7 @@ public final class Watches {
   /** So often the pause before another ping to those who have not answered doubles. */
   private static final int MAX_EXPECTING_DOUBLINGS = 3;
 
-  private final Core core;
+  private final SwimContext core;
   private final Streams streams;
   private final Inquests inquests;
   private final Prober prober;
@@ -69,7 +69,8 @@ public final class Watches {
     long notBefore = Long.MIN_VALUE;
   }
 
-  public Watches(Core core, Streams streams, Inquests inquests, Prober prober, Contacts contacts) {
+  public Watches(
+      SwimContext core, Streams streams, Inquests inquests, Prober prober, Contacts contacts) {
     this.contacts = contacts;
     this.core = core;
     this.streams = streams;
@@ -83,7 +84,7 @@ public final class Watches {
     if (!gathering && (detection.watchers() > 0 || detection.evidence())) {
       gathering = true;
       long pause = GATHER_MILLIS + core.members().known() / 2;
-      reviewAfter(core.above().now, pause + core.random().nextLong(pause), out);
+      reviewAfter(core.now(), pause + core.random().nextLong(pause), out);
     }
   }
 
@@ -104,7 +105,7 @@ public final class Watches {
     gathering = false;
     int watchers = core.config().detection().watchers();
     List<Entry> wanted =
-        core.self().leaving ? List.of() : Ring.successors(core, core.self().entry, watchers);
+        core.self().leaving() ? List.of() : Ring.successors(core, core.self().entry(), watchers);
     List<String> names = wanted.stream().map(Entry::name).toList();
     closeOutgoing(names::contains, out);
     expecting = false;
@@ -145,7 +146,7 @@ public final class Watches {
 
   private boolean stillOurs(String name) {
     Entry entry = core.members().get(name);
-    return entry != null && core.oneOfOurs(entry);
+    return entry != null && core.isConfirmedPeer(entry);
   }
 
   private void closeOutgoing(Predicate<String> wanted, Effects out) {
@@ -184,17 +185,17 @@ public final class Watches {
     if (watch.token < 0 && now >= watch.notBefore) {
       watch.token = streams.next();
       watch.openedAt = now;
-      Watch hello = new Watch(core.self().name, core.self().entry.incarnation());
+      Watch hello = new Watch(core.self().name, core.self().entry().incarnation());
       out.openWatch(watch.token, entry.address(), hello);
     }
   }
 
   /** Without streams somebody has to know each port all the same, or no refusal would count. */
   private void getToKnow(Effects out) {
-    if (core.self().leaving) {
+    if (core.self().leaving()) {
       return;
     }
-    for (Entry entry : Ring.successors(core, core.self().entry, Inquests.WATCHERS)) {
+    for (Entry entry : Ring.successors(core, core.self().entry(), Inquests.WATCHERS)) {
       if (!entry.is(Entry.Mark.ACCEPTED)) {
         Source source = OwnWord.source(core, entry);
         Ping ping = new Ping(core.nextSeqNo(), entry.name(), source, Announcement.PLAIN);
@@ -251,7 +252,10 @@ public final class Watches {
     Entry watcher = core.members().get(hello.node());
     int watchers = core.config().detection().watchers();
     int most = 2 * watchers + SPARE;
-    if (watchers == 0 || watcher == null || !core.oneOfOurs(watcher) || core.self().leaving) {
+    if (watchers == 0
+        || watcher == null
+        || !core.isConfirmedPeer(watcher)
+        || core.self().leaving()) {
       return false;
     }
     Long before = incoming.get(hello.node());
@@ -262,7 +266,7 @@ public final class Watches {
       out.closeStream(before);
     }
     incoming.put(hello.node(), token);
-    out.keepStream(token, new Watch(core.self().name, core.self().entry.incarnation()));
+    out.keepStream(token, new Watch(core.self().name, core.self().entry().incarnation()));
     return true;
   }
 
@@ -283,9 +287,9 @@ public final class Watches {
   /** Who watches a member and whom it watches; none if it is not one of ours, or leaves. */
   public Ties ties(Entry of) {
     int watchers = core.config().detection().watchers();
-    boolean we = of == core.self().entry;
+    boolean we = of == core.self().entry();
     boolean takesPart =
-        we ? !core.self().leaving : core.oneOfOurs(of) && !of.is(Entry.Mark.LEAVING);
+        we ? !core.self().leaving() : core.isConfirmedPeer(of) && !of.is(Entry.Mark.LEAVING);
     List<String> open =
         outgoing.entrySet().stream()
             .filter(watch -> we && watch.getValue().open)
@@ -298,7 +302,7 @@ public final class Watches {
 
   private List<String> names(Entry of, int count, boolean ahead) {
     return Ring.neighbours(core, of, count, ahead).stream()
-        .filter(entry -> entry.announced() || entry == core.self().entry)
+        .filter(entry -> entry.announced() || entry == core.self().entry())
         .map(Entry::name)
         .toList();
   }

@@ -7,8 +7,8 @@ import io.gossip.message.IndirectPing;
 import io.gossip.message.Ping;
 import io.gossip.message.Source;
 import io.gossip.protocol.Effects;
-import io.gossip.protocol.context.Core;
 import io.gossip.protocol.context.OwnWord;
+import io.gossip.protocol.context.SwimContext;
 import io.gossip.protocol.table.Entry;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -47,24 +47,24 @@ final class Witnesses {
     }
   }
 
-  private final Core core;
+  private final SwimContext context;
   private final RefusalAsked question;
   private final List<Witness> pending = new ArrayList<>();
   private final List<Long> relaySeqNos = new ArrayList<>();
 
   /** Selects the members and asks them. */
-  Witnesses(Core core, Entry target, Effects out) {
-    this.core = core;
+  Witnesses(SwimContext context, Entry target, Effects out) {
+    this.context = context;
     this.question = new RefusalAsked(target.name(), target.incarnation());
-    Source source = new Source(core.self().address(), core.self().name);
-    long shared = core.nextSeqNo();
+    Source source = new Source(context.self().address(), context.self().name);
+    long shared = context.nextSeqNo();
     relaySeqNos.add(shared);
-    for (Entry other : select(core, target)) {
+    for (Entry other : select(context, target)) {
       boolean witness = pending.size() < WITNESSES && (other.ours() || other.sendsNacks());
-      long seqNo = witness ? core.nextSeqNo() : shared;
+      long seqNo = witness ? context.nextSeqNo() : shared;
       List<Encoded> parts = new ArrayList<>(2);
       if (witness) {
-        Witness asked = new Witness(other.name(), core.nextSeqNo(), seqNo, other.ours());
+        Witness asked = new Witness(other.name(), context.nextSeqNo(), seqNo, other.ours());
         pending.add(asked);
         relaySeqNos.add(seqNo);
         if (asked.checksPort) {
@@ -73,7 +73,7 @@ final class Witnesses {
       }
       IndirectPing relay =
           new IndirectPing(seqNo, target.address(), target.name(), witness, source);
-      parts.add(core.encoder().encode(relay));
+      parts.add(context.encoder().encode(relay));
       out.sendPacket(other.address(), parts, false);
     }
   }
@@ -82,24 +82,26 @@ final class Witnesses {
    * The peers that monitor the target come first, because they know its port and can confirm the
    * crash. The rest is a random sample.
    */
-  private static List<Entry> select(Core core, Entry target) {
+  private static List<Entry> select(SwimContext context, Entry target) {
     List<Entry> others = new ArrayList<>();
-    for (Entry entry : core.members().ring()) {
-      if (entry != target && entry != core.self().entry && entry.present()) {
+    for (Entry entry : context.members().ring()) {
+      if (entry != target && entry != context.self().entry() && entry.present()) {
         others.add(entry);
       }
     }
-    Set<Entry> selected = new LinkedHashSet<>(Ring.predecessors(core, target, Inquests.WATCHERS));
+    Set<Entry> selected =
+        new LinkedHashSet<>(Ring.predecessors(context, target, Inquests.WATCHERS));
     for (int i = 0; i < others.size() && selected.size() < RELAYS; i++) {
-      Collections.swap(others, i, i + core.random().nextInt(others.size() - i));
+      Collections.swap(others, i, i + context.random().nextInt(others.size() - i));
       selected.add(others.get(i));
     }
     return List.copyOf(selected);
   }
 
   private Encoded question(Witness witness, Entry member) {
-    Source source = OwnWord.source(core, member);
-    return core.encoder()
+    Source source = OwnWord.source(context, member);
+    return context
+        .encoder()
         .encode(new Ping(witness.questionSeqNo, witness.name, source, Announcement.of(question)));
   }
 
@@ -126,7 +128,7 @@ final class Witnesses {
   List<Entry> pending() {
     List<Entry> members = new ArrayList<>();
     for (Witness witness : pending) {
-      Entry member = core.members().get(witness.name);
+      Entry member = context.members().get(witness.name);
       if (member != null && member.present()) {
         members.add(member);
       }
@@ -137,7 +139,7 @@ final class Witnesses {
   /** Repeats the questions that have no response, in case a datagram was lost. */
   void askAgain(Effects out) {
     for (Witness witness : pending) {
-      Entry member = core.members().get(witness.name);
+      Entry member = context.members().get(witness.name);
       if (witness.checksPort && member != null && member.present()) {
         out.sendPacket(member.address(), List.of(question(witness, member)), false);
       }

@@ -25,20 +25,20 @@ import io.gossip.message.Watch;
 import io.gossip.message.Wave;
 import io.gossip.protocol.Effects;
 import io.gossip.protocol.Refusal;
-import io.gossip.protocol.context.Core;
 import io.gossip.protocol.context.OwnWord;
+import io.gossip.protocol.context.SwimContext;
 import io.gossip.protocol.table.Entry;
 import java.util.List;
 
 /** Hands one message of a datagram to the rule that it concerns. */
 public final class PacketDelivery implements GossipMessage.Receiver {
-  private final Core core;
+  private final SwimContext core;
   private final Rules rules;
   private final long now;
   private final MemberAddress from;
   private final Effects out;
 
-  public PacketDelivery(Core core, Rules rules, long now, MemberAddress from, Effects out) {
+  public PacketDelivery(SwimContext core, Rules rules, long now, MemberAddress from, Effects out) {
     this.core = core;
     this.rules = rules;
     this.now = now;
@@ -50,7 +50,7 @@ public final class PacketDelivery implements GossipMessage.Receiver {
   public void onPing(Ping ping) {
     if (ping.node().isEmpty() || core.self().is(ping.node())) {
       MemberAddress back = ping.source().answerable() ? ping.source().address() : from;
-      Bytes payload = core.above().layer.ackPayload();
+      Bytes payload = core.layer().ackPayload();
       Entry by = rules.contacts().sender(ping.source(), from);
       rules.contacts().heard(by, ping.announcement().announced());
       RefusalAsked about = ping.announcement().field(RefusalAsked.class);
@@ -84,7 +84,7 @@ public final class PacketDelivery implements GossipMessage.Receiver {
       out.sendPacket(back, List.of(core.encoder().encode(ack)), false);
     }
     if (carried != null) {
-      core.echo(carried.message());
+      core.noteDuplicate(carried.message());
       carried.message().deliverTo(this);
     }
   }
@@ -92,8 +92,8 @@ public final class PacketDelivery implements GossipMessage.Receiver {
   /** The answer is larger than the question: only members get it. */
   private boolean asksForSignature(Ping ping) {
     return ping.announcement().field(SignatureAsked.class) != null
-        && core.above().trust.on()
-        && !core.self().leaving
+        && core.signatures().on()
+        && !core.self().leaving()
         && core.members().at(from) != null;
   }
 
@@ -113,7 +113,7 @@ public final class PacketDelivery implements GossipMessage.Receiver {
             || rules.inquests().acked(now, ack, out)
             || rules.deadProber().acked(ack.seqNo(), out);
     if (expected) {
-      core.judgement().inTouch(now);
+      core.health().contactConfirmed(now);
       rules.contacts().heard(core.members().at(from), ack.announcement().announced());
     } else {
       out.refused(Refusal.UNEXPECTED, from);

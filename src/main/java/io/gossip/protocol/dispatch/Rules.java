@@ -8,18 +8,18 @@ import io.gossip.protocol.broadcast.Gossiper;
 import io.gossip.protocol.broadcast.Offers;
 import io.gossip.protocol.broadcast.Waves;
 import io.gossip.protocol.context.Contacts;
-import io.gossip.protocol.context.Core;
 import io.gossip.protocol.context.Maintenance;
 import io.gossip.protocol.context.Packer;
 import io.gossip.protocol.context.Streams;
+import io.gossip.protocol.context.SwimContext;
 import io.gossip.protocol.detection.Inquests;
 import io.gossip.protocol.detection.Prober;
 import io.gossip.protocol.detection.Relays;
 import io.gossip.protocol.detection.Watches;
 import io.gossip.protocol.membership.AddressCheck;
 import io.gossip.protocol.membership.AliveRule;
+import io.gossip.protocol.membership.ClaimVerifier;
 import io.gossip.protocol.membership.DeadRule;
-import io.gossip.protocol.membership.Disputes;
 import io.gossip.protocol.membership.Leaver;
 import io.gossip.protocol.membership.Reaper;
 import io.gossip.protocol.membership.Refutation;
@@ -50,7 +50,7 @@ public final class Rules {
   private final Prober prober;
   private final Packer packer;
   private final Waves waves;
-  private final Disputes disputes;
+  private final ClaimVerifier claimVerifier;
   private final Offers offers;
   private final Gossiper gossiper;
   private final PushPulls pushPulls;
@@ -67,18 +67,25 @@ public final class Rules {
   private final StreamServer server;
   private final StreamClient client;
 
-  public Rules(Core core, List<String> seeds) {
+  public Rules(SwimContext core, List<String> seeds) {
     packer = new Packer(core);
     contacts = new Contacts(core);
     refutation = new Refutation(core);
     addressCheck = new AddressCheck(core);
     reaper = new Reaper(core);
     maintenance = new Maintenance(core);
-    disputes = new Disputes(core, streams);
+    claimVerifier = new ClaimVerifier(core, streams);
     rejectedPorts = new RejectedPorts(core, streams);
     aliveRule =
         new AliveRule(
-            core, refutation, addressCheck, reaper, maintenance, contacts, disputes, rejectedPorts);
+            core,
+            refutation,
+            addressCheck,
+            reaper,
+            maintenance,
+            contacts,
+            claimVerifier,
+            rejectedPorts);
     suspectRule = new SuspectRule(core, refutation);
     deadRule = new DeadRule(core, refutation);
     relays = new Relays(core, packer);
@@ -109,7 +116,7 @@ public final class Rules {
             contacts,
             rejoiner,
             unseen,
-            disputes);
+            claimVerifier);
   }
 
   public void start(Effects out) {

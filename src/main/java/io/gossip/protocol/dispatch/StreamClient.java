@@ -13,7 +13,7 @@ import io.gossip.protocol.context.Contacts;
 import io.gossip.protocol.context.Streams;
 import io.gossip.protocol.detection.Inquests;
 import io.gossip.protocol.detection.Prober;
-import io.gossip.protocol.membership.Disputes;
+import io.gossip.protocol.membership.ClaimVerifier;
 import io.gossip.protocol.sync.Agreement;
 import io.gossip.protocol.sync.CatchUp;
 import io.gossip.protocol.sync.PushPulls;
@@ -33,7 +33,7 @@ public final class StreamClient {
   private final Contacts contacts;
   private final Rejoiner rejoiner;
   private final UnseenMembers unseen;
-  private final Disputes disputes;
+  private final ClaimVerifier claimVerifier;
 
   StreamClient(
       Streams streams,
@@ -46,9 +46,9 @@ public final class StreamClient {
       Contacts contacts,
       Rejoiner rejoiner,
       UnseenMembers unseen,
-      Disputes disputes) {
+      ClaimVerifier claimVerifier) {
     this.unseen = unseen;
-    this.disputes = disputes;
+    this.claimVerifier = claimVerifier;
     this.rejoiner = rejoiner;
     this.contacts = contacts;
     this.streams = streams;
@@ -70,7 +70,7 @@ public final class StreamClient {
       return;
     }
     if (stream.purpose() == Streams.Purpose.OWN_WORD) {
-      NodeState said = disputes.answered(stream.to(), answer);
+      NodeState said = claimVerifier.answered(stream.to(), answer);
       if (said != null) {
         pushPulls.saidItself(now, said, stream.to(), out);
       }
@@ -124,7 +124,7 @@ public final class StreamClient {
       if (stream.purpose().guards()) {
         rejoiner.failed(now, token, why, out);
       } else if (stream.purpose() == Streams.Purpose.OWN_WORD) {
-        disputes.failed(stream.to());
+        claimVerifier.failed(stream.to());
       } else if (stream.purpose() == Streams.Purpose.TCP_PING) {
         prober.tcpFailed(now, stream.seqNo(), why, out);
       } else if (stream.purpose() == Streams.Purpose.INQUEST && why == StreamFailure.REFUSED) {

@@ -14,21 +14,25 @@ import io.gossip.message.Watch;
 import io.gossip.protocol.Effects;
 import io.gossip.protocol.Refusal;
 import io.gossip.protocol.context.Contacts;
-import io.gossip.protocol.context.Core;
+import io.gossip.protocol.context.SwimContext;
 import io.gossip.protocol.detection.Watches;
 import io.gossip.protocol.sync.PushPulls;
 import io.gossip.protocol.sync.ViewRepair;
 
 /** Serves the one request of a stream that somebody else opened (memberlist §5). */
 public final class StreamServer {
-  private final Core core;
+  private final SwimContext core;
   private final PushPulls pushPulls;
   private final ViewRepair viewRepair;
   private final Watches watches;
   private final Contacts contacts;
 
   StreamServer(
-      Core core, PushPulls pushPulls, ViewRepair viewRepair, Watches watches, Contacts contacts) {
+      SwimContext core,
+      PushPulls pushPulls,
+      ViewRepair viewRepair,
+      Watches watches,
+      Contacts contacts) {
     this.contacts = contacts;
     this.core = core;
     this.pushPulls = pushPulls;

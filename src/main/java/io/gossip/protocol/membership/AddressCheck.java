@@ -7,8 +7,8 @@ import io.gossip.message.Ping;
 import io.gossip.message.Source;
 import io.gossip.protocol.Effects;
 import io.gossip.protocol.Wakeup;
-import io.gossip.protocol.context.Core;
 import io.gossip.protocol.context.OwnWord;
+import io.gossip.protocol.context.SwimContext;
 import io.gossip.protocol.table.Entry;
 import java.util.HashMap;
 import java.util.List;
@@ -22,7 +22,7 @@ public final class AddressCheck {
   /** More at a time than any honest change of addresses needs at one peer. */
   private static final int MAX_CHECKS = 1024;
 
-  private final Core core;
+  private final SwimContext core;
   private final Map<Long, Check> running = new HashMap<>();
   private final Map<Long, MemberAddress> rivals = new HashMap<>();
 
@@ -33,7 +33,7 @@ public final class AddressCheck {
    */
   private record Check(Alive claim, boolean again) {}
 
-  public AddressCheck(Core core) {
+  public AddressCheck(SwimContext core) {
     this.core = core;
   }
 

@@ -22,10 +22,10 @@ import io.gossip.protocol.Identity;
 import io.gossip.protocol.MemberChange;
 import io.gossip.protocol.Refusal;
 import io.gossip.protocol.context.Contacts;
-import io.gossip.protocol.context.Core;
-import io.gossip.protocol.context.Judgement;
+import io.gossip.protocol.context.LocalHealth;
 import io.gossip.protocol.context.Maintenance;
-import io.gossip.protocol.context.Trust;
+import io.gossip.protocol.context.MemberSignatures;
+import io.gossip.protocol.context.SwimContext;
 import io.gossip.protocol.table.Entry;
 import io.gossip.protocol.table.Self;
 import io.gossip.protocol.table.Suspicion;
@@ -40,13 +40,13 @@ public final class AliveRule {
   /** More at a time than come back without their memory in any honest group. */
   private static final int MAX_TOLD = 1024;
 
-  private final Core core;
+  private final SwimContext core;
   private final Refutation refutation;
   private final AddressCheck addressCheck;
   private final Reaper reaper;
   private final Maintenance maintenance;
   private final Contacts contacts;
-  private final Disputes disputes;
+  private final ClaimVerifier claimVerifier;
   private final RejectedPorts rejectedPorts;
 
   /** When members were last told what we hold about them, so that stale claims cost few packets. */
@@ -58,16 +58,16 @@ public final class AliveRule {
   private long returnedAt = Long.MIN_VALUE;
 
   public AliveRule(
-      Core core,
+      SwimContext core,
       Refutation refutation,
       AddressCheck addressCheck,
       Reaper reaper,
       Maintenance maintenance,
       Contacts contacts,
-      Disputes disputes,
+      ClaimVerifier claimVerifier,
       RejectedPorts rejectedPorts) {
     this.rejectedPorts = rejectedPorts;
-    this.disputes = disputes;
+    this.claimVerifier = claimVerifier;
     this.contacts = contacts;
     this.maintenance = maintenance;
     this.core = core;
@@ -77,7 +77,7 @@ public final class AliveRule {
   }
 
   public void apply(long now, Alive claim, MemberAddress from, Effects out) {
-    if (core.self().is(claim.node()) && core.self().leaving) {
+    if (core.self().is(claim.node()) && core.self().leaving()) {
       return;
     }
     Refusal refusal = Plausibility.of(claim, core.members().get(claim.node()));
@@ -91,7 +91,7 @@ public final class AliveRule {
     Entry entry = core.members().get(claim.node());
     if (entry == null) {
       entry = newcomer(now, claim, from, out);
-    } else if (core.above().trust.on() && !core.self().is(claim.node())) {
+    } else if (core.signatures().on() && !core.self().is(claim.node())) {
       entry = signed(now, claim, entry, from, out) ? entry : null;
     }
     if (entry != null) {
@@ -112,16 +112,16 @@ public final class AliveRule {
         && entry.identity().signature().missing()) {
       entry.identity(said); // a plain peer had told of it, without its key
     }
-    Trust.Verdict verdict = core.above().trust.of(now, claim, said, entry, news);
-    if (verdict == Trust.Verdict.TRUE) {
+    MemberSignatures.Verdict verdict = core.signatures().of(now, claim, said, entry, news);
+    if (verdict == MemberSignatures.Verdict.TRUE) {
       accept(now, claim, entry, from, out);
-    } else if (verdict == Trust.Verdict.REFUSED && (newer || moved)) {
+    } else if (verdict == MemberSignatures.Verdict.REFUSED && (newer || moved)) {
       out.refused(Refusal.UNSIGNED, from);
       if (!entry.present()) {
         tellWhatWeHold(now, claim, entry, out);
       }
       if (newer) {
-        disputes.ask(now, claim, out);
+        claimVerifier.ask(now, claim, out);
       }
     } else {
       return true;
@@ -157,12 +157,12 @@ public final class AliveRule {
       return null;
     }
     Identity said = core.identity(claim, Bytes.EMPTY);
-    if (!core.above().trust.welcomes(claim, said)) {
+    if (!core.signatures().welcomes(claim, said)) {
       out.refused(Refusal.UNSIGNED, from);
       return null;
     }
     Entry entry = core.members().create(said);
-    entry.since = now;
+    entry.since(now);
     return entry;
   }
 
@@ -184,13 +184,13 @@ public final class AliveRule {
   /** A name is free again once its owner left, or has been dead for a while. */
   private boolean reclaimable(long now, Entry entry) {
     long reclaim = core.config().memory().reclaimMillis();
-    return entry.is(LEFT) || (entry.is(DEAD) && reclaim > 0 && now - entry.since > reclaim);
+    return entry.is(LEFT) || (entry.is(DEAD) && reclaim > 0 && now - entry.since() > reclaim);
   }
 
   private void conflict(long now, Alive claim, Entry entry, MemberAddress from, Effects out) {
     out.refused(Refusal.CONFLICT, from);
     if (core.self().is(claim.node())) {
-      core.self().contested = true;
+      core.self().contested(true);
       out.conflicted(entry.name(), entry.address(), claim.address());
     } else if (claim.announcement().announced() && claim.incarnation() > entry.incarnation()) {
       addressCheck.start(now, claim, entry, out);
@@ -223,7 +223,7 @@ public final class AliveRule {
     rejectedPorts.announced(
         now, entry, claim.incarnation(), moved || before == LEFT, before != ALIVE);
     if (before == SUSPECT && !causedByAnother(now, entry)) {
-      core.flapped(now, entry, false);
+      core.recordFlap(now, entry, false);
     }
     entry.suspicion(null);
     core.members().claimed(entry, claim.incarnation(), said(now, claim, entry));
@@ -272,7 +272,7 @@ public final class AliveRule {
     if (newcomer) {
       publish(now, MemberEventType.JOIN, entry, where, evidence, out);
     } else if (before == DEAD) {
-      core.flapped(now, entry, true);
+      core.recordFlap(now, entry, true);
       returned = entry.name();
       returnedAt = now;
       publish(now, MemberEventType.ALIVE, entry, join("is back", where), evidence, out);
@@ -289,18 +289,18 @@ public final class AliveRule {
    * suspects everyone, and spreads that when it returns.
    */
   private boolean causedByAnother(long now, Entry entry) {
-    Judgement judgement = core.judgement();
+    LocalHealth health = core.health();
     Suspicion suspicion = entry.suspicion();
     if (suspicion == null) {
       return false;
     }
     Entry accuser = core.members().get(suspicion.accuser());
     boolean accuserWasOut =
-        accuser == core.self().entry
-            ? judgement.apart(now) || judgement.wasApart(suspicion)
+        accuser == core.self().entry()
+            ? health.isolated(now) || health.beganInIsolation(suspicion)
             : accuser != null && !accuser.is(ALIVE);
     return accuserWasOut
-        || !returned.equals(entry.name()) && now < returnedAt + judgement.shortestSuspicionMillis();
+        || !returned.equals(entry.name()) && now < returnedAt + health.shortestSuspicionMillis();
   }
 
   private static String join(String what, String where) {

@@ -13,17 +13,17 @@ import io.gossip.protocol.Identity;
 import io.gossip.protocol.MemberChange;
 import io.gossip.protocol.Refusal;
 import io.gossip.protocol.Wakeup;
-import io.gossip.protocol.context.Core;
+import io.gossip.protocol.context.SwimContext;
 import io.gossip.protocol.table.Entry;
 import io.gossip.protocol.table.Suspicion;
 import java.util.List;
 
 /** What a claim "this member is gone" changes, and how suspicions end (memberlist §11, dead). */
 public final class DeadRule {
-  private final Core core;
+  private final SwimContext core;
   private final Refutation refutation;
 
-  public DeadRule(Core core, Refutation refutation) {
+  public DeadRule(SwimContext core, Refutation refutation) {
     this.core = core;
     this.refutation = refutation;
   }
@@ -38,12 +38,12 @@ public final class DeadRule {
       return;
     }
     boolean left = claim.from().equals(claim.node());
-    if (!core.above().trust.hears(core, claim.from(), entry)
+    if (!core.signatures().hears(core, claim.from(), entry)
         || left && !core.self().is(claim.node()) && !parts(claim, entry)) {
       out.refused(Refusal.UNSIGNED, from);
       return;
     }
-    if (!left && !core.self().is(claim.node()) && core.judgement().disbelieves(claim.from())) {
+    if (!left && !core.self().is(claim.node()) && core.health().ignoresAccuser(claim.from())) {
       return;
     }
     final Suspicion suspicion = entry.suspicion();
@@ -51,7 +51,7 @@ public final class DeadRule {
     if (!entry.present()) {
       return;
     }
-    if (core.self().is(claim.node()) && !core.self().leaving) {
+    if (core.self().is(claim.node()) && !core.self().leaving()) {
       String by =
           core.self().is(claim.from())
               ? "reported by another member"
@@ -69,7 +69,7 @@ public final class DeadRule {
     if (by.missing() && entry.is(Entry.Mark.LEAVING)) {
       return true; // it has said so to the layer above; a plain peer has passed the rest on
     }
-    boolean parts = core.above().trust.parts(core.members(), entry, by);
+    boolean parts = core.signatures().parts(core.members(), entry, by);
     if (parts && !by.missing() && !entry.present()) {
       entry.identity(entry.identity().signed(by)); // its name is free
     }
@@ -83,12 +83,12 @@ public final class DeadRule {
    * @return false if our own judgement is not to be trusted with that now
    */
   public boolean convict(long now, Entry entry, long since, List<Attempt> attempts, Effects out) {
-    if (!core.judgement().mayConvict(now, since)) {
+    if (!core.health().mayDeclareCrash(now, since)) {
       return false;
     }
     final Suspicion suspicion = entry.suspicion();
     entry.suspicion(null);
-    core.judgement().convicted(now);
+    core.health().crashDeclared(now);
     Dead claim = new Dead(entry.incarnation(), entry.name(), core.self().name);
     core.broadcast(entry.name(), claim);
     core.members().become(entry, MemberState.DEAD, now);
@@ -125,14 +125,14 @@ public final class DeadRule {
       // A clock that was set back, or a timer that came too early.
       return suspicion.endsAt() - now;
     }
-    long listening = core.judgement().listensFor(now);
+    long listening = core.health().refutationGraceMillis(now);
     if (listening > 0) {
       return listening;
     }
     if (!suspicion.postponed()) {
       // Once: on a busy host there is always a reason to doubt, and the dead must be buried.
-      suspicion.postpone(core.judgement().putOff(now, suspicion));
-      if (core.judgement().wasApart(suspicion)) {
+      suspicion.postpone(core.health().postponedUntil(now, suspicion));
+      if (core.health().beganInIsolation(suspicion)) {
         lastCall(entry, out);
       }
     }
@@ -159,7 +159,7 @@ public final class DeadRule {
       long now, Dead claim, Entry entry, MemberAddress from, Suspicion suspicion, Effects out) {
     if (core.self().is(claim.from())
         && !core.self().is(claim.node())
-        && core.judgement().apart(now)) {
+        && core.health().isolated(now)) {
       // Kept until we are back, it would cost the healthy their places.
       core.queue().remove(entry.name());
     } else {
@@ -171,7 +171,7 @@ public final class DeadRule {
       entry.identity(parted(claim, entry));
     }
     if (!left && suspicion == null) {
-      core.judgement().convicted(now);
+      core.health().crashDeclared(now);
     }
     core.members().become(entry, left ? MemberState.LEFT : MemberState.DEAD, now);
     if (entry.shown()) {

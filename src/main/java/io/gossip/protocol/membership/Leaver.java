@@ -7,10 +7,10 @@ import io.gossip.message.Signature;
 import io.gossip.message.Source;
 import io.gossip.protocol.Effects;
 import io.gossip.protocol.Wakeup;
-import io.gossip.protocol.context.Core;
 import io.gossip.protocol.context.OwnWord;
 import io.gossip.protocol.context.Packer;
 import io.gossip.protocol.context.Streams;
+import io.gossip.protocol.context.SwimContext;
 import io.gossip.protocol.table.Entry;
 import io.gossip.protocol.table.Self;
 import java.util.HashMap;
@@ -24,7 +24,7 @@ import java.util.Set;
  * some are told directly, with a ping whose ack says that they have heard it.
  */
 public final class Leaver {
-  private final Core core;
+  private final SwimContext core;
   private final DeadRule deadRule;
   private final Streams streams;
   private final Packer packer;
@@ -35,7 +35,7 @@ public final class Leaver {
   /** Of this run's leaves; the time of an earlier one may still run. */
   private long number;
 
-  public Leaver(Core core, DeadRule deadRule, Streams streams, Packer packer) {
+  public Leaver(SwimContext core, DeadRule deadRule, Streams streams, Packer packer) {
     this.core = core;
     this.deadRule = deadRule;
     this.streams = streams;
@@ -44,10 +44,10 @@ public final class Leaver {
 
   public void start(long now, Effects out) {
     Self self = core.self();
-    if (self.leaving) {
+    if (self.leaving()) {
       return;
     }
-    self.leaving = true;
+    self.leaving(true);
     core.queue().remove(self.address().toString());
     Dead claim = claim();
     deadRule.apply(now, claim, null, out);
@@ -61,9 +61,9 @@ public final class Leaver {
 
   private Dead claim() {
     Self self = core.self();
-    Signature by = core.above().trust.parting(core, self.entry);
+    Signature by = core.signatures().parting(core, self.entry());
     Announcement said = by.missing() ? Announcement.NONE : Announcement.of(by);
-    return new Dead(self.entry.incarnation(), self.name, self.name, said);
+    return new Dead(self.entry().incarnation(), self.name, self.name, said);
   }
 
   /** Tells as many as have not confirmed yet, others each time. */
@@ -77,7 +77,9 @@ public final class Leaver {
             .pick(
                 missing,
                 entry ->
-                    entry != core.self().entry && entry.present() && !heard.contains(entry.name()));
+                    entry != core.self().entry()
+                        && entry.present()
+                        && !heard.contains(entry.name()));
     for (Entry entry : told) {
       long seqNo = core.nextSeqNo();
       asked.put(seqNo, entry.name());

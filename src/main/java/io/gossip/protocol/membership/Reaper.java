@@ -6,7 +6,7 @@ import io.gossip.protocol.Effects;
 import io.gossip.protocol.MemberChange;
 import io.gossip.protocol.ProtocolConfig;
 import io.gossip.protocol.Wakeup;
-import io.gossip.protocol.context.Core;
+import io.gossip.protocol.context.SwimContext;
 import io.gossip.protocol.table.Entry;
 import java.util.ArrayList;
 
@@ -17,9 +17,9 @@ import java.util.ArrayList;
 public final class Reaper {
   private static final long EVERY_MILLIS = 15_000;
 
-  private final Core core;
+  private final SwimContext core;
 
-  public Reaper(Core core) {
+  public Reaper(SwimContext core) {
     this.core = core;
   }
 
@@ -32,13 +32,14 @@ public final class Reaper {
     long keep = core.config().gossip().toTheDeadMillis();
     core.members()
         .dropIf(
-            entry -> !entry.present() && now - entry.since > keep && entry != core.self().entry);
+            entry ->
+                !entry.present() && now - entry.since() > keep && entry != core.self().entry());
   }
 
   public void due(long now, Effects out) {
     ProtocolConfig.Memory memory = core.config().memory();
     for (Entry entry : new ArrayList<>(core.members().gone())) {
-      long age = now - entry.since;
+      long age = now - entry.since();
       if (entry.shown() && age > memory.reapMillis()) {
         hide(now, entry, "removed after the retention period", out);
       }

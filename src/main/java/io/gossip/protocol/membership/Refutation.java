@@ -7,8 +7,8 @@ import io.gossip.message.Alive;
 import io.gossip.message.Encoded;
 import io.gossip.protocol.Effects;
 import io.gossip.protocol.MemberChange;
-import io.gossip.protocol.context.Core;
-import io.gossip.protocol.context.Trust;
+import io.gossip.protocol.context.MemberSignatures;
+import io.gossip.protocol.context.SwimContext;
 import io.gossip.protocol.table.Entry;
 import java.util.List;
 
@@ -17,9 +17,9 @@ public final class Refutation {
   /** Members that are told directly: in a small group all of them. */
   private static final int TOLD_DIRECTLY = 8;
 
-  private final Core core;
+  private final SwimContext core;
 
-  public Refutation(Core core) {
+  public Refutation(SwimContext core) {
     this.core = core;
   }
 
@@ -30,9 +30,9 @@ public final class Refutation {
    * @param evidence who accused us
    */
   void refute(long now, long accused, String reason, Evidence evidence, Effects out) {
-    Entry own = core.self().entry;
+    Entry own = core.self().entry();
     core.members().claimed(own, Math.max(own.incarnation(), accused) + 1);
-    core.judgement().health().change(1);
+    core.health().adjustScore(1);
     // Queued under the address, so that it does not replace an earlier rumour under our name.
     core.broadcast(own.address().toString(), claim());
     tellDirectly(own, out);
@@ -56,13 +56,13 @@ public final class Refutation {
 
   /** What we say about ourselves now. */
   public Alive claim() {
-    Entry own = core.self().entry;
+    Entry own = core.self().entry();
     return new Alive(
         own.incarnation(),
         own.name(),
         own.address(),
         own.meta(),
         own.versions(),
-        Trust.announcement(core, own));
+        MemberSignatures.announcement(core, own));
   }
 }

@@ -5,9 +5,9 @@ import io.gossip.member.Newest;
 import io.gossip.message.Announcement;
 import io.gossip.message.Ping;
 import io.gossip.protocol.Effects;
-import io.gossip.protocol.context.Core;
 import io.gossip.protocol.context.OwnWord;
 import io.gossip.protocol.context.Streams;
+import io.gossip.protocol.context.SwimContext;
 import io.gossip.protocol.table.Entry;
 import java.util.List;
 import java.util.Map;
@@ -56,12 +56,12 @@ public final class RejectedPorts {
     }
   }
 
-  private final Core core;
+  private final SwimContext context;
   private final Streams streams;
   private final Map<String, Port> ports = Newest.added(MAX_PORTS);
 
-  public RejectedPorts(Core core, Streams streams) {
-    this.core = core;
+  public RejectedPorts(SwimContext context, Streams streams) {
+    this.context = context;
     this.streams = streams;
   }
 
@@ -135,7 +135,7 @@ public final class RejectedPorts {
 
   /** Checks whether the firewalls are still there, and forgets what has expired. */
   public void due(long now, Effects out) {
-    ports.keySet().removeIf(name -> core.members().get(name) == null);
+    ports.keySet().removeIf(name -> context.members().get(name) == null);
     ports
         .values()
         .removeIf(port -> now - port.refusedAt > DISTRUST_MILLIS && now >= port.distrustedUntil);
@@ -149,8 +149,9 @@ public final class RejectedPorts {
 
   private void recheck(long now, String name, Port port, Effects out) {
     port.recheckAt = now + RECHECK_MILLIS;
-    Entry member = core.members().get(name);
-    Ping ping = new Ping(core.nextSeqNo(), name, OwnWord.source(core, member), Announcement.PLAIN);
+    Entry member = context.members().get(name);
+    Ping ping =
+        new Ping(context.nextSeqNo(), name, OwnWord.source(context, member), Announcement.PLAIN);
     streams.open(Streams.Purpose.RECHECK, port.address, ping.seqNo(), ping, out);
   }
 
@@ -164,7 +165,7 @@ public final class RejectedPorts {
   }
 
   private boolean present(String name) {
-    Entry member = core.members().get(name);
+    Entry member = context.members().get(name);
     return member != null && member.present();
   }
 }

@@ -12,7 +12,7 @@ import io.gossip.protocol.MemberChange;
 import io.gossip.protocol.ProtocolConfig;
 import io.gossip.protocol.Refusal;
 import io.gossip.protocol.Wakeup;
-import io.gossip.protocol.context.Core;
+import io.gossip.protocol.context.SwimContext;
 import io.gossip.protocol.table.Entry;
 import io.gossip.protocol.table.Suspicion;
 import java.util.List;
@@ -22,10 +22,10 @@ public final class SuspectRule {
   /** Members that tell a suspect directly, on average. */
   private static final double TOLD_BY = 3;
 
-  private final Core core;
+  private final SwimContext core;
   private final Refutation refutation;
 
-  public SuspectRule(Core core, Refutation refutation) {
+  public SuspectRule(SwimContext core, Refutation refutation) {
     this.core = core;
     this.refutation = refutation;
   }
@@ -53,12 +53,12 @@ public final class SuspectRule {
     }
     if (Plausibility.jumps(claim.incarnation(), entry.incarnation())) {
       out.refused(Refusal.INCARNATION_JUMP, from);
-    } else if (!core.above().trust.hears(core, claim.from(), entry)) {
+    } else if (!core.signatures().hears(core, claim.from(), entry)) {
       out.refused(Refusal.UNSIGNED, from);
-    } else if (core.judgement().disbelieves(claim.from()) && !core.self().is(claim.node())) {
+    } else if (core.health().ignoresAccuser(claim.from()) && !core.self().is(claim.node())) {
       // It has been apart, and the accused hears of it as soon as both meet.
       return;
-    } else if (core.self().refused && !core.self().is(claim.node())) {
+    } else if (core.self().refused() && !core.self().is(claim.node())) {
       // A refused peer receives no gossip, so it would miss the refutation.
       return;
     } else if (entry.suspicion() != null) {
@@ -73,7 +73,7 @@ public final class SuspectRule {
                 : "raised by " + claim.from();
         String reason = "refuted a suspicion " + raised;
         refutation.refute(now, claim.incarnation(), reason, Evidence.of(claim.from(), from), out);
-      } else if (!core.self().leaving && !core.judgement().patientWith(now, claim.from())) {
+      } else if (!core.self().leaving() && !core.health().inGracePeriod(now, claim.from())) {
         suspect(now, claim, entry, from, attempts, out);
       }
     }
@@ -123,8 +123,8 @@ public final class SuspectRule {
     int n = core.members().known();
     int wanted = confirmations(config.lifeguard(), config.suspicions().mult());
     // Without enough others nobody could confirm: the shortest time must do.
-    int k = n - 2 < wanted || core.judgement().alone(now) ? 0 : wanted;
-    long min = (long) (core.judgement().shortestSuspicionMillis() * entry.stretch(now));
+    int k = n - 2 < wanted || core.health().alone(now) ? 0 : wanted;
+    long min = (long) (core.health().shortestSuspicionMillis() * entry.stretch(now));
     return new Suspicion(accuser, now, k, min, min * config.suspicions().maxTimeoutMult());
   }
 

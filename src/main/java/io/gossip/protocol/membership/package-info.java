@@ -3,9 +3,9 @@
  *
  * <p>{@link AliveRule}, {@link SuspectRule} and {@link DeadRule} apply the messages that pass
  * {@link Plausibility} and {@link Compatibility}. {@link Refutation} responds to accusations
- * against this peer. {@link AddressCheck} verifies address changes, and {@link Disputes} verifies
- * unsigned claims about members that sign. {@link Leaver} announces the departure of this peer, and
- * {@link Reaper} removes departed members.
+ * against this peer. {@link AddressCheck} verifies address changes, and {@link ClaimVerifier}
+ * verifies unsigned claims about members that sign. {@link Leaver} announces the departure of this
+ * peer, and {@link Reaper} removes departed members.
  *
  * <p>This package is internal. It may import {@code member}, {@code message} and the value types
  * and interfaces of {@code protocol}, and the subpackages {@code context}, {@code queue} and {@code

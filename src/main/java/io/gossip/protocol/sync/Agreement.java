@@ -3,8 +3,8 @@ package io.gossip.protocol.sync;
 import io.gossip.message.Announcement.Digest;
 import io.gossip.protocol.Effects;
 import io.gossip.protocol.Wakeup;
-import io.gossip.protocol.context.Core;
 import io.gossip.protocol.context.OwnWord;
+import io.gossip.protocol.context.SwimContext;
 import io.gossip.protocol.table.Entry;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -27,7 +27,7 @@ public final class Agreement {
   /** What cannot be repaired, such as one name at two addresses, is tried ever more rarely. */
   private static final int MAX_DOUBLINGS = 8;
 
-  private final Core core;
+  private final SwimContext core;
   private final ViewRepair repair;
   private final Map<String, Difference> differing = new LinkedHashMap<>();
   private long number;
@@ -52,13 +52,13 @@ public final class Agreement {
     }
   }
 
-  public Agreement(Core core, ViewRepair repair) {
+  public Agreement(SwimContext core, ViewRepair repair) {
     this.core = core;
     this.repair = repair;
   }
 
   /** Milliseconds that a rumour may take to reach everybody. */
-  static long waitMillis(Core core) {
+  static long waitMillis(SwimContext core) {
     long spread = core.retransmitLimit() * core.config().gossip().intervalMillis();
     return Math.max(MIN_WAIT_MILLIS, spread);
   }
@@ -102,7 +102,7 @@ public final class Agreement {
     boolean hurried = now >= latest;
     if (now < calm + wait && !hurried) {
       out.wakeAfter(Math.min(calm + wait, latest) - now, wakeup);
-    } else if (core.self().leaving || !repair.start(entry, hurried, out)) {
+    } else if (core.self().leaving() || !repair.start(entry, hurried, out)) {
       out.wakeAfter(BUSY_MILLIS, wakeup);
     } else {
       difference.repairs++;

@@ -3,7 +3,7 @@ package io.gossip.protocol.sync;
 import io.gossip.member.MemberAddress;
 import io.gossip.protocol.Effects;
 import io.gossip.protocol.Wakeup;
-import io.gossip.protocol.context.Core;
+import io.gossip.protocol.context.SwimContext;
 import io.gossip.protocol.table.Entry;
 import java.util.List;
 
@@ -21,12 +21,12 @@ public final class CatchUp {
 
   private static final int MAX_DOUBLINGS = 4;
 
-  private final Core core;
+  private final SwimContext core;
   private final ViewRepair repair;
   private final Agreement agreement;
   private long lookedAt;
 
-  public CatchUp(Core core, ViewRepair repair, Agreement agreement) {
+  public CatchUp(SwimContext core, ViewRepair repair, Agreement agreement) {
     this.core = core;
     this.repair = repair;
     this.agreement = agreement;
@@ -43,11 +43,11 @@ public final class CatchUp {
   /** Looks once; what comes of it is heard by {@link Agreement}. */
   public void due(long now, Wakeup.CatchUpDue wakeup, Effects out) {
     Entry host = core.members().get(wakeup.node());
-    if (host == null || core.self().leaving || wakeup.look() > 0 && !differs(wakeup.node())) {
+    if (host == null || core.self().leaving() || wakeup.look() > 0 && !differs(wakeup.node())) {
       return;
     }
     Entry partner = wakeup.look() == 0 ? host : anybody(host);
-    if (!core.oneOfOurs(partner)) {
+    if (!core.isConfirmedPeer(partner)) {
       return;
     }
     int next = wakeup.look();
@@ -69,7 +69,7 @@ public final class CatchUp {
 
   /** Others hold as much by now, and the member that all come by has enough to do. */
   private Entry anybody(Entry host) {
-    List<Entry> others = core.members().pick(1, core::oneOfOurs);
+    List<Entry> others = core.members().pick(1, core::isConfirmedPeer);
     return others.isEmpty() ? host : others.get(0);
   }
 

@@ -7,9 +7,9 @@ import io.gossip.message.Dead;
 import io.gossip.message.GossipMessage;
 import io.gossip.message.Ping;
 import io.gossip.protocol.Effects;
-import io.gossip.protocol.context.Core;
 import io.gossip.protocol.context.OwnWord;
 import io.gossip.protocol.context.Streams;
+import io.gossip.protocol.context.SwimContext;
 import io.gossip.protocol.table.Entry;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -24,29 +24,30 @@ import java.util.stream.Collectors;
  * The ping names the member, so an unrelated agent that has taken its address does not respond.
  */
 public final class DeadProber {
-  private final Core core;
+  private final SwimContext context;
   private final Streams streams;
   private final PushPulls pushPulls;
 
   /** Where the last ping went, by its number. */
   private final Map<Long, MemberAddress> asked = new HashMap<>();
 
-  public DeadProber(Core core, Streams streams, PushPulls pushPulls) {
-    this.core = core;
+  public DeadProber(SwimContext context, Streams streams, PushPulls pushPulls) {
+    this.context = context;
     this.streams = streams;
     this.pushPulls = pushPulls;
   }
 
   /** Called once in each probe interval. */
   public void due(Effects out) {
-    boolean any = core.members().count(MemberState.DEAD) > 0;
+    boolean any = context.members().count(MemberState.DEAD) > 0;
     if (!any
-        || !core.config().departures().knocking()
-        || core.random().nextInt(core.others() + 1) > 0) {
+        || !context.config().departures().knocking()
+        || context.random().nextInt(context.others() + 1) > 0) {
       return;
     }
     List<LostMember> dead =
-        core.members()
+        context
+            .members()
             .shown()
             .filter(entry -> entry.is(MemberState.DEAD) && entry.incarnation() > 0)
             .map(LostMember::of)
@@ -54,17 +55,17 @@ public final class DeadProber {
     if (dead.isEmpty()) {
       return;
     }
-    Entry target = core.members().get(LostMember.draw(dead, core.random()).name());
-    long seqNo = core.nextSeqNo();
+    Entry target = context.members().get(LostMember.draw(dead, context.random()).name());
+    long seqNo = context.nextSeqNo();
     asked.clear();
     asked.put(seqNo, target.address());
-    Ping ping = new Ping(seqNo, target.name(), OwnWord.source(core, target), Announcement.PLAIN);
+    Ping ping = new Ping(seqNo, target.name(), OwnWord.source(context, target), Announcement.PLAIN);
     // It may not know, and refutes at once.
-    Dead held = new Dead(target.incarnation(), target.name(), core.self().name);
-    List<GossipMessage> messages = core.self().refused ? List.of(ping) : List.of(ping, held);
+    Dead held = new Dead(target.incarnation(), target.name(), context.self().name);
+    List<GossipMessage> messages = context.self().refused() ? List.of(ping) : List.of(ping, held);
     out.sendPacket(
         target.address(),
-        messages.stream().map(core.encoder()::encode).toList(),
+        messages.stream().map(context.encoder()::encode).toList(),
         target.takesChecksum());
   }
 
@@ -75,7 +76,7 @@ public final class DeadProber {
       return false;
     }
     // A TCP ping that was sent during the partition may hang until its timeout.
-    if (!core.self().leaving && !streams.exchanging(back)) {
+    if (!context.self().leaving() && !streams.exchanging(back)) {
       streams.open(Streams.Purpose.REJOIN, back, pushPulls.request(true), out);
     }
     return true;

@@ -17,7 +17,7 @@ record LostMember(String name, MemberAddress address, long since) {
   private static final int UNIFORM = 3;
 
   static LostMember of(Entry entry) {
-    return new LostMember(entry.name(), entry.address(), entry.since);
+    return new LostMember(entry.name(), entry.address(), entry.since());
   }
 
   /**

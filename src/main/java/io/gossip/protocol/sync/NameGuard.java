@@ -10,8 +10,8 @@ import io.gossip.message.Source;
 import io.gossip.protocol.Effects;
 import io.gossip.protocol.StreamFailure;
 import io.gossip.protocol.Wakeup;
-import io.gossip.protocol.context.Core;
 import io.gossip.protocol.context.Streams;
+import io.gossip.protocol.context.SwimContext;
 import java.util.HashMap;
 import java.util.Map;
 
@@ -34,10 +34,10 @@ final class NameGuard {
     void waiting(Effects out);
   }
 
-  private final Core core;
+  private final SwimContext context;
   private final Streams streams;
   private final PushPulls pushPulls;
-  private final Listing listing;
+  private final JoinVerifier joinVerifier;
   private final Map<Long, Attempt> looks = new HashMap<>();
   private final Map<Long, Rival> rivals = new HashMap<>();
 
@@ -49,18 +49,18 @@ final class NameGuard {
 
   private record Rival(Attempt attempt, NodeState held) {}
 
-  NameGuard(Core core, Streams streams, PushPulls pushPulls, Listing listing) {
-    this.core = core;
+  NameGuard(SwimContext context, Streams streams, PushPulls pushPulls, JoinVerifier joinVerifier) {
+    this.context = context;
     this.streams = streams;
     this.pushPulls = pushPulls;
-    this.listing = listing;
+    this.joinVerifier = joinVerifier;
   }
 
   /** Joins the group at an address if it may. */
   void join(MemberAddress to, long join, boolean alias, Effects out) {
     Attempt attempt = new Attempt(to, join, alias);
-    if (core.above().layer.guardsName() || (alias && join == 0 && inGroup())) {
-      PushPull question = PushPull.about(core.self().name);
+    if (context.layer().guardsName() || (alias && join == 0 && inGroup())) {
+      PushPull question = PushPull.about(context.self().name);
       looks.put(streams.open(Streams.Purpose.NAME_LOOK, to, question, out), attempt);
     } else {
       enter(attempt, out);
@@ -68,7 +68,7 @@ final class NameGuard {
   }
 
   private boolean inGroup() {
-    return core.self().merged && core.others() > 0;
+    return context.self().merged() && context.others() > 0;
   }
 
   private void enter(Attempt attempt, Effects out) {
@@ -91,13 +91,13 @@ final class NameGuard {
     if (attempt == null) {
       return;
     }
-    if (core.self().leaving) {
+    if (context.self().leaving()) {
       end(attempt, "this peer is leaving the cluster", out);
     } else if (answer instanceof PushPull exchange) {
-      NodeState held = listing.named(exchange);
-      if (held == null || !Listing.present(held)) {
+      NodeState held = joinVerifier.named(exchange);
+      if (held == null || !JoinVerifier.present(held)) {
         enter(attempt, out);
-      } else if (!held.address().samePlace(core.self().address())) {
+      } else if (!held.address().samePlace(context.self().address())) {
         ping(new Rival(attempt, held), out);
       } else if (attempt.alias() && attempt.join() == 0 && inGroup()) {
         attempts.alreadyIn(attempt.to());
@@ -133,10 +133,10 @@ final class NameGuard {
   }
 
   private void ping(Rival rival, Effects out) {
-    Ping ping = new Ping(core.nextSeqNo(), core.self().name, Source.NONE, Announcement.PLAIN);
+    Ping ping = new Ping(context.nextSeqNo(), context.self().name, Source.NONE, Announcement.PLAIN);
     long token = streams.open(Streams.Purpose.NAME_PING, rival.held().address(), ping, out);
     rivals.put(token, rival);
-    out.wakeAfter(core.config().probing().timeoutMillis(), new Wakeup.RejoinDue(-token));
+    out.wakeAfter(context.config().probing().timeoutMillis(), new Wakeup.RejoinDue(-token));
   }
 
   private void taken(Rival rival, Attempts attempts, Effects out) {
@@ -145,10 +145,10 @@ final class NameGuard {
     if (attempt.join() != 0) {
       end(
           attempt,
-          "the name " + core.self().name + " is already used by the live member at " + owner,
+          "the name " + context.self().name + " is already used by the live member at " + owner,
           out);
     } else if (inGroup()) {
-      out.conflicted(core.self().name, core.self().address(), owner);
+      out.conflicted(context.self().name, context.self().address(), owner);
       attempts.alreadyIn(attempt.to());
     } else {
       out.rivalAnswered(owner);
@@ -158,13 +158,13 @@ final class NameGuard {
   private void silent(Rival rival, Attempts attempts, Effects out) {
     NodeState held = rival.held();
     Attempt attempt = rival.attempt();
-    if (core.self().entry.incarnation() > held.incarnation()) {
+    if (context.self().entry().incarnation() > held.incarnation()) {
       enter(attempt, out);
       return;
     }
     String problem =
         "the name "
-            + core.self().name
+            + context.self().name
             + " is already used by the member at "
             + held.address()
             + ", which does not respond but has not been declared failed yet. Retry later";

@@ -17,9 +17,9 @@ import io.gossip.protocol.Formulas;
 import io.gossip.protocol.Refusal;
 import io.gossip.protocol.Wakeup;
 import io.gossip.protocol.context.Contacts;
-import io.gossip.protocol.context.Core;
+import io.gossip.protocol.context.MemberSignatures;
 import io.gossip.protocol.context.Streams;
-import io.gossip.protocol.context.Trust;
+import io.gossip.protocol.context.SwimContext;
 import io.gossip.protocol.membership.AliveRule;
 import io.gossip.protocol.membership.Compatibility;
 import io.gossip.protocol.membership.DeadRule;
@@ -32,16 +32,16 @@ import java.util.List;
 
 /** Exchanges full state: on a join, and now and then so that nobody misses anything for long. */
 public final class PushPulls {
-  private final Core core;
+  private final SwimContext core;
   private final Streams streams;
   private final AliveRule aliveRule;
   private final SuspectRule suspectRule;
   private final DeadRule deadRule;
   private final Contacts contacts;
-  private final Listing listing;
+  private final JoinVerifier joinVerifier;
 
   public PushPulls(
-      Core core,
+      SwimContext core,
       Streams streams,
       AliveRule aliveRule,
       SuspectRule suspectRule,
@@ -53,12 +53,12 @@ public final class PushPulls {
     this.aliveRule = aliveRule;
     this.suspectRule = suspectRule;
     this.deadRule = deadRule;
-    this.listing = new Listing(core);
+    this.joinVerifier = new JoinVerifier(core);
   }
 
   /** Whether others list us. */
-  public Listing listing() {
-    return listing;
+  public JoinVerifier joinVerifier() {
+    return joinVerifier;
   }
 
   public void start(Effects out) {
@@ -73,13 +73,13 @@ public final class PushPulls {
     long interval = core.config().repair().pushPullMillis();
     out.wakeAfter(
         Formulas.pushPullMillis(interval, core.members().known()), new Wakeup.PushPullDue());
-    if (core.self().leaving) {
+    if (core.self().leaving()) {
       return;
     }
     for (Entry other :
-        core.members().pick(1, entry -> entry.is(ALIVE) && entry != core.self().entry)) {
+        core.members().pick(1, entry -> entry.is(ALIVE) && entry != core.self().entry())) {
       boolean comparable = other.announced() && core.config().detection().digests();
-      if (comparable && !core.above().layer.needsPushPulls() && spared()) {
+      if (comparable && !core.layer().needsPushPulls() && spared()) {
         continue;
       }
       streams.open(Streams.Purpose.PUSH_PULL, other.address(), request(false), out);
@@ -99,7 +99,7 @@ public final class PushPulls {
 
   /** What we ask with. */
   public PushPull request(boolean join) {
-    return new PushPull(join, states(List.of()), core.above().layer.localState());
+    return new PushPull(join, states(List.of()), core.layer().localState());
   }
 
   /** What we answer with, before we merge what was asked with. */
@@ -113,7 +113,7 @@ public final class PushPulls {
     }
     List<NodeState> states =
         rival(request) == null ? states(request.nodes()) : List.of(); // says nothing of us
-    return new PushPull(request.join(), states, core.above().layer.localState());
+    return new PushPull(request.join(), states, core.layer().localState());
   }
 
   /**
@@ -121,14 +121,14 @@ public final class PushPulls {
    * one; {@code null} if nobody does. Our own entry of an earlier run is no rival.
    */
   private NodeState rival(PushPull exchange) {
-    NodeState named = listing.named(exchange);
+    NodeState named = joinVerifier.named(exchange);
     boolean rival =
         named != null
-            && core.above().layer.guardsName()
-            && !core.self().merged
-            && Listing.present(named)
+            && core.layer().guardsName()
+            && !core.self().merged()
+            && JoinVerifier.present(named)
             && !named.address().samePlace(core.self().address())
-            && core.self().entry.incarnation() <= named.incarnation();
+            && core.self().entry().incarnation() <= named.incarnation();
     return rival ? named : null;
   }
 
@@ -151,7 +151,7 @@ public final class PushPulls {
           + rival.address();
     }
     if (!exchange.join()) {
-      listing.told(now, exchange, from, out);
+      joinVerifier.told(now, exchange, from, out);
     }
     return merge(now, exchange, from, core.self().name, out);
   }
@@ -173,8 +173,8 @@ public final class PushPulls {
       apply(now, node, from, accuser, out);
       meet(node, from);
     }
-    core.self().merged = true;
-    core.self().arrived |= core.others() > 0;
+    core.self().merged(true);
+    core.self().arrived(core.self().arrived() || core.others() > 0);
     if (!exchange.userState().isEmpty()) {
       out.layerState(exchange.userState());
     }
@@ -191,14 +191,14 @@ public final class PushPulls {
       long now, PushPull exchange, MemberAddress from, boolean join, Effects out) {
 
     boolean newcomer =
-        core.config().spreading().tree() && !core.self().arrived && fromOneOfOurs(exchange, from);
-    core.rumours().silent(newcomer || core.self().refused);
+        core.config().spreading().tree() && !core.self().arrived() && fromOneOfOurs(exchange, from);
+    core.rumours().silent(newcomer || core.self().refused());
     try {
       String problem = merge(now, exchange, from, core.self().name, out);
       if (join && problem.isEmpty()) {
-        listing.joined(now, exchange, from, !fromOneOfOurs(exchange, from), out);
+        joinVerifier.joined(now, exchange, from, !fromOneOfOurs(exchange, from), out);
       } else if (!join && !exchange.nodes().isEmpty()) {
-        listing.told(now, exchange, from, out);
+        joinVerifier.told(now, exchange, from, out);
       }
       return problem;
     } finally {
@@ -208,7 +208,7 @@ public final class PushPulls {
 
   /** Whether we were in no group, or in another than whoever answers a join with this. */
   public boolean outside(PushPull exchange) {
-    return !core.self().merged || !listing.lists(exchange);
+    return !core.self().merged() || !joinVerifier.lists(exchange);
   }
 
   private static boolean fromOneOfOurs(PushPull exchange, MemberAddress from) {
@@ -270,7 +270,7 @@ public final class PushPulls {
     Entry teller = core.members().at(from);
     if (core.self().is(node.name())) {
       deadRule.apply(now, new Dead(node.incarnation(), node.name(), accuser), from, out);
-    } else if (core.self().refused && teller != null && !teller.name().equals(node.name())) {
+    } else if (core.self().refused() && teller != null && !teller.name().equals(node.name())) {
       // A refused peer raises no suspicions, so it adopts the cluster's declaration instead.
       deadRule.apply(now, new Dead(node.incarnation(), node.name(), teller.name()), from, out);
     } else {
@@ -322,10 +322,10 @@ public final class PushPulls {
   }
 
   private Announcement announcement(Entry entry) {
-    if (entry == core.self().entry) {
-      return Trust.announcement(core, entry).with(new Speaker());
+    if (entry == core.self().entry()) {
+      return MemberSignatures.announcement(core, entry).with(new Speaker());
     }
-    return entry.ours() ? Trust.announcement(core, entry) : Announcement.NONE;
+    return entry.ours() ? MemberSignatures.announcement(core, entry) : Announcement.NONE;
   }
 
   private static int number(MemberState state) {

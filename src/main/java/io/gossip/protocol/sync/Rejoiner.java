@@ -13,8 +13,8 @@ import io.gossip.protocol.Effects;
 import io.gossip.protocol.ProtocolConfig;
 import io.gossip.protocol.StreamFailure;
 import io.gossip.protocol.Wakeup;
-import io.gossip.protocol.context.Core;
 import io.gossip.protocol.context.Streams;
+import io.gossip.protocol.context.SwimContext;
 import io.gossip.protocol.table.Entry;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -51,10 +51,10 @@ public final class Rejoiner implements NameGuard.Attempts {
   /** The first pauses of those who have no group yet: a seed may start a moment later. */
   private static final long FIRST_MILLIS = 100;
 
-  private final Core core;
+  private final SwimContext core;
   private final Streams streams;
   private final PushPulls pushPulls;
-  private final Listing listing;
+  private final JoinVerifier joinVerifier;
   private final NameGuard guard;
   private final List<String> seeds;
 
@@ -86,12 +86,12 @@ public final class Rejoiner implements NameGuard.Attempts {
   private long number;
   private int deadBefore;
 
-  public Rejoiner(Core core, Streams streams, PushPulls pushPulls, List<String> seeds) {
+  public Rejoiner(SwimContext core, Streams streams, PushPulls pushPulls, List<String> seeds) {
     this.core = core;
     this.streams = streams;
     this.pushPulls = pushPulls;
-    this.listing = pushPulls.listing();
-    this.guard = new NameGuard(core, streams, pushPulls, listing);
+    this.joinVerifier = pushPulls.joinVerifier();
+    this.guard = new NameGuard(core, streams, pushPulls, joinVerifier);
     this.seeds = seeds;
   }
 
@@ -102,14 +102,14 @@ public final class Rejoiner implements NameGuard.Attempts {
 
   /** Whether we know where a group may be, and nobody of it has answered yet. */
   public boolean seeking() {
-    boolean somewhere = !seeds.isEmpty() && !core.self().ownSeed || !remembered.isEmpty();
-    return somewhere && !core.self().merged;
+    boolean somewhere = !seeds.isEmpty() && !core.self().ownSeed() || !remembered.isEmpty();
+    return somewhere && !core.self().merged();
   }
 
   /** Tries at once, then ever more slowly. */
   public void start(Effects out) {
-    listing.restart();
-    soughtSince = Math.max(core.self().startedAt, core.above().now);
+    joinVerifier.restart();
+    soughtSince = Math.max(core.self().startedAt(), core.now());
     pauseMillis = core.config().repair().rejoinMinMillis();
     deadBefore = core.members().count(MemberState.DEAD);
     out.wakeAfter(0, new Wakeup.RejoinDue(++number));
@@ -118,12 +118,12 @@ public final class Rejoiner implements NameGuard.Attempts {
   /** The clock was set forward by so much: a group has been sought for no longer than before. */
   public void clockSet(long by) {
     soughtSince += by;
-    listing.clockSet(by);
+    joinVerifier.clockSet(by);
   }
 
   /** After a loss it is worth trying soon again: called after every input. */
   public void noticeLosses(Effects out) {
-    listing.settle(core.above().now);
+    joinVerifier.settle(core.now());
     dialQueued(out);
     int dead = core.members().count(MemberState.DEAD);
     long min = core.config().repair().rejoinMinMillis();
@@ -131,7 +131,7 @@ public final class Rejoiner implements NameGuard.Attempts {
       // What led to our own group may now lead to those whom we have lost.
       aliases.clear();
     }
-    if (dead > deadBefore && pauseMillis > min && !core.self().leaving) {
+    if (dead > deadBefore && pauseMillis > min && !core.self().leaving()) {
       pauseMillis = min;
       schedule(out);
     }
@@ -139,7 +139,7 @@ public final class Rejoiner implements NameGuard.Attempts {
   }
 
   public void due(long wakeup, Effects out) {
-    if (guard.late(wakeup, this, out) || wakeup != number || core.self().leaving) {
+    if (guard.late(wakeup, this, out) || wakeup != number || core.self().leaving()) {
       return;
     }
     if (hasty && !seeking()) {
@@ -147,14 +147,14 @@ public final class Rejoiner implements NameGuard.Attempts {
       schedule(out);
       return;
     }
-    if (listing.unsure(core.above().now)) {
+    if (joinVerifier.unsure(core.now())) {
       askWhetherListed(out);
     }
     for (String seed : seeds) {
       out.resolve(seed);
     }
     dialTheLost(out);
-    if (core.self().contested) {
+    if (core.self().contested()) {
       retellWhereWeAre(out);
     }
     hasty = seeking();
@@ -175,13 +175,13 @@ public final class Rejoiner implements NameGuard.Attempts {
   private long patience() {
     ProtocolConfig.Repair repair = core.config().repair();
     long first = Math.min(FIRST_MILLIS, repair.rejoinMinMillis());
-    long quarter = (core.above().now - soughtSince) / 4;
+    long quarter = (core.now() - soughtSince) / 4;
     return Math.min(Math.max(first, quarter), repair.rejoinMaxMillis());
   }
 
   /** All addresses of a seed are tried at once, but those where a member is known to be. */
   public void resolved(String seed, List<MemberAddress> addresses, Effects out) {
-    if (core.self().leaving) {
+    if (core.self().leaving()) {
       return;
     }
     if (!addresses.isEmpty() && addresses.stream().allMatch(core.self().address()::samePlace)) {
@@ -189,9 +189,9 @@ public final class Rejoiner implements NameGuard.Attempts {
     } else {
       ownSeeds.remove(seed);
     }
-    core.self().ownSeed = ownSeeds.containsAll(seeds);
-    listing.resolved(seed, addresses);
-    boolean foreignNeeded = listing.needsForeignSeed();
+    core.self().ownSeed(ownSeeds.containsAll(seeds));
+    joinVerifier.resolved(seed, addresses);
+    boolean foreignNeeded = joinVerifier.needsForeignSeed();
     for (MemberAddress address : addresses) {
       Entry member = core.members().at(address);
       if (member != null && foreignNeeded && !member.ours()) {
@@ -201,7 +201,7 @@ public final class Rejoiner implements NameGuard.Attempts {
       } else if (member == null) {
         boolean alias = !goneFrom(address);
         Alias known = aliases.get(address);
-        if (!alias || known == null || core.above().now >= known.until()) {
+        if (!alias || known == null || core.now() >= known.until()) {
           dial(address, alias, out);
         }
       }
@@ -219,14 +219,14 @@ public final class Rejoiner implements NameGuard.Attempts {
   public void answered(long now, long token, GossipMessage answer, Effects out) {
     MemberAddress other = asked.remove(token);
     if (other != null && answer instanceof PushPull exchange) {
-      listing.told(now, exchange, other, out);
+      joinVerifier.told(now, exchange, other, out);
     } else if (other != null && answer instanceof ViewMessage.Entries brief) {
-      listing.told(now, ViewRepair.whole(brief), other, out);
+      joinVerifier.told(now, ViewRepair.whole(brief), other, out);
     } else if (other != null) {
-      listing.failed(now, other, out);
+      joinVerifier.failed(now, other, out);
     }
     MemberAddress identified = identifying.remove(token);
-    if (identified != null && answer instanceof Ack && !core.self().leaving) {
+    if (identified != null && answer instanceof Ack && !core.self().leaving()) {
       dial(identified, false, out);
     }
     guard.answered(token, answer, this, out);
@@ -236,7 +236,7 @@ public final class Rejoiner implements NameGuard.Attempts {
   public void failed(long now, long token, StreamFailure why, Effects out) {
     MemberAddress other = asked.remove(token);
     if (other != null) {
-      listing.failed(now, other, out);
+      joinVerifier.failed(now, other, out);
     }
     identifying.remove(token);
     guard.failed(token, why, this, out);
@@ -253,7 +253,7 @@ public final class Rejoiner implements NameGuard.Attempts {
         before == null
             ? core.config().repair().rejoinMaxMillis()
             : Math.min(2 * before.pause(), MAX_ALIAS_MILLIS);
-    aliases.put(to, new Alias(core.above().now + pause, pause));
+    aliases.put(to, new Alias(core.now() + pause, pause));
   }
 
   @Override
@@ -278,7 +278,7 @@ public final class Rejoiner implements NameGuard.Attempts {
   private void askWhetherListed(Effects out) {
     for (Entry other :
         core.members()
-            .pick(1, entry -> entry.is(MemberState.ALIVE) && entry != core.self().entry)) {
+            .pick(1, entry -> entry.is(MemberState.ALIVE) && entry != core.self().entry())) {
       if (!streams.opening(other.address())) {
         ask(other.address(), PushPull.about(core.self().name), out);
       }
@@ -287,10 +287,10 @@ public final class Rejoiner implements NameGuard.Attempts {
 
   /** Asks the seeds that have not listed this peer yet. */
   public void checkSeeds(long now, Effects out) {
-    if (core.self().leaving) {
+    if (core.self().leaving()) {
       return;
     }
-    for (Listing.Check check : listing.due(now, out)) {
+    for (JoinVerifier.Check check : joinVerifier.due(now, out)) {
       PushPull request =
           check.resend() ? pushPulls.request(false) : PushPull.about(core.self().name);
       ask(check.seed(), request, out);
@@ -387,7 +387,7 @@ public final class Rejoiner implements NameGuard.Attempts {
     while (!queued.isEmpty() && streams.count() < MAX_OPEN) {
       Map.Entry<MemberAddress, Boolean> next = queued.entrySet().iterator().next();
       queued.remove(next.getKey());
-      if (!core.self().leaving && core.members().at(next.getKey()) == null) {
+      if (!core.self().leaving() && core.members().at(next.getKey()) == null) {
         dial(next.getKey(), next.getValue(), out);
       }
     }
@@ -395,10 +395,10 @@ public final class Rejoiner implements NameGuard.Attempts {
 
   /** Others refused our address while the name's old owner seemed to live: tell them again. */
   private void retellWhereWeAre(Effects out) {
-    core.self().contested = false;
+    core.self().contested(false);
     for (Entry other :
         core.members()
-            .pick(1, entry -> entry.is(MemberState.ALIVE) && entry != core.self().entry)) {
+            .pick(1, entry -> entry.is(MemberState.ALIVE) && entry != core.self().entry())) {
       dial(other.address(), false, out);
     }
   }

@@ -11,8 +11,8 @@ import io.gossip.message.PushPull;
 import io.gossip.protocol.Effects;
 import io.gossip.protocol.MemberChange;
 import io.gossip.protocol.MemberRecord;
-import io.gossip.protocol.context.Core;
 import io.gossip.protocol.context.Streams;
+import io.gossip.protocol.context.SwimContext;
 import io.gossip.protocol.table.Entry;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -33,7 +33,7 @@ import org.jspecify.annotations.Nullable;
 public final class UnseenMembers {
   private static final int QUESTIONS_PER_PROBE = 16;
 
-  private final Core core;
+  private final SwimContext context;
   private final Streams streams;
   private final Set<String> remembered = new HashSet<>();
   private final Map<String, Unseen> unseen = new TreeMap<>();
@@ -53,8 +53,8 @@ public final class UnseenMembers {
     }
   }
 
-  public UnseenMembers(Core core, Streams streams) {
-    this.core = core;
+  public UnseenMembers(SwimContext context, Streams streams) {
+    this.context = context;
     this.streams = streams;
   }
 
@@ -65,17 +65,17 @@ public final class UnseenMembers {
 
   /** The members that are still unaccounted for, sorted by name. */
   public List<String> names() {
-    return unseen.keySet().stream().filter(name -> core.members().get(name) == null).toList();
+    return unseen.keySet().stream().filter(name -> context.members().get(name) == null).toList();
   }
 
   /** Called once per probe interval. */
   public void due(long now, Effects out) {
-    if (unseen.isEmpty() || core.self().leaving) {
+    if (unseen.isEmpty() || context.self().leaving()) {
       return;
     }
     probes++;
-    unseen.keySet().removeIf(name -> core.members().get(name) != null);
-    if (!accompanied && core.others() > 0) {
+    unseen.keySet().removeIf(name -> context.members().get(name) != null);
+    if (!accompanied && context.others() > 0) {
       accompanied = true;
       unseen.values().forEach(member -> member.waitingSince = probes);
     }
@@ -90,10 +90,12 @@ public final class UnseenMembers {
   private void ask(Unseen member, Effects out) {
     member.askedAt = probes;
     for (Entry peer :
-        core.members()
+        context
+            .members()
             .pick(
                 1,
-                each -> each.is(MemberState.ALIVE) && each.ours() && each != core.self().entry)) {
+                each ->
+                    each.is(MemberState.ALIVE) && each.ours() && each != context.self().entry())) {
       streams.open(
           Streams.Purpose.UNSEEN, peer.address(), PushPull.about(member.record.name()), out);
     }
@@ -120,7 +122,7 @@ public final class UnseenMembers {
 
   private void giveUp(long now, Effects out) {
     long patience =
-        core.judgement().longestSuspicionMillis() / core.config().probing().intervalMillis();
+        context.health().longestSuspicionMillis() / context.config().probing().intervalMillis();
     for (Unseen member : new ArrayList<>(unseen.values())) {
       if (member.askedAt == 0 || probes - member.waitingSince <= patience) {
         continue;
@@ -137,20 +139,20 @@ public final class UnseenMembers {
 
   /** Whether the cluster has regained its former size, or consists of new members only. */
   private boolean replaced() {
-    return core.others() >= remembered.size()
-        || (core.others() > 0
-            && core.members().ring().stream()
+    return context.others() >= remembered.size()
+        || (context.others() > 0
+            && context.members().ring().stream()
                 .noneMatch(entry -> entry.present() && remembered.contains(entry.name())));
   }
 
   private void list(
       long now, MemberRecord record, MemberState state, @Nullable MemberAddress via, Effects out) {
     unseen.remove(record.name());
-    if (core.members().get(record.name()) != null || core.members().full()) {
+    if (context.members().get(record.name()) != null || context.members().full()) {
       return;
     }
     MemberRecord gone = inState(record, state, now);
-    core.members().createGone(gone);
+    context.members().createGone(gone);
     MemberEventType type =
         state == MemberState.DEAD ? MemberEventType.FAILED : MemberEventType.LEAVE;
     Evidence evidence = via == null ? Evidence.NONE : Evidence.of("", via);

@@ -10,9 +10,9 @@ import io.gossip.message.PushPull;
 import io.gossip.message.Signature;
 import io.gossip.message.ViewMessage;
 import io.gossip.protocol.Effects;
-import io.gossip.protocol.context.Core;
 import io.gossip.protocol.context.OwnWord;
 import io.gossip.protocol.context.Streams;
+import io.gossip.protocol.context.SwimContext;
 import io.gossip.protocol.table.Entry;
 import io.gossip.protocol.table.ViewDigest;
 import java.util.ArrayList;
@@ -40,7 +40,7 @@ public final class ViewRepair {
     void at(long now, Entry other, Digest theirs, Effects out);
   }
 
-  private final Core core;
+  private final SwimContext core;
   private final Streams streams;
   private final PushPulls pushPulls;
   private String partner = "";
@@ -49,7 +49,7 @@ public final class ViewRepair {
   private boolean silently;
   private boolean lost;
 
-  public ViewRepair(Core core, Streams streams, PushPulls pushPulls) {
+  public ViewRepair(SwimContext core, Streams streams, PushPulls pushPulls) {
     this.core = core;
     this.streams = streams;
     this.pushPulls = pushPulls;
@@ -153,7 +153,7 @@ public final class ViewRepair {
   /** Our answer; {@code null} if whoever asks is none of ours, or makes no sense. */
   public ViewMessage serve(long now, ViewMessage request, Effects out) {
     Entry other = core.members().get(request.from());
-    if (other == null || !core.oneOfOurs(other) || !core.config().detection().digests()) {
+    if (other == null || !core.isConfirmedPeer(other) || !core.config().detection().digests()) {
       return null;
     }
     if (request instanceof ViewMessage.Buckets question) {
@@ -232,7 +232,7 @@ public final class ViewRepair {
 
   private ViewMessage entries(List<Long> wanted, List<NodeState> nodes, Set<String> names) {
     Digest digest = OwnWord.digest(core);
-    Bytes layer = core.above().layer.stateOf(names);
+    Bytes layer = core.layer().stateOf(names);
     return new ViewMessage.Entries(
         core.self().name,
         digest.view(),

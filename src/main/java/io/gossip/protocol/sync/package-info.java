@@ -7,9 +7,9 @@
  * {@link CatchUp} does so sooner after a join.
  *
  * <p>{@link Rejoiner} contacts seeds and stored addresses, and {@link DeadProber} contacts failed
- * members. {@link NameGuard} checks that the local name is free before a join, and {@link Listing}
- * checks that the join was accepted. {@link UnseenMembers} accounts for members that disappeared
- * while this peer was down.
+ * members. {@link NameGuard} checks that the local name is free before a join, and {@link
+ * JoinVerifier} checks that the join was accepted. {@link UnseenMembers} accounts for members that
+ * disappeared while this peer was down.
  *
  * <p>This package is internal. It may import {@code member}, {@code message} and the value types
  * and interfaces of {@code protocol}, and the subpackages {@code broadcast}, {@code membership},

@@ -18,7 +18,7 @@ public class Entry {
   private Identity identity;
 
   /** When the state last changed. */
-  public long since;
+  private long since;
 
   private int incarnation;
   private float rttMillis = Float.NaN;
@@ -26,9 +26,9 @@ public class Entry {
   private byte marks;
 
   /** What {@code RoundTrips} keeps: its codes of the smoothed round trip and of its deviation. */
-  public byte smoothedRtt;
+  private byte smoothedRtt;
 
-  public byte rttDeviation;
+  private byte rttDeviation;
 
   /** What is kept of few members only, else {@code null}. */
   private Remarks remarks;
@@ -215,6 +215,10 @@ public class Entry {
     return remarks == null ? 0 : remarks.awayUntil;
   }
 
+  public void awayUntil(long until) {
+    remarked().awayUntil = until;
+  }
+
   /** The same, to be written to. */
   public Remarks remarked() {
     if (remarks == null) {
@@ -231,5 +235,29 @@ public class Entry {
   /** The state that users see. */
   public MemberState visible() {
     return is(Mark.LEAVING) && present() ? MemberState.LEAVING : state();
+  }
+
+  public long since() {
+    return since;
+  }
+
+  public void since(long since) {
+    this.since = since;
+  }
+
+  public byte smoothedRtt() {
+    return smoothedRtt;
+  }
+
+  public void smoothedRtt(byte smoothedRtt) {
+    this.smoothedRtt = smoothedRtt;
+  }
+
+  public byte rttDeviation() {
+    return rttDeviation;
+  }
+
+  public void rttDeviation(byte rttDeviation) {
+    this.rttDeviation = rttDeviation;
   }
 }

@@ -168,7 +168,7 @@ public final class Members {
         row(new Identity(record.name(), record.address(), record.meta(), record.versions()));
     entry.incarnation(record.incarnation());
     entry.state(record.state());
-    entry.since = record.since();
+    entry.since(record.since());
     byName.add(entry);
     byAddress.add(entry);
     gone.put(entry.name(), entry);
@@ -246,7 +246,7 @@ public final class Members {
       digest.without(entry);
       count(entry, -1);
       entry.state(state);
-      entry.since = now;
+      entry.since(now);
       count(entry, 1);
     }
     digest.note(entry);

@@ -24,7 +24,7 @@ public final class Remarks {
   Suspicion suspicion;
 
   /** The announced maintenance ends, epoch milliseconds; 0 for none. */
-  public long awayUntil;
+  long awayUntil;
 
   private long halfLifeMillis = 1;
   private double penalty;

@@ -9,31 +9,31 @@ public final class Self {
   public final Bytes versions;
 
   /** Our own row; {@code null} before the start. */
-  public Entry entry;
+  private Entry entry;
 
   /** When this run began, in epoch milliseconds; 0 for long ago. */
-  public long startedAt;
+  private long startedAt;
 
   /** Whether we have said that we leave: from then on we neither refute nor come back. */
-  public boolean leaving;
+  private boolean leaving;
 
   /** Whether somebody holds our name at another address: we go on telling others where we are. */
-  public boolean contested;
+  private boolean contested;
 
   /** Whether the state of a group was merged since we came, theirs into ours. */
-  public boolean merged;
+  private boolean merged;
 
   /** Whether no announced peer has differed from us at some moment since. */
-  public boolean agreed;
+  private boolean agreed;
 
   /** Whether the seeds were looked up and name nobody but us. */
-  public boolean ownSeed;
+  private boolean ownSeed;
 
   /** Whether a seed or the whole cluster refuses this peer. A refused peer accuses nobody. */
-  public boolean refused;
+  private boolean refused;
 
   /** Whether another has told us who is in our group. */
-  public boolean arrived;
+  private boolean arrived;
 
   public Self(String name, Bytes versions) {
     this.name = name;
@@ -51,5 +51,77 @@ public final class Self {
 
   public MemberAddress address() {
     return entry.address();
+  }
+
+  public Entry entry() {
+    return entry;
+  }
+
+  public void entry(Entry entry) {
+    this.entry = entry;
+  }
+
+  public long startedAt() {
+    return startedAt;
+  }
+
+  public void startedAt(long startedAt) {
+    this.startedAt = startedAt;
+  }
+
+  public boolean leaving() {
+    return leaving;
+  }
+
+  public void leaving(boolean leaving) {
+    this.leaving = leaving;
+  }
+
+  public boolean contested() {
+    return contested;
+  }
+
+  public void contested(boolean contested) {
+    this.contested = contested;
+  }
+
+  public boolean merged() {
+    return merged;
+  }
+
+  public void merged(boolean merged) {
+    this.merged = merged;
+  }
+
+  public boolean agreed() {
+    return agreed;
+  }
+
+  public void agreed(boolean agreed) {
+    this.agreed = agreed;
+  }
+
+  public boolean ownSeed() {
+    return ownSeed;
+  }
+
+  public void ownSeed(boolean ownSeed) {
+    this.ownSeed = ownSeed;
+  }
+
+  public boolean refused() {
+    return refused;
+  }
+
+  public void refused(boolean refused) {
+    this.refused = refused;
+  }
+
+  public boolean arrived() {
+    return arrived;
+  }
+
+  public void arrived(boolean arrived) {
+    this.arrived = arrived;
   }
 }

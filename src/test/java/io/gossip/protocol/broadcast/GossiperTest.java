@@ -31,7 +31,7 @@ class GossiperTest {
 
   @BeforeEach
   void clock() {
-    peer.core.above().now = peer.now;
+    peer.core.now(peer.now);
   }
 
   private List<MemberAddress> hearers() {

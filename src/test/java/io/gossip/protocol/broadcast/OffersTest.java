@@ -31,7 +31,7 @@ class OffersTest {
 
   @BeforeEach
   void group() {
-    peer.core.above().now = peer.now;
+    peer.core.now(peer.now);
     other = peer.ours("other", 1);
     for (int i = 2; i <= 4; i++) {
       peer.ours("n" + i, i);

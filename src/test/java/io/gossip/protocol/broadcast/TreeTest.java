@@ -8,7 +8,7 @@ import io.gossip.member.Bytes;
 import io.gossip.member.MemberAddress;
 import io.gossip.member.MemberState;
 import io.gossip.protocol.Identity;
-import io.gossip.protocol.context.Core;
+import io.gossip.protocol.context.SwimContext;
 import io.gossip.protocol.table.Entry;
 import io.gossip.protocol.table.NameOrder;
 import java.util.ArrayList;
@@ -101,7 +101,7 @@ class TreeTest {
         distinct.add("peer-" + Integer.toString(random.nextInt(100_000), 36));
       }
       names.addAll(distinct);
-      fanOut = Core.fanOut(n);
+      fanOut = SwimContext.fanOut(n);
     }
 
     /** Returns the number of hops to the last. */

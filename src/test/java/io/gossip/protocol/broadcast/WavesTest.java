@@ -46,7 +46,7 @@ class WavesTest {
 
   @BeforeEach
   void group() {
-    peer.core.above().now = peer.now;
+    peer.core.now(peer.now);
     for (int i = 10; i < 10 + OTHERS; i++) {
       names.add("m" + i);
       peer.ours("m" + i, i);

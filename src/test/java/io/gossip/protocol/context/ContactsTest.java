@@ -315,7 +315,7 @@ class ContactsTest {
       out.clear();
       peer.rules.contacts().greet(member, out);
       Ping ping = pingsTo(Fixture.FIRST).get(0);
-      peer.core.above().now += late;
+      peer.core.now(peer.core.now() + late);
       peer.rules.contacts().greet(member, out);
       assertEquals(late == 30_000, peer.rules.contacts().acked(ack(ping, Announcement.PLAIN)));
     }

@@ -348,7 +348,7 @@ class InquestsTest {
     Fixture plain = new Fixture(lan.with(lan.detection().withEvidence(false)));
     Entry member = plain.ours("n", 1);
     assertFalse(plain.rules.inquests().begin(plain.now, member, reason, plain.out));
-    peer.core.self().leaving = true;
+    peer.core.self().leaving(true);
     assertFalse(inquests().begin(peer.now, silent, reason, out));
     assertEquals(List.of(), out.streams);
   }

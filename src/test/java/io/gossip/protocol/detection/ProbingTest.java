@@ -71,12 +71,12 @@ class ProbingTest {
 
   @Test
   void anAckEndsTheProbeAndMeasuresTheRoundTrip() {
-    fixture.core.judgement().health().change(3);
-    fixture.core.above().nanos += 12_000_000;
+    fixture.core.health().adjustScore(3);
+    fixture.core.nanos(fixture.core.nanos() + 12_000_000);
     assertTrue(
         fixture.rules.prober().acked(fixture.now + 12, ack(ping.seqNo()), Fixture.FIRST, out));
     assertEquals(12, target.rttMillis());
-    assertEquals(2, fixture.core.judgement().health().score());
+    assertEquals(2, fixture.core.health().score());
     fixture.rules.prober().over(fixture.now + 1_000, ping.seqNo(), out);
     assertEquals(ALIVE, target.state());
   }
@@ -131,7 +131,7 @@ class ProbingTest {
     fixture.rules.prober().over(fixture.now + 1_000, ping.seqNo(), out);
     assertEquals(SUSPECT, target.state());
     assertEquals("self", target.suspicion().accuser());
-    assertEquals(1, fixture.core.judgement().health().score());
+    assertEquals(1, fixture.core.health().score());
   }
 
   @Test
@@ -142,13 +142,13 @@ class ProbingTest {
     fixture.rules.prober().nacked(fixture.now, ping.seqNo(), Fixture.SECOND);
     fixture.rules.prober().over(fixture.now + 1_000, ping.seqNo(), out);
     assertEquals(SUSPECT, target.state());
-    assertEquals(1, fixture.core.judgement().health().score());
+    assertEquals(1, fixture.core.health().score());
   }
 
   @Test
   void aPoorHealthScoreStretchesTheProbe() {
     fixture.rules.prober().acked(fixture.now, ack(ping.seqNo()), Fixture.FIRST, out);
-    fixture.core.judgement().health().change(3);
+    fixture.core.health().adjustScore(3);
     out.clear();
     fixture.rules.prober().due(fixture.now, out);
     assertTrue(
@@ -274,10 +274,10 @@ class ProbingTest {
   @Test
   void whoAnswersQuicklyIsAskedForSoonerTheNextTime() {
     assertTrue(out.wakeups.contains(new Delay(500, new Wakeup.PingLate(ping.seqNo()))));
-    fixture.core.above().nanos = 5_000_000;
+    fixture.core.nanos(5_000_000);
     probeAgain();
     for (int i = 0; i < 20; i++) {
-      fixture.core.above().nanos += 3_000_000;
+      fixture.core.nanos(fixture.core.nanos() + 3_000_000);
       probeAgain();
     }
     assertEquals(3.0, out.measured.get("n"));
@@ -296,7 +296,7 @@ class ProbingTest {
     assertTrue(acked(Announcement.of(new SeenAt(seen), new SelfDoubted(2_000))));
     assertTrue(target.announced());
     assertEquals(List.of(seen), out.mirrored);
-    assertTrue(fixture.core.judgement().patientWith(fixture.now, "n"));
+    assertTrue(fixture.core.health().inGracePeriod(fixture.now, "n"));
   }
 
   /** Whatever address its answers come from. */
@@ -340,7 +340,7 @@ class ProbingTest {
   /** UDP may be blocked where TCP is not. */
   @Test
   void anAnswerOverTcpIsAsGoodAsAnyAndEvidenceInASuspicion() {
-    fixture.core.judgement().health().change(3);
+    fixture.core.health().adjustScore(3);
     fixture.core.members().become(target, SUSPECT, fixture.now);
     target.suspicion(new Suspicion("x", fixture.now, 0, 4_000, 24_000));
     fixture.rules.prober().pingLate(fixture.now, ping.seqNo(), out);
@@ -348,7 +348,7 @@ class ProbingTest {
     assertTrue(target.is(Entry.Mark.ACCEPTED));
     fixture.now += 1_000;
     over();
-    assertEquals(2, fixture.core.judgement().health().score());
+    assertEquals(2, fixture.core.health().score());
     Attempt answer = target.suspicion().attempts().get(0);
     assertEquals(Way.TCP, answer.way());
     assertEquals(Outcome.ANSWERED, answer.outcome());
@@ -358,9 +358,9 @@ class ProbingTest {
   @Test
   void aPauseOfAQuarterOfTheProbeEndsItWithoutAVerdict() {
     fixture.rules.prober().stoodStill(249);
-    assertEquals(0, fixture.core.judgement().health().score());
+    assertEquals(0, fixture.core.health().score());
     fixture.rules.prober().stoodStill(250);
-    assertEquals(1, fixture.core.judgement().health().score());
+    assertEquals(1, fixture.core.health().score());
     assertEquals(ALIVE, over());
   }
 
@@ -369,7 +369,7 @@ class ProbingTest {
   void aProbeThatEndsMuchTooLateAccusesNobody() {
     fixture.now += 1_500;
     assertEquals(ALIVE, over());
-    assertEquals(1, fixture.core.judgement().health().score());
+    assertEquals(1, fixture.core.health().score());
     fixture.now += 60_000;
     fixture.rules.prober().due(fixture.now, out);
     ping = out.packets.get(out.packets.size() - 1).first(Ping.class);
@@ -386,13 +386,13 @@ class ProbingTest {
         group.add("n" + i, MemberAddress.parse("10.0.1." + i + ":1"), ALIVE, 1, Bytes.EMPTY);
       }
       long started = group.now;
-      group.core.self().startedAt = started;
+      group.core.self().startedAt(started);
       while (group.core.members().count(SUSPECT) == 0) {
         group.out.packets.clear();
         group.rules.prober().due(group.now, group.out);
         Ping sent = group.out.packets.get(0).first(Ping.class);
-        group.now += group.core.judgement().health().scale(1_000);
-        group.core.judgement().heard(group.now);
+        group.now += group.core.health().scale(1_000);
+        group.core.health().messageReceived(group.now);
         group.rules.prober().over(group.now, sent.seqNo(), group.out);
       }
       long accused = group.now - started;

@@ -73,7 +73,9 @@ class WatchesTest {
     ours(9);
     review();
     List<MemberAddress> expected =
-        Ring.successors(peer.core, peer.core.self().entry, 2).stream().map(Entry::address).toList();
+        Ring.successors(peer.core, peer.core.self().entry(), 2).stream()
+            .map(Entry::address)
+            .toList();
     assertEquals(expected, peer.out.watches.stream().map(RecordedEffects.Stream::to).toList());
     review();
     assertEquals(2, peer.out.watches.size());
@@ -85,7 +87,7 @@ class WatchesTest {
     peer.add("stranger", Fixture.FIRST, MemberState.ALIVE, 1, Bytes.EMPTY);
     review();
     List<MemberAddress> opened = peer.out.watches.stream().map(RecordedEffects.Stream::to).toList();
-    Entry self = peer.core.self().entry;
+    Entry self = peer.core.self().entry();
     Ties own = watches().ties(self);
     assertEquals(opened, own.watches().stream().map(this::address).toList());
     assertEquals(List.of(), own.open());
@@ -234,7 +236,7 @@ class WatchesTest {
   @Test
   void whatWasFoundWhileWeStoodStillIsLookedAtOnceMore() {
     final Entry member = missedOf(1);
-    peer.core.judgement().stoodStill(peer.now, 3_000);
+    peer.core.health().stalled(peer.now, 3_000);
     refuseTwice(member, 1);
     assertEquals(MemberState.ALIVE, member.state());
     peer.now += 1;
@@ -245,9 +247,9 @@ class WatchesTest {
   @Test
   void whoStandsStillEachTimeGivesTheMemberAnOrdinarySuspicion() {
     final Entry member = missedOf(1);
-    peer.core.judgement().stoodStill(peer.now, 3_000);
+    peer.core.health().stalled(peer.now, 3_000);
     refuseTwice(member, 1);
-    peer.core.judgement().stoodStill(peer.now, 3_000);
+    peer.core.health().stalled(peer.now, 3_000);
     refuseTwice(member, 2);
     assertEquals(MemberState.SUSPECT, member.state());
   }
@@ -348,11 +350,11 @@ class WatchesTest {
     ours(3);
     review();
     assertEquals(2, peer.out.watches.size());
-    peer.core.self().leaving = true;
+    peer.core.self().leaving(true);
     review();
     assertEquals(2, peer.out.closed.size());
     assertFalse(watches().accepts(9, hello("member-1"), peer.out));
-    assertEquals(List.of(), watches().ties(peer.core.self().entry).watches());
+    assertEquals(List.of(), watches().ties(peer.core.self().entry()).watches());
   }
 
   /** Then each port has to be known all the same, or no refusal would mean anything. */
@@ -392,7 +394,7 @@ class WatchesTest {
     watches().ended(peer.now, peer.out.watches.get(0).token(), peer.out);
     final long pause = peer.out.wakeups.get(peer.out.wakeups.size() - 1).millis();
     peer.now += 300;
-    peer.core.above().now = peer.now;
+    peer.core.now(peer.now);
     review();
     assertEquals(1, peer.out.watches.size(), "too early");
     RecordedEffects.Delay again = peer.out.wakeups.get(peer.out.wakeups.size() - 1);
@@ -448,7 +450,7 @@ class WatchesTest {
     review();
     assertEquals(List.of(), peer.out.watches);
     peer.core.members().announced(silent, true);
-    peer.core.above().now = peer.now;
+    peer.core.now(peer.now);
     watches().met(peer.out);
     RecordedEffects.Delay soon = peer.out.wakeups.get(peer.out.wakeups.size() - 1);
     assertTrue(soon.millis() < 500, soon.millis() + " ms");

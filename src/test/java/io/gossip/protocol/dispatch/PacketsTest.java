@@ -58,7 +58,7 @@ class PacketsTest {
     assertEquals(OwnWord.digest(peer.core), said.field(Digest.class));
     assertNull(said.field(SelfDoubted.class));
     assertNull(said.field(SeenAt.class), "it is where it says that it is");
-    peer.core.judgement().stoodStill(peer.now, 2_000);
+    peer.core.health().stalled(peer.now, 2_000);
     assertEquals(
         new SelfDoubted(2_000),
         pinged(ours.address(), Announcement.PLAIN).announcement().field(SelfDoubted.class));
@@ -73,7 +73,7 @@ class PacketsTest {
     Entry ours = peer.ours("n", 1);
     Entry plain = peer.add("m", Fixture.SECOND, MemberState.ALIVE, 1, Bytes.EMPTY);
     assertEquals(Announcement.PLAIN, OwnWord.withPing(peer.core, peer.now, ours));
-    peer.core.judgement().stoodStill(peer.now, 2_000);
+    peer.core.health().stalled(peer.now, 2_000);
     Announcement said = OwnWord.withPing(peer.core, peer.now, ours);
     assertEquals(new SelfDoubted(2_000), said.field(SelfDoubted.class));
     assertEquals(Announcement.PLAIN, OwnWord.withPing(peer.core, peer.now, plain));
@@ -83,8 +83,8 @@ class PacketsTest {
   void whoSaysThatItDoubtsIsBelieved() {
     Entry ours = peer.ours("n", 1);
     pinged(ours.address(), Announcement.of(new SelfDoubted(3_000)));
-    assertTrue(peer.core.judgement().patientWith(peer.now, "n"));
-    assertFalse(peer.core.judgement().patientWith(peer.now, "m"));
+    assertTrue(peer.core.health().inGracePeriod(peer.now, "n"));
+    assertFalse(peer.core.health().inGracePeriod(peer.now, "m"));
   }
 
   /** One of ours that we hold for dead may not know yet. */
@@ -133,8 +133,7 @@ class PacketsTest {
     receive(relay.address(), new Nack(ping.seqNo()));
     peer.now += 600;
     peer.rules.prober().over(peer.now, ping.seqNo(), out);
-    assertEquals(
-        0, peer.core.judgement().health().score(), "our line is good, as another found the same");
+    assertEquals(0, peer.core.health().score(), "our line is good, as another found the same");
     String tried = peer.core.members().get("n").suspicion().attempts().toString();
     assertTrue(tried.contains("NACK"), tried);
   }

@@ -51,12 +51,12 @@ class AccusationTest {
   private void hearUntil(long end) {
     while (fixture.now < end) {
       fixture.now = Math.min(end, fixture.now + 500);
-      fixture.core.judgement().heard(fixture.now);
+      fixture.core.health().messageReceived(fixture.now);
     }
   }
 
   private long ownIncarnation() {
-    return fixture.core.self().entry.incarnation();
+    return fixture.core.self().entry().incarnation();
   }
 
   /** Nobody answers it, so its line may be bad: all the same it says at once that it is there. */
@@ -89,15 +89,15 @@ class AccusationTest {
   /** While nobody heard us nobody could refute what we suspected. */
   @Test
   void aSuspicionRunsItsShortestTimeOnceWeAreHeard() {
-    fixture.core.judgement().inTouch(fixture.now);
+    fixture.core.health().contactConfirmed(fixture.now);
     fixture.rules.suspectRule().accuse(fixture.now, well, List.of(), out);
     Wakeup over = out.wakeups.get(out.wakeups.size() - 1).wakeup();
     hearUntil(well.suspicion().endsAt());
-    fixture.core.judgement().inTouch(fixture.now);
+    fixture.core.health().contactConfirmed(fixture.now);
     fixture.rules.woken(fixture.now, over, out);
     assertEquals(MemberState.SUSPECT, well.state());
-    hearUntil(fixture.now + fixture.core.judgement().shortestSuspicionMillis());
-    fixture.core.judgement().inTouch(fixture.now);
+    hearUntil(fixture.now + fixture.core.health().shortestSuspicionMillis());
+    fixture.core.health().contactConfirmed(fixture.now);
     fixture.rules.woken(fixture.now, over, out);
     assertEquals(MemberState.DEAD, well.state());
   }
@@ -105,16 +105,15 @@ class AccusationTest {
   /** To find each of them silent one after the other took a lone host up to 100 s. */
   @Test
   void whoHearsNobodyForTheLongestSuspicionSuspectsAllAtOnce() {
-    fixture.core.judgement().heard(fixture.now);
-    fixture.now += fixture.core.judgement().longestSuspicionMillis() + 1;
+    fixture.core.health().messageReceived(fixture.now);
+    fixture.now += fixture.core.health().longestSuspicionMillis() + 1;
     out.packets.clear();
     fixture.rules.prober().due(fixture.now, out);
     fixture.now += 1_000;
     fixture.rules.prober().over(fixture.now, fixture.core.nextSeqNo() - 1, out);
     assertEquals(OTHERS, fixture.core.members().count(MemberState.SUSPECT));
     assertEquals(
-        fixture.core.judgement().shortestSuspicionMillis(),
-        well.suspicion().endsAt() - fixture.now);
+        fixture.core.health().shortestSuspicionMillis(), well.suspicion().endsAt() - fixture.now);
   }
 
   private String lastReason() {
@@ -164,37 +163,37 @@ class AccusationTest {
   /** We were apart, so the accused may never have heard what we suspect. */
   @Test
   void whoWeCouldNotReachIsToldOfTheSuspicionBeforeTheVerdict() {
-    fixture.core.judgement().inTouch(fixture.now);
+    fixture.core.health().contactConfirmed(fixture.now);
     fixture.rules.suspectRule().accuse(fixture.now, well, List.of(), out);
     Wakeup over = out.wakeups.get(out.wakeups.size() - 1).wakeup();
     hearUntil(well.suspicion().endsAt());
-    fixture.core.judgement().inTouch(fixture.now);
+    fixture.core.health().contactConfirmed(fixture.now);
     out.clear();
     fixture.rules.woken(fixture.now, over, out);
     assertEquals(well.address(), out.packets.get(0).to());
     assertEquals(new Suspect(3, well.name(), "self"), out.packets.get(0).first(Suspect.class));
-    assertEquals(fixture.core.judgement().shortestSuspicionMillis(), out.wakeups.get(0).millis());
+    assertEquals(fixture.core.health().shortestSuspicionMillis(), out.wakeups.get(0).millis());
   }
 
   @Test
   void whileWeHaveJustStoodStillNobodyIsDeclaredDead() {
-    fixture.core.judgement().inTouch(fixture.now);
+    fixture.core.health().contactConfirmed(fixture.now);
     fixture.rules.suspectRule().accuse(fixture.now, well, List.of(), out);
     Wakeup over = out.wakeups.get(out.wakeups.size() - 1).wakeup();
     while (fixture.now < well.suspicion().endsAt()) {
       hearUntil(fixture.now + 1_000);
-      fixture.core.judgement().inTouch(fixture.now);
+      fixture.core.health().contactConfirmed(fixture.now);
     }
-    fixture.core.judgement().stoodStill(fixture.now, 600);
+    fixture.core.health().stalled(fixture.now, 600);
     out.clear();
     fixture.rules.woken(fixture.now, over, out);
     assertEquals(200, out.wakeups.get(0).millis(), "what our sockets hold is read first");
     fixture.now += 201;
-    fixture.core.judgement().heard(fixture.now);
+    fixture.core.health().messageReceived(fixture.now);
     fixture.rules.woken(fixture.now, over, out);
     assertEquals(799, out.wakeups.get(1).millis(), "and for as long as we doubt");
     fixture.now += 799;
-    fixture.core.judgement().heard(fixture.now);
+    fixture.core.health().messageReceived(fixture.now);
     fixture.rules.woken(fixture.now, over, out);
     assertEquals(MemberState.DEAD, well.state());
   }
@@ -213,7 +212,7 @@ class AccusationTest {
         out.packets.stream().map(RecordedEffects.Packet::to).collect(Collectors.toSet());
     Set<MemberAddress> expected = new HashSet<>();
     for (Entry entry : fixture.core.members().ring()) {
-      if (entry != left && entry != fixture.core.self().entry) {
+      if (entry != left && entry != fixture.core.self().entry()) {
         expected.add(entry.address());
       }
     }

@@ -150,7 +150,7 @@ class StateMachineVectorsTest {
       assertEquals(state(after.getString("state")), entry.state());
       assertEquals(after.getBoolean("suspicionTimer"), entry.suspicion() != null);
     }
-    assertEquals(vector.getInteger("awarenessDelta"), fixture.core.judgement().health().score());
+    assertEquals(vector.getInteger("awarenessDelta"), fixture.core.health().score());
     assertEquals(vector.getInteger("conflictCallbacks"), fixture.out.conflicts.size());
     assertEquals(broadcasts(vector), queued(fixture));
     assertEquals(vector.getJsonArray("events").getList(), events(fixture));

@@ -142,7 +142,7 @@ class AgreementTest {
   @Test
   void whoLeavesRepairsNothingAnyMore() {
     hear(OTHER);
-    peer.core.self().leaving = true;
+    peer.core.self().leaving(true);
     nextLook();
     assertEquals(List.of(), out.streams);
   }

@@ -74,7 +74,7 @@ class JoiningTest {
 
   @BeforeEach
   void start() {
-    fixture.core.above().now = fixture.now;
+    fixture.core.now(fixture.now);
     out.clear();
   }
 
@@ -85,7 +85,7 @@ class JoiningTest {
 
   private void inGroup() {
     fixture.add("first", Fixture.FIRST, MemberState.ALIVE, 3, Bytes.EMPTY);
-    fixture.core.self().merged = true;
+    fixture.core.self().merged(true);
   }
 
   private static NodeState self(MemberAddress address, int state, long incarnation) {
@@ -131,7 +131,7 @@ class JoiningTest {
     int asked = 0;
     long end = fixture.now + 3_600_000;
     for (; fixture.now < end; fixture.now += 30_000) {
-      fixture.core.above().now = fixture.now;
+      fixture.core.now(fixture.now);
       resolved(BALANCER);
       if (!out.streams.isEmpty()) {
         asked++;
@@ -173,7 +173,7 @@ class JoiningTest {
 
   @Test
   void aNameThatLivesElsewhereIsNotAnnounced() {
-    fixture.core.above().layer = GUARDED;
+    fixture.core.layer(GUARDED);
     resolved(BALANCER);
     assertFalse(joins());
     assertEquals(PushPull.about("self"), out.streams.get(0).request());
@@ -189,7 +189,7 @@ class JoiningTest {
 
   @Test
   void aNameThatIsGoneElsewhereIsFree() {
-    fixture.core.above().layer = GUARDED;
+    fixture.core.layer(GUARDED);
     for (int gone : new int[] {NodeState.DEAD, NodeState.LEFT}) {
       resolved(BALANCER);
       answer(self(ELSEWHERE, gone, 9));
@@ -203,14 +203,14 @@ class JoiningTest {
     resolved(Fixture.FIRST);
     answer(
         new NodeState("first", Fixture.FIRST, Bytes.EMPTY, 3, 0, Fixture.PLAIN, Announcement.NONE));
-    fixture.core.above().now = fixture.now + 10_000;
+    fixture.core.now(fixture.now + 10_000);
     for (int i = 0; i < 3; i++) {
       out.clear();
       fixture.rules.rejoiner().start(out);
       fixture
           .rules
           .pushPulls()
-          .listing()
+          .joinVerifier()
           .joined(fixture.now - 10_000, PushPull.about("self"), Fixture.FIRST, false, out);
       fixture.rules.woken(fixture.now, out.wakeup(Wakeup.RejoinDue.class), out);
       assertEquals(PushPull.about("self"), out.streams.get(0).request());
@@ -236,8 +236,8 @@ class JoiningTest {
 
   @Test
   void ourOwnEntryOfAnEarlierRunElsewhereStopsUsForATimeoutAtMost() {
-    fixture.core.above().layer = GUARDED;
-    fixture.core.self().entry.incarnation(1_001);
+    fixture.core.layer(GUARDED);
+    fixture.core.self().entry().incarnation(1_001);
     resolved(BALANCER);
     answer(self(ELSEWHERE, NodeState.ALIVE, 4));
     Wakeup.RejoinDue late = out.wakeup(Wakeup.RejoinDue.class);
@@ -248,7 +248,7 @@ class JoiningTest {
 
   @Test
   void withoutMemoryWeWaitUntilTheOldEntryIsTakenForDead() {
-    fixture.core.above().layer = GUARDED;
+    fixture.core.layer(GUARDED);
     resolved(BALANCER);
     answer(self(ELSEWHERE, NodeState.ALIVE, 4));
     fixture.rules.client().failed(fixture.now, last(), StreamFailure.REFUSED, out);
@@ -260,7 +260,7 @@ class JoiningTest {
 
   @Test
   void whoJoinsUsFromAGroupWithAnotherOfOurNameIsNotToldOfUs() {
-    fixture.core.above().layer = GUARDED;
+    fixture.core.layer(GUARDED);
     PushPull request =
         new PushPull(true, List.of(self(ELSEWHERE, NodeState.ALIVE, 4)), Bytes.EMPTY);
     fixture.rules.server().received(fixture.now, 1, Fixture.FIRST, request, out);
@@ -271,7 +271,7 @@ class JoiningTest {
 
   @Test
   void aJoinOfAUserEndsWithTheOwnerOfTheName() {
-    fixture.core.above().layer = GUARDED;
+    fixture.core.layer(GUARDED);
     long join = fixture.rules.rejoiner().join(BALANCER, out);
     answer(self(ELSEWHERE, NodeState.ALIVE, 4));
     Ping ping = (Ping) out.streams.get(0).request();
@@ -296,7 +296,7 @@ class JoiningTest {
     }
     fixture.now += 3_600_000;
     fixture.rules.rejoiner().clockSet(3_600_000);
-    assertTrue(fixture.rules.pushPulls().listing().notListed().isEmpty());
+    assertTrue(fixture.rules.pushPulls().joinVerifier().notListed().isEmpty());
   }
 
   @Test
@@ -306,21 +306,21 @@ class JoiningTest {
         new NodeState("first", Fixture.FIRST, Bytes.EMPTY, 3, 0, Fixture.PLAIN, Announcement.NONE);
     answer(first);
     for (int i = 0; i < 2; i++) {
-      assertTrue(fixture.rules.pushPulls().listing().notListed().isEmpty());
+      assertTrue(fixture.rules.pushPulls().joinVerifier().notListed().isEmpty());
       fixture.now += 10_000;
-      fixture.core.above().now = fixture.now;
+      fixture.core.now(fixture.now);
       out.clear();
       fixture.rules.pushPulls().due(out);
       answer(first);
     }
-    NotListed refused = fixture.rules.pushPulls().listing().notListed().orElseThrow();
+    NotListed refused = fixture.rules.pushPulls().joinVerifier().notListed().orElseThrow();
     assertEquals(List.of("first"), refused.by());
     assertEquals(fixture.now - 10_000, refused.since());
 
     out.clear();
     fixture.rules.pushPulls().due(out);
     answer(first, self(Fixture.OWN, NodeState.ALIVE, 1));
-    assertTrue(fixture.rules.pushPulls().listing().notListed().isEmpty());
+    assertTrue(fixture.rules.pushPulls().joinVerifier().notListed().isEmpty());
   }
 
   private static final String SEED = "seed.example:7946";
@@ -338,7 +338,7 @@ class JoiningTest {
     RecordedEffects.Delay planned =
         out.wakeups.stream().filter(delay -> delay.wakeup().equals(next)).findFirst().orElseThrow();
     fixture.now += planned.millis();
-    fixture.core.above().now = fixture.now;
+    fixture.core.now(fixture.now);
     out.clear();
     out.resolves.clear();
     rules.woken(fixture.now, next, out);
@@ -471,7 +471,7 @@ class JoiningTest {
   @Test
   void whoseAddressWasRefusedTellsItOnceMore() {
     inGroup();
-    fixture.core.self().contested = true;
+    fixture.core.self().contested(true);
     fixture.rules.rejoiner().start(out);
     nextRound(fixture.rules);
     assertEquals(Fixture.FIRST, out.streams.get(0).to());
@@ -483,7 +483,7 @@ class JoiningTest {
 
   @Test
   void aUserIsToldWhyNobodyCouldBeJoined() {
-    fixture.core.above().layer = GUARDED;
+    fixture.core.layer(GUARDED);
     fixture.rules.rejoiner().join(BALANCER, out);
     fixture.rules.client().failed(fixture.now, last(), StreamFailure.REFUSED, out);
     assertEquals(List.of(StreamFailure.REFUSED.text()), out.joinProblems);
@@ -492,7 +492,7 @@ class JoiningTest {
   @Test
   void whoLeavesTriesNobodyAnyMore() {
     Rules rules = seeded();
-    fixture.core.self().leaving = true;
+    fixture.core.self().leaving(true);
     nextRound(rules);
     assertEquals(List.of(), out.resolves);
     resolved(BALANCER);
@@ -502,7 +502,7 @@ class JoiningTest {
   /** Whoever holds our name may be dead, which its group finds out within seconds. */
   @Test
   void whoseNameIsHeldBySomebodySilentTriesAgainSoon() {
-    fixture.core.above().layer = GUARDED;
+    fixture.core.layer(GUARDED);
     inGroup();
     fixture.rules.rejoiner().start(out);
     for (int round = 0; round < 6; round++) {

@@ -140,7 +140,7 @@ class MergeTest {
       assertEquals(30_000, out.wakeups.get(1).millis());
       assertEquals(Fixture.FIRST, out.streams.get(0).to());
     }
-    fixture.core.self().leaving = true;
+    fixture.core.self().leaving(true);
     out.clear();
     pushPulls.due(out);
     assertEquals(List.of(), out.streams);

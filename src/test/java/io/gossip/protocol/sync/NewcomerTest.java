@@ -44,7 +44,7 @@ class NewcomerTest {
     group.add(node("self", Fixture.OWN, NodeState.SUSPECT, Announcement.PLAIN));
     exchange(group);
     assertEquals(1, fixture.core.queue().size());
-    assertEquals(2, fixture.core.self().entry.incarnation());
+    assertEquals(2, fixture.core.self().entry().incarnation());
   }
 
   @Test
@@ -67,7 +67,7 @@ class NewcomerTest {
   /** A maintenance would be lost on the way. */
   @Test
   void whatHasNoPlaceInFewerBytesIsAnsweredInFull() {
-    fixture.rules.maintenance().begin(fixture.now, fixture.core.self().entry, 5, fixture.out);
+    fixture.rules.maintenance().begin(fixture.now, fixture.core.self().entry(), 5, fixture.out);
     assertInstanceOf(PushPull.class, answer(SPEAKER));
   }
 

@@ -38,7 +38,7 @@ class ViewRepairTest {
   }
 
   private static void meet(Fixture peer, Fixture other) {
-    Entry own = other.core.self().entry;
+    Entry own = other.core.self().entry();
     Entry entry = peer.add(own.name(), own.address(), MemberState.ALIVE, 1, Bytes.EMPTY);
     peer.core.members().announced(entry, true);
   }
@@ -209,7 +209,7 @@ class ViewRepairTest {
   void moreThanTwoMegabytesOfTheLayerAboveAreLeftOut() {
     for (int size : new int[] {2 << 20, (2 << 20) + 1}) {
       Bytes state = Bytes.wrap(new byte[size]);
-      second.core.above().layer = new LayerWith(state);
+      second.core.layer(new LayerWith(state));
       ViewMessage.Entries question =
           new ViewMessage.Entries("first", 1, 1, List.of(), List.of(), Bytes.EMPTY);
       second.out.replies.clear();

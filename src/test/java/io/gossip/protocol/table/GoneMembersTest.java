@@ -17,7 +17,6 @@ import io.gossip.member.MemberState;
 import io.gossip.protocol.Fixture;
 import io.gossip.protocol.Identity;
 import io.gossip.protocol.ProtocolConfig;
-import io.gossip.protocol.context.Verdicts;
 import io.gossip.protocol.membership.Reaper;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -116,7 +115,7 @@ class GoneMembersTest {
   /** Anybody outside our own kind makes rumours travel in the plain way too. */
   @Test
   void whetherAllAreOursIsKnownThroughEveryChange() {
-    members.announced(fixture.core.self().entry, true);
+    members.announced(fixture.core.self().entry(), true);
     assertFalse(members.strangers());
     Entry other = add("other", 1, ALIVE);
     assertTrue(members.strangers());
@@ -169,19 +168,6 @@ class GoneMembersTest {
   }
 
   /** When many go at once the fault is more likely between us than theirs. */
-  @Test
-  void onlyAFewAreDeclaredDeadWithoutASuspicion() {
-    for (int[] membersAndRoom : new int[][] {{5, 2}, {40, 2}, {41, 3}, {100, 5}}) {
-      Verdicts verdicts = new Verdicts();
-      for (int i = 0; i < membersAndRoom[1]; i++) {
-        assertTrue(verdicts.room(1_000, membersAndRoom[0]));
-        verdicts.note(1_000);
-      }
-      assertFalse(verdicts.room(10_999, membersAndRoom[0]));
-      assertTrue(verdicts.room(11_000, membersAndRoom[0]));
-    }
-  }
-
   @Test
   void whoMovesIsFoundAtItsNewAddressAlone() {
     Entry member = add("n", 1, ALIVE);

@@ -1,4 +1,4 @@
-package io.gossip.protocol.context;
+package io.gossip.protocol.detection;
 
 import io.gossip.member.Evidence.Attempt;
 import io.gossip.member.Evidence.Outcome;
@@ -10,15 +10,15 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** One probe under way: what was tried and what has come of it so far. */
-public final class Probe {
-  public final long seqNo;
-  public final Entry target;
-  public final long started;
-  public final long startedNanos;
-  public final long endsAt;
-  public int nacksExpected;
-  public int nacks;
-  public boolean tcpAnswered;
+final class Probe {
+  final long seqNo;
+  final Entry target;
+  final long started;
+  final long startedNanos;
+  final long endsAt;
+  int nacksExpected;
+  int nacks;
+  boolean tcpAnswered;
   private final List<Relay> relays = new ArrayList<>();
   private long askedAt = -1;
   private boolean tcpTried;
@@ -34,7 +34,7 @@ public final class Probe {
     }
   }
 
-  public Probe(long seqNo, Entry target, long started, long startedNanos, long endsAt) {
+  Probe(long seqNo, Entry target, long started, long startedNanos, long endsAt) {
     this.seqNo = seqNo;
     this.target = target;
     this.started = started;
@@ -43,23 +43,23 @@ public final class Probe {
   }
 
   /** Others are asked now to try in our place. */
-  public void askedOthers(long now, List<Entry> others) {
+  void askedOthers(long now, List<Entry> others) {
     askedAt = now;
     others.forEach(other -> relays.add(new Relay(other)));
   }
 
   /** Whether others were asked, or TCP: an ack may then be another's. */
-  public boolean asked() {
+  boolean asked() {
     return askedAt >= 0;
   }
 
-  public void triedTcp(long now) {
+  void triedTcp(long now) {
     askedAt = now;
     tcpTried = true;
   }
 
   /** Somebody who tried for us had no answer either. */
-  public void nacked(long now, MemberAddress from) {
+  void nacked(long now, MemberAddress from) {
     if (nacks < nacksExpected) {
       nacks++;
     }
@@ -71,7 +71,7 @@ public final class Probe {
     }
   }
 
-  public void tcpFailed(long now, StreamFailure why) {
+  void tcpFailed(long now, StreamFailure why) {
     tcpEnded = now;
     tcpOutcome =
         switch (why) {
@@ -82,7 +82,7 @@ public final class Probe {
   }
 
   /** What was tried without success up to now. */
-  public List<Attempt> failures(long now) {
+  List<Attempt> failures(long now) {
     List<Attempt> attempts = new ArrayList<>();
     long patience = (askedAt < 0 ? now : askedAt) - started;
     attempts.add(new Attempt(started, Way.PING, "", Outcome.SILENT, patience));

@@ -19,13 +19,13 @@ import java.util.Map;
 import java.util.function.Supplier;
 
 /**
- * Who may speak for whom, where members sign what they say of themselves. A member is known by the
- * key that it was first heard with, or by the one that it is listed with. Nothing is checked until
- * two words contradict each other, so that a group that forms pays for no signature but its own.
+ * Signs this member's updates and verifies those of other members. A member is identified by its
+ * configured key, or else by the first key that it was seen with. Signatures are verified only when
+ * two claims conflict, so a peer in a cluster that is forming computes only its own.
  */
-public final class Trust {
+public final class MemberSignatures {
   /** Nobody's signature is looked at; what others have signed is passed on all the same. */
-  static final Trust OFF = new Trust(new Nobody(), Map.of());
+  static final MemberSignatures OFF = new MemberSignatures(new Nobody(), Map.of());
 
   /** Words of whom it is remembered whether they are true. */
   private static final int MAX_CHECKED = 1_024;
@@ -68,7 +68,7 @@ public final class Trust {
    *
    * @param listed public keys of members that are believed with no other, by name
    */
-  public Trust(Signer signer, Map<String, Bytes> listed) {
+  public MemberSignatures(Signer signer, Map<String, Bytes> listed) {
     this.signer = signer;
     this.listed = Map.copyOf(listed);
   }
@@ -78,21 +78,21 @@ public final class Trust {
   }
 
   /** What is said of a member with each claim: its maintenance, and its signature. */
-  public static Announcement announcement(Core core, Entry entry) {
-    Announcement said = Maintenance.announcement(core, entry);
+  public static Announcement announcement(SwimContext context, Entry entry) {
+    Announcement said = Maintenance.announcement(context, entry);
     Signature by =
-        entry == core.self().entry
-            ? core.above().trust.own(core, entry)
+        entry == context.self().entry()
+            ? context.signatures().own(context, entry)
             : entry.identity().signature();
     return by.missing() ? said : said.with(by);
   }
 
   /** Ours, of what we say now. */
-  private Signature own(Core core, Entry own) {
+  private Signature own(SwimContext context, Entry own) {
     Identity said = own.identity();
     Signature held = said.signature();
     boolean fresh = !held.missing() && held.incarnation() == own.incarnation();
-    if (!on() || core.self().leaving || (fresh && !held.parting())) {
+    if (!on() || context.self().leaving() || (fresh && !held.parting())) {
       return held;
     }
     Signature by =
@@ -103,17 +103,17 @@ public final class Trust {
             said.meta(),
             said.versions(),
             own.incarnation(),
-            Math.max(0, own.awayUntil() - core.above().now));
+            Math.max(0, own.awayUntil() - context.now()));
     own.identity(said.signed(by));
     return by;
   }
 
   /** That we leave, or that another has been made to; {@link Signature#NONE} if we do not sign. */
-  public Signature parting(Core core, Entry gone) {
+  public Signature parting(SwimContext context, Entry gone) {
     if (!on()) {
       return Signature.NONE;
     }
-    if (gone != core.self().entry) {
+    if (gone != context.self().entry()) {
       return Signature.gone(signer, Sense.FORCED, gone.name(), gone.incarnation());
     }
     if (goodbye.missing() || goodbye.incarnation() != gone.incarnation()) {
@@ -146,11 +146,11 @@ public final class Trust {
   }
 
   /** Whether a member has signed these words of the layer above; each is checked once. */
-  public boolean signed(Core core, String name, List<Bytes> what, Bytes value) {
-    Bytes key = core.self().is(name) ? signer.key() : key(core.members(), name);
+  public boolean signed(SwimContext context, String name, List<Bytes> what, Bytes value) {
+    Bytes key = context.self().is(name) ? signer.key() : key(context.members(), name);
     Signature by = new Signature(Sense.WORD, key, 0, 0, value);
     return !key.isEmpty()
-        && !flooded(core.above().now)
+        && !flooded(context.now())
         && checked(new Word(name, what, by), by, () -> by.text(name, what));
   }
 
@@ -275,11 +275,11 @@ public final class Trust {
    * Whether somebody may say that a member failed: any member may, signed or not. Who is none has
    * probed nobody. We ourselves hear of it from anybody, as we can refute it.
    */
-  public boolean hears(Core core, String accuser, Entry accused) {
+  public boolean hears(SwimContext context, String accuser, Entry accused) {
     return !on()
-        || accused == core.self().entry
+        || accused == context.self().entry()
         || key(accused).isEmpty()
-        || core.members().get(accuser) != null;
+        || context.members().get(accuser) != null;
   }
 
   /** Whether a member that is there is known by this key. */

@@ -6,7 +6,7 @@ import io.gossip.message.PushPull;
 import io.gossip.protocol.Effects;
 import io.gossip.protocol.NotListed;
 import io.gossip.protocol.Wakeup;
-import io.gossip.protocol.context.Core;
+import io.gossip.protocol.context.SwimContext;
 import io.gossip.protocol.table.Entry;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
  * each other, which proves nothing. Other members count only while nobody lists this peer, so that
  * one misconfigured member cannot take a whole cluster out of service.
  */
-public final class Listing {
+public final class JoinVerifier {
   /** Time for a join to reach the members that were not contacted directly. */
   private static final long SETTLE_MILLIS = 5_000;
 
@@ -51,7 +51,7 @@ public final class Listing {
 
   private static final int MAX_TRACKED = 8;
 
-  private final Core core;
+  private final SwimContext context;
 
   /** The current addresses of each configured seed. */
   private final Map<String, Set<MemberAddress>> seeds = new HashMap<>();
@@ -117,20 +117,20 @@ public final class Listing {
    */
   record Check(MemberAddress seed, boolean resend) {}
 
-  Listing(Core core) {
-    this.core = core;
+  JoinVerifier(SwimContext context) {
+    this.context = context;
   }
 
   /** Whether this state lists this peer as present at its current address. */
   boolean lists(PushPull exchange) {
     NodeState own = named(exchange);
-    return own != null && present(own) && own.address().samePlace(core.self().address());
+    return own != null && present(own) && own.address().samePlace(context.self().address());
   }
 
   /** The entry for this peer's name, or {@code null}. */
   @Nullable NodeState named(PushPull exchange) {
     for (NodeState node : exchange.nodes()) {
-      if (core.self().is(node.name())) {
+      if (context.self().is(node.name())) {
         return node;
       }
     }
@@ -178,7 +178,7 @@ public final class Listing {
     if (lists(exchange)) {
       unconfirmed.remove(address);
       listedByForeignSeed |= foreign;
-    } else if ((foreign || !core.config().detection().digests())
+    } else if ((foreign || !context.config().detection().digests())
         && !unconfirmed.containsKey(address)) {
       // A vertx-gossip seed needs no extra request: if it refuses, CatchUp fails and falls back
       // to a full exchange.
@@ -220,7 +220,7 @@ public final class Listing {
   private void omittedBySeed(long now, PushPull exchange, MemberAddress address, Effects out) {
     Seed seed = unconfirmed.get(address);
     if (seed == null) {
-      Entry member = core.members().at(address);
+      Entry member = context.members().at(address);
       seed = track(now, address, member != null && !member.ours());
     }
     if (seed != null) {
@@ -241,7 +241,7 @@ public final class Listing {
   }
 
   private String nameAt(MemberAddress address) {
-    Entry member = core.members().at(address);
+    Entry member = context.members().at(address);
     return member == null ? address.toString() : member.name();
   }
 
@@ -299,7 +299,7 @@ public final class Listing {
   /** Expires old refusals and updates {@code Self.refused}. Called after every input. */
   void settle(long now) {
     if (unconfirmed.isEmpty() && byAnyone.count == 0) {
-      core.self().refused = false;
+      context.self().refused(false);
       return;
     }
     unconfirmed.values().removeIf(seed -> expired(now, seed.omissions));
@@ -307,17 +307,20 @@ public final class Listing {
       byAnyone = new Omissions();
       omittedBy.clear();
     }
-    core.self().refused =
-        byAnyone.lasting()
-            || unconfirmed.values().stream()
-                .anyMatch(
-                    seed ->
-                        seed.omissions.lasting() || (awaited(seed) && seed.omissions.count > 0));
+    context
+        .self()
+        .refused(
+            byAnyone.lasting()
+                || unconfirmed.values().stream()
+                    .anyMatch(
+                        seed ->
+                            seed.omissions.lasting()
+                                || (awaited(seed) && seed.omissions.count > 0)));
   }
 
   /** Without this, a peer would never declare a refusing member failed after it has gone. */
   private boolean expired(long now, Omissions omissions) {
-    long pause = Math.max(MAX_PAUSE_MILLIS, core.config().repair().rejoinMaxMillis());
+    long pause = Math.max(MAX_PAUSE_MILLIS, context.config().repair().rejoinMaxMillis());
     return omissions.count > 0 && now - omissions.last > EXPIRY_PAUSES * pause;
   }
 
@@ -338,7 +341,7 @@ public final class Listing {
 
   /** The members that persistently refuse this peer, if any. Seeds come first. */
   public Optional<NotListed> notListed() {
-    if (core.self().leaving) {
+    if (context.self().leaving()) {
       return Optional.empty();
     }
     Set<String> names = new LinkedHashSet<>();

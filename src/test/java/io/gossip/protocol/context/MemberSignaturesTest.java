@@ -33,7 +33,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** Where members sign what they say of themselves, nobody else can say it for them. */
-class TrustTest {
+class MemberSignaturesTest {
   private static final Bytes TAGS = Bytes.ofText("tags");
   private static final Bytes OTHER_TAGS = Bytes.ofText("other tags");
 
@@ -49,8 +49,8 @@ class TrustTest {
   }
 
   private void trust(Map<String, Bytes> listed) {
-    peer.core.above().trust = new Trust(ours, listed);
-    peer.core.above().now = peer.now;
+    peer.core.signatures(new MemberSignatures(ours, listed));
+    peer.core.now(peer.now);
   }
 
   private static Alive claim(
@@ -234,7 +234,7 @@ class TrustTest {
     assertEquals(2, refused());
     assertEquals(MemberState.ALIVE, member().state());
     hear(new Dead(1, "self", "x"));
-    assertEquals(2, peer.core.self().entry.incarnation(), "what concerns us we refute");
+    assertEquals(2, peer.core.self().entry().incarnation(), "what concerns us we refute");
     peer.ours("m", 7);
     hear(new Dead(3, "n", "m"));
     assertEquals(MemberState.DEAD, member().state());
@@ -244,15 +244,15 @@ class TrustTest {
   @Test
   void whatWeSayOfOurselvesIsSignedAnewWithEachChange() {
     Fixture other = new Fixture("other", Fixture.SECOND, ProtocolConfig.lan());
-    other.core.above().trust = new Trust(theirs, Map.of());
-    Entry own = peer.core.self().entry;
+    other.core.signatures(new MemberSignatures(theirs, Map.of()));
+    Entry own = peer.core.self().entry();
     other.rules.aliveRule().apply(1, peer.rules.refutation().claim(), Fixture.OWN, other.out);
     Identity tagged = new Identity("self", Fixture.OWN, TAGS, Fixture.PLAIN);
     peer.core.members().claimed(own, 2, tagged);
     other.rules.aliveRule().apply(1, peer.rules.refutation().claim(), Fixture.OWN, other.out);
     Entry there = other.core.members().get("self");
     assertEquals(TAGS, there.meta());
-    Signature bye = peer.core.above().trust.parting(peer.core, own);
+    Signature bye = peer.core.signatures().parting(peer.core, own);
     Dead left = new Dead(2, "self", "self", Announcement.of(bye));
     other.rules.deadRule().apply(1, left, Fixture.OWN, other.out);
     assertEquals(MemberState.LEFT, there.state());
@@ -271,7 +271,7 @@ class TrustTest {
     assertFalse(door.said("n", Signature.NONE, words));
     assertFalse(door.said("nobody", Signature.NONE, words));
     assertTrue(door.said("plain", Signature.NONE, words), "it has no key");
-    peer.core.above().trust = Trust.OFF;
+    peer.core.signatures(MemberSignatures.OFF);
     assertTrue(door.said("nobody", Signature.NONE, words));
     assertTrue(door.sign(words).missing());
   }
@@ -282,7 +282,7 @@ class TrustTest {
     List<Bytes> words = List.of(Bytes.ofText("a key"), TAGS);
     hear(by(theirs, TAGS, 3));
     peer.ours("plain", 7);
-    Trust trust = peer.core.above().trust;
+    MemberSignatures trust = peer.core.signatures();
     assertTrue(trust.needs(peer.core.members(), "n"));
     assertFalse(trust.needs(peer.core.members(), "plain"));
     assertFalse(trust.needs(peer.core.members(), "nobody"));
@@ -302,8 +302,8 @@ class TrustTest {
   /** Signing takes a while, and others keep what they were given: one for each change. */
   @Test
   void whatWeSaySignedStaysTheSameUntilItChanges() {
-    Trust trust = peer.core.above().trust;
-    Entry own = peer.core.self().entry;
+    MemberSignatures trust = peer.core.signatures();
+    Entry own = peer.core.self().entry();
     Signature first = signature();
     assertEquals(ours.key(), first.key());
     assertSame(first, signature());
@@ -320,8 +320,8 @@ class TrustTest {
   }
 
   private Signature signature() {
-    Entry own = peer.core.self().entry;
-    return Trust.announcement(peer.core, own).field(Signature.class);
+    Entry own = peer.core.self().entry();
+    return MemberSignatures.announcement(peer.core, own).field(Signature.class);
   }
 
   private void answer(MemberAddress at, Alive claim) {

@@ -8,38 +8,38 @@ import io.gossip.message.NodeState;
 import io.gossip.message.PushPull;
 import io.gossip.message.Signature;
 import io.gossip.protocol.Effects;
-import io.gossip.protocol.context.Core;
 import io.gossip.protocol.context.Streams;
+import io.gossip.protocol.context.SwimContext;
 import io.gossip.protocol.table.Entry;
 import java.util.HashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * When something is said in the name of a member that signs, and not with its key: it is asked
- * itself, over a stream, which nobody can answer from another address. A plain peer may have passed
- * its word on without the signature, or it may have lost its key.
+ * Verifies a claim about a signing member that lacks the member's signature, by asking the member
+ * over TCP, where the response cannot come from another address. A Serf or memberlist member may
+ * have dropped the signature while forwarding the claim, or the member may have lost its key.
  */
-public final class Disputes {
+public final class ClaimVerifier {
   /** Streams at a time: what is missed is asked when it is said once more. */
   private static final int MAX_ASKED = 16;
 
   /** Names that are remembered as just asked. */
   private static final int MAX_REMEMBERED = 1_024;
 
-  private final Core core;
+  private final SwimContext context;
   private final Streams streams;
   private final Map<MemberAddress, String> asked = new HashMap<>();
   private final Map<String, Long> askedAt = new HashMap<>();
 
-  public Disputes(Core core, Streams streams) {
-    this.core = core;
+  public ClaimVerifier(SwimContext context, Streams streams) {
+    this.context = context;
     this.streams = streams;
   }
 
   /** Asks the member that is said to be there what it says itself. */
   void ask(long now, Alive claim, Effects out) {
-    long pause = core.config().probing().intervalMillis();
+    long pause = context.config().probing().intervalMillis();
     askedAt.values().removeIf(at -> now - at >= pause || now < at);
     if (asked.size() < MAX_ASKED
         && askedAt.size() < MAX_REMEMBERED
@@ -73,7 +73,7 @@ public final class Disputes {
 
   /** Whoever answers where the member is, and signs otherwise or not at all, has lost its key. */
   private void forgetKey(NodeState node) {
-    Entry entry = core.members().get(node.name());
+    Entry entry = context.members().get(node.name());
     boolean known =
         entry != null
             && entry.identity().signature().key().equals(Signature.in(node.announcement()).key());
