@@ -38,7 +38,7 @@ import java.util.random.RandomGenerator;
 public final class Peer {
   private final PeerConfig config;
   private final Swim swim;
-  private final Views views;
+  private final InputProcessor inputs;
   private final Publisher publisher;
   private final Roster roster;
   private final Messages messages;
@@ -67,8 +67,6 @@ public final class Peer {
     this.swim =
         new Swim(
             config.name(), versions, config.protocol(), config.seeds(), random, codecs.encoder());
-    this.watches = new WatchInputs(swim, this::door);
-    this.views = new Views(config.name(), tags);
 
     int percent = config.protocol().operations().partitionPercent();
     this.pings = new TcpPings(swim.door());
@@ -78,8 +76,10 @@ public final class Peer {
     this.partitions =
         new Partitions(swim.door(), pings, responders, percent, missing::ended, this::suspect);
     missing.onEnded(partitions::crashed);
-    this.publisher = new Publisher(run, swim, views, partitions);
+    this.publisher = new Publisher(run, swim, tags, partitions);
     this.state = new SharedState(swim.door(), config.state(), random);
+    this.inputs = new InputProcessor(swim, state, this::door);
+    this.watches = new WatchInputs(swim, inputs);
     this.tagConfirmations = new TagConfirmations(swim.door());
     this.messages = new Messages(swim.door(), config.dialect(), random, state.states()::channels);
     this.canary = new Canary(swim.door(), canaryMillis(), new SplittableRandom(run.hashCode()));
@@ -92,7 +92,7 @@ public final class Peer {
       swim.under(layer);
       layer.tags(config.tags());
       dialect = layer;
-      serf = new SerfCommands(layer, swim, this::door);
+      serf = new SerfCommands(layer, inputs);
     } else {
       PlainRules plain = new PlainRules(swim.door());
       swim.under(plain);
@@ -142,10 +142,15 @@ public final class Peer {
    * @param group all members, this one included, each at its first incarnation
    */
   public void startAmong(long now, List<Identity> group, PeerEffects out) {
-    standing.start(now);
-    swim.startAmong(now, identity(), group, door(now, out));
-    state.start(now, config.rememberedState(), door(now, out));
-    canary.start(door(now, out));
+    inputs.run(
+        now,
+        out,
+        door -> {
+          standing.start(now);
+          swim.startAmong(now, identity(), group, door);
+          state.start(now, config.rememberedState(), door);
+          canary.start(door);
+        });
   }
 
   /** Sets the fine clock that round trips are measured with; called before each input. */
@@ -155,57 +160,67 @@ public final class Peer {
 
   /** Announces itself and starts to probe, gossip and look for its group. */
   public void start(long now, PeerEffects out) {
-    for (Member member : config.remembered()) {
-      swim.remember(views.record(member));
-    }
-    Bytes meta = tags.encode(config.tags());
-    standing.start(now);
-    swim.start(now, config.address(), meta, config.incarnation(), door(now, out));
-    state.start(now, config.rememberedState(), door(now, out));
-    canary.start(door(now, out));
-    missing.start(now, out);
+    inputs.run(
+        now,
+        out,
+        door -> {
+          for (Member member : config.remembered()) {
+            swim.remember(publisher.record(member));
+          }
+          Bytes meta = tags.encode(config.tags());
+          standing.start(now);
+          swim.start(now, config.address(), meta, config.incarnation(), door);
+          state.start(now, config.rememberedState(), door);
+          canary.start(door);
+          missing.start(now, out);
+        });
   }
 
   /** A message of a datagram. */
   public void received(long now, Origin origin, GossipMessage message, PeerEffects out) {
-    if (message instanceof Ping ping
-        && ping.node().isEmpty()
-        && ping.announcement().field(Announcement.ListRequest.class) != null) {
-      roster.answer(now, origin, ping, out);
-    } else {
-      swim.received(now, origin, message, door(now, out));
-      state.after(now, door(now, out));
-    }
+    inputs.run(
+        now,
+        out,
+        door -> {
+          if (message instanceof Ping ping
+              && ping.node().isEmpty()
+              && ping.announcement().field(Announcement.ListRequest.class) != null) {
+            roster.answer(now, origin, ping, out);
+          } else {
+            swim.received(now, origin, message, door);
+          }
+        });
   }
 
   /** The request of a stream that somebody opened; answered under this token, or closed. */
   public void streamReceived(
       long now, long token, MemberAddress from, GossipMessage request, PeerEffects out) {
-    if (request instanceof Notice notice) {
-      out.closeStream(token);
-      messages.received(notice, from, out);
-      swim.settle(now, door(now, out));
-    } else if (request instanceof StateMessage about) {
-      state.streamReceived(now, token, from, about, door(now, out));
-      state.after(now, door(now, out));
-      swim.settle(now, door(now, out));
-    } else {
-      swim.streamReceived(now, token, from, request, door(now, out));
-      state.after(now, door(now, out));
-    }
+    inputs.run(
+        now,
+        out,
+        door -> {
+          if (request instanceof Notice notice) {
+            out.closeStream(token);
+            messages.received(notice, from, out);
+          } else if (request instanceof StateMessage about) {
+            state.streamReceived(now, token, from, about, door);
+          } else {
+            swim.streamReceived(now, token, from, request, door);
+          }
+        });
   }
 
   /** The answer to a stream that we opened. */
   public void streamAnswered(long now, long token, GossipMessage answer, PeerEffects out) {
-    standing.answered(now);
-    if (pings.answered(now, token, out)) {
-      swim.settle(now, door(now, out));
-    } else if (state.streamEnded(now, token, answer, door(now, out))) {
-      swim.settle(now, door(now, out));
-    } else {
-      swim.streamAnswered(now, token, answer, door(now, out));
-    }
-    state.after(now, door(now, out));
+    inputs.run(
+        now,
+        out,
+        door -> {
+          standing.answered(now);
+          if (!pings.answered(now, token, out) && !state.streamEnded(now, token, answer, door)) {
+            swim.streamAnswered(now, token, answer, door);
+          }
+        });
   }
 
   /** What concerns the idle streams that tell of deaths. */
@@ -215,11 +230,14 @@ public final class Peer {
 
   /** A stream that we opened came to nothing. */
   public void streamFailed(long now, long token, StreamFailure why, PeerEffects out) {
-    if (!pings.failed(now, token, why, out)
-        && !state.streamFailed(now, token, why, door(now, out))) {
-      swim.streamFailed(now, token, why, door(now, out));
-    }
-    state.after(now, door(now, out));
+    inputs.run(
+        now,
+        out,
+        door -> {
+          if (!pings.failed(now, token, why, out) && !state.streamFailed(now, token, why, door)) {
+            swim.streamFailed(now, token, why, door);
+          }
+        });
   }
 
   /**
@@ -227,8 +245,7 @@ public final class Peer {
    * before the first wakeup that was late.
    */
   public void lagged(long now, long millis, PeerEffects out) {
-    standing.stoodStill(now);
-    swim.lagged(now, millis, door(now, out));
+    inputs.run(now, out, door -> stalled(now, millis, door));
   }
 
   /**
@@ -236,55 +253,37 @@ public final class Peer {
    * it is as if the peer had stood still, but whatever lasts for a while ends no sooner.
    */
   public void clockSet(long now, long by, PeerEffects out) {
-    swim.clockSet(now, by, door(now, out));
-    state.clockSet(now, by, door(now, out));
-    tagConfirmations.clockSet(by);
-    dialect.clockSet(by);
-    standing.clockSet(by);
-    lagged(now, by, out);
+    inputs.run(
+        now,
+        out,
+        door -> {
+          swim.clockSet(now, by, door);
+          state.clockSet(now, by, door);
+          tagConfirmations.clockSet(by);
+          dialect.clockSet(by);
+          standing.clockSet(by);
+          stalled(now, by, door);
+        });
   }
 
   public void woken(long now, Wakeup wakeup, PeerEffects out) {
-    if (wakeup instanceof StateWakeup due) {
-      state.woken(now, due, door(now, out));
-      state.after(now, door(now, out));
-      swim.settle(now, door(now, out));
-    } else if (wakeup instanceof TagsWakeup) {
-      tagConfirmations.due(now, door(now, out));
-    } else if (wakeup instanceof CanaryWakeup due) {
-      canary.woken(now, due, door(now, out));
-      swim.settle(now, door(now, out));
-    } else if (wakeup instanceof StandingWakeup.SidesDue) {
-      partitions.woken(now, out);
-    } else if (wakeup instanceof StandingWakeup.SampleDue) {
-      partitions.sample(now, out);
-    } else if (wakeup instanceof StandingWakeup.MomentOver) {
-      partitions.oneLess(now, out);
-    } else if (wakeup instanceof StandingWakeup.MissingDue) {
-      missing.woken(now, out);
-    } else if (wakeup instanceof Wakeup.OfLayer ofLayer) {
-      if (dialect.woken(now, ofLayer, door(now, out))) {
-        swim.leave(now, door(now, out));
-      }
-      swim.settle(now, door(now, out));
-    } else {
-      swim.woken(now, wakeup, door(now, out));
-      if (wakeup instanceof Wakeup.ProbeDue) {
-        standing.look(now, out);
-      }
-    }
+    inputs.run(now, out, door -> dispatch(now, wakeup, door, out));
   }
 
   /** All addresses of a seed; empty if it could not be looked up. */
   public void resolved(long now, String seed, List<MemberAddress> addresses, PeerEffects out) {
-    standing.resolved(now, seed, addresses);
-    swim.resolved(now, seed, addresses, door(now, out));
-    state.after(now, door(now, out));
+    inputs.run(
+        now,
+        out,
+        door -> {
+          standing.resolved(now, seed, addresses);
+          swim.resolved(now, seed, addresses, door);
+        });
   }
 
   /** Joins one address; {@code joinEnded} comes with the returned token. */
   public long join(long now, MemberAddress address, PeerEffects out) {
-    return swim.join(address, door(now, out));
+    return inputs.call(now, out, door -> swim.join(address, door));
   }
 
   /**
@@ -293,8 +292,13 @@ public final class Peer {
    * @throws io.gossip.member.LimitExceeded if they do not fit the metadata; nothing is changed
    */
   public void setTags(long now, Map<String, String> newTags, PeerEffects out) {
-    swim.setMeta(now, tags.encode(newTags), door(now, out));
-    dialect.tags(newTags);
+    inputs.run(
+        now,
+        out,
+        door -> {
+          swim.setMeta(now, tags.encode(newTags), door);
+          dialect.tags(newTags);
+        });
   }
 
   /**
@@ -305,7 +309,9 @@ public final class Peer {
    */
   public long confirmTags(long now, long millis, PeerEffects out) {
     long token = state.nextToken();
-    return tagConfirmations.await(now, token, millis, door(now, out)) ? token : 0;
+    return inputs.call(now, out, door -> tagConfirmations.await(now, token, millis, door))
+        ? token
+        : 0;
   }
 
   /**
@@ -324,8 +330,7 @@ public final class Peer {
    * @throws io.gossip.member.LimitExceeded if it does not fit a packet
    */
   public void sendToChannel(long now, Bytes payload, String channel, PeerEffects out) {
-    messages.sendToAll(payload, channel, door(now, out));
-    swim.settle(now, door(now, out));
+    inputs.run(now, out, door -> messages.sendToAll(payload, channel, door));
   }
 
   /**
@@ -337,7 +342,7 @@ public final class Peer {
    * @throws UnsupportedOperationException if it is a stranger, in Serf's dialect
    */
   public void sendToOne(long now, Bytes payload, String to, PeerEffects out) {
-    messages.sendToOne(now, payload, to, door(now, out), out);
+    inputs.run(now, out, door -> messages.sendToOne(now, payload, to, door, out));
   }
 
   /**
@@ -347,27 +352,35 @@ public final class Peer {
    * @throws IllegalArgumentException if it is longer
    */
   public void away(long now, long millis, PeerEffects out) {
-    swim.away(now, millis, door(now, out));
+    inputs.run(now, out, door -> swim.away(now, millis, door));
   }
 
   /** Leaves the group and goes on answering; {@code leaveEnded} comes when it has been spread. */
   public void leave(long now, PeerEffects out) {
-    if (dialect.leave(now, door(now, out))) {
-      swim.leave(now, door(now, out));
-    }
-    swim.settle(now, door(now, out));
+    inputs.run(
+        now,
+        out,
+        door -> {
+          if (dialect.leave(now, door)) {
+            swim.leave(now, door);
+          }
+        });
   }
 
   /** Comes back after a leave, without a restart. */
   public void rejoin(long now, PeerEffects out) {
-    swim.rejoin(now, door(now, out));
-    dialect.rejoined();
-    swim.settle(now, door(now, out));
+    inputs.run(
+        now,
+        out,
+        door -> {
+          swim.rejoin(now, door);
+          dialect.rejoined();
+        });
   }
 
   /** All members that are shown, this one included, in no particular order. */
   public List<Member> members(long now) {
-    return swim.members(now).stream().map(views::member).toList();
+    return swim.members(now).stream().map(publisher::member).toList();
   }
 
   /** Number of the last published event, 0 before the first. */
@@ -477,9 +490,42 @@ public final class Peer {
 
   /** The shared state of the group. */
   public StateCommands state() {
-    return new StateCommands(state, swim, this::door);
+    return new StateCommands(state, swim, inputs);
   }
 
+  private void dispatch(long now, Wakeup wakeup, Door door, PeerEffects out) {
+    if (wakeup instanceof StateWakeup due) {
+      state.woken(now, due, door);
+    } else if (wakeup instanceof TagsWakeup) {
+      tagConfirmations.due(now, door);
+    } else if (wakeup instanceof CanaryWakeup due) {
+      canary.woken(now, due, door);
+    } else if (wakeup instanceof StandingWakeup.SidesDue) {
+      partitions.woken(now, out);
+    } else if (wakeup instanceof StandingWakeup.SampleDue) {
+      partitions.sample(now, out);
+    } else if (wakeup instanceof StandingWakeup.MomentOver) {
+      partitions.oneLess(now, out);
+    } else if (wakeup instanceof StandingWakeup.MissingDue) {
+      missing.woken(now, out);
+    } else if (wakeup instanceof Wakeup.OfLayer ofLayer) {
+      if (dialect.woken(now, ofLayer, door)) {
+        swim.leave(now, door);
+      }
+    } else {
+      swim.woken(now, wakeup, door);
+      if (wakeup instanceof Wakeup.ProbeDue) {
+        standing.look(now, out);
+      }
+    }
+  }
+
+  private void stalled(long now, long millis, Door door) {
+    standing.stoodStill(now);
+    swim.lagged(now, millis, door);
+  }
+
+  /** Runs within an input, which {@link InputProcessor} finishes. */
   private void suspect(long now, String name, Attempt attempt, PeerEffects out) {
     swim.door().suspect(now, name, attempt, door(now, out));
   }

@@ -172,9 +172,7 @@ final class SharedState {
       return 0;
     }
     long token = nextToken();
-    catchUp.add(now, token);
-    // Not at once: whoever has asked has to know the token first.
-    out.wakeAfter(0, new StateWakeup.CatchUpDue());
+    catchUp.request(now, token, out);
     return token;
   }
 

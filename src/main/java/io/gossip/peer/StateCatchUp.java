@@ -50,6 +50,9 @@ final class StateCatchUp {
   private long nextAt;
   private int refusals;
 
+  /** Whether the current input is a request, whose caller has not received its token yet. */
+  private boolean requesting;
+
   StateCatchUp(LayerDoor door, States states) {
     this.door = door;
     this.states = states;
@@ -61,8 +64,16 @@ final class StateCatchUp {
     add(now, NOBODY);
   }
 
-  /** Somebody waits for a comparison that begins from now on. */
-  void add(long now, long token) {
+  /**
+   * Requests a comparison. It starts with the next input, so it cannot end before this one does.
+   */
+  void request(long now, long token, Door out) {
+    add(now, token);
+    requesting = true;
+    out.wakeAfter(0, new StateWakeup.CatchUpDue());
+  }
+
+  private void add(long now, long token) {
     since = waiting.isEmpty() ? now : since;
     waiting.add(token);
   }
@@ -80,6 +91,10 @@ final class StateCatchUp {
 
   /** Asks somebody if it is time; after each input. */
   void look(long now, Door out) {
+    if (requesting) {
+      requesting = false;
+      return;
+    }
     if (served.isEmpty()) {
       if (waiting.isEmpty() || now < nextAt || door.seeking()) {
         return;

@@ -15,12 +15,12 @@ import java.util.TreeMap;
 public final class StateCommands {
   private final SharedState state;
   private final Swim swim;
-  private final SerfCommands.Doors doors;
+  private final InputProcessor inputs;
 
-  StateCommands(SharedState state, Swim swim, SerfCommands.Doors doors) {
+  StateCommands(SharedState state, Swim swim, InputProcessor inputs) {
     this.state = state;
     this.swim = swim;
-    this.doors = doors;
+    this.inputs = inputs;
   }
 
   /**
@@ -34,10 +34,7 @@ public final class StateCommands {
    */
   public StateEntry set(
       long now, String key, Bytes value, long ttlMillis, String channel, PeerEffects out) {
-    Door door = doors.at(now, out);
-    StateEntry entry = state.set(now, key, value, ttlMillis, channel, door);
-    swim.settle(now, door);
-    return entry;
+    return inputs.call(now, out, door -> state.set(now, key, value, ttlMillis, channel, door));
   }
 
   /**
@@ -51,10 +48,7 @@ public final class StateCommands {
    */
   public StateVersion setAll(
       long now, Map<String, Bytes> values, long ttlMillis, String channel, PeerEffects out) {
-    Door door = doors.at(now, out);
-    StateVersion version = state.setAll(now, values, ttlMillis, channel, door);
-    swim.settle(now, door);
-    return version;
+    return inputs.call(now, out, door -> state.setAll(now, values, ttlMillis, channel, door));
   }
 
   /** The version of what this peer has written last; zero if nothing. */
@@ -69,10 +63,7 @@ public final class StateCommands {
    * @return the token that it comes with; 0 if all hold it already, and then it does not come
    */
   public long confirm(long now, StateVersion version, long millis, PeerEffects out) {
-    Door door = doors.at(now, out);
-    long token = state.confirm(now, version, millis, door);
-    swim.settle(now, door);
-    return token;
+    return inputs.call(now, out, door -> state.confirm(now, version, millis, door));
   }
 
   /**
@@ -83,15 +74,12 @@ public final class StateCommands {
    * @return the token that it comes with; 0 if there is nothing to wait for
    */
   public long catchUp(long now, boolean patient, PeerEffects out) {
-    return state.catchUp(now, patient, doors.at(now, out));
+    return inputs.call(now, out, door -> state.catchUp(now, patient, door));
   }
 
   /** Deletes an own key; false if there is none. */
   public boolean delete(long now, String key, PeerEffects out) {
-    Door door = doors.at(now, out);
-    boolean deleted = state.delete(now, key, door);
-    swim.settle(now, door);
-    return deleted;
+    return inputs.call(now, out, door -> state.delete(now, key, door));
   }
 
   /** A key that is shown; {@code null} if there is none. */

@@ -8,21 +8,21 @@ import java.util.Optional;
 /** What the world tells a peer of the idle streams between peers. */
 public final class WatchInputs {
   private final Swim swim;
-  private final SerfCommands.Doors doors;
+  private final InputProcessor inputs;
 
-  WatchInputs(Swim swim, SerfCommands.Doors doors) {
+  WatchInputs(Swim swim, InputProcessor inputs) {
     this.swim = swim;
-    this.doors = doors;
+    this.inputs = inputs;
   }
 
   /** A stream that watches another stands; its hello was answered with this. */
   public void opened(long now, long token, GossipMessage answer, PeerEffects out) {
-    swim.watchOpened(now, token, answer, doors.at(now, out));
+    inputs.run(now, out, door -> swim.watchOpened(now, token, answer, door));
   }
 
   /** A stream that watches another has ended, or came to nothing. */
   public void ended(long now, long token, PeerEffects out) {
-    swim.watchEnded(now, token, doors.at(now, out));
+    inputs.run(now, out, door -> swim.watchEnded(now, token, door));
   }
 
   /** A stream by which another watched us has ended. */

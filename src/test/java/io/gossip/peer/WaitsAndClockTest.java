@@ -90,6 +90,15 @@ class WaitsAndClockTest {
     assertEquals(Map.of(), ended);
   }
 
+  @Test
+  void aCatchUpIsNotConfirmedBeforeItsTokenIsReturned() {
+    peer.start(now, out);
+    long token = peer.state().catchUp(now, true, out);
+    assertEquals(Map.of(), ended);
+    pass(0);
+    assertEquals(Map.of(token, List.of()), ended);
+  }
+
   /** A member may turn out to hold state a moment after it was first heard of. */
   @Test
   void nobodyIsTakenForInStepTooSoon() {

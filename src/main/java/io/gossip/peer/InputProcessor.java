@@ -1,0 +1,47 @@
+package io.gossip.peer;
+
+import io.gossip.protocol.Swim;
+import java.util.function.Consumer;
+import java.util.function.Function;
+
+/**
+ * The path that every input of a peer takes: packets, streams, timers and commands. It creates the
+ * input's effects, runs its handler, and then lets the shared state and the protocol send whatever
+ * the input has made due. If the handler throws, these follow-up steps are skipped.
+ */
+final class InputProcessor {
+  /** Creates the effects of one input. */
+  interface EffectsFactory {
+    Door create(long now, PeerEffects out);
+  }
+
+  private final Swim swim;
+  private final SharedState state;
+  private final EffectsFactory effects;
+
+  InputProcessor(Swim swim, SharedState state, EffectsFactory effects) {
+    this.swim = swim;
+    this.state = state;
+    this.effects = effects;
+  }
+
+  /** Processes an input. */
+  void run(long now, PeerEffects out, Consumer<Door> handler) {
+    Door door = effects.create(now, out);
+    handler.accept(door);
+    finish(now, door);
+  }
+
+  /** Processes an input and returns the handler's result. */
+  <T> T call(long now, PeerEffects out, Function<Door, T> handler) {
+    Door door = effects.create(now, out);
+    T result = handler.apply(door);
+    finish(now, door);
+    return result;
+  }
+
+  private void finish(long now, Door door) {
+    state.after(now, door);
+    swim.settle(now, door);
+  }
+}
