@@ -32,7 +32,7 @@ final class Door implements SerfEffects {
   private final Canary canary;
   private final Partitions partitions;
   private final Standing standing;
-  private final Missing missing;
+  private final Reachability reachability;
   private final PeerEffects out;
 
   Door(
@@ -45,7 +45,7 @@ final class Door implements SerfEffects {
       Canary canary,
       Partitions partitions,
       Standing standing,
-      Missing missing,
+      Reachability reachability,
       PeerEffects out) {
     this.now = now;
     this.dialect = dialect;
@@ -56,7 +56,7 @@ final class Door implements SerfEffects {
     this.canary = canary;
     this.partitions = partitions;
     this.standing = standing;
-    this.missing = missing;
+    this.reachability = reachability;
     this.out = out;
   }
 
@@ -67,7 +67,7 @@ final class Door implements SerfEffects {
 
   @Override
   public void shown(MemberChange change) {
-    missing.changed(change, out);
+    reachability.changed(change, out);
     publisher.publish(now, change, out);
     state.changed(now, change);
   }

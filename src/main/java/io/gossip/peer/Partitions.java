@@ -6,7 +6,7 @@ import io.gossip.member.Evidence.Way;
 import io.gossip.member.MemberEventType;
 import io.gossip.member.MemberState;
 import io.gossip.member.PartitionNews;
-import io.gossip.peer.TcpPings.Outcome;
+import io.gossip.peer.Reachability.Outcome;
 import io.gossip.protocol.LayerDoor;
 import io.gossip.protocol.MemberChange;
 import io.gossip.protocol.MemberRecord;
@@ -18,7 +18,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.function.Consumer;
 
 /**
  * Notices that a good part of the group is lost at once, which is rather the network's fault than
@@ -63,7 +62,7 @@ final class Partitions {
   }
 
   private final LayerDoor door;
-  private final TcpPings pings;
+  private final Reachability reachability;
   private final Responders responders;
   private final Suspecting suspecting;
   private final int percent;
@@ -84,9 +83,6 @@ final class Partitions {
   /** Those of them that were back already when the last questions were asked. */
   private final Set<String> backBefore = new TreeSet<>();
 
-  /** Is told of members whose process has ended. */
-  private final Consumer<String> ended;
-
   private boolean confirming;
 
   /** Whether members were removed from the other side since it was last published. */
@@ -105,19 +101,16 @@ final class Partitions {
 
   /**
    * @param percent of the group that has to be lost at once; 0 for never
-   * @param ended is told of members whose ports were found to refuse
    */
   Partitions(
       LayerDoor door,
-      TcpPings pings,
+      Reachability reachability,
       Responders responders,
       int percent,
-      Consumer<String> ended,
       Suspecting suspecting) {
-    this.pings = pings;
+    this.reachability = reachability;
     this.responders = responders;
     this.suspecting = suspecting;
-    this.ended = ended;
     this.door = door;
     this.percent = percent;
   }
@@ -221,7 +214,7 @@ final class Partitions {
       sampled = (sampled + 1) % names.size();
       MemberRecord member = door.member(now, names.get(sampled));
       if (member != null) {
-        pings.ask(member, this::sampled, out);
+        reachability.ping(member, this::sampled, out);
       }
     }
     if (!names.isEmpty()) {
@@ -230,10 +223,10 @@ final class Partitions {
   }
 
   private void sampled(long now, String name, Outcome outcome, PeerEffects out) {
-    if (outcome == Outcome.ENDED) {
-      ended.accept(name);
+    if (outcome == Outcome.REFUSED) {
+      reachability.markCrashed(name);
       crashed(now, name, out);
-    } else if (outcome == Outcome.HERE) {
+    } else if (outcome == Outcome.REACHABLE) {
       responded(now, name, out);
     }
   }
@@ -268,7 +261,7 @@ final class Partitions {
 
   private void ask(List<MemberRecord> chosen, PeerEffects out) {
     asked += chosen.size();
-    chosen.forEach(other -> pings.ask(other, this::ended, out));
+    chosen.forEach(other -> reachability.ping(other, this::ended, out));
   }
 
   private int order(MemberRecord other) {
@@ -286,13 +279,13 @@ final class Partitions {
   void responded(long now, String name, PeerEffects out) {
     lost.remove(name);
     if (asked > 0) {
-      answers.put(name, Outcome.HERE);
+      answers.put(name, Outcome.REACHABLE);
     }
     returned(now, name, out);
   }
 
   private void ended(long now, String name, Outcome outcome, PeerEffects out) {
-    if (outcome == Outcome.HERE) {
+    if (outcome == Outcome.REACHABLE) {
       answers.put(name, outcome);
     } else {
       answers.putIfAbsent(name, outcome);
@@ -312,7 +305,7 @@ final class Partitions {
    * so all are asked once more. Who was silent has a moment to answer; then the network is back.
    */
   private boolean confirms(long now, PeerEffects out) {
-    if (confirming || !answers.containsValue(Outcome.SILENT)) {
+    if (confirming || !answers.containsValue(Outcome.UNREACHABLE)) {
       return false;
     }
     confirming = true;
@@ -321,9 +314,9 @@ final class Partitions {
     List<MemberRecord> again = new ArrayList<>();
     for (String name : new TreeSet<>(answers.keySet())) {
       MemberRecord member = door.member(now, name);
-      if (member != null && answers.get(name) == Outcome.SILENT) {
-        pings.ask(member, this::back, out);
-      } else if (member != null && answers.remove(name, Outcome.HERE)) {
+      if (member != null && answers.get(name) == Outcome.UNREACHABLE) {
+        reachability.ping(member, this::back, out);
+      } else if (member != null && answers.remove(name, Outcome.REACHABLE)) {
         again.add(member);
       }
     }
@@ -333,7 +326,7 @@ final class Partitions {
 
   /** One that was silent has been asked once more. */
   private void back(long now, String name, Outcome outcome, PeerEffects out) {
-    if (asked > 0 && outcome != Outcome.SILENT) {
+    if (asked > 0 && outcome != Outcome.UNREACHABLE) {
       answers.put(name, outcome);
     }
   }
@@ -343,10 +336,10 @@ final class Partitions {
     Set<String> silent = new TreeSet<>();
     answers.forEach(
         (name, answer) -> {
-          if (answer == Outcome.ENDED) {
+          if (answer == Outcome.REFUSED) {
             crashed(now, name, out);
-            ended.accept(name);
-          } else if (answer == Outcome.HERE) {
+            reachability.markCrashed(name);
+          } else if (answer == Outcome.REACHABLE) {
             lost.remove(name);
             returned(now, name, out);
           } else if (door.shows(name)) {

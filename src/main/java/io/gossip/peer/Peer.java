@@ -50,8 +50,7 @@ public final class Peer {
   private final Canary canary;
   private final Partitions partitions;
   private final Standing standing;
-  private final Missing missing;
-  private final TcpPings pings;
+  private final Reachability reachability;
   private final TagConfirmations tagConfirmations;
 
   /**
@@ -69,13 +68,12 @@ public final class Peer {
             config.name(), versions, config.protocol(), config.seeds(), random, codecs.encoder());
 
     int percent = config.protocol().operations().partitionPercent();
-    this.pings = new TcpPings(swim.door());
+    this.reachability =
+        new Reachability(swim.door(), new SplittableRandom(config.name().hashCode()));
     Responders responders = new Responders(swim.door());
-    this.standing = new Standing(swim, config, pings, responders);
-    this.missing = new Missing(swim.door(), pings, new SplittableRandom(config.name().hashCode()));
-    this.partitions =
-        new Partitions(swim.door(), pings, responders, percent, missing::ended, this::suspect);
-    missing.onEnded(partitions::crashed);
+    this.standing = new Standing(swim, config, reachability, responders);
+    this.partitions = new Partitions(swim.door(), reachability, responders, percent, this::suspect);
+    reachability.onCrash(partitions::crashed);
     this.publisher = new Publisher(run, swim, tags, partitions);
     this.state = new SharedState(swim.door(), config.state(), random);
     this.inputs = new InputProcessor(swim, state, this::door);
@@ -172,7 +170,7 @@ public final class Peer {
           swim.start(now, config.address(), meta, config.incarnation(), door);
           state.start(now, config.rememberedState(), door);
           canary.start(door);
-          missing.start(now, out);
+          reachability.start(now, out);
         });
   }
 
@@ -217,7 +215,8 @@ public final class Peer {
         out,
         door -> {
           standing.answered(now);
-          if (!pings.answered(now, token, out) && !state.streamEnded(now, token, answer, door)) {
+          if (!reachability.answered(now, token, out)
+              && !state.streamEnded(now, token, answer, door)) {
             swim.streamAnswered(now, token, answer, door);
           }
         });
@@ -234,7 +233,8 @@ public final class Peer {
         now,
         out,
         door -> {
-          if (!pings.failed(now, token, why, out) && !state.streamFailed(now, token, why, door)) {
+          if (!reachability.failed(now, token, why, out)
+              && !state.streamFailed(now, token, why, door)) {
             swim.streamFailed(now, token, why, door);
           }
         });
@@ -442,7 +442,7 @@ public final class Peer {
 
   /** Whether all hold the same view, and if not, what speaks against it. */
   public ViewAgreement agreement(long now) {
-    return standing.agreement(now, partitions, missing);
+    return standing.agreement(now, partitions);
   }
 
   /** Lifeguard's health score, 0 (healthy) up to the awareness maximum less one. */
@@ -506,8 +506,8 @@ public final class Peer {
       partitions.sample(now, out);
     } else if (wakeup instanceof StandingWakeup.MomentOver) {
       partitions.oneLess(now, out);
-    } else if (wakeup instanceof StandingWakeup.MissingDue) {
-      missing.woken(now, out);
+    } else if (wakeup instanceof StandingWakeup.ReachabilityDue) {
+      reachability.woken(now, out);
     } else if (wakeup instanceof Wakeup.OfLayer ofLayer) {
       if (dialect.woken(now, ofLayer, door)) {
         swim.leave(now, door);
@@ -541,7 +541,7 @@ public final class Peer {
         canary,
         partitions,
         standing,
-        missing,
+        reachability,
         out);
   }
 

@@ -48,7 +48,7 @@ final class Standing {
 
   private final Swim swim;
   private final LayerDoor door;
-  private final TcpPings pings;
+  private final Reachability reachability;
   private final Responders responders;
   private final List<String> seeds;
   private final long probeMillis;
@@ -85,8 +85,8 @@ final class Standing {
 
   private record Told(long since, String after) {}
 
-  Standing(Swim swim, PeerConfig config, TcpPings pings, Responders responders) {
-    this.pings = pings;
+  Standing(Swim swim, PeerConfig config, Reachability reachability, Responders responders) {
+    this.reachability = reachability;
     this.responders = responders;
     this.swim = swim;
     this.door = swim.door();
@@ -189,7 +189,7 @@ final class Standing {
         && !swim.leaving()) {
       checkedAt = now;
       for (MemberRecord member : responders.likeliest(now)) {
-        pings.ask(member, (at, name, outcome, effects) -> {}, out);
+        reachability.ping(member, (at, name, outcome, effects) -> {}, out);
       }
     }
   }
@@ -382,9 +382,9 @@ final class Standing {
   }
 
   /** Whether all hold the same, and if not, what speaks against it. */
-  ViewAgreement agreement(long now, Partitions partitions, Missing missing) {
+  ViewAgreement agreement(long now, Partitions partitions) {
     List<String> differing = swim.differing();
-    Set<String> unheard = new TreeSet<>(missing.names());
+    Set<String> unheard = new TreeSet<>(reachability.unreachable());
     unheard.addAll(partitions.there());
     if (now - startedAt < REMEMBERED_MILLIS) {
       remembered.stream().filter(name -> !door.shows(name)).forEach(unheard::add);

@@ -14,5 +14,5 @@ sealed interface StandingWakeup extends Wakeup.OfLayer {
   record MomentOver() implements StandingWakeup {}
 
   /** Failed members may be asked whether their process has ended. */
-  record MissingDue() implements StandingWakeup {}
+  record ReachabilityDue() implements StandingWakeup {}
 }
