@@ -46,7 +46,7 @@ class LimitsTest {
     "Recording sent to `film/explain`,web.Explanation,MAX_MEMBERS",
     "Recording sent to `film/explain`,web.Explanation,MAX_EVENTS",
     "Resources for `film/explain`,web.Explanation,MAX_SECONDS",
-    "Members in the latency matrix,web.RttTable,MAX_MEMBERS",
+    "Members in the latency matrix,web.api.RttTable,MAX_MEMBERS",
     "'Configuration, keyring or scenario file',bus.TextFile,MAX_BYTES",
     "Users file,web.UsersFile,MAX_BYTES",
     "Payload from stdin,cli.common.Payload,MAX_BYTES",
