@@ -425,7 +425,7 @@ public final class Swim {
     }
     rules.settleContacts(out);
     rules.rejoiner().noticeLosses(out);
-    rules.waves().settle(now, out);
+    rules.eagerPush().settle(now, out);
     rules.gossiper().wakeIfNeeded(now, out);
     rules.leaver().endIfSpread(out);
   }

@@ -18,7 +18,7 @@ import java.util.List;
 public final class Gossiper {
   private final SwimContext core;
   private final Packer packer;
-  private final Offers offers;
+  private final LazyPush lazyPush;
   private final Contacts contacts;
   private boolean awake;
   private long lastTick = Long.MIN_VALUE;
@@ -26,11 +26,11 @@ public final class Gossiper {
   /** Where in an interval steady ticks fall; -1 until one is asked for. */
   private long phase = -1;
 
-  public Gossiper(SwimContext core, Packer packer, Offers offers, Contacts contacts) {
+  public Gossiper(SwimContext core, Packer packer, LazyPush lazyPush, Contacts contacts) {
     this.contacts = contacts;
     this.core = core;
     this.packer = packer;
-    this.offers = offers;
+    this.lazyPush = lazyPush;
   }
 
   /** Called after every input: a fresh rumour need not wait longer than the interval. */
@@ -58,13 +58,13 @@ public final class Gossiper {
   }
 
   private boolean offering(long now) {
-    return core.config().spreading().feedback() && offers.any(now) && core.hasPeers();
+    return core.config().spreading().feedback() && lazyPush.hasWork(now) && core.hasPeers();
   }
 
   public void due(long now, Effects out) {
     awake = false;
     lastTick = now;
-    offers.askAgain(now, out);
+    lazyPush.repeatRequests(now, out);
     long toTheDead = core.config().gossip().toTheDeadMillis();
     List<Entry> hearers =
         core.config().departures().everyoneInTurn()
@@ -75,7 +75,7 @@ public final class Gossiper {
       if (to.is(MemberState.DEAD) && core.config().departures().knocking()) {
         tellOfFailure(to, out);
       } else if (core.usesLazyPush(to)) {
-        offers.offer(now, to, out);
+        lazyPush.offer(now, to, out);
         state(to, out);
       } else {
         packer.gossip(to, out);
@@ -96,10 +96,13 @@ public final class Gossiper {
     }
   }
 
+  private boolean extensionsQueued() {
+    return !core.lanes().isEmpty(Lane.NOTICE) || !core.lanes().isEmpty(Lane.STATE);
+  }
+
   /** Only those whom we have met are given what strangers must not see. */
   private void introduce(Entry to, Effects out) {
-    boolean waiting = !core.lanes().isEmpty(Lane.NOTICE) || !core.lanes().isEmpty(Lane.STATE);
-    if (waiting && to.ours() && !to.announced()) {
+    if (extensionsQueued() && to.ours() && !to.announced()) {
       contacts.greet(to, out);
     }
   }
@@ -121,8 +124,7 @@ public final class Gossiper {
       core.queue().clear();
       core.lanes().clear();
     }
-    boolean waiting = !core.lanes().isEmpty(Lane.NOTICE) || !core.lanes().isEmpty(Lane.STATE);
-    if (waiting && !core.hasPeers()) {
+    if (extensionsQueued() && !core.hasPeers()) {
       core.lanes().clear(Lane.NOTICE);
       core.lanes().clear(Lane.STATE);
     }

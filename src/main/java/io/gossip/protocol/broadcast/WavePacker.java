@@ -9,6 +9,7 @@ import io.gossip.protocol.context.SwimContext;
 import io.gossip.protocol.table.Entry;
 import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** Fills waves up to the budget of a packet. */
 final class WavePacker {
@@ -33,7 +34,11 @@ final class WavePacker {
 
   /** Cuts rumours into so many for each packet that they fit; the order stays. */
   List<List<Encoded>> packets(List<Encoded> rumours) {
-    int room = Packer.room(core.config()) - HEADER_BYTES - CARRIED_BYTES;
+    return split(rumours, Packer.room(core.config()) - HEADER_BYTES - CARRIED_BYTES);
+  }
+
+  /** Splits updates into packets of at most {@code room} bytes, keeping their order. */
+  static List<List<Encoded>> split(List<Encoded> rumours, int room) {
     List<List<Encoded>> packets = new ArrayList<>();
     List<Encoded> packet = new ArrayList<>();
     int used = 0;
@@ -54,7 +59,7 @@ final class WavePacker {
   }
 
   /** Sends a wave; one that does not fit with its range goes without, and as it is if need be. */
-  void send(List<Encoded> rumours, String until, Entry to, Effects out) {
+  void send(List<Encoded> rumours, @Nullable String until, Entry to, Effects out) {
     if (!to.announced()) {
       if (!contacts.tell(to, new Wave(until, rumours), out)) {
         contacts.greet(to, out);

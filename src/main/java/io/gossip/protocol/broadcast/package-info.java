@@ -1,10 +1,10 @@
 /**
  * Dissemination: sends queued updates to other members.
  *
- * <p>{@link Waves} sends new updates immediately, along a {@link Tree} to vertx-gossip peers and
- * through {@link Eager} to other members. {@link Gossiper} sends the queued updates at every gossip
- * interval. {@link Offers} announces the IDs of recent updates, so that a peer can request those it
- * missed.
+ * <p>{@link EagerPush} sends new updates immediately, along a {@link Tree} to vertx-gossip peers
+ * and directly to other members. {@link Gossiper} sends the queued updates at every gossip
+ * interval. {@link LazyPush} announces the IDs of recent updates, so that a peer can request those
+ * it missed.
  *
  * <p>This package is internal. It may import {@code member}, {@code message} and the value types
  * and interfaces of {@code protocol}, and the subpackages {@code membership}, {@code context},

@@ -184,7 +184,7 @@ public final class SwimContext {
   public void noteDuplicate(GossipMessage message) {
     Heard heard = rumours.echo(message);
     if (heard != null && config.spreading().feedback()) {
-      heard.queue.sent(heard.key, heard.rumour, Heard.ECHO_WORTH, retransmitLimit());
+      heard.countSent(Heard.ECHO_WORTH, retransmitLimit());
     }
   }
 

@@ -176,12 +176,12 @@ public final class PacketDelivery implements GossipMessage.Receiver {
 
   @Override
   public void onWave(Wave wave) {
-    rules.waves().received(now, wave, from, message -> message.deliverTo(this), out);
+    rules.eagerPush().received(now, wave, from, message -> message.deliverTo(this), out);
   }
 
   @Override
   public void onOffer(Offer offer) {
-    rules.offers().received(now, offer, from, out);
+    rules.lazyPush().received(now, offer, from, out);
   }
 
   @Override

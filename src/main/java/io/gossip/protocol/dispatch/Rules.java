@@ -3,10 +3,9 @@ package io.gossip.protocol.dispatch;
 import io.gossip.message.Alive;
 import io.gossip.protocol.Effects;
 import io.gossip.protocol.Wakeup;
-import io.gossip.protocol.broadcast.Eager;
+import io.gossip.protocol.broadcast.EagerPush;
 import io.gossip.protocol.broadcast.Gossiper;
-import io.gossip.protocol.broadcast.Offers;
-import io.gossip.protocol.broadcast.Waves;
+import io.gossip.protocol.broadcast.LazyPush;
 import io.gossip.protocol.context.Contacts;
 import io.gossip.protocol.context.Maintenance;
 import io.gossip.protocol.context.Packer;
@@ -49,9 +48,9 @@ public final class Rules {
   private final Relays relays;
   private final Prober prober;
   private final Packer packer;
-  private final Waves waves;
+  private final EagerPush eagerPush;
   private final ClaimVerifier claimVerifier;
-  private final Offers offers;
+  private final LazyPush lazyPush;
   private final Gossiper gossiper;
   private final PushPulls pushPulls;
   private final ViewRepair viewRepair;
@@ -89,9 +88,9 @@ public final class Rules {
     suspectRule = new SuspectRule(core, refutation);
     deadRule = new DeadRule(core, refutation);
     relays = new Relays(core, packer);
-    waves = new Waves(core, new Eager(core), streams, contacts);
-    offers = new Offers(core, contacts);
-    gossiper = new Gossiper(core, packer, offers, contacts);
+    eagerPush = new EagerPush(core, streams, contacts);
+    lazyPush = new LazyPush(core, contacts);
+    gossiper = new Gossiper(core, packer, lazyPush, contacts);
     pushPulls = new PushPulls(core, streams, aliveRule, suspectRule, deadRule, contacts);
     viewRepair = new ViewRepair(core, streams, pushPulls);
     agreement = new Agreement(core, viewRepair);
@@ -152,7 +151,7 @@ public final class Rules {
     } else if (wakeup instanceof Wakeup.GossipDue) {
       gossiper.due(now, out);
     } else if (wakeup instanceof Wakeup.RumoursDue) {
-      waves.due(now, out);
+      eagerPush.due(now, out);
     } else if (wakeup instanceof Wakeup.PushPullDue) {
       pushPulls.due(out);
     } else if (wakeup instanceof Wakeup.ViewsDiffer differ) {
@@ -241,12 +240,12 @@ public final class Rules {
     return packer;
   }
 
-  public Waves waves() {
-    return waves;
+  public EagerPush eagerPush() {
+    return eagerPush;
   }
 
-  public Offers offers() {
-    return offers;
+  public LazyPush lazyPush() {
+    return lazyPush;
   }
 
   public Gossiper gossiper() {

@@ -14,24 +14,24 @@ public final class Heard {
   final long at;
 
   /** Under which key of which queue it waits for the ticks. */
-  public final BroadcastQueue queue;
+  final BroadcastQueue queue;
 
-  public final String key;
+  final String key;
 
   /** Under which the latest of its kind is known; {@code null} if none replaces it. */
   Object place;
 
   /** Whether a newer rumour stands in its place: it is known, but never told again. */
-  public boolean outdated;
+  boolean outdated;
 
   /** Times that others were told that we have it. */
-  public int told;
+  int told;
 
   /** Whether somebody has missed it: then it is repaired with more patience. */
-  public boolean missed;
+  boolean missed;
 
   /** Times that others told it us, once we had it. */
-  public int echoes;
+  int echoes;
 
   Heard(int id, Encoded rumour, long at, BroadcastQueue queue, String key) {
     this.id = id;
@@ -39,5 +39,32 @@ public final class Heard {
     this.at = at;
     this.queue = queue;
     this.key = key;
+  }
+
+  /** Counts so many transmissions of the queued message, which is dropped at the limit. */
+  public void countSent(int times, int limit) {
+    queue.sent(key, rumour, times, limit);
+  }
+
+  /** Counts one announcement of its ID. */
+  public void countOffer() {
+    told++;
+  }
+
+  /** Counts one sign that another member has it. */
+  public void countEcho() {
+    echoes++;
+  }
+
+  public boolean missed() {
+    return missed;
+  }
+
+  /** Whether its ID should still be announced, given the retransmit limit. */
+  public boolean worthOffering(int limit) {
+    if (outdated) {
+      return false;
+    }
+    return missed ? told + echoes < 2 * limit : told + ECHO_WORTH * echoes < limit;
   }
 }

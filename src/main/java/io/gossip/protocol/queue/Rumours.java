@@ -147,7 +147,7 @@ public final class Rumours {
   public Heard echo(GossipMessage message) {
     Heard item = enabled ? heard.get(RumourId.of(message)) : null;
     if (item != null) {
-      item.echoes++;
+      item.countEcho();
     }
     return item;
   }

@@ -37,7 +37,7 @@ class EagerTest {
       peer.core.broadcast("rumour " + i, new Suspect(i, "n0", "x".repeat(bytes)));
     }
     out.clear();
-    peer.rules.waves().due(peer.now, out);
+    peer.rules.eagerPush().due(peer.now, out);
     return out.packets.stream().filter(packet -> plain.contains(packet.to())).toList();
   }
 

@@ -90,7 +90,7 @@ class GossiperTest {
   void whatWasAskedForAndHasNotComeIsAskedForAgain() {
     Entry ours = peer.ours("ours", 1);
     Offer offer = new Offer(Offer.Sense.HELD, List.of(4_711));
-    peer.rules.offers().received(peer.now, offer, ours.address(), out);
+    peer.rules.lazyPush().received(peer.now, offer, ours.address(), out);
     hearers();
     assertEquals(
         new Offer(Offer.Sense.WANTED, List.of(4_711)), out.packets.get(0).first(Offer.class));

@@ -108,10 +108,10 @@ class WavesTest {
     peer.rules.rejoiner().resolved("seed", List.of(seed), out);
     long joining = out.streams.get(0).token();
     receive("m69", wave("m60", NEWS));
-    peer.rules.waves().settle(peer.now, out);
+    peer.rules.eagerPush().settle(peer.now, out);
     assertEquals(List.of(), out.packets);
     peer.rules.client().failed(peer.now, joining, StreamFailure.TIMEOUT, out);
-    peer.rules.waves().settle(peer.now, out);
+    peer.rules.eagerPush().settle(peer.now, out);
     assertEquals(new TreeSet<>(names.subList(0, 50)), reached());
   }
 

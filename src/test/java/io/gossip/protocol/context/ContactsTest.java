@@ -213,14 +213,14 @@ class ContactsTest {
   void whoIsOnlySaidToBeOursGetsAWaveInsideAPingUntilItAnswers() {
     receive(THIRD, alive("n", Fixture.FIRST, Announcement.PLAIN));
     out.clear();
-    peer.rules.waves().due(peer.now, out);
+    peer.rules.eagerPush().due(peer.now, out);
     Ping ping = pingsTo(Fixture.FIRST).get(0);
     assertTrue(ping.announcement().field(Carried.class).message() instanceof Wave);
     assertNoOwnTypes(Fixture.FIRST);
     receive(Fixture.FIRST, ack(ping, Announcement.PLAIN));
     out.clear();
     peer.core.broadcast("x", new Suspect(1, "x", "self"));
-    peer.rules.waves().due(peer.now, out);
+    peer.rules.eagerPush().due(peer.now, out);
     assertTrue(out.packets.stream().anyMatch(packet -> packet.first(Wave.class) != null));
   }
 
@@ -248,7 +248,7 @@ class ContactsTest {
     out.clear();
     peer.core.broadcast("x", new Suspect(1, "x", "self"));
     peer.core.broadcast(Lane.NOTICE, Fixture.ENCODER.encode(new Notice(1, "x", true, Bytes.EMPTY)));
-    peer.rules.waves().due(peer.now, out);
+    peer.rules.eagerPush().due(peer.now, out);
     peer.rules.gossiper().due(peer.now, out);
     peer.reviewWatches();
     peer.rules.prober().due(peer.now, out);

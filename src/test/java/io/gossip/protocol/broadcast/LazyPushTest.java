@@ -23,10 +23,10 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** Rumours are repaired by their numbers: who has one says so, and who misses it asks. */
-class OffersTest {
+class LazyPushTest {
   private final Fixture peer = new Fixture(ProtocolConfig.lan());
   private final RecordedEffects out = peer.out;
-  private final Offers offers = peer.rules.offers();
+  private final LazyPush lazyPush = peer.rules.lazyPush();
   private Entry other;
 
   @BeforeEach
@@ -59,45 +59,45 @@ class OffersTest {
   void whatWeHaveIsToldUntilEnoughHaveHeardOfIt() {
     int id = tell(1);
     int told = 0;
-    while (offers.any(peer.now)) {
-      offers.offer(peer.now, other, out);
+    while (lazyPush.hasWork(peer.now)) {
+      lazyPush.offer(peer.now, other, out);
       assertEquals(List.of(new Offer(Sense.HELD, List.of(id))), sent());
       told++;
     }
     assertEquals(peer.core.retransmitLimit(), told);
-    offers.offer(peer.now, other, out);
+    lazyPush.offer(peer.now, other, out);
     assertEquals(List.of(), sent());
   }
 
   @Test
   void whoMissesARumourAsksForItAndAgainWithEachTick() {
     Offer offer = new Offer(Sense.HELD, List.of(4_711, 4_712));
-    offers.received(peer.now, offer, other.address(), out);
+    lazyPush.received(peer.now, offer, other.address(), out);
     Offer wanted = new Offer(Sense.WANTED, List.of(4_711, 4_712));
     assertEquals(List.of(wanted), sent());
-    offers.received(peer.now, offer, other.address(), out);
+    lazyPush.received(peer.now, offer, other.address(), out);
     assertEquals(List.of(), sent(), "it has been asked for");
-    assertTrue(offers.any(peer.now));
+    assertTrue(lazyPush.hasWork(peer.now));
     for (int tick = 0; tick < 5; tick++) {
-      offers.askAgain(peer.now, out);
+      lazyPush.repeatRequests(peer.now, out);
       assertEquals(List.of(wanted), sent());
     }
-    offers.askAgain(peer.now, out);
+    lazyPush.repeatRequests(peer.now, out);
     assertEquals(List.of(), sent(), "five times are enough");
-    assertFalse(offers.any(peer.now));
+    assertFalse(lazyPush.hasWork(peer.now));
   }
 
   @Test
   void whoAsksIsGivenWhatWeStillHaveAndItIsToldForLongerThen() {
     int id = tell(1);
-    offers.received(peer.now, new Offer(Sense.WANTED, List.of(id, 4_711)), other.address(), out);
+    lazyPush.received(peer.now, new Offer(Sense.WANTED, List.of(id, 4_711)), other.address(), out);
     Wave wave = out.packets.get(0).first(Wave.class);
     assertEquals(1, wave.rumours().size());
     assertEquals(id, RumourId.of(wave.rumours().get(0).message()));
     out.packets.clear();
     int told = 0;
-    while (offers.any(peer.now)) {
-      offers.offer(peer.now, other, out);
+    while (lazyPush.hasWork(peer.now)) {
+      lazyPush.offer(peer.now, other, out);
       assertEquals(Sense.MISSED_BY_SOME, sent().get(0).sense());
       told++;
     }
@@ -107,11 +107,11 @@ class OffersTest {
   @Test
   void whatOthersHaveTooIsToldLessOften() {
     int id = tell(1);
-    offers.received(peer.now, new Offer(Sense.HELD, List.of(id)), other.address(), out);
+    lazyPush.received(peer.now, new Offer(Sense.HELD, List.of(id)), other.address(), out);
     assertEquals(List.of(), sent(), "we have it");
     int told = 0;
-    while (offers.any(peer.now)) {
-      offers.offer(peer.now, other, out);
+    while (lazyPush.hasWork(peer.now)) {
+      lazyPush.offer(peer.now, other, out);
       told++;
     }
     assertEquals(peer.core.retransmitLimit() - Heard.ECHO_WORTH, told);
@@ -120,24 +120,24 @@ class OffersTest {
   @Test
   void aRumourThatSaysNothingNewOfAMemberIsNotAskedFor() {
     int held = RumourId.alive(other.name(), other.incarnation(), other.address(), other.meta());
-    offers.received(peer.now, new Offer(Sense.HELD, List.of(held)), other.address(), out);
+    lazyPush.received(peer.now, new Offer(Sense.HELD, List.of(held)), other.address(), out);
     assertEquals(List.of(), sent());
   }
 
   @Test
   void aPacketHas255NumbersAtMost() {
     IntStream.range(0, 300).forEach(this::tell);
-    offers.offer(peer.now, other, out);
+    lazyPush.offer(peer.now, other, out);
     assertEquals(255, sent().get(0).rumours().size());
   }
 
   @Test
   void nobodyElseIsListenedTo() {
-    offers.received(peer.now, new Offer(Sense.HELD, List.of(1)), Fixture.SECOND, out);
+    lazyPush.received(peer.now, new Offer(Sense.HELD, List.of(1)), Fixture.SECOND, out);
     Entry known = peer.core.members().at(Fixture.SECOND);
     peer.core.members().announced(known, false);
     out.clear();
-    offers.received(peer.now, new Offer(Sense.HELD, List.of(2)), Fixture.SECOND, out);
+    lazyPush.received(peer.now, new Offer(Sense.HELD, List.of(2)), Fixture.SECOND, out);
     assertEquals(List.of(Refusal.UNEXPECTED), out.refusals);
     assertEquals(List.of(), sent());
   }
@@ -161,11 +161,11 @@ class OffersTest {
     int asked = 0;
     for (int first = 1; first < 2_000; first += 200) {
       List<Integer> ids = IntStream.range(first, first + 200).boxed().toList();
-      offers.received(peer.now, new Offer(Sense.HELD, ids), other.address(), out);
+      lazyPush.received(peer.now, new Offer(Sense.HELD, ids), other.address(), out);
       asked += sent().stream().mapToInt(offer -> offer.rumours().size()).sum();
     }
     assertEquals(1_024, asked);
-    offers.askAgain(peer.now, out);
+    lazyPush.repeatRequests(peer.now, out);
     assertEquals(List.of(255), sent().stream().map(offer -> offer.rumours().size()).toList());
   }
 }

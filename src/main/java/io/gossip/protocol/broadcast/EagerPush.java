@@ -1,0 +1,207 @@
+package io.gossip.protocol.broadcast;
+
+import io.gossip.member.MemberAddress;
+import io.gossip.message.Dead;
+import io.gossip.message.Encoded;
+import io.gossip.message.GossipMessage;
+import io.gossip.message.Notice;
+import io.gossip.message.Repair;
+import io.gossip.message.Wave;
+import io.gossip.protocol.Effects;
+import io.gossip.protocol.Wakeup;
+import io.gossip.protocol.context.Contacts;
+import io.gossip.protocol.context.Packer;
+import io.gossip.protocol.context.Streams;
+import io.gossip.protocol.context.SwimContext;
+import io.gossip.protocol.queue.Heard;
+import io.gossip.protocol.table.Entry;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Sends new updates immediately. vertx-gossip peers receive them as a {@link Wave}, which each
+ * recipient forwards to a range of names, so that the ranges form a {@link Tree}. Some of the other
+ * members receive them as standard packets. Members that are missed catch up through gossip.
+ */
+public final class EagerPush {
+  /** Updates that arrive within this time share their packets. */
+  private static final long COALESCE_MILLIS = 3;
+
+  /** The limit on waves that are held back until the join has completed. */
+  private static final int MAX_HELD = 64;
+
+  private final SwimContext context;
+  private final Streams streams;
+  private final WavePacker packer;
+  private final List<Held> held = new ArrayList<>();
+  private long flushedAt = Long.MIN_VALUE;
+  private boolean scheduled;
+
+  private record Held(List<Encoded> updates, String until, MemberAddress from) {}
+
+  public EagerPush(SwimContext context, Streams streams, Contacts contacts) {
+    this.context = context;
+    this.streams = streams;
+    this.packer = new WavePacker(context, contacts);
+  }
+
+  /** Forwards held waves and schedules new updates. Called after every input. */
+  public void settle(long now, Effects out) {
+    if (!held.isEmpty() && !joining()) {
+      release(now, out);
+    }
+    if (context.rumours().anyFresh() && !scheduled) {
+      scheduled = true;
+      out.wakeAfter(delay(now), new Wakeup.RumoursDue());
+    }
+  }
+
+  /** Sends the updates that have accumulated. */
+  public void due(long now, Effects out) {
+    scheduled = false;
+    flushedAt = now;
+    List<Heard> fresh = context.rumours().takeFresh();
+    if (context.others() == 0) {
+      return;
+    }
+    List<Encoded> updates = fresh.stream().map(heard -> heard.rumour).toList();
+    if (context.config().spreading().tree()) {
+      sendToRange(now, updates, context.self().name, null, out);
+    }
+    int sent = sendOutsideTree(now, updates, out);
+    for (Heard heard : fresh) {
+      heard.countSent(sent, context.retransmitLimit());
+    }
+  }
+
+  /** Waits to coalesce updates and to refill the budget, but at most one gossip interval. */
+  private long delay(long now) {
+    long coalesced =
+        flushedAt == Long.MIN_VALUE ? 1 : Math.max(1, flushedAt + COALESCE_MILLIS - now);
+    long refilled = context.budget().millisUntil(now, Math.min(context.others(), context.fanOut()));
+    long tick = Math.max(context.config().gossip().intervalMillis(), COALESCE_MILLIS);
+    return Math.min(Math.max(coalesced, refilled), tick);
+  }
+
+  /**
+   * Applies a wave and forwards the updates that were new to its range.
+   *
+   * @param apply passes a message to its handler
+   */
+  public void received(
+      long now, Wave wave, MemberAddress from, Consumer<GossipMessage> apply, Effects out) {
+    List<Encoded> fresh = new ArrayList<>();
+    for (Encoded update : wave.rumours()) {
+      context.noteDuplicate(update.message());
+      if (context.rumours().pass(now, update, () -> apply.accept(update.message()))) {
+        fresh.add(update);
+      }
+    }
+    if (fresh.isEmpty()) {
+      return;
+    }
+    if (wave.until() != null && joining() && held.size() < MAX_HELD) {
+      held.add(new Held(fresh, wave.until(), from));
+    } else if (wave.until() != null) {
+      sendToRange(now, fresh, wave.until(), from, out);
+    }
+    sendOutsideTree(now, fresh, out);
+  }
+
+  /** Whether the member list is still on its way. Without it, no range can be served. */
+  private boolean joining() {
+    return !context.self().arrived() && streams.joining();
+  }
+
+  private void release(long now, Effects out) {
+    List<Held> waiting = List.copyOf(held);
+    held.clear();
+    waiting.forEach(wave -> sendToRange(now, wave.updates(), wave.until(), wave.from(), out));
+  }
+
+  /** Sends to the peers from this one's name up to {@code until}, except the wave's sender. */
+  private void sendToRange(
+      long now, List<Encoded> updates, String until, @Nullable MemberAddress from, Effects out) {
+    List<Entry> range = new ArrayList<>();
+    for (Entry entry : context.members().between(context.self().name, until)) {
+      boolean sender = from != null && entry.address().samePlace(from);
+      if (context.isPeer(entry) && !sender) {
+        range.add(entry);
+      }
+    }
+    List<Tree.Branch> branches = Tree.branches(range, context.fanOut(), until);
+    boolean leavesOnly = branches.stream().allMatch(branch -> branch.until() == null);
+    for (List<Encoded> packet : packer.packets(updates)) {
+      for (Tree.Branch branch : branches) {
+        if (context.budget().take(now)) {
+          packer.send(packet, branch.until(), branch.to(), out);
+        }
+      }
+      // One redundant copy goes to a random peer, in case a branch is lost.
+      if (!leavesOnly && context.budget().take(now)) {
+        packer.send(packet, null, range.get(context.random().nextInt(range.size())), out);
+      }
+    }
+  }
+
+  /** Sends to some of the members that the tree does not reach, and returns their number. */
+  private int sendOutsideTree(long now, List<Encoded> updates, Effects out) {
+    List<Entry> outside = outsideTree();
+    if (outside.isEmpty()) {
+      return 0;
+    }
+    // Together, the peers in the tree send each of these members about one fan-out of copies.
+    int inside = Math.max(1, context.others() + 1 - outside.size());
+    int share = (context.fanOut() * outside.size() + inside - 1) / inside;
+    List<Entry> targets = removeRandom(outside, Math.min(context.fanOut(), share));
+    for (Entry to : targets) {
+      sendStandardPackets(now, updates, to, out);
+    }
+    return targets.size();
+  }
+
+  /** The Serf and memberlist members, or all other members if the tree is disabled. */
+  private List<Entry> outsideTree() {
+    boolean tree = context.config().spreading().tree();
+    List<Entry> outside = new ArrayList<>();
+    if (!tree || context.members().strangers()) {
+      for (Entry entry : context.members().ring()) {
+        if (entry != context.self().entry() && entry.present() && !(tree && entry.ours())) {
+          outside.add(entry);
+        }
+      }
+    }
+    return outside;
+  }
+
+  private List<Entry> removeRandom(List<Entry> from, int count) {
+    List<Entry> drawn = new ArrayList<>();
+    while (drawn.size() < count && !from.isEmpty()) {
+      Collections.swap(from, context.random().nextInt(from.size()), from.size() - 1);
+      drawn.add(from.remove(from.size() - 1));
+    }
+    return drawn;
+  }
+
+  private void sendStandardPackets(long now, List<Encoded> updates, Entry to, Effects out) {
+    List<Encoded> suitable =
+        to.announced() ? updates : updates.stream().filter(EagerPush::suitsAnyMember).toList();
+    for (List<Encoded> packet : WavePacker.split(suitable, Packer.room(context.config()))) {
+      if (context.budget().take(now)) {
+        out.sendPacket(to.address(), packet, to.takesChecksum());
+      }
+    }
+  }
+
+  /**
+   * Excludes extension messages and leaves. A leave must follow its intent through gossip, because
+   * a Serf agent that receives the leave first reports a failure.
+   */
+  private static boolean suitsAnyMember(Encoded update) {
+    boolean leave = update.message() instanceof Dead dead && dead.from().equals(dead.node());
+    return !leave && !(update.message() instanceof Notice) && !(update.message() instanceof Repair);
+  }
+}
