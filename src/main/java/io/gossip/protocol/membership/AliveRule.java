@@ -26,6 +26,7 @@ import io.gossip.protocol.context.LocalHealth;
 import io.gossip.protocol.context.Maintenance;
 import io.gossip.protocol.context.MemberSignatures;
 import io.gossip.protocol.context.SwimContext;
+import io.gossip.protocol.membership.Compatibility.Mismatch;
 import io.gossip.protocol.table.Entry;
 import io.gossip.protocol.table.Self;
 import io.gossip.protocol.table.Suspicion;
@@ -135,10 +136,9 @@ public final class AliveRule {
     Mismatch mismatch =
         self.is(claim.node())
             ? null
-            : Mismatch.between(self.name, self.versions, claim.node(), claim.versions());
+            : Compatibility.between(self.name, self.versions, claim.node(), claim.versions());
     if (mismatch != null) {
-      out.refused(mismatch.reason(), from);
-      out.incompatible(mismatch.reason(), from, mismatch.problem());
+      mismatch.report(from, out);
     }
     return mismatch != null;
   }

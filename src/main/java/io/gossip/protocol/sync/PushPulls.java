@@ -22,11 +22,10 @@ import io.gossip.protocol.context.Streams;
 import io.gossip.protocol.context.SwimContext;
 import io.gossip.protocol.membership.AliveRule;
 import io.gossip.protocol.membership.Compatibility;
+import io.gossip.protocol.membership.Compatibility.Mismatch;
 import io.gossip.protocol.membership.DeadRule;
-import io.gossip.protocol.membership.Mismatch;
 import io.gossip.protocol.membership.SuspectRule;
 import io.gossip.protocol.table.Entry;
-import io.gossip.protocol.table.Self;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -162,11 +161,9 @@ public final class PushPulls {
    * @param accuser who is said to suspect those that the other holds suspect or dead
    */
   String merge(long now, PushPull exchange, MemberAddress from, String accuser, Effects out) {
-    String problem = Compatibility.problem(exchange.nodes(), core.members());
-    if (!problem.isEmpty()) {
-      Mismatch mismatch = mismatch(exchange.nodes(), problem);
-      out.refused(mismatch.reason(), from);
-      out.incompatible(mismatch.reason(), from, mismatch.problem());
+    Mismatch mismatch = Compatibility.check(core.self(), exchange.nodes(), core.members());
+    if (mismatch != null) {
+      mismatch.report(from, out);
       return mismatch.problem();
     }
     for (NodeState node : exchange.nodes()) {
@@ -235,18 +232,6 @@ public final class PushPulls {
   /** Applies what a member answers when it is asked for its own word. */
   public void saidItself(long now, NodeState node, MemberAddress there, Effects out) {
     aliveRule.apply(now, claim(node), there, out);
-  }
-
-  /** The first of them that does not fit us, or else what is wrong among all. */
-  private Mismatch mismatch(List<NodeState> nodes, String problem) {
-    Self self = core.self();
-    for (NodeState node : nodes) {
-      Mismatch mismatch = Mismatch.between(self.name, self.versions, node.name(), node.versions());
-      if (mismatch != null && !self.is(node.name())) {
-        return mismatch;
-      }
-    }
-    return new Mismatch(Refusal.VERSION, problem);
   }
 
   private void apply(long now, NodeState node, MemberAddress from, String accuser, Effects out) {

@@ -17,6 +17,7 @@ import io.gossip.protocol.ProtocolConfig;
 import io.gossip.protocol.RecordedEffects;
 import io.gossip.protocol.Refusal;
 import io.gossip.protocol.Swim;
+import io.gossip.protocol.membership.Compatibility.Mismatch;
 import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
@@ -47,13 +48,13 @@ class MismatchTest {
     "'', 010502020505, "
   })
   void eachSideMustUnderstandTheOther(String own, String theirs, Refusal expected) {
-    Mismatch mismatch = Mismatch.between("a", Bytes.ofHex(own), "b", Bytes.ofHex(theirs));
+    Mismatch mismatch = Compatibility.between("a", Bytes.ofHex(own), "b", Bytes.ofHex(theirs));
     assertEquals(expected, mismatch == null ? null : mismatch.reason());
   }
 
   @Test
   void theReasonNamesBothSides() {
-    Mismatch mismatch = Mismatch.between("a", SERF, "b", Fixture.PLAIN);
+    Mismatch mismatch = Compatibility.between("a", SERF, "b", Fixture.PLAIN);
     assertNotNull(mismatch);
     assertEquals(
         "b speaks delegate version 0 (0 to 0, dialect memberlist), "
