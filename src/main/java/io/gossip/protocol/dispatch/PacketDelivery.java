@@ -145,9 +145,7 @@ public final class PacketDelivery implements GossipMessage.Receiver {
       rules.aliveRule().apply(now, claim, from, out);
       return;
     }
-    // Port 0 comes from peers that know no ports: they all use one, and so do we.
-    int port = core.self().address().port();
-    MemberAddress address = new MemberAddress(claim.address().ip(), port);
+    MemberAddress address = core.self().withPort(claim.address());
     Alive completed =
         new Alive(
             claim.incarnation(),

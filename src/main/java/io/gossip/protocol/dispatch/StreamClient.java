@@ -82,10 +82,8 @@ public final class StreamClient {
     }
     String problem = "";
     boolean outside = false;
-    if (stream.purpose().exchanges()
-        && (answer instanceof PushPull || answer instanceof ViewMessage.Entries)) {
-      PushPull exchange =
-          answer instanceof ViewMessage.Entries brief ? ViewRepair.whole(brief) : (PushPull) answer;
+    PushPull exchange = stream.purpose().exchanges() ? ViewRepair.memberList(answer) : null;
+    if (exchange != null) {
       outside = pushPulls.outside(exchange);
       problem = pushPulls.mergeAnswer(now, exchange, stream.to(), stream.purpose().joins(), out);
     } else if (answer instanceof Ack ack && stream.purpose().pings()) {

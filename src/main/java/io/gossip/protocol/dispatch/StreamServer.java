@@ -51,7 +51,7 @@ public final class StreamServer {
     if (request instanceof PushPull exchange) {
       // Our state first: the asker shall see the group as it was without him.
       PushPull reply = pushPulls.reply(exchange);
-      out.reply(token, spoken(exchange) ? viewRepair.brief(reply) : reply);
+      out.reply(token, spoken(exchange) ? viewRepair.compact(reply) : reply);
       pushPulls.merge(now, exchange, from, out);
     } else if (request instanceof Ping ping
         && (ping.node().isEmpty() || core.self().is(ping.node()))) {

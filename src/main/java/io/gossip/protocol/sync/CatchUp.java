@@ -62,7 +62,7 @@ public final class CatchUp {
 
   /** Whoever is still told of others will not have heard of all of them. */
   private boolean differs(String host) {
-    return repair.lost()
+    return repair.lastFailed()
         || agreement.differs(host)
         || core.members().digest().changedAt() >= lookedAt;
   }

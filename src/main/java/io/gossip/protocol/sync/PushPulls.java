@@ -75,8 +75,7 @@ public final class PushPulls {
     if (core.self().leaving()) {
       return;
     }
-    for (Entry other :
-        core.members().pick(1, entry -> entry.is(ALIVE) && entry != core.self().entry())) {
+    for (Entry other : core.members().pickAlive(1, core.self().entry())) {
       boolean comparable = other.announced() && core.config().detection().digests();
       if (comparable && !core.layer().needsPushPulls() && spared()) {
         continue;
@@ -264,10 +263,7 @@ public final class PushPulls {
   }
 
   private Alive claim(NodeState node) {
-    MemberAddress address =
-        node.address().port() == 0
-            ? new MemberAddress(node.address().ip(), core.self().address().port())
-            : node.address();
+    MemberAddress address = core.self().withPort(node.address());
     return new Alive(
         node.incarnation(),
         node.name(),

@@ -8,7 +8,6 @@ import io.gossip.message.GossipMessage;
 import io.gossip.message.Ping;
 import io.gossip.message.PushPull;
 import io.gossip.message.Source;
-import io.gossip.message.ViewMessage;
 import io.gossip.protocol.Effects;
 import io.gossip.protocol.ProtocolConfig;
 import io.gossip.protocol.StreamFailure;
@@ -218,10 +217,9 @@ public final class Rejoiner implements NameGuard.Attempts {
   /** The answer to a question of ours for our name, or to a ping of somebody else who has it. */
   public void answered(long now, long token, GossipMessage answer, Effects out) {
     MemberAddress other = asked.remove(token);
-    if (other != null && answer instanceof PushPull exchange) {
+    PushPull exchange = ViewRepair.memberList(answer);
+    if (other != null && exchange != null) {
       joinVerifier.told(now, exchange, other, out);
-    } else if (other != null && answer instanceof ViewMessage.Entries brief) {
-      joinVerifier.told(now, ViewRepair.whole(brief), other, out);
     } else if (other != null) {
       joinVerifier.failed(now, other, out);
     }
@@ -276,9 +274,7 @@ public final class Rejoiner implements NameGuard.Attempts {
 
   /** Whoever takes our stream need not have taken us in. */
   private void askWhetherListed(Effects out) {
-    for (Entry other :
-        core.members()
-            .pick(1, entry -> entry.is(MemberState.ALIVE) && entry != core.self().entry())) {
+    for (Entry other : core.members().pickAlive(1, core.self().entry())) {
       if (!streams.opening(other.address())) {
         ask(other.address(), PushPull.about(core.self().name), out);
       }
@@ -396,9 +392,7 @@ public final class Rejoiner implements NameGuard.Attempts {
   /** Others refused our address while the name's old owner seemed to live: tell them again. */
   private void retellWhereWeAre(Effects out) {
     core.self().contested(false);
-    for (Entry other :
-        core.members()
-            .pick(1, entry -> entry.is(MemberState.ALIVE) && entry != core.self().entry())) {
+    for (Entry other : core.members().pickAlive(1, core.self().entry())) {
       dial(other.address(), false, out);
     }
   }

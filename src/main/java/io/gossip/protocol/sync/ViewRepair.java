@@ -10,213 +10,231 @@ import io.gossip.message.PushPull;
 import io.gossip.message.Signature;
 import io.gossip.message.ViewMessage;
 import io.gossip.protocol.Effects;
+import io.gossip.protocol.Hash64;
 import io.gossip.protocol.context.OwnWord;
 import io.gossip.protocol.context.Streams;
 import io.gossip.protocol.context.SwimContext;
 import io.gossip.protocol.table.Entry;
+import io.gossip.protocol.table.Members;
 import io.gossip.protocol.table.ViewDigest;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Finds out in two exchanges which members another peer holds differently, and exchanges only
- * those: digests of parts first, then the marks in the parts that differ, then members.
+ * Repairs the differences from another peer's member list in two requests, without transferring the
+ * whole list. The first compares one digest per bucket and returns the member digests of the
+ * buckets that differ. The second exchanges the members that differ.
  */
 public final class ViewRepair {
-  /** Members that one repair compares; the wire takes no more. */
+  /** The limit on member digests in one response, set by the wire format. */
   private static final int MAX_MARKS = 4_096;
 
-  /** Members that one message tells of; what is more waits for the next repair. */
-  private static final int MAX_TOLD = 1_024;
+  /** The limit on members in one message. The rest waits for the next repair. */
+  private static final int MAX_MEMBERS = 1_024;
 
-  /** Bytes of the layer above in one message; beyond, a full exchange has to do. */
+  /** The limit on the upper layer's state in one message. More needs a full push/pull. */
   private static final int MAX_LAYER_BYTES = 2 * 1024 * 1024;
 
-  /** Hears what the other holds now. */
-  public interface Heard {
-    void at(long now, Entry other, Digest theirs, Effects out);
+  /** Receives the other peer's digest when a repair ends. */
+  public interface DigestListener {
+    void received(long now, Entry other, Digest theirs, Effects out);
   }
 
-  private final SwimContext core;
+  private final SwimContext context;
   private final Streams streams;
   private final PushPulls pushPulls;
   private String partner = "";
   private int size;
-  private boolean atOnce;
+  private boolean immediate;
   private boolean silently;
-  private boolean lost;
+  private boolean lastFailed;
 
-  public ViewRepair(SwimContext core, Streams streams, PushPulls pushPulls) {
-    this.core = core;
+  public ViewRepair(SwimContext context, Streams streams, PushPulls pushPulls) {
+    this.context = context;
     this.streams = streams;
     this.pushPulls = pushPulls;
   }
 
   /**
-   * Begins, unless a repair is under way.
+   * Starts a repair, unless one is in progress.
    *
-   * @param hurried not to wait for news that may still be on the way to either
+   * @param immediate whether to proceed even if updates may still be in transit
    */
-  boolean start(Entry other, boolean hurried, Effects out) {
-    return start(other, hurried, false, out);
+  boolean start(Entry other, boolean immediate, Effects out) {
+    return start(other, immediate, false, out);
   }
 
-  /** The same at once, for a newcomer: the others have been told what it learns. */
+  /** Starts an immediate repair after a join. What it transfers is not gossiped again. */
   boolean startSilently(Entry other, Effects out) {
     return start(other, true, true, out);
   }
 
-  private boolean start(Entry other, boolean hurried, boolean silent, Effects out) {
+  private boolean start(Entry other, boolean immediate, boolean silent, Effects out) {
     if (!partner.isEmpty()) {
       return false;
     }
-    atOnce = hurried;
+    this.immediate = immediate;
     silently = silent;
-    lost = false;
+    lastFailed = false;
     partner = other.name();
-    size = Buckets.size(core.members().known());
-    Digest own = OwnWord.digest(core);
-    List<Long> sums = new Buckets(core.members(), size).sums();
-    ViewMessage question = new ViewMessage.Buckets(core.self().name, own.view(), own.layer(), sums);
-    streams.open(Streams.Purpose.REPAIR, other.address(), question, out);
+    size = Buckets.size(context.members().known());
+    Digest own = OwnWord.digest(context);
+    List<Long> sums = new Buckets(context.members(), size).sums();
+    ViewMessage request =
+        new ViewMessage.Buckets(context.self().name, own.view(), own.layer(), sums);
+    streams.open(Streams.Purpose.REPAIR, other.address(), request, out);
     return true;
   }
 
-  /** The answer to what we opened. */
-  public void answered(long now, ViewMessage answer, Heard heard, Effects out) {
-    Entry other = core.members().get(partner);
+  /** Handles the response to either request. */
+  public void answered(long now, ViewMessage response, DigestListener listener, Effects out) {
+    Entry other = context.members().get(partner);
     partner = "";
-    if (other == null || !other.name().equals(answer.from())) {
+    if (other == null || !other.name().equals(response.from())) {
       return;
     }
-    if (answer instanceof ViewMessage.Marks marks) {
-      if (marks.settled() || atOnce && !marks.buckets().isEmpty()) {
-        ask(marks, other, out);
+    if (response instanceof ViewMessage.Marks marks) {
+      if (marks.settled() || (immediate && !marks.buckets().isEmpty())) {
+        exchangeMembers(marks, other, out);
       } else {
-        heard.at(now, other, new Digest(marks.digest(), marks.layer()), out);
+        listener.received(now, other, new Digest(marks.digest(), marks.layer()), out);
       }
-    } else if (answer instanceof ViewMessage.Entries entries) {
-      core.rumours().silent(silently);
+    } else if (response instanceof ViewMessage.Entries entries) {
+      context.rumours().silent(silently);
       merge(now, entries, other, out);
-      core.rumours().silent(false);
-      heard.at(now, other, new Digest(entries.digest(), entries.layer()), out);
+      context.rumours().silent(false);
+      listener.received(now, other, new Digest(entries.digest(), entries.layer()), out);
     }
   }
 
-  /** The stream that we opened came to nothing. */
+  /** Handles a request that got no usable response. */
   public void failed() {
     partner = "";
-    lost = true;
+    lastFailed = true;
   }
 
-  /** Whether the last repair came to nothing, and so told us nothing of the other. */
-  boolean lost() {
-    return lost;
+  /** Whether the last repair failed, and so revealed nothing about the other peer. */
+  boolean lastFailed() {
+    return lastFailed;
   }
 
-  /** A push/pull's answer in fewer bytes for one of ours; as it is if something would be lost. */
-  public GossipMessage brief(PushPull answer) {
+  /** Converts a push/pull response to the compact format, unless that would lose information. */
+  public GossipMessage compact(PushPull response) {
     boolean fits =
-        answer.nodes().size() <= MAX_TOLD && answer.userState().length() <= MAX_LAYER_BYTES;
-    if (!fits || !answer.nodes().stream().allMatch(ViewRepair::brief)) {
-      return answer;
+        response.nodes().size() <= MAX_MEMBERS && response.userState().length() <= MAX_LAYER_BYTES;
+    if (!fits || !response.nodes().stream().allMatch(ViewRepair::fitsCompactFormat)) {
+      return response;
     }
-    Digest digest = OwnWord.digest(core);
+    Digest digest = OwnWord.digest(context);
     return new ViewMessage.Entries(
-        core.self().name,
+        context.self().name,
         digest.view(),
         digest.layer(),
         List.of(),
-        answer.nodes(),
-        answer.userState());
+        response.nodes(),
+        response.userState());
   }
 
-  private static boolean brief(NodeState node) {
+  private static boolean fitsCompactFormat(NodeState node) {
     Announcement said = node.announcement().without(Speaker.class).without(Signature.class);
     return said.fields().isEmpty() && !node.meta().isNil();
   }
 
-  /** The same as a push/pull; its sender stands in it. */
-  public static PushPull whole(ViewMessage.Entries brief) {
-    List<NodeState> nodes = new ArrayList<>(brief.nodes().size());
-    for (NodeState node : brief.nodes()) {
-      boolean unsaid =
-          node.name().equals(brief.from()) && node.announcement().field(Speaker.class) == null;
-      nodes.add(unsaid ? node.with(new Speaker()) : node);
+  /** The member list in a response of either format, or {@code null} if it has none. */
+  public static @Nullable PushPull memberList(GossipMessage response) {
+    if (response instanceof ViewMessage.Entries compact) {
+      return expand(compact);
     }
-    return new PushPull(false, nodes, brief.layerState());
+    return response instanceof PushPull exchange ? exchange : null;
   }
 
-  /** Our answer; {@code null} if whoever asks is none of ours, or makes no sense. */
-  public ViewMessage serve(long now, ViewMessage request, Effects out) {
-    Entry other = core.members().get(request.from());
-    if (other == null || !core.isConfirmedPeer(other) || !core.config().detection().digests()) {
+  /** Converts the compact format back to a push/pull, and marks the entry of its sender. */
+  public static PushPull expand(ViewMessage.Entries compact) {
+    List<NodeState> nodes = new ArrayList<>(compact.nodes().size());
+    for (NodeState node : compact.nodes()) {
+      boolean unmarked =
+          node.name().equals(compact.from()) && node.announcement().field(Speaker.class) == null;
+      nodes.add(unmarked ? node.with(new Speaker()) : node);
+    }
+    return new PushPull(false, nodes, compact.layerState());
+  }
+
+  /** The response to a request, or {@code null} if it is invalid or not from a known peer. */
+  public @Nullable ViewMessage serve(long now, ViewMessage request, Effects out) {
+    Entry other = context.members().get(request.from());
+    if (other == null
+        || !context.isConfirmedPeer(other)
+        || !context.config().detection().digests()) {
       return null;
     }
-    if (request instanceof ViewMessage.Buckets question) {
-      return Integer.bitCount(question.buckets().size()) == 1 ? compare(now, question) : null;
+    if (request instanceof ViewMessage.Buckets digests) {
+      return Integer.bitCount(digests.buckets().size()) == 1 ? compare(now, digests) : null;
     }
-    return request instanceof ViewMessage.Entries entries ? answer(now, entries, other, out) : null;
+    return request instanceof ViewMessage.Entries entries
+        ? respond(now, entries, other, out)
+        : null;
   }
 
-  private ViewMessage compare(long now, ViewMessage.Buckets question) {
-    Buckets own = new Buckets(core.members(), question.buckets().size());
+  private ViewMessage compare(long now, ViewMessage.Buckets request) {
+    Buckets own = new Buckets(context.members(), request.buckets().size());
     List<Long> sums = own.sums();
     List<Long> differing = new ArrayList<>();
     List<Long> marks = new ArrayList<>();
     for (int i = 0; i < sums.size(); i++) {
-      boolean fits = marks.size() + own.part(i).size() <= MAX_MARKS;
-      if (fits && !sums.get(i).equals(question.buckets().get(i))) {
+      boolean fits = marks.size() + own.bucket(i).size() <= MAX_MARKS;
+      if (fits && !sums.get(i).equals(request.buckets().get(i))) {
         differing.add((long) i);
-        own.part(i).forEach(entry -> marks.add(ViewDigest.whole(entry)));
+        own.bucket(i).forEach(entry -> marks.add(ViewDigest.whole(entry)));
       }
     }
-    Digest digest = OwnWord.digest(core);
-    boolean settled = now - core.members().digest().changedAt() >= Agreement.waitMillis(core);
+    Digest digest = OwnWord.digest(context);
+    boolean settled = now - context.members().digest().changedAt() >= Agreement.waitMillis(context);
     return new ViewMessage.Marks(
-        core.self().name, digest.view(), digest.layer(), settled, differing, marks);
+        context.self().name, digest.view(), digest.layer(), settled, differing, marks);
   }
 
-  /** Tells what we hold differently, and asks for what the other does. */
-  private void ask(ViewMessage.Marks marks, Entry other, Effects out) {
+  /** Sends the local members that differ, and requests the remote ones. */
+  private void exchangeMembers(ViewMessage.Marks marks, Entry other, Effects out) {
     if (!other.announced()) {
       return;
     }
     partner = other.name();
-    Buckets own = new Buckets(core.members(), size);
+    Buckets own = new Buckets(context.members(), size);
     Set<Long> theirs = new HashSet<>(marks.marks());
     Set<Long> wanted = new TreeSet<>(marks.marks());
     List<NodeState> nodes = new ArrayList<>();
     Set<String> names = new TreeSet<>();
     for (long bucket : marks.buckets()) {
-      for (Entry entry : own.part(bucket)) {
+      for (Entry entry : own.bucket(bucket)) {
         long mark = ViewDigest.whole(entry);
         wanted.remove(mark);
-        if (!theirs.contains(mark) && nodes.size() < MAX_TOLD) {
-          tell(entry, nodes, names);
+        if (!theirs.contains(mark) && nodes.size() < MAX_MEMBERS) {
+          addMember(entry, nodes, names);
         }
       }
     }
-    ViewMessage question = entries(wanted.stream().limit(MAX_TOLD).toList(), nodes, names);
-    streams.open(Streams.Purpose.REPAIR, other.address(), question, out);
+    ViewMessage request = entries(wanted.stream().limit(MAX_MEMBERS).toList(), nodes, names);
+    streams.open(Streams.Purpose.REPAIR, other.address(), request, out);
   }
 
-  /** What we held before the other's word changed it, so that both hear of both. */
-  private ViewMessage answer(long now, ViewMessage.Entries entries, Entry other, Effects out) {
+  /** Collects the response before merging the request, so that each peer sees both versions. */
+  private ViewMessage respond(long now, ViewMessage.Entries entries, Entry other, Effects out) {
     Set<Long> wanted = new HashSet<>(entries.wanted());
     List<NodeState> nodes = new ArrayList<>();
     Set<String> names = new TreeSet<>();
-    for (Entry entry : wanted.isEmpty() ? List.<Entry>of() : core.members().ring()) {
-      boolean asked = nodes.size() < MAX_TOLD && wanted.contains(ViewDigest.whole(entry));
+    for (Entry entry : wanted.isEmpty() ? List.<Entry>of() : context.members().ring()) {
+      boolean asked = nodes.size() < MAX_MEMBERS && wanted.contains(ViewDigest.whole(entry));
       if (asked && entry.present()) {
-        tell(entry, nodes, names);
+        addMember(entry, nodes, names);
       }
     }
     for (NodeState node : entries.nodes()) {
-      Entry entry = core.members().get(node.name());
+      Entry entry = context.members().get(node.name());
       if (entry != null && !entry.present() && entry.incarnation() > 0 && names.add(entry.name())) {
         nodes.add(pushPulls.state(entry));
       }
@@ -225,16 +243,16 @@ public final class ViewRepair {
     return entries(List.of(), nodes, names);
   }
 
-  private void tell(Entry entry, List<NodeState> nodes, Set<String> names) {
+  private void addMember(Entry entry, List<NodeState> nodes, Set<String> names) {
     nodes.add(pushPulls.state(entry));
     names.add(entry.name());
   }
 
   private ViewMessage entries(List<Long> wanted, List<NodeState> nodes, Set<String> names) {
-    Digest digest = OwnWord.digest(core);
-    Bytes layer = core.layer().stateOf(names);
+    Digest digest = OwnWord.digest(context);
+    Bytes layer = context.layer().stateOf(names);
     return new ViewMessage.Entries(
-        core.self().name,
+        context.self().name,
         digest.view(),
         digest.layer(),
         wanted,
@@ -244,7 +262,51 @@ public final class ViewRepair {
 
   private void merge(long now, ViewMessage.Entries entries, Entry other, Effects out) {
     PushPull theirs = new PushPull(false, entries.nodes(), entries.layerState());
-    // Each partner's word counts for itself, so that who missed a death need not wait long.
+    // Each partner counts as a separate accuser, which shortens the suspicion of a missed failure.
     pushPulls.merge(now, theirs, other.address(), other.name(), out);
+  }
+
+  /** The present members, partitioned by the hash of their names. */
+  private static final class Buckets {
+    /** The approximate number of members per bucket. */
+    private static final int PER_BUCKET = 4;
+
+    private static final int MIN = 16;
+    private static final int MAX = 1_024;
+
+    private final List<List<Entry>> buckets;
+
+    /** Partitions the members into {@code size} buckets, which must be a power of two. */
+    Buckets(Members members, int size) {
+      buckets = new ArrayList<>(size);
+      for (int i = 0; i < size; i++) {
+        buckets.add(new ArrayList<>(PER_BUCKET));
+      }
+      for (Entry entry : members.ring()) {
+        if (entry.present()) {
+          long name = new Hash64().add(entry.name()).value();
+          buckets.get((int) (name & (size - 1))).add(entry);
+        }
+      }
+    }
+
+    /** The number of buckets for a cluster size. */
+    static int size(int members) {
+      int wanted = Integer.highestOneBit(members / PER_BUCKET + 1);
+      return Math.max(MIN, Math.min(MAX, wanted));
+    }
+
+    List<Entry> bucket(long number) {
+      return number < 0 || number >= buckets.size() ? List.of() : buckets.get((int) number);
+    }
+
+    /** The sum of the member digests in each bucket. */
+    List<Long> sums() {
+      Long[] sums = new Long[buckets.size()];
+      for (int i = 0; i < sums.length; i++) {
+        sums[i] = buckets.get(i).stream().mapToLong(ViewDigest::whole).sum();
+      }
+      return Arrays.asList(sums);
+    }
   }
 }

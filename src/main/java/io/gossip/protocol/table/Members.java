@@ -323,4 +323,9 @@ public final class Members {
     ring.set(a, ring.get(b));
     ring.set(b, first);
   }
+
+  /** Picks up to {@code count} random alive members other than {@code except}. */
+  public List<Entry> pickAlive(int count, Entry except) {
+    return pick(count, entry -> entry.is(MemberState.ALIVE) && entry != except);
+  }
 }

@@ -124,4 +124,9 @@ public final class Self {
   public void arrived(boolean arrived) {
     this.arrived = arrived;
   }
+
+  /** Replaces port 0 with the local port. Members that send no port all use the same one. */
+  public MemberAddress withPort(MemberAddress other) {
+    return other.port() == 0 ? new MemberAddress(other.ip(), address().port()) : other;
+  }
 }

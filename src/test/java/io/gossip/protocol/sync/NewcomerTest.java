@@ -61,7 +61,7 @@ class NewcomerTest {
     fixture.add("n", Fixture.SECOND, MemberState.ALIVE, 3, Bytes.EMPTY);
     ViewMessage.Entries brief = assertInstanceOf(ViewMessage.Entries.class, answer(SPEAKER));
     PushPull full = assertInstanceOf(PushPull.class, answer(Announcement.PLAIN));
-    assertEquals(full.nodes().subList(0, 2), ViewRepair.whole(brief).nodes());
+    assertEquals(full.nodes().subList(0, 2), ViewRepair.expand(brief).nodes());
   }
 
   /** A maintenance would be lost on the way. */
