@@ -2,14 +2,15 @@ package io.gossip.bench;
 
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
+import java.io.BufferedReader;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.UUID;
 import java.util.function.Consumer;
 
 /**
@@ -19,12 +20,14 @@ import java.util.function.Consumer;
 public final class ClusterBench {
   static final List<String> FLAGS = List.of("-Xmx512m");
   private static final int NODES = 3;
-  private static final String FIGURES = "FIGURES ";
+  static final String FIGURES = "FIGURES ";
+  static final String PROGRESS = "PROGRESS ";
 
   /** How Java tells why it has ended. */
   private static final String PROBLEM = "Exception in thread \"main\" ";
 
   private final List<String> managers;
+  private final ClusterPlan plan;
   private final Consumer<String> progress;
 
   /**
@@ -33,7 +36,23 @@ public final class ClusterBench {
    * @throws IllegalArgumentException if one of the managers is not on the class path
    */
   public ClusterBench(List<String> managers, Consumer<String> progress) {
-    managers.forEach(ClusterKind::named);
+    this(managers, ClusterPlan.defaults(), progress);
+  }
+
+  /**
+   * A benchmark of the rows of a plan. The managers may include {@code etcd}.
+   *
+   * @throws IllegalArgumentException if one of the managers is not available
+   */
+  public ClusterBench(List<String> managers, ClusterPlan plan, Consumer<String> progress) {
+    for (String manager : managers) {
+      if (manager.equals(EtcdCluster.NAME)) {
+        EtcdCluster.program();
+      } else {
+        ClusterKind.named(manager);
+      }
+    }
+    this.plan = plan;
     this.managers = List.copyOf(managers);
     this.progress = progress;
   }
@@ -46,28 +65,35 @@ public final class ClusterBench {
         progress.accept(manager + ", " + round + " of " + repeat);
         BenchReport report =
             reports.computeIfAbsent(manager, name -> new BenchReport("cluster", NODES));
-        for (Map.Entry<String, Object> figure : once(manager)) {
+        ClusterPlan run = plan.in(plan.directory().resolve(UUID.randomUUID().toString()));
+        for (Map.Entry<String, Object> figure : once(manager, run)) {
           report.field(figure.getKey()).add(((Number) figure.getValue()).doubleValue());
         }
       }
     }
     JsonArray all = new JsonArray();
     reports.forEach((name, report) -> all.add(report.with("manager", name).toJson()));
-    return new JsonObject().put("scenario", "cluster").put("managers", all);
+    return new JsonObject()
+        .put("scenario", "cluster")
+        .put("plan", plan.toJson())
+        .put("managers", all);
   }
 
-  private static JsonObject once(String manager) throws IOException, InterruptedException {
-    List<String> line = new ArrayList<>();
-    line.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
-    line.addAll(FLAGS);
-    line.addAll(List.of("-cp", System.getProperty("java.class.path"), ClusterRun.class.getName()));
-    line.addAll(List.of(manager, "0"));
-    freePorts().forEach(port -> line.add(String.valueOf(port)));
+  private JsonObject once(String manager, ClusterPlan run)
+      throws IOException, InterruptedException {
+    Consumer<String> steps = step -> progress.accept("  " + step);
+    if (manager.equals(EtcdCluster.NAME)) {
+      return EtcdCluster.measure(run, steps);
+    }
+    List<String> line = ClusterRun.command(manager, 0, freePorts(NODES), run);
     Process process = new ProcessBuilder(line).redirectErrorStream(true).start();
-    try {
+    try (BufferedReader output = process.inputReader()) {
       String found = null;
       String problem = "no output";
-      for (String said : process.inputReader().lines().toList()) {
+      for (String said = output.readLine(); said != null; said = output.readLine()) {
+        if (said.startsWith(PROGRESS)) {
+          steps.accept(said.substring(PROGRESS.length()));
+        }
         found = said.startsWith(FIGURES) ? said.substring(FIGURES.length()) : found;
         problem = said.startsWith(PROBLEM) ? said.substring(PROBLEM.length()) : problem;
       }
@@ -80,10 +106,10 @@ public final class ClusterBench {
     }
   }
 
-  private static List<Integer> freePorts() throws IOException {
+  static List<Integer> freePorts(int count) throws IOException {
     List<ServerSocket> sockets = new ArrayList<>();
     try {
-      for (int i = 0; i < NODES; i++) {
+      for (int i = 0; i < count; i++) {
         sockets.add(new ServerSocket(0, 1, InetAddress.getLoopbackAddress()));
       }
       return sockets.stream().map(ServerSocket::getLocalPort).toList();

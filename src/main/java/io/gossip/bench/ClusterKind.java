@@ -4,6 +4,7 @@ import io.gossip.integration.cluster.GossipClusterManager;
 import io.gossip.integration.cluster.GossipClusterOptions;
 import io.gossip.node.GossipOptions;
 import io.vertx.core.spi.cluster.ClusterManager;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.ServiceLoader;
 
@@ -44,6 +45,11 @@ public interface ClusterKind {
    * @param ports one for each node
    */
   ClusterManager manager(int number, List<Integer> ports);
+
+  /** The manager of one node, which may store data in a directory that may not exist yet. */
+  default ClusterManager manager(int number, List<Integer> ports, Path directory) {
+    return manager(number, ports);
+  }
 
   /**
    * The one of this name.

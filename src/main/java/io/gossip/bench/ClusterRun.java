@@ -1,5 +1,6 @@
 package io.gossip.bench;
 
+import io.gossip.bench.ClusterPlan.Row;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.VertxOptions;
@@ -16,6 +17,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Objects;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Semaphore;
@@ -37,7 +39,10 @@ public final class ClusterRun {
   private static final long WARM_UP_REQUESTS = 300_000;
 
   private static final long LOAD_MILLIS = 5_000;
-  private static final int IN_FLIGHT = 64;
+  private static final String PLAN_PROPERTY = "gossip.bench.plan";
+  private static final List<Integer> ADDRESSES = List.of(1_000, 10_000);
+  private static final int REGISTRATIONS = 100;
+  private static final int LOCKS = 1_000;
   private static final int OPERATIONS = 500;
 
   /** From the last start to the kill: caches are warm, and nobody is new any more. */
@@ -56,7 +61,11 @@ public final class ClusterRun {
   private final List<Integer> ports;
   private final List<Process> others = new ArrayList<>();
 
+  private final ClusterPlan plan;
+
   private ClusterRun(String kind, List<Integer> ports) {
+    String json = System.getProperty(PLAN_PROPERTY);
+    this.plan = json == null ? ClusterPlan.defaults() : ClusterPlan.of(new JsonObject(json));
     this.kind = kind;
     this.ports = ports;
   }
@@ -67,19 +76,28 @@ public final class ClusterRun {
         List.of(arguments).subList(2, arguments.length).stream().map(Integer::valueOf).toList();
     ClusterRun run = new ClusterRun(arguments[0], ports);
     int number = Integer.parseInt(arguments[1]);
+    Thread.currentThread().setUncaughtExceptionHandler(ClusterRun::fail);
     try {
       if (number == 0) {
         Thread parent = new Thread(ClusterRun::endWithParent, "parent");
         parent.setDaemon(true);
         parent.start();
-        System.out.println("FIGURES " + run.measure().encode());
+        System.out.println(ClusterBench.FIGURES + run.measure().encode());
       } else {
         run.serve(number);
       }
     } finally {
-      run.others.forEach(Process::destroyForcibly);
+      for (Process other : run.others) {
+        other.destroyForcibly().waitFor();
+      }
     }
     System.exit(0);
+  }
+
+  /** Vert.x threads would otherwise keep the process alive, and the command would wait forever. */
+  private static void fail(Thread main, Throwable problem) {
+    main.getThreadGroup().uncaughtException(main, problem);
+    System.exit(1);
   }
 
   /** Whoever wanted the figures is gone; the other nodes end with this one. */
@@ -95,7 +113,8 @@ public final class ClusterRun {
   }
 
   private Vertx start(int number, JsonObject figures) throws Exception {
-    ClusterManager manager = ClusterKind.named(kind).manager(number, ports);
+    ClusterManager manager =
+        ClusterKind.named(kind).manager(number, ports, plan.directory().resolve("node-" + number));
     // With more, it depends on how many contexts a manager has made whether a connection and those
     // who use it share an event loop, and that makes more of a difference than the managers do.
     VertxOptions options = new VertxOptions().setEventLoopPoolSize(1);
@@ -147,19 +166,95 @@ public final class ClusterRun {
     for (int number = 1; number < ports.size(); number++) {
       figures.put("thirdStart", startOther(number).getDouble("startMillis"));
     }
-    Thread.sleep(REST_MILLIS);
-    consumers(vertx, figures);
-    load(vertx, figures);
-    ProcessCost cost = new ProcessCost(others.get(0).pid());
-    figures.put("heapMb", cost.heapAfterGcKb() / 1024.0).put("rssMb", cost.rssKb() / 1024.0);
-    agreement(vertx, figures);
-    Writes writes = new Writes(vertx.sharedData().getCounter("kill").await(30, TimeUnit.SECONDS));
-    writes.begin();
-    figures.put("lastLost", lastLost(vertx, () -> others.get(1).destroyForcibly()));
-    figures.put("withoutWrites", writes.longestNanos() / 1e6);
-    writes.end();
-    outages(vertx, figures);
+    if (plan.has(Row.BUS) || plan.has(Row.OUTAGES)) {
+      Thread.sleep(REST_MILLIS);
+    }
+    if (plan.has(Row.BUS)) {
+      progress("event bus consumers and requests");
+      consumers(vertx, figures);
+      load(vertx, figures);
+      ProcessCost cost = new ProcessCost(others.get(0).pid());
+      figures.put("heapMb", cost.heapAfterGcKb() / 1024.0).put("rssMb", cost.rssKb() / 1024.0);
+    }
+    if (plan.has(Row.CALLS)) {
+      progress("blocking calls");
+      agreement(vertx, figures);
+    }
+    sharedData(vertx, figures);
+    if (plan.has(Row.OUTAGES)) {
+      progress("killing and closing nodes");
+      Writes writes = new Writes(vertx.sharedData().getCounter("kill").await(30, TimeUnit.SECONDS));
+      writes.begin();
+      figures.put("lastLost", lastLost(vertx, () -> others.get(1).destroyForcibly()));
+      figures.put("withoutWrites", writes.longestNanos() / 1e6);
+      writes.end();
+      outages(vertx, figures);
+    }
+    // Last, because the addresses would slow down every later step.
+    if (plan.has(Row.REGISTER)) {
+      for (int number = 1; plan.has(Row.OUTAGES) && number < ports.size(); number++) {
+        startOther(number);
+      }
+      registrations(vertx, figures);
+    }
     return figures;
+  }
+
+  private static void progress(String step) {
+    System.out.println(ClusterBench.PROGRESS + step);
+  }
+
+  private void sharedData(Vertx vertx, JsonObject figures) throws Exception {
+    SharedData shared = vertx.sharedData();
+    AsyncMap<String, String> map =
+        shared.<String, String>getAsyncMap("load").await(30, TimeUnit.SECONDS);
+    ClusterLoad.Store store =
+        new ClusterLoad.Store() {
+          @Override
+          public Future<?> put(String key, String value) {
+            return map.put(key, value);
+          }
+
+          @Override
+          public Future<Boolean> get(String key) {
+            return map.get(key).map(Objects::nonNull);
+          }
+        };
+    List<Long> pids = new ArrayList<>(List.of(ProcessHandle.current().pid()));
+    others.forEach(other -> pids.add(other.pid()));
+    ClusterLoad load =
+        new ClusterLoad(plan, vertx.getOrCreateContext(), store, pids, ClusterRun::progress);
+    if (plan.has(Row.LOCK)) {
+      load.add("lock", number -> shared.getLock("load " + number % LOCKS).onSuccess(Lock::release));
+    }
+    load.measure(figures);
+  }
+
+  /** The time to register one more consumer on a node that already has many addresses. */
+  private static void registrations(Vertx vertx, JsonObject figures) throws Exception {
+    int present = 0;
+    for (int addresses : ADDRESSES) {
+      while (present < addresses) {
+        List<Future<Void>> batch = new ArrayList<>();
+        for (int i = 0; i < 500 && present < addresses; i++) {
+          batch.add(register(vertx, present++));
+        }
+        Future.all(batch).await(120, TimeUnit.SECONDS);
+      }
+      Series micros = new Series();
+      for (int i = 0; i < REGISTRATIONS; i++) {
+        long begun = System.nanoTime();
+        register(vertx, present++).await(30, TimeUnit.SECONDS);
+        micros.add(millisSince(begun) * 1_000);
+      }
+      double median = micros.toJson().getDouble("median");
+      figures.put("register" + addresses + "MedianMicros", median);
+      progress("register" + addresses + ": median " + Math.round(median) + " us");
+    }
+  }
+
+  private static Future<Void> register(Vertx vertx, int number) {
+    return vertx.eventBus().consumer("address." + number, message -> {}).completion();
   }
 
   /** The killed node comes back, the other one is closed and comes back, then both are killed. */
@@ -187,13 +282,21 @@ public final class ClusterRun {
     figures.put("lastLostOfTwo", lastLost(vertx, () -> others.forEach(Process::destroyForcibly)));
   }
 
-  private JsonObject startOther(int number) throws IOException {
+  /** The command line of a node. */
+  static List<String> command(String kind, int number, List<Integer> ports, ClusterPlan plan) {
     List<String> line = new ArrayList<>();
     line.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
     line.addAll(ClusterBench.FLAGS);
+    line.add("-D" + PLAN_PROPERTY + "=" + plan.toJson().encode());
     line.addAll(List.of("-cp", System.getProperty("java.class.path"), ClusterRun.class.getName()));
     line.addAll(List.of(kind, String.valueOf(number)));
     ports.forEach(port -> line.add(String.valueOf(port)));
+    return line;
+  }
+
+  private JsonObject startOther(int number) throws IOException {
+    progress("starting node " + (number + 1) + " of " + ports.size());
+    List<String> line = command(kind, number, ports, plan);
     Process process =
         new ProcessBuilder(line).redirectError(ProcessBuilder.Redirect.DISCARD).start();
     others.add(process);
@@ -278,8 +381,8 @@ public final class ClusterRun {
         + new ProcessCost(others.get(0).pid()).cpuMillis();
   }
 
-  private static long requests(Vertx vertx, long millis, long most) throws InterruptedException {
-    Semaphore free = new Semaphore(IN_FLIGHT);
+  private long requests(Vertx vertx, long millis, long most) throws InterruptedException {
+    Semaphore free = new Semaphore(plan.inFlight());
     AtomicLong answered = new AtomicLong();
     long begun = System.nanoTime();
     while (millisSince(begun) < millis && answered.get() < most) {

@@ -1,9 +1,17 @@
 package io.gossip.cli.bench;
 
 import io.gossip.bench.ClusterBench;
+import io.gossip.bench.ClusterPlan;
+import io.gossip.bench.ClusterPlan.Row;
+import io.gossip.cli.common.DurationText;
 import io.gossip.cli.common.Numbers;
+import io.gossip.cli.common.TemporaryFolder;
+import java.io.IOException;
 import java.io.PrintWriter;
+import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
@@ -14,12 +22,14 @@ import picocli.CommandLine.Spec;
 @Command(
     name = "cluster",
     description = {
-      "Measure a clustered event bus with three processes. Reports node startup time, the"
-          + " time until all nodes reach a new consumer, and how long messages are still routed"
-          + " to a killed node."
+      "Measure a cluster manager with three processes: startup, the event bus, maps, locks,"
+          + " consumer registration and outages. Prints progress to standard error."
     },
     mixinStandardHelpOptions = true)
 final class BenchClusterCommand implements Callable<Integer> {
+  private static final ClusterPlan DEFAULTS = ClusterPlan.defaults();
+  private static final int MAX_VALUE_BYTES = 65_536;
+
   @Spec private CommandSpec command;
 
   @Option(
@@ -29,7 +39,9 @@ final class BenchClusterCommand implements Callable<Integer> {
       defaultValue = "gossip",
       description = {
         "Comma-separated cluster managers to measure (default: ${DEFAULT-VALUE}). A build"
-            + " with the bench Maven profile also supports hazelcast and infinispan."
+            + " with the bench Maven profile also supports hazelcast and infinispan. The name etcd"
+            + " measures the put, get and throughput rows with the etcd program that is on the"
+            + " PATH or named by ETCD."
       })
   private List<String> managers;
 
@@ -40,6 +52,56 @@ final class BenchClusterCommand implements Callable<Integer> {
       description = "Number of runs per cluster manager, 1 to 100 (default: ${DEFAULT-VALUE}).")
   private int repeat;
 
+  @Option(
+      names = "--rows",
+      paramLabel = "NAME",
+      split = ",",
+      description = {
+        "Comma-separated measurements (default: all). bus: consumers, requests and memory."
+            + " calls: four shared data calls from a blocking thread, with little warm-up."
+            + " put, get, lock: sequential calls from the event loop. throughput: concurrent"
+            + " puts. register: one more consumer with 1,000 and 10,000 addresses present."
+            + " outages: killed and closed nodes."
+      })
+  private List<String> rows = List.of();
+
+  @Option(
+      names = "--value-bytes",
+      paramLabel = "N",
+      split = ",",
+      description = {
+        "Comma-separated value sizes of the put and get rows, 1 to 65536 (default: 10,2048)."
+      })
+  private List<Integer> valueBytes = DEFAULTS.valueBytes();
+
+  @Option(
+      names = "--throughput-bytes",
+      paramLabel = "N",
+      description = "Value size of the throughput row, 1 to 65536 (default: ${DEFAULT-VALUE}).")
+  private int throughputBytes = DEFAULTS.throughputBytes();
+
+  @Option(
+      names = "--in-flight",
+      paramLabel = "N",
+      description = {
+        "Concurrent calls in the throughput and bus rows, 1 to 1000 (default: ${DEFAULT-VALUE})."
+      })
+  private int inFlight = DEFAULTS.inFlight();
+
+  @Option(
+      names = "--warm-up",
+      paramLabel = "TIME",
+      converter = DurationText.class,
+      description = "Warm-up before the put, get, lock and throughput rows (default: 40s).")
+  private Duration warmUp = Duration.ofMillis(DEFAULTS.warmUpMillis());
+
+  @Option(
+      names = "--duration",
+      paramLabel = "TIME",
+      converter = DurationText.class,
+      description = "Duration of each measurement in those rows (default: 4s).")
+  private Duration duration = Duration.ofMillis(DEFAULTS.durationMillis());
+
   @SuppressWarnings("UnusedVariable") // picocli sets it, and nothing follows from it
   @Option(names = "--json", description = "Has no effect; the output is always JSON.")
   private boolean json;
@@ -47,10 +109,34 @@ final class BenchClusterCommand implements Callable<Integer> {
   @Override
   public Integer call() throws Exception {
     Numbers.inRange("--repeat", repeat, 1, 100);
+    valueBytes.forEach(bytes -> Numbers.inRange("--value-bytes", bytes, 1, MAX_VALUE_BYTES));
+    Numbers.inRange("--throughput-bytes", throughputBytes, 1, MAX_VALUE_BYTES);
+    Numbers.inRange("--in-flight", inFlight, 1, 1_000);
+    Set<Row> selected =
+        rows.isEmpty() ? DEFAULTS.rows() : Set.copyOf(rows.stream().map(Row::named).toList());
+    Path directory = TemporaryFolder.create("gossip-bench");
+    try {
+      run(
+          new ClusterPlan(
+              selected,
+              valueBytes,
+              throughputBytes,
+              inFlight,
+              warmUp.toMillis(),
+              duration.toMillis(),
+              directory));
+    } finally {
+      TemporaryFolder.delete(directory);
+    }
+    return 0;
+  }
+
+  private void run(ClusterPlan plan) throws IOException, InterruptedException {
     PrintWriter err = command.commandLine().getErr();
     ClusterBench bench =
         new ClusterBench(
             managers,
+            plan,
             words -> {
               err.println(words);
               err.flush();
@@ -58,6 +144,5 @@ final class BenchClusterCommand implements Callable<Integer> {
     PrintWriter out = command.commandLine().getOut();
     out.println(bench.run(repeat).encodePrettily());
     out.flush();
-    return 0;
   }
 }

@@ -1,0 +1,124 @@
+package io.gossip.bench;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+
+import io.gossip.bench.ClusterPlan.Row;
+import io.vertx.core.Future;
+import io.vertx.core.Promise;
+import io.vertx.core.Vertx;
+import io.vertx.core.json.JsonObject;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+class ClusterLoadTest {
+  private final Vertx vertx = Vertx.vertx();
+  private final Map<String, String> entries = new HashMap<>();
+  private boolean refusing;
+  private int inFlight;
+  private int maxInFlight;
+
+  @AfterEach
+  void close() {
+    vertx.close().await();
+  }
+
+  @Test
+  void measuresOnlyTheSelectedRowsWithTheirValueSizes() throws Exception {
+    JsonObject figures = measure(Row.GET);
+
+    assertEquals(Set.of("get3PerSecond", "get300PerSecond"), rates(figures));
+    assertEquals(Set.of(3, 300), valueSizes());
+    assertEquals(1, maxInFlight);
+  }
+
+  @Test
+  void keepsTheRequestedNumberOfPutsInFlight() throws Exception {
+    JsonObject figures = measure(Row.THROUGHPUT);
+
+    assertEquals(Set.of("putsPerSecond"), rates(figures));
+    assertEquals(Set.of(50), valueSizes());
+    assertEquals(7, maxInFlight);
+  }
+
+  @Test
+  void aFailedCallFailsTheMeasurement() {
+    refusing = true;
+
+    assertEquals(
+        "refused", assertThrows(IllegalStateException.class, () -> measure(Row.PUT)).getMessage());
+  }
+
+  @Test
+  void aPlanSurvivesTheWayToAChildProcess() {
+    ClusterPlan plan = plan(Row.LOCK);
+
+    assertEquals(plan, ClusterPlan.of(new JsonObject(plan.toJson().encode())));
+  }
+
+  @Test
+  void anUnknownRowIsRefused() {
+    assertEquals(
+        "--rows must list only bus, calls, put, get, lock, throughput, register, outages, was \"x\"",
+        assertThrows(IllegalArgumentException.class, () -> Row.named("x")).getMessage());
+  }
+
+  @Test
+  void encodesEtcdRequestsAsProtobuf() {
+    assertEquals(
+        "0000000132" + "0a016b" + "12ac02" + "76".repeat(300),
+        HexFormat.of().formatHex(EtcdCluster.request("k", "v".repeat(300)).getBytes()));
+  }
+
+  private static ClusterPlan plan(Row row) {
+    return new ClusterPlan(Set.of(row), List.of(3, 300), 50, 7, 0, 200, Path.of("unused"));
+  }
+
+  private JsonObject measure(Row row) throws Exception {
+    JsonObject figures = new JsonObject();
+    new ClusterLoad(plan(row), vertx.getOrCreateContext(), new MapStore(), List.of(), step -> {})
+        .measure(figures);
+    return figures;
+  }
+
+  private static Set<String> rates(JsonObject figures) {
+    return figures.fieldNames().stream()
+        .filter(name -> name.endsWith("PerSecond") && figures.getDouble(name) > 0)
+        .collect(Collectors.toSet());
+  }
+
+  private Set<Integer> valueSizes() {
+    return entries.values().stream().map(String::length).collect(Collectors.toSet());
+  }
+
+  private final class MapStore implements ClusterLoad.Store {
+    @Override
+    public Future<?> put(String key, String value) {
+      entries.put(key, value);
+      return refusing ? Future.failedFuture(new IllegalStateException("refused")) : later(true);
+    }
+
+    @Override
+    public Future<Boolean> get(String key) {
+      return later(entries.containsKey(key));
+    }
+
+    private Future<Boolean> later(boolean result) {
+      maxInFlight = Math.max(maxInFlight, ++inFlight);
+      Promise<Boolean> done = Promise.promise();
+      vertx.runOnContext(
+          now -> {
+            inFlight--;
+            done.complete(result);
+          });
+      return done.future();
+    }
+  }
+}
