@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Predicate;
 
@@ -92,6 +93,18 @@ public final class LiveGroup implements Registration {
    */
   public boolean isSelfFirst() {
     return first().map(Member::self).orElse(false);
+  }
+
+  /**
+   * Assigns keys to these members with equal weights, and reads zones from the tag {@code zone}.
+   */
+  public KeyOwnership ownership() {
+    return ownership(new OwnershipOptions());
+  }
+
+  /** Assigns keys to these members. Keep the result instead of calling this for each lookup. */
+  public KeyOwnership ownership(OwnershipOptions options) {
+    return new KeyOwnership(this, Objects.requireNonNull(options, "options must not be null"));
   }
 
   /**

@@ -1,0 +1,101 @@
+package io.gossip.client;
+
+import io.gossip.member.Member;
+import io.gossip.member.Printable;
+import io.vertx.core.Handler;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Assigns keys to the current members of a {@link LiveGroup}. Lookups are local and can be made
+ * from any thread. No key has an owner until the group is {@linkplain LiveGroup#ready ready}.
+ * Closing the group stops the updates.
+ *
+ * <p>Ownership follows this peer's view of the cluster and is not a lock. While their views differ,
+ * such as just after a join or during a network partition, two members can both consider themselves
+ * the owner of a key.
+ */
+public final class KeyOwnership {
+  private static final Logger LOG = LoggerFactory.getLogger(KeyOwnership.class);
+
+  private final LiveGroup group;
+  private final OwnershipOptions options;
+  private volatile Cached cached;
+
+  private record Cached(List<Member> members, KeyAssignment assignment) {}
+
+  KeyOwnership(LiveGroup group, OwnershipOptions options) {
+    this.group = group;
+    this.options = new OwnershipOptions(options);
+    this.cached = new Cached(List.of(), KeyAssignment.of(List.of(), options));
+  }
+
+  /** Returns the owner of a key. See {@link KeyAssignment#owner}. */
+  public Optional<Member> owner(String key) {
+    return assignment().owner(key);
+  }
+
+  /** Returns the first owners of a key, spread over zones. See {@link KeyAssignment#owners}. */
+  public List<Member> owners(String key, int count) {
+    return assignment().owners(key, count);
+  }
+
+  /** Returns whether this peer is the owner of a key. */
+  public boolean isSelfOwner(String key) {
+    return assignment().isSelfOwner(key);
+  }
+
+  /** Returns a snapshot, for several lookups against the same members. */
+  @SuppressWarnings("ReferenceEquality") // The group replaces its immutable list on each change.
+  public KeyAssignment assignment() {
+    Cached last = cached;
+    return last.members == group.members() ? last.assignment : rebuild();
+  }
+
+  /**
+   * Registers a handler that is called once the group has an owner for its keys, and again whenever
+   * a member is added, is removed, or changes its weight or zone. Calls are made sequentially on
+   * the group's event loop.
+   */
+  public KeyOwnership onChange(Handler<OwnershipChange> handler) {
+    Objects.requireNonNull(handler, "handler must not be null");
+    KeyAssignment[] reported = {KeyAssignment.of(List.of(), options)};
+    group.onChange(
+        members -> {
+          KeyAssignment current = assignment();
+          KeyAssignment previous = reported[0];
+          if (!current.equivalentTo(previous)) {
+            reported[0] = current;
+            handler.handle(new OwnershipChange(previous, current));
+          }
+        });
+    return this;
+  }
+
+  @SuppressWarnings("ReferenceEquality")
+  private synchronized KeyAssignment rebuild() {
+    List<Member> members = group.members();
+    Cached last = cached;
+    if (last.members == members) {
+      return last.assignment;
+    }
+    KeyAssignment next = KeyAssignment.of(members, options);
+    cached = new Cached(members, next);
+    next.invalidWeights()
+        .forEach(
+            (name, value) -> {
+              if (!value.equals(last.assignment.invalidWeights().get(name))) {
+                LOG.warn(
+                    "Using weight 1 for member {}: its tag {} must {}, was \"{}\"",
+                    Printable.of(name),
+                    options.getWeightTag(),
+                    KeyAssignment.WEIGHT_RULE,
+                    Printable.of(value));
+              }
+            });
+    return next;
+  }
+}
