@@ -3,8 +3,11 @@ package io.gossip.integration.cluster;
 import io.gossip.bus.VertxNode;
 import io.gossip.member.Bytes;
 import io.vertx.core.Completable;
+import io.vertx.core.Context;
 import io.vertx.core.Deployable;
 import io.vertx.core.Future;
+import io.vertx.core.eventbus.EventBus;
+import io.vertx.core.internal.VertxInternal;
 import io.vertx.core.spi.cluster.NodeInfo;
 import io.vertx.core.spi.cluster.RegistrationInfo;
 import io.vertx.core.spi.cluster.RegistrationListener;
@@ -20,9 +23,13 @@ final class ClusterNode {
   private final String run;
   private final OwnRegistrations own;
   private final RaftHost raft;
+  private final Routing routing;
+  private final Drain drain;
   private volatile @Nullable NodeInfo info;
 
-  private ClusterNode(InnerPeer peer, ClusterNodes nodes, RaftHost raft) {
+  private ClusterNode(InnerPeer peer, ClusterNodes nodes, RaftHost raft, Routing routing) {
+    this.routing = routing;
+    this.drain = new Drain(peer.options().getDrainMillis());
     this.raft = raft;
     this.peer = peer;
     this.nodes = nodes;
@@ -40,13 +47,14 @@ final class ClusterNode {
       GossipClusterOptions options, List<Deployable> before, RegistrationListener selector) {
     ClusterNodes nodes = new ClusterNodes(selector);
     RaftHost raft = new RaftHost(nodes, options.toSettings());
-    InnerPeer peer = new InnerPeer(options, List.of(nodes, raft));
+    Routing routing = new Routing(nodes, options.getMaxAvoidedPercent());
+    InnerPeer peer = new InnerPeer(options, List.of(routing, nodes, raft));
     return peer.start(before)
         .compose(
             started ->
                 peer.call(
                     () -> {
-                      ClusterNode node = new ClusterNode(peer, nodes, raft);
+                      ClusterNode node = new ClusterNode(peer, nodes, raft, routing);
                       nodes.joined(peer.node().name(), node.id);
                       raft.joined(peer, node.id);
                       return Future.succeededFuture(node);
@@ -87,18 +95,54 @@ final class ClusterNode {
     peer.<Void>call(
             () -> {
               nodes.own(id, told);
-              return peer.write(Map.of(VertxNode.KEY, FeatureLevel.addTo(value)));
+              return peer.write(Map.of(VertxNode.KEY, BusProbe.addTo(FeatureLevel.addTo(value))));
             })
         .onComplete(done);
   }
 
   /** Adds a handler of an address; done when all other nodes know. */
   void add(String address, RegistrationInfo handler, Completable<Void> done) {
+    if (BusProbe.isAddress(address)) {
+      done.succeed();
+      return;
+    }
+    drain.added(address, handler);
     peer.call(() -> own.add(address, handler)).onComplete(done);
   }
 
   /** Removes a handler of an address; done when all other nodes know. */
   void remove(String address, RegistrationInfo handler, Completable<Void> done) {
-    peer.call(() -> own.remove(address, handler)).onComplete(done);
+    if (BusProbe.isAddress(address)) {
+      done.succeed();
+      return;
+    }
+    drain.removed(address, handler);
+    withdraw(address, handler).onComplete(done);
+  }
+
+  private Future<Void> withdraw(String address, RegistrationInfo handler) {
+    return peer.call(() -> own.remove(address, handler));
+  }
+
+  /** Starts to route around unreachable nodes, and to drain when the application closes. */
+  void intercept(Context application, BusProbe probe) {
+    EventBus bus = application.owner().eventBus();
+    if (routing.enabled()) {
+      routing.start(peer, id, probe);
+      bus.addOutboundInterceptor(routing::sending);
+    }
+    if (drain.enabled()) {
+      bus.addInboundInterceptor(drain::receiving).addOutboundInterceptor(drain::sending);
+      // Vert.x waits for its close hooks before it undeploys verticles.
+      ((VertxInternal) application.owner())
+          .addCloseHook(
+              done -> {
+                if (active() && nodes.ids().size() > 1) {
+                  drain.run(application, this::withdraw).onComplete(done);
+                } else {
+                  done.succeed();
+                }
+              });
+    }
   }
 }

@@ -15,6 +15,7 @@ import io.vertx.core.spi.cluster.RegistrationListener;
 import io.vertx.core.spi.cluster.RegistrationUpdateEvent;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -57,11 +58,16 @@ final class ClusterNodes implements io.gossip.node.NodeListener {
   /** Ids that are remembered of nodes that have left. */
   private static final int MOST_LEFT = 1_000;
 
+  private static final int MAX_PROBEABLE = 10_000;
+
   private final Map<String, Told> members = new HashMap<>();
   private final Set<String> left = new LinkedHashSet<>();
 
   /** The last id of each absent member. Its state may be gone before it is marked as left. */
   private final Map<String, String> lastIds = Newest.added(MOST_LEFT);
+
+  /** The ids of the nodes that respond to probes. A node's state may be gone before it fails. */
+  private final Map<String, Boolean> probeable = Newest.added(MAX_PROBEABLE);
 
   private final Map<String, NodeInfo> infos = new ConcurrentHashMap<>();
   private final Consumers consumers = new Consumers();
@@ -70,6 +76,7 @@ final class ClusterNodes implements io.gossip.node.NodeListener {
   private volatile boolean lost;
   private volatile @Nullable NodeListener listener;
   private volatile List<String> ids = List.of();
+  private volatile Avoidance avoidance = Avoidance.NONE;
 
   ClusterNodes(RegistrationListener selector) {
     this.selector = selector;
@@ -105,7 +112,52 @@ final class ClusterNodes implements io.gossip.node.NodeListener {
 
   /** One for each handler of an address, of all nodes that are shown. */
   List<RegistrationInfo> registrations(String address) {
-    return consumers.of(address);
+    if (BusProbe.isAddress(address)) {
+      String id = BusProbe.node(address);
+      return infos.containsKey(id) ? List.of(new RegistrationInfo(id, 0, false)) : List.of();
+    }
+    return consumers.of(address, avoidance);
+  }
+
+  List<String> consumerNodes(String address) {
+    return consumers.nodes(address);
+  }
+
+  Set<String> avoidedNodes(String address) {
+    return avoidance.among(consumers.nodes(address));
+  }
+
+  /** The id of another member's node, if it has announced one; on the peer's context only. */
+  @Nullable String id(String member) {
+    Told told = members.get(member);
+    return told == null || told.node == null
+        ? lastIds.get(member)
+        : VertxNode.id(member, told.node.run());
+  }
+
+  /** Whether another node responds to a {@link BusProbe}; on the peer's context only. */
+  boolean respondsToProbes(String id) {
+    return probeable.containsKey(id);
+  }
+
+  /** Applies new weights to the addresses of all nodes that were or are now avoided. */
+  void avoid(Avoidance next) {
+    if (next.equals(avoidance)) {
+      return;
+    }
+    Set<String> affected = avoidance.nodes();
+    affected.addAll(next.nodes());
+    avoidance = next;
+    Set<String> addresses = new HashSet<>();
+    for (String id : affected) {
+      Told told = members.get(VertxNode.member(id));
+      if (told != null && infos.containsKey(id)) {
+        told.registrations
+            .values()
+            .forEach(each -> each.forEach((address, handlers) -> addresses.add(address)));
+      }
+    }
+    addresses.forEach(this::update);
   }
 
   /** Shows this node itself, whose own words are no news. */
@@ -163,6 +215,9 @@ final class ClusterNodes implements io.gossip.node.NodeListener {
       if (entry.key().equals(VertxNode.KEY)) {
         VertxNode node = entry.gone() ? null : VertxNode.of(entry.value());
         int level = entry.gone() ? 0 : FeatureLevel.of(entry.value());
+        if (node != null && BusProbe.supportedBy(entry.value())) {
+          probeable.put(VertxNode.id(entry.peer(), node.run()), true);
+        }
         change(
             entry.peer(),
             told -> {
@@ -286,7 +341,7 @@ final class ClusterNodes implements io.gossip.node.NodeListener {
   /** Vert.x keeps a list of its own for each address that it has sent to. */
   private void update(String address) {
     if (selector.wantsUpdatesFor(address)) {
-      selector.registrationsUpdated(new RegistrationUpdateEvent(address, consumers.of(address)));
+      selector.registrationsUpdated(new RegistrationUpdateEvent(address, registrations(address)));
     }
   }
 

@@ -3,7 +3,9 @@ package io.gossip.integration.cluster;
 import io.vertx.core.spi.cluster.RegistrationInfo;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
 
@@ -14,6 +16,9 @@ import java.util.concurrent.ConcurrentMap;
 final class Consumers {
   /** Numbers of handlers only weigh nodes against each other; Vert.x wants a list of them all. */
   private static final int MOST_HANDLERS = 1_000;
+
+  /** Keeps an avoided node's share small should Vert.x ever count the first registration too. */
+  private static final int MIN_TOTAL_WEIGHT = 64;
 
   private final ConcurrentMap<String, Nodes> byAddress = new ConcurrentHashMap<>();
 
@@ -87,6 +92,34 @@ final class Consumers {
       }
     }
     return all;
+  }
+
+  /**
+   * The registrations with weights that steer {@code send} away from the avoided nodes.
+   *
+   * <p>Vert.x takes one list for both kinds of delivery. It publishes to every node in the list,
+   * and distributes other messages by the number of a node's registrations beyond the first. An
+   * avoided node is therefore listed once and the others several times.
+   */
+  List<RegistrationInfo> of(String address, Avoidance avoidance) {
+    Nodes nodes = byAddress.get(address);
+    Set<String> avoided = nodes == null ? Set.of() : avoidance.among(Arrays.asList(nodes.ids));
+    if (nodes == null || avoided.isEmpty()) {
+      return of(address);
+    }
+    int scale = Math.max(1, MIN_TOTAL_WEIGHT / Arrays.stream(nodes.handlers).sum());
+    List<RegistrationInfo> all = new ArrayList<>();
+    for (int i = 0; i < nodes.ids.length; i++) {
+      int weight = avoided.contains(nodes.ids[i]) ? 0 : scale * nodes.handlers[i];
+      all.addAll(Collections.nCopies(1 + weight, new RegistrationInfo(nodes.ids[i], 0, false)));
+    }
+    return all;
+  }
+
+  /** The ids of the nodes that consume an address. */
+  List<String> nodes(String address) {
+    Nodes nodes = byAddress.get(address);
+    return nodes == null ? List.of() : Arrays.asList(nodes.ids);
   }
 
   /** The same text for the same address. */

@@ -4,6 +4,7 @@ import io.gossip.node.GossipNode;
 import io.gossip.web.WebOptions;
 import io.gossip.web.WebVerticle;
 import io.vertx.core.Completable;
+import io.vertx.core.Context;
 import io.vertx.core.Deployable;
 import io.vertx.core.DeploymentOptions;
 import io.vertx.core.Future;
@@ -261,13 +262,18 @@ public final class GossipClusterManager implements ClusterManager {
     // The first call is the last step in the start of the event bus.
     Vertx vertx = Objects.requireNonNull(application, "init");
     ManagedRelay starting = new ManagedRelay(vertx, node().peer(), newRelay());
+    Context context = vertx.getOrCreateContext();
+    BusProbe probe =
+        new BusProbe(context, Objects.requireNonNull(selector, "registrationListener"));
     Future.<Void>future(announced -> node().info(info, announced))
         .onFailure(done::fail)
         .onSuccess(
             announced -> {
               relay = starting;
+              node().intercept(context, probe);
               starting
                   .startAfter(done::succeed)
+                  .onSuccess(ready -> probe.respondAs(node().id()))
                   .onFailure(
                       cause -> startFailed(vertx, "Cannot relay the peer to the event bus", cause))
                   .onSuccess(ready -> deployDashboard(vertx, node().peer()));

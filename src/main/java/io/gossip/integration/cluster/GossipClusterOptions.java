@@ -23,6 +23,8 @@ public final class GossipClusterOptions {
   public static final int DEFAULT_JOIN_MILLIS = 5_000;
   public static final boolean DEFAULT_START_ALONE = true;
   public static final int DEFAULT_CONFIRM_MILLIS = 10_000;
+  public static final int DEFAULT_DRAIN_MILLIS = 2_000;
+  public static final int DEFAULT_MAX_AVOIDED_PERCENT = 50;
   public static final int DEFAULT_EXPECT_NODES = 1;
   public static final int DEFAULT_VOTERS = 3;
   public static final int DEFAULT_REPLACE_MILLIS = 10_000;
@@ -44,6 +46,8 @@ public final class GossipClusterOptions {
   private int joinMillis = DEFAULT_JOIN_MILLIS;
   private boolean startAlone = DEFAULT_START_ALONE;
   private int confirmMillis = DEFAULT_CONFIRM_MILLIS;
+  private int drainMillis = DEFAULT_DRAIN_MILLIS;
+  private int maxAvoidedPercent = DEFAULT_MAX_AVOIDED_PERCENT;
   private int expectNodes = DEFAULT_EXPECT_NODES;
   private int voters = DEFAULT_VOTERS;
   private int replaceMillis = DEFAULT_REPLACE_MILLIS;
@@ -65,6 +69,8 @@ public final class GossipClusterOptions {
     joinMillis = other.joinMillis;
     startAlone = other.startAlone;
     confirmMillis = other.confirmMillis;
+    drainMillis = other.drainMillis;
+    maxAvoidedPercent = other.maxAvoidedPercent;
     expectNodes = other.expectNodes;
     voters = other.voters;
     replaceMillis = other.replaceMillis;
@@ -169,6 +175,33 @@ public final class GossipClusterOptions {
 
   public int getConfirmMillis() {
     return confirmMillis;
+  }
+
+  /**
+   * Maximum time that a shutdown waits for event bus messages in flight and for replies, 0 to
+   * 600,000 ms. The node first withdraws its registrations, and undeploys its verticles afterwards.
+   * 0 disables draining.
+   */
+  public GossipClusterOptions setDrainMillis(int value) {
+    drainMillis = OptionRule.range("drainMillis", value, 0, 600_000);
+    return this;
+  }
+
+  public int getDrainMillis() {
+    return drainMillis;
+  }
+
+  /**
+   * Largest share of an address's nodes that {@code send} and {@code request} avoid because they do
+   * not respond, 0 to 100 percent. One node always remains. 0 disables avoidance and its probes.
+   */
+  public GossipClusterOptions setMaxAvoidedPercent(int value) {
+    maxAvoidedPercent = OptionRule.range("maxAvoidedPercent", value, 0, 100);
+    return this;
+  }
+
+  public int getMaxAvoidedPercent() {
+    return maxAvoidedPercent;
   }
 
   /**

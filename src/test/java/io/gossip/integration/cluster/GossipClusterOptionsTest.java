@@ -22,6 +22,8 @@ class GossipClusterOptionsTest {
             .setJoinMillis(1)
             .setStartAlone(false)
             .setConfirmMillis(2)
+            .setDrainMillis(0)
+            .setMaxAvoidedPercent(34)
             .setExpectNodes(2)
             .setHandoverMillis(9_000)
             .setMaxValueBytes(2_048)

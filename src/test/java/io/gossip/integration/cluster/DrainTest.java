@@ -1,0 +1,81 @@
+package io.gossip.integration.cluster;
+
+import static java.util.concurrent.TimeUnit.SECONDS;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+
+import io.gossip.node.Waiting;
+import io.vertx.core.Future;
+import io.vertx.core.Handler;
+import io.vertx.core.Promise;
+import io.vertx.core.Vertx;
+import io.vertx.core.VertxOptions;
+import io.vertx.core.eventbus.Message;
+import io.vertx.core.spi.cluster.RegistrationInfo;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+@Timeout(120)
+class DrainTest {
+  private final Managers managers = new Managers();
+  private final GossipClusterManager senderManager = managers.next();
+  private final List<Vertx> nodes = new ArrayList<>();
+  private final CompletableFuture<Message<Object>> received = new CompletableFuture<>();
+
+  @AfterEach
+  void close() throws Exception {
+    Future.join(nodes.stream().map(Vertx::close).toList()).await(30, SECONDS);
+  }
+
+  private Vertx start(GossipClusterManager manager) throws Exception {
+    Vertx vertx = Managers.start(manager, new VertxOptions()).await(30, SECONDS);
+    nodes.add(vertx);
+    return vertx;
+  }
+
+  private Vertx consumer(int drainMillis, Handler<Message<Object>> handler) throws Exception {
+    Vertx vertx = start(new GossipClusterManager(managers.options().setDrainMillis(drainMillis)));
+    vertx
+        .deployVerticle(context -> vertx.eventBus().consumer("work", handler).completion())
+        .await(30, SECONDS);
+    return vertx;
+  }
+
+  private Future<List<RegistrationInfo>> registrations() {
+    Promise<List<RegistrationInfo>> all = Promise.promise();
+    senderManager.getRegistrations("work", all);
+    return all.future();
+  }
+
+  @Test
+  void shutdownWithdrawsRegistrationsAndWaitsForReplies() throws Exception {
+    Vertx sender = start(senderManager);
+    Vertx closing = consumer(60_000, received::complete);
+    Future<Message<Object>> response = sender.eventBus().request("work", "slow");
+    Message<Object> request = received.get(30, SECONDS);
+
+    Future<Void> closed = closing.close();
+    Waiting.until(sender, 30, this::registrations, List::isEmpty);
+
+    assertFalse(closing.deploymentIDs().isEmpty(), "the consumer's verticle still runs");
+    request.reply("done");
+    assertEquals("done", response.await(30, SECONDS).body());
+    closed.await(30, SECONDS);
+  }
+
+  @Test
+  void requestWithoutReplyDelaysShutdownOnlyUntilTheLimit() throws Exception {
+    Vertx sender = start(senderManager);
+    Vertx closing = consumer(300, received::complete);
+    sender.eventBus().request("work", "ignored");
+    received.get(30, SECONDS);
+
+    closing.close().await(30, SECONDS);
+
+    Waiting.until(sender, 30, this::registrations, List::isEmpty);
+  }
+}
