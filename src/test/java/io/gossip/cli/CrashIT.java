@@ -6,8 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.gossip.client.GossipClient;
 import io.gossip.member.Member;
 import io.gossip.member.MemberEvent;
-import io.gossip.node.GossipOptions;
 import io.gossip.node.GossipVerticle;
+import io.gossip.node.LoopbackPeers;
 import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
@@ -101,13 +101,7 @@ class CrashIT {
 
   /** A peer that changes its tags many times a second, and hears which incarnations are used. */
   private GossipVerticle besideIt() throws Exception {
-    GossipVerticle peer =
-        new GossipVerticle(
-            new GossipOptions()
-                .setName("beside")
-                .setHost("127.0.0.1")
-                .setPort(0)
-                .setStorage(false));
+    GossipVerticle peer = new GossipVerticle(LoopbackPeers.options("beside"));
     vertx.deployVerticle(peer).await(START.toSeconds(), TimeUnit.SECONDS);
     GossipClient client = GossipClient.create(vertx);
     client.onMembers(this::heard);

@@ -7,8 +7,8 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.gossip.client.GossipClient;
 import io.gossip.interop.InstalledProgram;
-import io.gossip.node.GossipOptions;
 import io.gossip.node.GossipVerticle;
+import io.gossip.node.LoopbackPeers;
 import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
@@ -103,13 +103,7 @@ class FullDiskIT {
 
   /** A peer that changes all the time, so that there is always something to write. */
   private GossipVerticle besideIt() throws Exception {
-    GossipVerticle peer =
-        new GossipVerticle(
-            new GossipOptions()
-                .setName("beside")
-                .setHost("127.0.0.1")
-                .setPort(0)
-                .setStorage(false));
+    GossipVerticle peer = new GossipVerticle(LoopbackPeers.options("beside"));
     vertx.deployVerticle(peer).await(10, TimeUnit.SECONDS);
     GossipClient client = GossipClient.create(vertx);
     AtomicLong changes = new AtomicLong();

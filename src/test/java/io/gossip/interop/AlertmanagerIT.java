@@ -3,7 +3,6 @@ package io.gossip.interop;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.gossip.node.GossipOptions;
 import io.gossip.node.LoopbackPeers;
 import io.gossip.node.Waiting;
 import io.vertx.core.Future;
@@ -64,12 +63,8 @@ class AlertmanagerIT {
       for (int i = 0; i < OURS; i++) {
         // Behind theirs in the order of names, by which they take turns.
         peers.start(
-            new GossipOptions()
-                .setName("zz-" + i)
+            LoopbackPeers.options("zz-" + i)
                 .setAddress("zz-" + i)
-                .setHost("127.0.0.1")
-                .setPort(0)
-                .setStorage(false)
                 .setDialect("memberlist")
                 .setSeeds(List.of("127.0.0.1:" + cluster[0])));
       }

@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gossip.bus.NameConflict;
 import io.gossip.client.GossipClient;
-import io.gossip.node.GossipOptions;
+import io.gossip.node.LoopbackPeers;
 import io.gossip.node.Waiting;
 import io.vertx.core.Future;
 import java.nio.file.Path;
@@ -56,12 +56,8 @@ class ConflictIT {
       client.onConflict(conflicts::add);
       pool.peers()
           .start(
-              new GossipOptions()
-                  .setName("serf-1")
+              LoopbackPeers.options("serf-1")
                   .setAddress("impostor")
-                  .setHost("127.0.0.1")
-                  .setPort(0)
-                  .setStorage(false)
                   .setSeeds(List.of(pool.theirs("serf-2").address())));
       Waiting.until(
           pool.peers().vertx(),

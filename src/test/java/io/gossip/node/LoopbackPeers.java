@@ -26,14 +26,15 @@ public final class LoopbackPeers implements AutoCloseable {
     this.vertx = vertx;
   }
 
+  /** Options of a peer on a free loopback port, with default timing and no store. */
+  public static GossipOptions options(String name) {
+    return new GossipOptions().setName(name).setHost("127.0.0.1").setPort(0).setStorage(false);
+  }
+
   /** Options of a peer that is quick to find, to suspect and to leave. */
   public static GossipOptions quick(String name) {
-    return new GossipOptions()
-        .setName(name)
+    return options(name)
         .setAddress(name)
-        .setHost("127.0.0.1")
-        .setPort(0)
-        .setStorage(false)
         .setProfile("local")
         .setProbeIntervalMillis(300L)
         .setProbeTimeoutMillis(100L)

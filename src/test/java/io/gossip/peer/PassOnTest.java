@@ -3,22 +3,14 @@ package io.gossip.peer;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.gossip.member.Bytes;
-import io.gossip.member.Dialect;
 import io.gossip.member.MemberAddress;
 import io.gossip.message.Alive;
 import io.gossip.message.Announcement;
 import io.gossip.message.Encoded;
 import io.gossip.message.Origin;
 import io.gossip.message.UserMessage;
-import io.gossip.protocol.ProtocolConfig;
-import io.gossip.serf.Keys;
-import io.gossip.wire.MessageCodec;
-import io.gossip.wire.PlainTags;
-import io.gossip.wire.SerfCodec;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
-import java.util.Random;
 import java.util.Set;
 import java.util.TreeSet;
 import org.junit.jupiter.api.BeforeEach;
@@ -52,21 +44,7 @@ class PassOnTest {
         }
       };
 
-  private final Peer peer =
-      new Peer(
-          new PeerConfig(
-              "self",
-              MemberAddress.parse("127.0.0.1:7946"),
-              1,
-              Map.of(),
-              Dialect.MEMBERLIST,
-              ProtocolConfig.lan(),
-              List.of(),
-              List.of()),
-          "run-1",
-          new Random(1),
-          new PeerCodecs(new MessageCodec(), new PlainTags(), new SerfCodec()),
-          Keys.NONE);
+  private final Peer peer = TestPeer.memberlist();
 
   private static MemberAddress theirs(int number) {
     return MemberAddress.parse("127.0.0.1:" + (9_000 + number));

@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gossip.member.Bytes;
-import io.gossip.member.Dialect;
 import io.gossip.member.MemberAddress;
 import io.gossip.message.Alive;
 import io.gossip.message.Announcement;
@@ -13,16 +12,9 @@ import io.gossip.message.GossipMessage;
 import io.gossip.message.NodeState;
 import io.gossip.message.Origin;
 import io.gossip.message.PushPull;
-import io.gossip.protocol.ProtocolConfig;
 import io.gossip.protocol.Wakeup;
-import io.gossip.serf.Keys;
-import io.gossip.wire.MessageCodec;
-import io.gossip.wire.SerfCodec;
-import io.gossip.wire.SerfTags;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
-import java.util.Random;
 import org.junit.jupiter.api.Test;
 
 /** Each problem is told once when it begins and once when it is over, whoever listens. */
@@ -49,18 +41,7 @@ class ProblemsTest {
   private long now = 1_700_000_000_000L;
 
   private Peer start(String... seeds) {
-    PeerConfig config =
-        new PeerConfig(
-            "self",
-            MemberAddress.parse("127.0.0.1:7946"),
-            1,
-            Map.of(),
-            Dialect.MEMBERLIST,
-            ProtocolConfig.lan(),
-            List.of(seeds),
-            List.of());
-    PeerCodecs codecs = new PeerCodecs(new MessageCodec(), new SerfTags(), new SerfCodec());
-    Peer peer = new Peer(config, "run-1", new Random(1), codecs, Keys.NONE);
+    Peer peer = TestPeer.memberlist(seeds);
     peer.start(now, out);
     return peer;
   }

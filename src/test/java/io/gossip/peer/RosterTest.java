@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.gossip.member.Dialect;
 import io.gossip.member.MemberAddress;
 import io.gossip.message.Ack;
 import io.gossip.message.Announcement;
@@ -15,17 +14,13 @@ import io.gossip.message.GossipMessage;
 import io.gossip.message.Origin;
 import io.gossip.message.Ping;
 import io.gossip.message.Source;
-import io.gossip.protocol.ProtocolConfig;
-import io.gossip.serf.Keys;
 import io.gossip.wire.MessageCodec;
 import io.gossip.wire.PacketCodec;
-import io.gossip.wire.SerfCodec;
 import io.gossip.wire.SerfTags;
 import io.gossip.wire.WireOptions;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Random;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 
@@ -46,23 +41,7 @@ class RosterTest {
       };
 
   private Peer peerWith(int members) {
-    PeerConfig config =
-        new PeerConfig(
-            "self",
-            MemberAddress.parse("127.0.0.1:7946"),
-            1,
-            Map.of("role", "web"),
-            Dialect.SERF,
-            ProtocolConfig.lan(),
-            List.of(),
-            List.of());
-    Peer peer =
-        new Peer(
-            config,
-            "run-1",
-            new Random(1),
-            new PeerCodecs(codec, new SerfTags(), new SerfCodec()),
-            Keys.NONE);
+    Peer peer = TestPeer.tagged(Map.of("role", "web"));
     peer.start(1_000, new SilentEffects());
     for (int i = 1; i < members; i++) {
       GossipMessage alive =

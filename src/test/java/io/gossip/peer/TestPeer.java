@@ -2,17 +2,22 @@ package io.gossip.peer;
 
 import io.gossip.member.Dialect;
 import io.gossip.member.MemberAddress;
+import io.gossip.message.TagCodec;
 import io.gossip.protocol.ProtocolConfig;
 import io.gossip.serf.Keys;
 import io.gossip.state.StateConfig;
 import io.gossip.wire.MessageCodec;
+import io.gossip.wire.PlainTags;
 import io.gossip.wire.SerfCodec;
 import io.gossip.wire.SerfTags;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
 
-/** Peers of Serf's dialect called {@code self}, at 127.0.0.1:7946 and without a past. */
+/**
+ * Creates peers named {@code self} at 127.0.0.1:7946 without stored data. The default dialect is
+ * Serf.
+ */
 final class TestPeer {
   private TestPeer() {}
 
@@ -22,20 +27,38 @@ final class TestPeer {
 
   /** The same with these settings, which {@link PeerConfig} explains. */
   static Peer with(List<String> seeds, StateConfig state, boolean replayEvents) {
+    return create(Dialect.SERF, Map.of(), seeds, state, replayEvents);
+  }
+
+  static Peer tagged(Map<String, String> tags) {
+    return create(Dialect.SERF, tags, List.of(), StateConfig.DEFAULT, false);
+  }
+
+  static Peer memberlist(String... seeds) {
+    return create(Dialect.MEMBERLIST, Map.of(), List.of(seeds), StateConfig.DEFAULT, false);
+  }
+
+  private static Peer create(
+      Dialect dialect,
+      Map<String, String> tags,
+      List<String> seeds,
+      StateConfig state,
+      boolean replayEvents) {
     PeerConfig config =
         new PeerConfig(
             "self",
             MemberAddress.parse("127.0.0.1:7946"),
             1,
-            Map.of(),
-            Dialect.SERF,
+            tags,
+            dialect,
             ProtocolConfig.lan(),
             seeds,
             List.of(),
             state,
             List.of(),
             replayEvents);
-    PeerCodecs codecs = new PeerCodecs(new MessageCodec(), new SerfTags(), new SerfCodec());
+    TagCodec tagCodec = dialect == Dialect.SERF ? new SerfTags() : new PlainTags();
+    PeerCodecs codecs = new PeerCodecs(new MessageCodec(), tagCodec, new SerfCodec());
     return new Peer(config, "run-1", new Random(1), codecs, Keys.NONE);
   }
 }

@@ -21,10 +21,7 @@ class DetectionTest {
   private static final long SECOND = 1_000;
 
   private static Simulation group(long seed, int peers, Conditions conditions) {
-    Simulation sim = new Simulation(seed, ProtocolConfig.lan(), conditions);
-    sim.startGroup(peers);
-    assertTrue(sim.runUntilAgreed(120 * SECOND) >= 0, "seed " + seed + " did not form");
-    return sim;
+    return SimFixture.converged(seed, ProtocolConfig.lan(), conditions, peers, 120 * SECOND);
   }
 
   /**

@@ -14,10 +14,7 @@ class DigestTest {
   private static final long SECOND = 1_000;
 
   private static Simulation group(long seed, int peers, ProtocolConfig config) {
-    Simulation sim = new Simulation(seed, config, Conditions.LAN);
-    sim.startGroup(peers);
-    assertTrue(sim.runUntilAgreed(60 * SECOND) >= 0, "seed " + seed);
-    return sim;
+    return SimFixture.converged(seed, config, Conditions.LAN, peers, 60 * SECOND);
   }
 
   private static void allSame(Simulation sim) {

@@ -22,9 +22,7 @@ class EvidenceTest {
 
   private static Simulation group(long seed, int peers, Detection detection) {
     ProtocolConfig config = ProtocolConfig.lan().with(detection);
-    Simulation sim = new Simulation(seed, config, Conditions.LAN);
-    sim.startGroup(peers);
-    assertTrue(sim.runUntilAgreed(60 * SECOND) >= 0, "seed " + seed);
+    Simulation sim = SimFixture.converged(seed, config, Conditions.LAN, peers, 60 * SECOND);
     sim.runFor(20 * SECOND);
     return sim;
   }

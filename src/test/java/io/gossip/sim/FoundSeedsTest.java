@@ -16,9 +16,7 @@ class FoundSeedsTest {
   /** Seed 15: new tags after a leave were a claim of life, which took the leave back. */
   @Test
   void whoHasLeftStaysLeftWhenItsTagsChangeAndTellsThemWhenItReturns() {
-    Simulation sim = new Simulation(15, ProtocolConfig.lan(), Conditions.LAN);
-    sim.startGroup(4);
-    assertTrue(sim.runUntilAgreed(10 * SECOND) >= 0);
+    Simulation sim = SimFixture.converged(15, ProtocolConfig.lan(), Conditions.LAN, 4, 10 * SECOND);
     sim.leave("peer-3");
     sim.runFor(10 * SECOND);
     sim.setTags("peer-3", Map.of("role", "db"));

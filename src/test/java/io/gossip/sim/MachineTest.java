@@ -28,9 +28,9 @@ class MachineTest {
   private final List<Long> times = new ArrayList<>();
 
   private static Simulation pair() {
-    Simulation sim = new Simulation(11, ProtocolConfig.lan(), Conditions.uniform(10, 10, 0, 0));
-    sim.startGroup(2);
-    assertTrue(sim.runUntilAgreed(30 * SECOND) >= 0);
+    Simulation sim =
+        SimFixture.converged(
+            11, ProtocolConfig.lan(), Conditions.uniform(10, 10, 0, 0), 2, 30 * SECOND);
     sim.runFor(5 * SECOND);
     return sim;
   }
@@ -222,9 +222,7 @@ class MachineTest {
 
   @Test
   void aFastClockMakesAPeerProbeMoreOftenAndASlowOneLess() {
-    Simulation sim = new Simulation(5, ProtocolConfig.lan(), Conditions.LAN);
-    sim.startGroup(3);
-    assertTrue(sim.runUntilAgreed(30 * SECOND) >= 0);
+    Simulation sim = SimFixture.converged(5, ProtocolConfig.lan(), Conditions.LAN, 3, 30 * SECOND);
     sim.clockRate("peer-1", 2);
     sim.clockRate("peer-2", 0.5);
     Map<String, Integer> pings = new HashMap<>();

@@ -19,9 +19,8 @@ class ReconnectTest {
   private static final long SECOND = 1_000;
 
   private static Simulation cluster(long seed, int size) {
-    Simulation sim = new Simulation(seed, ProtocolConfig.lan(), Conditions.LAN);
-    sim.startGroup(size);
-    assertTrue(sim.runUntilAgreed(60 * SECOND) >= 0);
+    Simulation sim =
+        SimFixture.converged(seed, ProtocolConfig.lan(), Conditions.LAN, size, 60 * SECOND);
     sim.runFor(30 * SECOND);
     return sim;
   }

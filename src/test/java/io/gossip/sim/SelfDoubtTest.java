@@ -17,9 +17,7 @@ class SelfDoubtTest {
 
   private static Simulation group(long seed, int peers, Detection detection) {
     ProtocolConfig config = ProtocolConfig.lan().with(detection);
-    Simulation sim = new Simulation(seed, config, Conditions.LAN);
-    sim.startGroup(peers);
-    assertTrue(sim.runUntilAgreed(60 * SECOND) >= 0, "seed " + seed);
+    Simulation sim = SimFixture.converged(seed, config, Conditions.LAN, peers, 60 * SECOND);
     sim.runFor(20 * SECOND);
     return sim;
   }
@@ -60,9 +58,7 @@ class SelfDoubtTest {
   private static long falseDeaths(ProtocolConfig config) {
     long deaths = 0;
     for (long seed = 1; seed <= 2; seed++) {
-      Simulation sim = new Simulation(seed, config, Conditions.LAN);
-      sim.startGroup(24);
-      assertTrue(sim.runUntilAgreed(60 * SECOND) >= 0, "seed " + seed);
+      Simulation sim = SimFixture.converged(seed, config, Conditions.LAN, 24, 60 * SECOND);
       for (int round = 0; round < 8; round++) {
         for (int i = 1; i <= 8; i++) {
           sim.block("peer-" + i, 16_384);

@@ -37,10 +37,7 @@ class SerfScenariosTest {
   private static final Conditions LOSSY = Conditions.uniform(0, 20, 0.05, 0.02);
 
   private static Simulation group(long seed, int peers, Conditions conditions) {
-    Simulation sim = new Simulation(seed, ProtocolConfig.lan(), conditions);
-    sim.startGroup(peers);
-    assertTrue(sim.runUntilAgreed(60 * SECOND) >= 0, "seed " + seed);
-    return sim;
+    return SimFixture.converged(seed, ProtocolConfig.lan(), conditions, peers, 60 * SECOND);
   }
 
   private static void event(Simulation sim, String from, String name, String payload) {

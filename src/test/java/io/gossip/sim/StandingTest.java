@@ -35,9 +35,9 @@ class StandingTest {
                     () -> {
                       Conditions conditions =
                           seed % 2 == 0 ? Conditions.LAN : Conditions.uniform(0, 20, 0.05, 0.02);
-                      Simulation sim = new Simulation(seed, ProtocolConfig.lan(), conditions);
-                      sim.startGroup(7);
-                      assertTrue(sim.runUntilAgreed(60 * SECOND) >= 0);
+                      Simulation sim =
+                          SimFixture.converged(
+                              seed, ProtocolConfig.lan(), conditions, 7, 60 * SECOND);
                       sim.runFor(30 * SECOND);
                       scenario.accept(sim);
                     }));

@@ -17,10 +17,7 @@ class StateTest {
   private static final long MINUTE = 60_000;
 
   private static Simulation group(long seed, int n, Conditions conditions) {
-    Simulation group = new Simulation(seed, Profiles.of("lan"), conditions);
-    group.startGroup(n);
-    assertTrue(group.runUntilAgreed(MINUTE) >= 0, "the group has formed, seed " + seed);
-    return group;
+    return SimFixture.converged(seed, Profiles.of("lan"), conditions, n, MINUTE);
   }
 
   @Test

@@ -112,9 +112,9 @@ class StrangersTest {
   @ParameterizedTest
   @ValueSource(longs = {5, 6, 7, 8})
   void whoStopsAnnouncingIsAStrangerToEachAtItsFirstPingOrAck(long seed) {
-    Simulation sim = new Simulation(seed, ProtocolConfig.lan(), Conditions.uniform(1, 1, 0, 0));
-    sim.startGroup(10);
-    assertTrue(sim.runUntilAgreed(30 * SECOND) >= 0, "seed " + seed);
+    Simulation sim =
+        SimFixture.converged(
+            seed, ProtocolConfig.lan(), Conditions.uniform(1, 1, 0, 0), 10, 30 * SECOND);
     sim.runFor(30 * SECOND);
     SimPeer turned = sim.peer("peer-4");
     sim.crash("peer-4");
@@ -191,9 +191,9 @@ class StrangersTest {
   /** Whoever joins holds the rest for ours on another's word: what is ours goes inside pings. */
   @Test
   void aNewcomerSendsNothingOfOursToThoseWhomItHasNotMet() {
-    Simulation sim = new Simulation(9, ProtocolConfig.lan(), Conditions.uniform(1, 1, 0, 0));
-    sim.startGroup(20);
-    assertTrue(sim.runUntilAgreed(30 * SECOND) >= 0);
+    Simulation sim =
+        SimFixture.converged(
+            9, ProtocolConfig.lan(), Conditions.uniform(1, 1, 0, 0), 20, 30 * SECOND);
     sim.runFor(10 * SECOND);
     Set<MemberAddress> met = new HashSet<>(Set.of(sim.peer("peer-0").address()));
     int[] carried = {0};

@@ -70,9 +70,8 @@ class TrueWordsTest {
   }
 
   private void run(long seed) {
-    Simulation sim = new Simulation(seed, ProtocolConfig.lan(), Conditions.LAN);
-    sim.startGroup(PEERS);
-    assertTrue(sim.runUntilAgreed(60 * SECOND) >= 0);
+    Simulation sim =
+        SimFixture.converged(seed, ProtocolConfig.lan(), Conditions.LAN, PEERS, 60 * SECOND);
     Random random = new Random(seed);
     long end = sim.now() + 30 * 60 * SECOND;
     while (sim.now() < end) {

@@ -24,9 +24,7 @@ class ViewKeysTest {
   private Simulation sim;
 
   private void group(long seed, int size) {
-    sim = new Simulation(seed, Profiles.of("lan"), Conditions.LAN);
-    sim.startGroup(size);
-    assertTrue(sim.runUntilAgreed(60 * SECOND) >= 0, "seed " + seed);
+    sim = SimFixture.converged(seed, Profiles.of("lan"), Conditions.LAN, size, 60 * SECOND);
     Random random = new Random(seed);
     sim.peers().forEach(peer -> keys.put(peer.name(), new ViewKey(INTERVAL, random)));
   }

@@ -93,9 +93,9 @@ class MetricsRouteTest {
 
   @Test
   void everyNumberOfARealPeerIsShown() throws Exception {
-    GossipOptions options = new GossipOptions().setName("m").setHost("127.0.0.1").setPort(0);
+    GossipOptions options = LoopbackPeers.options("m");
     vertx
-        .deployVerticle(new GossipVerticle(options.setAddress("real").setStorage(false)))
+        .deployVerticle(new GossipVerticle(options.setAddress("real")))
         .await(20, TimeUnit.SECONDS);
     Site site = Site.on(vertx, "real");
     JsonObject stats = site.get("/api/v1/stats").json();
