@@ -14,13 +14,13 @@ import java.util.function.UnaryOperator;
 
 /**
  * Event bus addresses that a clustered Vert.x consumes, with the number of handlers of each. A node
- * spreads them over up to 256 state keys by a hash of the address, so that a new consumer costs a
+ * spreads them over up to 1,000 state keys by a hash of the address, so that a new consumer costs a
  * packet and not the whole list. The addresses of a key are sorted, and each is written without
  * what it shares with the one before: {@code {"run":"…","on":["0orders.new","7paid",3]}} stands for
  * one handler of {@code orders.new} and three of {@code orders.paid}.
  */
 public final class Registrations {
-  /** What the keys begin with; two hexadecimal digits follow. */
+  /** What the keys begin with; the shard number follows. */
   public static final String KEY_PREFIX = "vertx.on.";
 
   /** Of a node that consumes nothing. */
@@ -30,6 +30,13 @@ public final class Registrations {
   private static final char NONE_SHARED = '0';
 
   private static final int MOST_SHARED = '~' - NONE_SHARED;
+
+  /**
+   * As many as the state's key quota allows, so that a shard fits in a packet until the byte quota
+   * is nearly used. Readers accept any address in any key and do not depend on this number, but an
+   * address must stay in the same key while its node runs.
+   */
+  private static final int SHARDS = 1_000;
 
   private final String run;
   private final String[] addresses;
@@ -44,9 +51,7 @@ public final class Registrations {
   /** The state key that an address belongs to. */
   public static String key(String address) {
     int hash = address.hashCode() * 0x9E3779B9; // spreads addresses that differ in one place
-    return KEY_PREFIX
-        + Character.forDigit(hash >>> 28, 16)
-        + Character.forDigit(hash >>> 24 & 15, 16);
+    return KEY_PREFIX + ((Integer.toUnsignedLong(hash) * SHARDS) >>> Integer.SIZE);
   }
 
   /** Whether a state key holds registrations. */

@@ -28,7 +28,7 @@ final class Confirmations {
   /** So long UDP alone is relied on, and so long a member is left alone after a comparison. */
   private static final long COMPARE_MILLIS = 200;
 
-  /** Before a change that fits no packet is given to the same member again. */
+  /** Before a change that fits no packet is given to a member that has not confirmed the last. */
   private static final long STREAM_MILLIS = 1_000;
 
   /** Streams that begin at once: who has a large change passes it on meanwhile. */
@@ -55,6 +55,9 @@ final class Confirmations {
     int refusals;
     long comparedAt = Long.MIN_VALUE / 2;
     long streamedAt = Long.MIN_VALUE / 2;
+
+    /** The version that the last stream carried. */
+    StateVersion streamed = StateVersion.ZERO;
   }
 
   /** A version that somebody waits for, and who has not confirmed it. */
@@ -141,6 +144,9 @@ final class Confirmations {
     holder.held = version;
     holder.told = true;
     holder.refusals = 0;
+    if (!holder.streamed.after(version)) {
+      holder.streamedAt = Long.MIN_VALUE / 2;
+    }
     for (Awaited wait : awaited) {
       if (!wait.version().after(version)) {
         wait.missing().remove(member);
@@ -215,6 +221,7 @@ final class Confirmations {
           } else if (streams[0] > 0 && now - holder.streamedAt >= STREAM_MILLIS) {
             streams[0]--;
             holder.streamedAt = now;
+            holder.streamed = states.known(door.self());
             door.tell(member.address(), change.delta(), out);
           }
           if (streams[0] > 0

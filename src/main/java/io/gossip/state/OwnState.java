@@ -22,9 +22,9 @@ final class OwnState {
   static final int MAX_KEY_BYTES = 255;
 
   /** What a cluster manager may write beside that ({@link StateEntry#CLUSTER}). */
-  static final int MAX_CLUSTER_KEYS = 512;
+  static final int MAX_CLUSTER_KEYS = 1_024;
 
-  static final int MAX_CLUSTER_BYTES = 1024 * 1024;
+  static final int MAX_CLUSTER_BYTES = 1280 * 1024;
 
   /** Of one value: others take no larger one. */
   private static final int MAX_VALUE_BYTES = 64 * 1024;

@@ -29,8 +29,10 @@ final class Owners {
   private static final int MAX_KEYS = 4 * OwnState.MAX_KEYS;
 
   private static final int MAX_BYTES = 2 * OwnState.MAX_BYTES;
-  private static final int MAX_CLUSTER_KEYS = 4 * OwnState.MAX_CLUSTER_KEYS;
-  private static final int MAX_CLUSTER_BYTES = 2 * OwnState.MAX_CLUSTER_BYTES;
+
+  // Released peers accept the same amounts, so the quotas in OwnState must stay below these.
+  private static final int MAX_CLUSTER_KEYS = 2_048;
+  private static final int MAX_CLUSTER_BYTES = 2 * 1024 * 1024;
 
   /** An owner and a key take more than their bytes: so many of the whole limit, at least. */
   private static final int OWNER_COST = 1_024;

@@ -73,7 +73,7 @@ public final class States {
    * @param channel whose members alone are shown it; empty for all
    * @return what others have to be told
    * @throws io.gossip.member.LimitExceeded beyond 64 KiB or 1,000 keys, for cluster managers beyond
-   *     1 MiB or 512 keys; nothing is changed
+   *     1.25 MiB or 1,024 keys; nothing is changed
    * @throws IllegalArgumentException if the key or the channel is malformed
    */
   public OfOwner set(long now, String key, Bytes value, long ttlMillis, String channel) {

@@ -65,15 +65,15 @@ class RegistrationsTest {
               : "devices." + new UUID(0, random.nextLong()).toString().substring(19) + ".telemetry";
       byKey.computeIfAbsent(Registrations.key(address), key -> new TreeMap<>()).put(address, 1);
     }
-    assertEquals(256, byKey.size());
+    assertTrue(byKey.size() > 990 && byKey.size() <= 1_000, "keys " + byKey.size());
     List<Integer> sizes =
         byKey.values().stream()
             .map(all -> Registrations.encode("0".repeat(16), all).length())
             .toList();
     int sum = sizes.stream().mapToInt(size -> size).sum();
     int largest = sizes.stream().mapToInt(size -> size).max().orElseThrow();
-    assertTrue(largest < 1_400, "largest " + largest);
-    assertTrue(sum < 250_000, "all " + sum);
+    assertTrue(largest < 700, "largest " + largest);
+    assertTrue(sum < 310_000, "all " + sum);
   }
 
   @Test

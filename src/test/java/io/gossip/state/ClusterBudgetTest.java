@@ -35,21 +35,21 @@ class ClusterBudgetTest {
   }
 
   @Test
-  void aMebibyteOfTheClusterLeavesTheApplicationItsRoom() {
-    assertTrue(b.received(group.now, setAll(shards(17, LARGE))));
+  void aFullClusterQuotaLeavesTheApplicationItsRoom() {
+    assertTrue(b.received(group.now, setAll(shards(21, LARGE))));
     assertTrue(b.received(group.now, setAll(Map.of("app", LARGE))));
-    assertEquals(18, b.list(group.now).size());
+    assertEquals(22, b.list(group.now).size());
     LimitExceeded cluster =
         assertThrows(LimitExceeded.class, () -> setAll(Map.of("vertx.more", LARGE)));
     assertEquals(
-        "the state of this peer's cluster manager must not exceed 1048576 bytes, was 1080187",
+        "the state of this peer's cluster manager must not exceed 1310720 bytes, was 1320231",
         cluster.getMessage());
     LimitExceeded application =
         assertThrows(LimitExceeded.class, () -> setAll(Map.of("more", LARGE)));
     assertEquals(65_536, application.limit());
-    assertThrows(LimitExceeded.class, () -> setAll(shards(513, Bytes.ofText("1"))));
-    assertEquals(18, a.list(group.now).size());
-    assertTrue(b.received(group.now, setAll(shards(17, LARGE))), "all of it anew, too");
+    assertThrows(LimitExceeded.class, () -> setAll(shards(1_025, Bytes.ofText("1"))));
+    assertEquals(22, a.list(group.now).size());
+    assertTrue(b.received(group.now, setAll(shards(21, LARGE))), "all of it anew, too");
   }
 
   @Test
@@ -76,7 +76,7 @@ class ClusterBudgetTest {
     for (int i = 0; i < 1_000; i++) {
       group.set("a", "new-" + i, "1");
     }
-    setAll(shards(512, Bytes.ofText("1")));
+    setAll(shards(1_024, Bytes.ofText("1")));
     OfOwner all = a.answer(group.now, b.digest(group.now)).owners().get(0);
     assertTrue(all.items().size() <= 2_048, "others take 2,048 keys, had " + all.items().size());
   }
@@ -88,11 +88,11 @@ class ClusterBudgetTest {
       group.set("a", "app-" + i, "1");
     }
     Bytes shard = Bytes.wrap(new byte[750]);
-    setAll(shards(256, shard));
+    setAll(shards(1_000, shard));
     ThreadMXBean cpu = ManagementFactory.getThreadMXBean();
     long start = cpu.getCurrentThreadCpuTime();
     for (int i = 0; i < 10_000; i++) {
-      b.received(group.now, setAll(Map.of("vertx.on." + i % 256, shard)));
+      b.received(group.now, setAll(Map.of("vertx.on." + i % 1_000, shard)));
     }
     long micros = (cpu.getCurrentThreadCpuTime() - start) / 10_000 / 1_000;
     assertTrue(micros < 100, "took " + micros + " microseconds each, written and taken in");

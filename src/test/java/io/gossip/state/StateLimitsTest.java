@@ -62,22 +62,22 @@ class StateLimitsTest {
     String key = StateEntry.CLUSTER + "0";
     refused(key, value(65_537), 65_537, 65_536);
     int each = 65_536 - key.length();
-    for (int i = 0; i < 16; i++) {
+    for (int i = 0; i < 20; i++) {
       String next = StateEntry.CLUSTER + (char) ('a' + i);
       set(next, value(each));
     }
-    refused(key, value(1), 1_048_576 + key.length() + 1, 1_048_576);
+    refused(key, value(1), 1_310_720 + key.length() + 1, 1_310_720);
     a.delete(group.now, StateEntry.CLUSTER + "a");
     set(key, value(each));
     assertThrows(LimitExceeded.class, () -> set("k2", value(1)), "the application has no more");
   }
 
   @Test
-  void clusterManagersMayHave512Keys() {
-    for (int i = 0; i < 512; i++) {
+  void clusterManagersMayHave1024Keys() {
+    for (int i = 0; i < 1_024; i++) {
       set(StateEntry.CLUSTER + i, value(1));
     }
-    refused(StateEntry.CLUSTER + "more", value(1), 513, 512);
+    refused(StateEntry.CLUSTER + "more", value(1), 1_025, 1_024);
     set(StateEntry.CLUSTER + 7, value(2));
     set("k1", value(1));
   }
