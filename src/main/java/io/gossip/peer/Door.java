@@ -157,6 +157,11 @@ final class Door implements SerfEffects {
   }
 
   @Override
+  public void nameTaken(MemberAddress owner) {
+    nameLost(owner);
+  }
+
+  @Override
   public void nameLost(MemberAddress rival) {
     out.nameLost(rival);
   }

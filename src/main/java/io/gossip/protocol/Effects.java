@@ -37,4 +37,12 @@ public interface Effects extends World {
 
   /** The node that uses our name at another address is alive: it answered a ping. */
   void rivalAnswered(MemberAddress rival);
+
+  /**
+   * This peer is alone, and the cluster that it tried to join lists a live member with its name at
+   * another address.
+   */
+  default void nameTaken(MemberAddress owner) {
+    rivalAnswered(owner);
+  }
 }

@@ -11,6 +11,7 @@ import io.gossip.protocol.table.Suspicion;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Random;
+import java.util.Set;
 
 /** A core with itself in the table, at a chosen time, with all rules on it. */
 public final class Fixture {
@@ -22,6 +23,35 @@ public final class Fixture {
   /** Sizes matter to the core, content does not. */
   public static final Encoded.Encoder ENCODER =
       message -> new Encoded(message, message.toString().getBytes(StandardCharsets.UTF_8));
+
+  /** A layer that, like Serf, requires the local name to be free before a join. */
+  public static final Layer GUARDED =
+      new Layer() {
+        @Override
+        public Bytes localState() {
+          return Bytes.EMPTY;
+        }
+
+        @Override
+        public Bytes ackPayload() {
+          return Bytes.NIL;
+        }
+
+        @Override
+        public long beside() {
+          return 0;
+        }
+
+        @Override
+        public Bytes stateOf(Set<String> names) {
+          return Bytes.EMPTY;
+        }
+
+        @Override
+        public boolean guardsName() {
+          return true;
+        }
+      };
 
   public final RecordedEffects out = new RecordedEffects();
   public final SwimContext core;

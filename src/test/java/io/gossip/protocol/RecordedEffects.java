@@ -42,6 +42,7 @@ public final class RecordedEffects implements Effects {
 
   public final List<MemberChange> changes = new ArrayList<>();
   public final List<String> conflicts = new ArrayList<>();
+  public final List<MemberAddress> nameOwners = new ArrayList<>();
   public final List<Refusal> refusals = new ArrayList<>();
   public final List<String> mismatches = new ArrayList<>();
   public final List<String> resolves = new ArrayList<>();
@@ -147,6 +148,11 @@ public final class RecordedEffects implements Effects {
 
   @Override
   public void rivalAnswered(MemberAddress rival) {}
+
+  @Override
+  public void nameTaken(MemberAddress owner) {
+    nameOwners.add(owner);
+  }
 
   @Override
   public void changed(MemberChange change) {

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.gossip.member.Dialect;
 import io.gossip.member.Member;
 import io.gossip.member.MemberState;
 import io.gossip.protocol.ProtocolConfig;
@@ -92,6 +93,28 @@ class ReconnectTest {
     SimPeer replacement = startAtAddressOf(sim, "peer-0");
     sim.runFor(50 * SECOND);
     assertEquals(MemberState.ALIVE, replacement.stateOf("peer-1"));
+  }
+
+  @ParameterizedTest
+  @ValueSource(longs = {1, 2, 3})
+  void anIsolatedPeerDoesNotAnnounceANameThatWasTakenMeanwhile(long seed) {
+    Simulation sim = new Simulation(seed, ProtocolConfig.lan(), Conditions.LAN);
+    sim.dialect(Dialect.SERF);
+    sim.startFormed(4);
+    SimPeer isolated = sim.peer("peer-3");
+    sim.partition(List.of("peer-3"));
+    sim.runFor(120 * SECOND);
+    SimPeer replacement = sim.startTwin("peer-3", sim.peer("peer-0").address().toString());
+    sim.runFor(60 * SECOND);
+    assertEquals(replacement.address(), sim.peer("peer-0").member("peer-3").address());
+    assertEquals(MemberState.DEAD, isolated.stateOf("peer-0"));
+
+    sim.heal();
+    sim.runFor(60 * SECOND);
+    // A Serf agent that hears of a second owner of its name may shut down.
+    assertEquals(0, replacement.conflicts() + sim.peer("peer-0").conflicts());
+    assertEquals(replacement.address(), sim.peer("peer-0").member("peer-3").address());
+    assertTrue(isolated.hasLostItsName());
   }
 
   @ParameterizedTest

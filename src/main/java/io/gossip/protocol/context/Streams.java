@@ -20,6 +20,8 @@ public final class Streams {
     NAME_LOOK,
     /** Whether somebody lives at the other address at which our name is held. */
     NAME_PING,
+    /** Whether a lost member is back at its address. */
+    RECONNECT,
     /** The periodic exchange of full state. */
     PUSH_PULL,
     /** Asks a member what it says itself. */

@@ -111,7 +111,7 @@ public final class PacketDelivery implements GossipMessage.Receiver {
             || rules.leaver().acked(ack.seqNo(), out)
             || rules.addressCheck().acked(ack.seqNo(), out)
             || rules.inquests().acked(now, ack, out)
-            || rules.deadProber().acked(ack.seqNo(), out);
+            || rules.reconnector().acked(ack.seqNo(), out);
     if (expected) {
       core.health().contactConfirmed(now);
       rules.contacts().heard(core.members().at(from), ack.announcement().announced());

@@ -26,8 +26,9 @@ import io.gossip.protocol.membership.RejectedPorts;
 import io.gossip.protocol.membership.SuspectRule;
 import io.gossip.protocol.sync.Agreement;
 import io.gossip.protocol.sync.CatchUp;
-import io.gossip.protocol.sync.DeadProber;
+import io.gossip.protocol.sync.NameGuard;
 import io.gossip.protocol.sync.PushPulls;
+import io.gossip.protocol.sync.Reconnector;
 import io.gossip.protocol.sync.Rejoiner;
 import io.gossip.protocol.sync.UnseenMembers;
 import io.gossip.protocol.sync.ViewRepair;
@@ -58,7 +59,7 @@ public final class Rules {
   private final CatchUp catchUp;
   private final Inquests inquests;
   private final RejectedPorts rejectedPorts;
-  private final DeadProber deadProber;
+  private final Reconnector reconnector;
   private final Watches watches;
   private final Rejoiner rejoiner;
   private final UnseenMembers unseen;
@@ -96,10 +97,11 @@ public final class Rules {
     agreement = new Agreement(core, viewRepair);
     catchUp = new CatchUp(core, viewRepair, agreement);
     inquests = new Inquests(core, streams, suspectRule, deadRule, rejectedPorts);
-    deadProber = new DeadProber(core, streams, pushPulls);
+    NameGuard nameGuard = new NameGuard(core, streams, pushPulls);
+    reconnector = new Reconnector(core, streams, nameGuard);
     prober = new Prober(core, packer, suspectRule, reaper, streams, agreement, inquests, contacts);
     watches = new Watches(core, streams, inquests, prober, contacts);
-    rejoiner = new Rejoiner(core, streams, pushPulls, seeds);
+    rejoiner = new Rejoiner(core, streams, pushPulls, nameGuard, reconnector, seeds);
     unseen = new UnseenMembers(core, streams);
     leaver = new Leaver(core, deadRule, streams, packer);
     server = new StreamServer(core, pushPulls, viewRepair, watches, contacts);
@@ -114,6 +116,7 @@ public final class Rules {
             catchUp,
             contacts,
             rejoiner,
+            reconnector,
             unseen,
             claimVerifier);
   }
@@ -130,7 +133,7 @@ public final class Rules {
     if (wakeup instanceof Wakeup.ProbeDue) {
       prober.due(now, out);
       rejectedPorts.due(now, out);
-      deadProber.due(out);
+      reconnector.pingOverUdp(out);
       unseen.due(now, out);
     } else if (wakeup instanceof Wakeup.PingLate late) {
       prober.pingLate(now, late.seqNo(), out);
@@ -264,8 +267,8 @@ public final class Rules {
     return inquests;
   }
 
-  public DeadProber deadProber() {
-    return deadProber;
+  public Reconnector reconnector() {
+    return reconnector;
   }
 
   public Watches watches() {

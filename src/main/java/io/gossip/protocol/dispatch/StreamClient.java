@@ -17,6 +17,7 @@ import io.gossip.protocol.membership.ClaimVerifier;
 import io.gossip.protocol.sync.Agreement;
 import io.gossip.protocol.sync.CatchUp;
 import io.gossip.protocol.sync.PushPulls;
+import io.gossip.protocol.sync.Reconnector;
 import io.gossip.protocol.sync.Rejoiner;
 import io.gossip.protocol.sync.UnseenMembers;
 import io.gossip.protocol.sync.ViewRepair;
@@ -32,6 +33,7 @@ public final class StreamClient {
   private final CatchUp catchUp;
   private final Contacts contacts;
   private final Rejoiner rejoiner;
+  private final Reconnector reconnector;
   private final UnseenMembers unseen;
   private final ClaimVerifier claimVerifier;
 
@@ -45,11 +47,13 @@ public final class StreamClient {
       CatchUp catchUp,
       Contacts contacts,
       Rejoiner rejoiner,
+      Reconnector reconnector,
       UnseenMembers unseen,
       ClaimVerifier claimVerifier) {
     this.unseen = unseen;
     this.claimVerifier = claimVerifier;
     this.rejoiner = rejoiner;
+    this.reconnector = reconnector;
     this.contacts = contacts;
     this.streams = streams;
     this.pushPulls = pushPulls;
@@ -67,6 +71,10 @@ public final class StreamClient {
     }
     if (stream.purpose().guards()) {
       rejoiner.answered(now, token, answer, out);
+      return;
+    }
+    if (stream.purpose() == Streams.Purpose.RECONNECT) {
+      reconnector.answered(token, answer, out);
       return;
     }
     if (stream.purpose() == Streams.Purpose.OWN_WORD) {
@@ -121,6 +129,8 @@ public final class StreamClient {
     if (stream != null) {
       if (stream.purpose().guards()) {
         rejoiner.failed(now, token, why, out);
+      } else if (stream.purpose() == Streams.Purpose.RECONNECT) {
+        reconnector.failed(token);
       } else if (stream.purpose() == Streams.Purpose.OWN_WORD) {
         claimVerifier.failed(stream.to());
       } else if (stream.purpose() == Streams.Purpose.TCP_PING) {

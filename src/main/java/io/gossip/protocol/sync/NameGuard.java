@@ -24,7 +24,7 @@ import java.util.Map;
  * elsewhere, finds its own old entry: if that stays silent it is ours, provided that we remember a
  * later incarnation; without that memory we wait until the group takes it for dead.
  */
-final class NameGuard {
+public final class NameGuard {
   /** What became of an attempt to join. */
   interface Attempts {
     /** We are in this group already, by another way. */
@@ -49,11 +49,11 @@ final class NameGuard {
 
   private record Rival(Attempt attempt, NodeState held) {}
 
-  NameGuard(SwimContext context, Streams streams, PushPulls pushPulls, JoinVerifier joinVerifier) {
+  public NameGuard(SwimContext context, Streams streams, PushPulls pushPulls) {
     this.context = context;
     this.streams = streams;
     this.pushPulls = pushPulls;
-    this.joinVerifier = joinVerifier;
+    this.joinVerifier = pushPulls.joinVerifier();
   }
 
   /** Joins the group at an address if it may. */
@@ -150,9 +150,22 @@ final class NameGuard {
     } else if (inGroup()) {
       out.conflicted(context.self().name, context.self().address(), owner);
       attempts.alreadyIn(attempt.to());
+    } else if (outvoted(attempt, owner)) {
+      out.nameTaken(owner);
     } else {
       out.rivalAnswered(owner);
     }
+  }
+
+  /**
+   * Whether this peer is alone, and a member other than the rival has listed the rival under its
+   * name. A vote could not settle that conflict, because this peer has no members to ask.
+   */
+  private boolean outvoted(Attempt attempt, MemberAddress owner) {
+    return context.layer().guardsName()
+        && context.others() == 0
+        && !attempt.alias()
+        && !attempt.to().samePlace(owner);
   }
 
   private void silent(Rival rival, Attempts attempts, Effects out) {

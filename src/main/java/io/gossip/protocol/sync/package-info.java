@@ -6,7 +6,7 @@
  * {@link ViewRepair} transfers the parts that still differ after gossip has had time to spread.
  * {@link CatchUp} does so sooner after a join.
  *
- * <p>{@link Rejoiner} contacts seeds and stored addresses, and {@link DeadProber} contacts failed
+ * <p>{@link Rejoiner} joins the seeds, and {@link Reconnector} reconnects to failed and stored
  * members. {@link NameGuard} checks that the local name is free before a join, and {@link
  * JoinVerifier} checks that the join was accepted. {@link UnseenMembers} accounts for members that
  * disappeared while this peer was down.

@@ -129,4 +129,9 @@ public final class Self {
   public MemberAddress withPort(MemberAddress other) {
     return other.port() == 0 ? new MemberAddress(other.ip(), address().port()) : other;
   }
+
+  /** Whether an address can be connected to and is not this peer's own. */
+  public boolean canDial(MemberAddress other) {
+    return other.dialable() && !other.samePlace(address());
+  }
 }

@@ -16,7 +16,6 @@ import io.gossip.message.NodeState;
 import io.gossip.message.Ping;
 import io.gossip.message.PushPull;
 import io.gossip.protocol.Fixture;
-import io.gossip.protocol.Layer;
 import io.gossip.protocol.NotListed;
 import io.gossip.protocol.ProtocolConfig;
 import io.gossip.protocol.RecordedEffects;
@@ -40,34 +39,6 @@ class JoiningTest {
   /** 10.0.0.1 as a program bound to 0.0.0.0 tells it. */
   private static final MemberAddress LONG =
       new MemberAddress(Bytes.ofHex("00000000000000000000ffff0a000001"), 7946);
-
-  private static final Layer GUARDED =
-      new Layer() {
-        @Override
-        public Bytes localState() {
-          return Bytes.EMPTY;
-        }
-
-        @Override
-        public Bytes ackPayload() {
-          return Bytes.NIL;
-        }
-
-        @Override
-        public long beside() {
-          return 0;
-        }
-
-        @Override
-        public Bytes stateOf(Set<String> names) {
-          return Bytes.EMPTY;
-        }
-
-        @Override
-        public boolean guardsName() {
-          return true;
-        }
-      };
 
   private final Fixture fixture = new Fixture(ProtocolConfig.lan());
   private final RecordedEffects out = fixture.out;
@@ -173,7 +144,7 @@ class JoiningTest {
 
   @Test
   void aNameThatLivesElsewhereIsNotAnnounced() {
-    fixture.core.layer(GUARDED);
+    fixture.core.layer(Fixture.GUARDED);
     resolved(BALANCER);
     assertFalse(joins());
     assertEquals(PushPull.about("self"), out.streams.get(0).request());
@@ -189,7 +160,7 @@ class JoiningTest {
 
   @Test
   void aNameThatIsGoneElsewhereIsFree() {
-    fixture.core.layer(GUARDED);
+    fixture.core.layer(Fixture.GUARDED);
     for (int gone : new int[] {NodeState.DEAD, NodeState.LEFT}) {
       resolved(BALANCER);
       answer(self(ELSEWHERE, gone, 9));
@@ -236,7 +207,7 @@ class JoiningTest {
 
   @Test
   void ourOwnEntryOfAnEarlierRunElsewhereStopsUsForATimeoutAtMost() {
-    fixture.core.layer(GUARDED);
+    fixture.core.layer(Fixture.GUARDED);
     fixture.core.self().entry().incarnation(1_001);
     resolved(BALANCER);
     answer(self(ELSEWHERE, NodeState.ALIVE, 4));
@@ -248,7 +219,7 @@ class JoiningTest {
 
   @Test
   void withoutMemoryWeWaitUntilTheOldEntryIsTakenForDead() {
-    fixture.core.layer(GUARDED);
+    fixture.core.layer(Fixture.GUARDED);
     resolved(BALANCER);
     answer(self(ELSEWHERE, NodeState.ALIVE, 4));
     fixture.rules.client().failed(fixture.now, last(), StreamFailure.REFUSED, out);
@@ -260,7 +231,7 @@ class JoiningTest {
 
   @Test
   void whoJoinsUsFromAGroupWithAnotherOfOurNameIsNotToldOfUs() {
-    fixture.core.layer(GUARDED);
+    fixture.core.layer(Fixture.GUARDED);
     PushPull request =
         new PushPull(true, List.of(self(ELSEWHERE, NodeState.ALIVE, 4)), Bytes.EMPTY);
     fixture.rules.server().received(fixture.now, 1, Fixture.FIRST, request, out);
@@ -271,7 +242,7 @@ class JoiningTest {
 
   @Test
   void aJoinOfAUserEndsWithTheOwnerOfTheName() {
-    fixture.core.layer(GUARDED);
+    fixture.core.layer(Fixture.GUARDED);
     long join = fixture.rules.rejoiner().join(BALANCER, out);
     answer(self(ELSEWHERE, NodeState.ALIVE, 4));
     Ping ping = (Ping) out.streams.get(0).request();
@@ -483,7 +454,7 @@ class JoiningTest {
 
   @Test
   void aUserIsToldWhyNobodyCouldBeJoined() {
-    fixture.core.layer(GUARDED);
+    fixture.core.layer(Fixture.GUARDED);
     fixture.rules.rejoiner().join(BALANCER, out);
     fixture.rules.client().failed(fixture.now, last(), StreamFailure.REFUSED, out);
     assertEquals(List.of(StreamFailure.REFUSED.text()), out.joinProblems);
@@ -502,7 +473,7 @@ class JoiningTest {
   /** Whoever holds our name may be dead, which its group finds out within seconds. */
   @Test
   void whoseNameIsHeldBySomebodySilentTriesAgainSoon() {
-    fixture.core.layer(GUARDED);
+    fixture.core.layer(Fixture.GUARDED);
     inGroup();
     fixture.rules.rejoiner().start(out);
     for (int round = 0; round < 6; round++) {

@@ -1,0 +1,200 @@
+package io.gossip.protocol.sync;
+
+import io.gossip.member.MemberAddress;
+import io.gossip.member.MemberState;
+import io.gossip.message.Ack;
+import io.gossip.message.Announcement;
+import io.gossip.message.Dead;
+import io.gossip.message.GossipMessage;
+import io.gossip.message.Ping;
+import io.gossip.message.Source;
+import io.gossip.protocol.Effects;
+import io.gossip.protocol.context.OwnWord;
+import io.gossip.protocol.context.Streams;
+import io.gossip.protocol.context.SwimContext;
+import io.gossip.protocol.table.Entry;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Predicate;
+import java.util.random.RandomGenerator;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Reconnects to failed members and to those stored by the previous run, so that a partition heals
+ * within seconds of the network recovering.
+ *
+ * <p>Every attempt passes two checks before any state is sent. First, the member must acknowledge a
+ * ping that carries its name, because an unrelated agent may have taken its address. Then {@link
+ * NameGuard} checks that the name of this peer was not taken while it was cut off. Pings are sent
+ * over UDP and, less often, over TCP for networks that block UDP.
+ */
+public final class Reconnector {
+  /** The number of TCP pings per round while no other member is present. */
+  private static final int PINGS_WHEN_ALONE = 4;
+
+  /** The approximate number of TCP pings per round and lost member, across the whole cluster. */
+  private static final double PINGS_PER_MEMBER = 3;
+
+  private static final int MAX_TCP_PINGS = 32;
+
+  /** One choice in this many is uniform, so that no member is starved. */
+  private static final int UNIFORM = 3;
+
+  /** A member to reconnect to, with the time when it was lost in epoch milliseconds. */
+  private record LostMember(String name, MemberAddress address, long since) {}
+
+  private record UdpPing(long seqNo, MemberAddress to) {}
+
+  private final SwimContext context;
+  private final Streams streams;
+  private final NameGuard guard;
+
+  /** The targets of the open TCP pings, by stream token. */
+  private final Map<Long, MemberAddress> tcpPings = new HashMap<>();
+
+  private @Nullable UdpPing udpPing;
+
+  public Reconnector(SwimContext context, Streams streams, NameGuard guard) {
+    this.context = context;
+    this.streams = streams;
+    this.guard = guard;
+  }
+
+  /** Called once per probe interval. The whole cluster sends about one ping in each. */
+  public void pingOverUdp(Effects out) {
+    if (failedCount() == 0 || context.random().nextInt(context.others() + 1) > 0) {
+      return;
+    }
+    List<LostMember> failed = failedMembers(entry -> entry.incarnation() > 0);
+    if (failed.isEmpty()) {
+      return;
+    }
+    Entry target = context.members().get(draw(failed).name());
+    long seqNo = context.nextSeqNo();
+    udpPing = new UdpPing(seqNo, target.address());
+    Ping ping = new Ping(seqNo, target.name(), OwnWord.source(context, target), Announcement.PLAIN);
+    // The member may not know that it was declared failed. This lets it refute immediately.
+    Dead claim = new Dead(target.incarnation(), target.name(), context.self().name);
+    List<GossipMessage> messages = context.self().refused() ? List.of(ping) : List.of(ping, claim);
+    out.sendPacket(
+        target.address(),
+        messages.stream().map(context.encoder()::encode).toList(),
+        target.takesChecksum());
+  }
+
+  /** Handles a UDP ack, and returns whether it belongs to the last ping. */
+  public boolean acked(long seqNo, Effects out) {
+    UdpPing ping = udpPing;
+    if (ping == null || ping.seqNo() != seqNo) {
+      return false;
+    }
+    udpPing = null;
+    join(ping.to(), out);
+    return true;
+  }
+
+  /**
+   * Called once per round of {@link Rejoiner}.
+   *
+   * @param stored the addresses of members that were present when the previous run ended, by name
+   */
+  void pingOverTcp(Map<String, MemberAddress> stored, Effects out) {
+    int pings = context.others() == 0 ? PINGS_WHEN_ALONE : takesTurn(stored.size()) ? 1 : 0;
+    if (pings == 0) {
+      return;
+    }
+    List<LostMember> lost = new ArrayList<>();
+    // Stored members count as the most recent losses.
+    stored.forEach((name, address) -> lost.add(new LostMember(name, address, Long.MAX_VALUE)));
+    lost.addAll(failedMembers(entry -> true));
+    for (int i = 0; i < pings && !lost.isEmpty(); i++) {
+      openTcpPing(draw(lost), out);
+    }
+  }
+
+  /** The larger the cluster, the less often each peer has to try. */
+  private boolean takesTurn(int stored) {
+    int lost = stored + failedCount();
+    return context.random().nextDouble() * context.members().present() < PINGS_PER_MEMBER * lost;
+  }
+
+  private void openTcpPing(LostMember member, Effects out) {
+    MemberAddress address = member.address();
+    if (context.self().canDial(address)
+        && !streams.opening(address)
+        && tcpPings.size() < MAX_TCP_PINGS) {
+      Ping ping = new Ping(context.nextSeqNo(), member.name(), Source.NONE, Announcement.PLAIN);
+      tcpPings.put(streams.open(Streams.Purpose.RECONNECT, address, ping, out), address);
+    }
+  }
+
+  /** Handles the response to a TCP ping. */
+  public void answered(long token, GossipMessage response, Effects out) {
+    MemberAddress address = tcpPings.remove(token);
+    if (address != null && response instanceof Ack) {
+      join(address, out);
+    }
+  }
+
+  /** Handles a TCP ping that got no response. */
+  public void failed(long token) {
+    tcpPings.remove(token);
+  }
+
+  /** Abandons the TCP ping to an address. One that was sent during an outage may hang for long. */
+  void cancelTcpPing(MemberAddress address) {
+    for (Map.Entry<Long, MemberAddress> ping : List.copyOf(tcpPings.entrySet())) {
+      if (ping.getValue().samePlace(address)) {
+        streams.close(ping.getKey());
+        tcpPings.remove(ping.getKey());
+      }
+    }
+  }
+
+  /** Joins a member that has acknowledged its name. */
+  private void join(MemberAddress address, Effects out) {
+    cancelTcpPing(address);
+    if (!context.self().leaving() && !streams.exchanging(address)) {
+      guard.join(address, 0, false, out);
+    }
+  }
+
+  /** Zero if reconnecting to failed members is disabled. */
+  private int failedCount() {
+    return context.config().departures().knocking() ? context.members().count(MemberState.DEAD) : 0;
+  }
+
+  private List<LostMember> failedMembers(Predicate<Entry> filter) {
+    List<LostMember> failed = new ArrayList<>();
+    if (failedCount() > 0) {
+      context
+          .members()
+          .shown()
+          .filter(entry -> entry.is(MemberState.DEAD) && filter.test(entry))
+          .forEach(
+              entry -> failed.add(new LostMember(entry.name(), entry.address(), entry.since())));
+    }
+    return failed;
+  }
+
+  /**
+   * Removes and returns a random candidate, preferring recent losses: after pod churn, most failed
+   * members never return.
+   *
+   * @param candidates not empty; reordered by this call
+   */
+  private LostMember draw(List<LostMember> candidates) {
+    RandomGenerator random = context.random();
+    // Rotating first gives members that were lost at the same time equal chances.
+    Collections.rotate(candidates, random.nextInt(candidates.size()));
+    candidates.sort(Comparator.comparingLong(LostMember::since).reversed());
+    // The k-th most recent loss has the probability 1 / (k (k + 1)).
+    int rank = (int) (1 / (1 - random.nextDouble())) - 1;
+    boolean uniform = rank >= candidates.size() || random.nextInt(UNIFORM) == 0;
+    return candidates.remove(uniform ? random.nextInt(candidates.size()) : rank);
+  }
+}
