@@ -34,6 +34,8 @@ final class MetricHelp {
     say("clock.set", "System clock changes detected");
     say("probes.late", "Direct pings that timed out");
     say("probes.failed", "Probes that received no direct or indirect ack");
+    say("routing.avoided", "Members that requests are currently routed away from");
+    say("routing.avoidances", "Times that requests were routed away from a member");
     say("suspicions.false", "Suspicions that were refuted");
     say("wakeups", "Pending protocol timers");
     say("probe.rtt", "Round-trip time of direct pings");

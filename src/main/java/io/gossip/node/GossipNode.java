@@ -27,7 +27,9 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SplittableRandom;
+import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -349,6 +351,20 @@ public final class GossipNode {
    */
   public Future<JsonObject> agreement() {
     return get(peer -> peer.agreement());
+  }
+
+  /**
+   * Checks which of the members in use have stopped responding. They are pinged several times a
+   * second until two seconds after the last call that names them, so call this about every 100 ms
+   * while sending to them. The result does not affect failure detection.
+   *
+   * @param avoided the members that the caller currently avoids, for {@link #stats()}
+   * @return the unresponsive members among {@code inUse}, longest silence first
+   */
+  public Future<List<String>> unresponsive(Set<String> inUse, Set<String> avoided) {
+    Set<String> used = new TreeSet<>(inUse);
+    Set<String> avoiding = Set.copyOf(avoided);
+    return get(peer -> peer.route(used, avoiding));
   }
 
   /** Brings the count of datagrams that the system has dropped up to date, for {@link #stats}. */

@@ -33,6 +33,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -50,6 +51,7 @@ final class RunningPeer {
   private final EvidenceQueries witnesses;
   private final MemberAddress advertised;
   private final String name;
+  private final AvoidedMembers avoided;
 
   RunningPeer(
       PeerConfig config,
@@ -64,6 +66,7 @@ final class RunningPeer {
     this.parts = parts;
     this.advertised = config.address();
     this.name = config.name();
+    this.avoided = new AvoidedMembers(parts.counters());
     this.effects = new NodeEffects(parts, nameLost, askedWhy);
     this.peer =
         new Peer(
@@ -242,8 +245,14 @@ final class RunningPeer {
     }
   }
 
+  List<String> route(Set<String> inUse, Set<String> avoiding) {
+    avoided.report(now(), avoiding.stream().filter(peer::knows).toList());
+    return peer.inUse(now(), inUse, effects);
+  }
+
   JsonObject stats() {
     MemberCounts counts = peer.counts();
+    List<String> avoiding = avoided.names(now());
     JsonObject gauges =
         new JsonObject()
             .put("health.score", peer.healthScore())
@@ -253,6 +262,7 @@ final class RunningPeer {
             .put("members.leaving", counts.leaving())
             .put("members.left", counts.left())
             .put("members.failed", counts.failed())
+            .put("routing.avoided", avoiding.size())
             .put("seq", peer.seq())
             .put("packets.out.largest", parts.packets().largest())
             .put("queries.asked", parts.asked().size())
@@ -275,6 +285,9 @@ final class RunningPeer {
       stats.put("problems", problems);
     }
     ConditionJson.addTo(stats, peer.conditions(now()));
+    if (!avoiding.isEmpty()) {
+      stats.put("avoided", new JsonArray(avoiding));
+    }
     List<String> unseen = peer.unseen();
     if (!unseen.isEmpty()) {
       stats.put("unseen", new JsonArray(unseen));

@@ -26,6 +26,7 @@ import io.gossip.serf.Serf;
 import io.gossip.serf.SerfConfig;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.function.ObjLongConsumer;
 import java.util.function.Supplier;
@@ -279,6 +280,16 @@ public final class Peer {
           standing.resolved(now, seed, addresses);
           swim.resolved(now, seed, addresses, door);
         });
+  }
+
+  /**
+   * Reports the members that the application sends traffic to. They are pinged frequently until two
+   * seconds after the last call that names them.
+   *
+   * @return those that have stopped responding, longest silence first
+   */
+  public List<String> inUse(long now, Set<String> names, PeerEffects out) {
+    return inputs.call(now, out, door -> swim.inUse(now, names, door));
   }
 
   /** Joins one address; {@code joinEnded} comes with the returned token. */

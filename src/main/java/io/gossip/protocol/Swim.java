@@ -6,6 +6,7 @@ import io.gossip.member.MemberAddress;
 import io.gossip.member.MemberCounts;
 import io.gossip.member.MemberEventType;
 import io.gossip.member.MemberState;
+import io.gossip.message.Ack;
 import io.gossip.message.Announcement;
 import io.gossip.message.Encoded;
 import io.gossip.message.GossipMessage;
@@ -16,6 +17,7 @@ import io.gossip.protocol.context.Maintenance;
 import io.gossip.protocol.context.MemberSignatures;
 import io.gossip.protocol.context.OwnWord;
 import io.gossip.protocol.context.SwimContext;
+import io.gossip.protocol.detection.ResponsivenessProber;
 import io.gossip.protocol.dispatch.PacketDelivery;
 import io.gossip.protocol.dispatch.Rules;
 import io.gossip.protocol.membership.Plausibility;
@@ -26,6 +28,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.ObjLongConsumer;
 import java.util.random.RandomGenerator;
 
@@ -36,6 +39,7 @@ import java.util.random.RandomGenerator;
 public final class Swim {
   private final SwimContext core;
   private final Rules rules;
+  private final ResponsivenessProber responsiveness;
 
   /**
    * @param versions six bytes: protocol min, max, current, delegate min, max, current
@@ -50,6 +54,7 @@ public final class Swim {
       Encoded.Encoder encoder) {
     this.core = new SwimContext(name, versions, config, random, encoder);
     this.rules = new Rules(core, seeds);
+    this.responsiveness = new ResponsivenessProber(core);
   }
 
   /** Puts a layer above; before the start, if at all. */
@@ -165,6 +170,9 @@ public final class Swim {
   }
 
   public void received(long now, Origin origin, GossipMessage message, Effects out) {
+    if (message instanceof Ack ack && responsiveness.acked(now, ack.seqNo())) {
+      return;
+    }
     core.health().messageReceived(now);
     core.noteDuplicate(message);
     message.deliverTo(new PacketDelivery(core, rules, now, origin.address(), out));
@@ -225,8 +233,17 @@ public final class Swim {
   }
 
   public void woken(long now, Wakeup wakeup, Effects out) {
-    rules.woken(now, wakeup, out);
+    if (wakeup instanceof Wakeup.ResponsivenessDue) {
+      responsiveness.due(now, out);
+    } else {
+      rules.woken(now, wakeup, out);
+    }
     after(now, out);
+  }
+
+  /** Probes the members in use for a while, and returns those that have stopped responding. */
+  public List<String> inUse(long now, Set<String> names, Effects out) {
+    return responsiveness.inUse(now, names, out);
   }
 
   public void resolved(long now, String seed, List<MemberAddress> addresses, Effects out) {

@@ -32,6 +32,9 @@ public sealed interface Wakeup {
   /** Newcomers that a stranger has told of are due to be asked whether they are of ours. */
   record GreetingDue() implements Wakeup {}
 
+  /** The next check of the members in use is due. */
+  record ResponsivenessDue() implements Wakeup {}
+
   /** The next gossip is due. */
   record GossipDue() implements Wakeup {}
 

@@ -1,5 +1,8 @@
 package io.gossip.integration.cluster;
 
+import static java.util.stream.Collectors.toSet;
+
+import io.gossip.bus.VertxNode;
 import io.gossip.member.MemberEvent;
 import io.gossip.node.NodeListener;
 import io.vertx.core.Future;
@@ -7,6 +10,7 @@ import io.vertx.core.eventbus.DeliveryContext;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Iterator;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -98,9 +102,26 @@ final class Routing implements NodeListener {
         .removeIf(use -> ticks - use.getValue() > IN_USE_TICKS || nodes.info(use.getKey()) == null);
     avoided.retainAll(lastUsed.keySet());
     avoided.retainAll(reachability.avoidance().nodes());
-    reachability.startProbes(lastUsed.keySet()).forEach(each -> probe(running, each));
-    scheduleTick(running);
-    return Future.succeededFuture();
+    return unresponsive(running)
+        .map(
+            silent -> {
+              reachability.unresponsive(silent);
+              nodes.avoid(reachability.avoidance());
+              reachability.startProbes(lastUsed.keySet()).forEach(each -> probe(running, each));
+              scheduleTick(running);
+              return null;
+            });
+  }
+
+  private Future<List<String>> unresponsive(Started running) {
+    Map<String, String> ids = new HashMap<>();
+    lastUsed.keySet().forEach(id -> ids.put(VertxNode.member(id), id));
+    return running
+        .peer()
+        .node()
+        .unresponsive(ids.keySet(), avoided.stream().map(VertxNode::member).collect(toSet()))
+        .map(names -> names.stream().map(ids::get).toList())
+        .otherwise(List.of());
   }
 
   private void scheduleTick(Started running) {

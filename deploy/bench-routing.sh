@@ -1,0 +1,18 @@
+#!/usr/bin/env bash
+# Measures failed event bus requests during an outage, orderly shutdowns and overload, for
+# vertx-gossip and Hazelcast. Needs root, iproute2 and nftables, and takes about three minutes.
+# For the options, run: deploy/bench-routing.sh --help
+set -euo pipefail
+cd "$(dirname "$0")/.."
+
+mkdir -p target
+build=$(mktemp -d "$PWD/target/bench-routing-XXXXXX")
+trap 'rm -rf "$build"' EXIT
+./mvnw -q -B test-compile
+./mvnw -q -B -Pbench dependency:build-classpath "-Dmdep.outputFile=$build/classpath"
+# Nodes start throughout the run, so a later build must not change their classes.
+cp -r target/{classes,test-classes} "$build"
+
+src/build/namespace/bin/java -XX:+UseSerialGC -XX:TieredStopAtLevel=1 \
+  -cp "$build/test-classes:$build/classes:$(cat "$build/classpath")" \
+  io.gossip.faults.routing.RoutingBench "$@"
