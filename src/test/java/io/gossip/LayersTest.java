@@ -85,6 +85,8 @@ class LayersTest {
                       "context",
                       "queue",
                       "table"))),
+          // The operation table
+          entry("bus", new Subpackages(allExcept(), List.of("internal"))),
           // Sockets and statistics
           entry("node", new Subpackages(allExcept(), List.of("transport", "stats"))),
           // The HTTP server

@@ -1,5 +1,7 @@
 package io.gossip.bus;
 
+import io.gossip.bus.internal.Operation;
+
 /**
  * The event bus addresses of a peer. Each peer in a Vert.x instance has its own prefix.
  *
@@ -24,62 +26,62 @@ public record Addresses(String prefix) {
 
   /** Request: list all members. */
   public String list() {
-    return prefix + ".members.list";
+    return Operation.LIST.address(prefix);
   }
 
   /** Request: join a cluster through the given addresses. */
   public String join() {
-    return prefix + ".join";
+    return Operation.JOIN.address(prefix);
   }
 
   /** Request: leave the cluster. */
   public String leave() {
-    return prefix + ".leave";
+    return Operation.LEAVE.address(prefix);
   }
 
   /** Request: start or end a maintenance window for this peer. */
   public String away() {
-    return prefix + ".away";
+    return Operation.AWAY.address(prefix);
   }
 
   /** Request: rejoin the cluster after leaving. */
   public String rejoin() {
-    return prefix + ".rejoin";
+    return Operation.REJOIN.address(prefix);
   }
 
   /** Request: replace this peer's tags. */
   public String tags() {
-    return prefix + ".tags";
+    return Operation.TAGS.address(prefix);
   }
 
   /** Request: get counters, gauges and histograms. */
   public String stats() {
-    return prefix + ".stats";
+    return Operation.STATS.address(prefix);
   }
 
   /** Request: list configuration differences and the software versions in use. */
   public String drift() {
-    return prefix + ".drift";
+    return Operation.DRIFT.address(prefix);
   }
 
   /** Request: check whether all members have the same view. This check is inexpensive. */
   public String agreement() {
-    return prefix + ".agreement";
+    return Operation.AGREEMENT.address(prefix);
   }
 
   /** Request: list the monitoring connections to and from a member. */
   public String watches() {
-    return prefix + ".watches";
+    return Operation.WATCHES.address(prefix);
   }
 
   /** Request: list the consumers on the clustered event bus. */
   public String consumers() {
-    return prefix + ".consumers";
+    return Operation.CONSUMERS.address(prefix);
   }
 
   /** Request: the Raft group, shared data and event bus addresses of a clustered Vert.x. */
   public String cluster() {
-    return prefix + ".cluster";
+    return Operation.CLUSTER.address(prefix);
   }
 
   /** Request, handled by the cluster manager: acquire leadership of a task. */
@@ -99,37 +101,37 @@ public record Addresses(String prefix) {
 
   /** Request, handled by storage: get write statistics and current problems. */
   public String storageStats() {
-    return prefix + ".storage.stats";
+    return Operation.STORAGE_STATS.address(prefix);
   }
 
   /** Request, handled by storage: get the member list at a past time. */
   public String history() {
-    return prefix + ".history";
+    return Operation.HISTORY.address(prefix);
   }
 
   /** Request, handled by storage: get a recording of a member list and the subsequent events. */
   public String film() {
-    return prefix + ".film";
+    return Operation.FILM.address(prefix);
   }
 
   /** Request, handled by storage: add an audit log entry. */
   public String audit() {
-    return prefix + ".audit";
+    return Operation.AUDIT.address(prefix);
   }
 
   /** Request, handled by storage: list the audit log entries of a time range. */
   public String auditList() {
-    return prefix + ".audit.list";
+    return Operation.AUDIT_LIST.address(prefix);
   }
 
   /** Request, handled by storage: explain a member's state. */
   public String why() {
-    return prefix + ".why";
+    return Operation.WHY.address(prefix);
   }
 
   /** Request: query other members for their view of a member. */
   public String whyOthers() {
-    return prefix + ".why.others";
+    return Operation.WHY_OTHERS.address(prefix);
   }
 
   /** Published: name conflicts. */
@@ -154,12 +156,12 @@ public record Addresses(String prefix) {
 
   /** Request: send a user event. */
   public String eventsSend() {
-    return prefix + ".events.send";
+    return Operation.EVENTS_SEND.address(prefix);
   }
 
   /** Request: send a query to the cluster. */
   public String query() {
-    return prefix + ".query";
+    return Operation.QUERY.address(prefix);
   }
 
   /** Request, handled by the application: an incoming query with the given name. */
@@ -174,12 +176,12 @@ public record Addresses(String prefix) {
 
   /** Request: send an opaque message. */
   public String messagesSend() {
-    return prefix + ".messages.send";
+    return Operation.MESSAGES_SEND.address(prefix);
   }
 
   /** Request: wait until all members have received this peer's state and tags. */
   public String everywhere() {
-    return prefix + ".everywhere";
+    return Operation.EVERYWHERE.address(prefix);
   }
 
   /** Published: shared state entries that were set or removed. */
@@ -189,37 +191,37 @@ public record Addresses(String prefix) {
 
   /** Request: set a key in this peer's state. */
   public String stateSet() {
-    return prefix + ".state.set";
+    return Operation.STATE_SET.address(prefix);
   }
 
   /** Request: delete a key from this peer's state. */
   public String stateDelete() {
-    return prefix + ".state.delete";
+    return Operation.STATE_DELETE.address(prefix);
   }
 
   /** Request: get a shared state entry of any member. */
   public String stateGet() {
-    return prefix + ".state.get";
+    return Operation.STATE_GET.address(prefix);
   }
 
   /** Request: list the shared state of all members. */
   public String stateList() {
-    return prefix + ".state.list";
+    return Operation.STATE_LIST.address(prefix);
   }
 
   /** Request: manage the cluster's encryption keys. */
   public String keys() {
-    return prefix + ".keys";
+    return Operation.KEYS.address(prefix);
   }
 
   /** Request: mark a failed member as left. */
   public String forceLeave() {
-    return prefix + ".force-leave";
+    return Operation.FORCE_LEAVE.address(prefix);
   }
 
   /** Request: recover maps, locks and counters after the Raft quorum was lost. */
   public String recover() {
-    return prefix + ".recover";
+    return Operation.RECOVER.address(prefix);
   }
 
   /** Published: a manual or automatic recovery from a lost Raft quorum. */
@@ -229,6 +231,6 @@ public record Addresses(String prefix) {
 
   /** Request: estimate the round-trip time between two members. */
   public String rtt() {
-    return prefix + ".rtt";
+    return Operation.RTT.address(prefix);
   }
 }

@@ -1,5 +1,6 @@
 package io.gossip.cli;
 
+import io.gossip.bus.internal.Operation;
 import io.gossip.cli.common.AgentApi;
 import io.gossip.cli.common.Answer;
 import io.gossip.cli.common.DurationText;
@@ -39,7 +40,8 @@ final class AwayCommand implements Callable<Integer> {
   @Override
   public Integer call() throws Exception {
     long millis = duration.toMillis();
-    JsonObject done = agent.post("away", new JsonObject().put("durationMillis", millis));
+    JsonObject done =
+        agent.post(Operation.AWAY.route().path(), new JsonObject().put("durationMillis", millis));
     answer.print(
         done,
         millis == 0

@@ -1,5 +1,6 @@
 package io.gossip.cli;
 
+import io.gossip.bus.internal.Operation;
 import io.gossip.cli.common.AgentApi;
 import io.gossip.cli.common.Answer;
 import io.gossip.cli.common.TextRows;
@@ -35,7 +36,9 @@ final class BusCommand implements Callable<Integer> {
   @Override
   public Integer call() throws Exception {
     JsonObject all =
-        agent.get("consumers", address == null ? Map.of() : Map.of("address", address));
+        agent.get(
+            Operation.CONSUMERS.route().path(),
+            address == null ? Map.of() : Map.of("address", address));
     TextRows rows = new TextRows().add("ADDRESS", "CONSUMED BY");
     for (Object each : all.getJsonArray("addresses")) {
       JsonObject row = (JsonObject) each;

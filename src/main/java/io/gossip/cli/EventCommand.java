@@ -1,5 +1,6 @@
 package io.gossip.cli;
 
+import io.gossip.bus.internal.Operation;
 import io.gossip.cli.common.AgentApi;
 import io.gossip.cli.common.Answer;
 import io.gossip.cli.common.Payload;
@@ -42,7 +43,8 @@ final class EventCommand implements Callable<Integer> {
             .put("name", name)
             .put("payload", Payload.encode(payload))
             .put("coalesce", coalesce);
-    answer.print(agent.post("event", body), "sent " + Printable.of(name));
+    answer.print(
+        agent.post(Operation.EVENTS_SEND.route().path(), body), "sent " + Printable.of(name));
     return 0;
   }
 }

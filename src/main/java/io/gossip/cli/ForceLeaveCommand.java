@@ -1,5 +1,6 @@
 package io.gossip.cli;
 
+import io.gossip.bus.internal.Operation;
 import io.gossip.cli.common.AgentApi;
 import io.gossip.cli.common.Answer;
 import io.gossip.member.Printable;
@@ -34,7 +35,7 @@ final class ForceLeaveCommand implements Callable<Integer> {
         Printable.of(name)
             + (prune ? " will be removed from the member list" : " will be marked as left")
             + " unless it is still alive";
-    answer.print(agent.post("force-leave", body), words);
+    answer.print(agent.post(Operation.FORCE_LEAVE.route().path(), body), words);
     return 0;
   }
 }

@@ -1,5 +1,6 @@
 package io.gossip.cli;
 
+import io.gossip.bus.internal.Operation;
 import io.gossip.cli.common.AgentApi;
 import io.gossip.cli.common.Answer;
 import io.gossip.cli.common.CommandFailed;
@@ -34,7 +35,8 @@ final class JoinCommand implements Callable<Integer> {
     List<String> wanted =
         addresses.stream().flatMap(text -> HostAndPort.split(text).stream()).toList();
     wanted.forEach(JoinCommand::check);
-    JsonObject done = agent.post("join", new JsonObject().put("addresses", wanted));
+    JsonObject done =
+        agent.post(Operation.JOIN.route().path(), new JsonObject().put("addresses", wanted));
     answer.print(done, words(done));
     if (done.getInteger("joined", 0) == 0) {
       throw new CommandFailed("cannot join the cluster through " + String.join(", ", addresses));

@@ -1,5 +1,6 @@
 package io.gossip.cli;
 
+import io.gossip.bus.internal.Operation;
 import io.gossip.cli.common.AgentApi;
 import io.gossip.cli.common.Answer;
 import io.vertx.core.json.JsonObject;
@@ -18,7 +19,7 @@ final class LeaveCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws Exception {
-    answer.print(agent.post("leave", new JsonObject()), "left");
+    answer.print(agent.post(Operation.LEAVE.route().path(), new JsonObject()), "left");
     return 0;
   }
 }

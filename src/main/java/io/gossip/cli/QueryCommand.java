@@ -1,5 +1,6 @@
 package io.gossip.cli;
 
+import io.gossip.bus.internal.Operation;
 import io.gossip.cli.common.AgentApi;
 import io.gossip.cli.common.Answer;
 import io.gossip.cli.common.CommandFailed;
@@ -71,7 +72,7 @@ final class QueryCommand implements Callable<Integer> {
           "--timeout must be between 1ms and 50s, was " + DurationText.of(timeout.toMillis()));
     }
     Duration work = timeout == null ? Duration.ofSeconds(20) : timeout;
-    JsonObject done = agent.post("query", body(), work);
+    JsonObject done = agent.post(Operation.QUERY.route().path(), body(), work);
     answer.print(done, words(done));
     return 0;
   }

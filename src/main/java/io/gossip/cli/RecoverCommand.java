@@ -1,6 +1,7 @@
 package io.gossip.cli;
 
 import io.gossip.bus.Recovery;
+import io.gossip.bus.internal.Operation;
 import io.gossip.cli.common.AgentApi;
 import io.gossip.cli.common.Answer;
 import io.gossip.member.Printable;
@@ -24,7 +25,7 @@ final class RecoverCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws Exception {
-    JsonObject reply = agent.post("recover", new JsonObject());
+    JsonObject reply = agent.post(Operation.RECOVER.route().path(), new JsonObject());
     answer.print(reply, Printable.of(Recovery.ofJson(reply).message()));
     return 0;
   }

@@ -1,5 +1,6 @@
 package io.gossip.cli;
 
+import io.gossip.bus.internal.Operation;
 import io.gossip.cli.common.AgentApi;
 import io.gossip.cli.common.Answer;
 import io.vertx.core.json.JsonObject;
@@ -18,7 +19,7 @@ final class RejoinCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws Exception {
-    answer.print(agent.post("rejoin", new JsonObject()), "rejoined");
+    answer.print(agent.post(Operation.REJOIN.route().path(), new JsonObject()), "rejoined");
     return 0;
   }
 }

@@ -1,5 +1,6 @@
 package io.gossip.cli;
 
+import io.gossip.bus.internal.Operation;
 import io.gossip.cli.common.AgentApi;
 import io.gossip.cli.common.Answer;
 import io.gossip.member.Printable;
@@ -39,7 +40,7 @@ final class RttCommand implements Callable<Integer> {
     if (b != null) {
       parameters.put("b", b);
     }
-    JsonObject done = agent.get("rtt", parameters);
+    JsonObject done = agent.get(Operation.RTT.route().path(), parameters);
     String millis = String.format(Locale.ROOT, "%.3f ms", done.getDouble("rttMillis"));
     String to = b == null ? "the agent" : Printable.of(b);
     answer.print(done, Printable.of(a) + " to " + to + ": " + millis);

@@ -1,6 +1,7 @@
 package io.gossip.cli;
 
 import io.gossip.bus.JsonText;
+import io.gossip.bus.internal.Operation;
 import io.gossip.cli.common.AgentApi;
 import io.gossip.cli.common.Answer;
 import io.gossip.cli.common.DurationText;
@@ -118,7 +119,7 @@ final class StateCommand {
       if (channel != null) {
         body.put("channel", channel);
       }
-      JsonObject entry = agent.post("state/set", body);
+      JsonObject entry = agent.post(Operation.STATE_SET.route().path(), body);
       answer.print(entry, "set " + Printable.of(key));
       return 0;
     }
@@ -137,7 +138,8 @@ final class StateCommand {
 
     @Override
     public Integer call() throws Exception {
-      JsonObject done = agent.post("state/delete", new JsonObject().put("key", key));
+      JsonObject done =
+          agent.post(Operation.STATE_DELETE.route().path(), new JsonObject().put("key", key));
       answer.print(done, "deleted " + Printable.of(key));
       return 0;
     }

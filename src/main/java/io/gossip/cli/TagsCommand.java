@@ -1,5 +1,6 @@
 package io.gossip.cli;
 
+import io.gossip.bus.internal.Operation;
 import io.gossip.cli.common.AgentApi;
 import io.gossip.cli.common.Answer;
 import io.gossip.cli.common.CommandFailed;
@@ -41,7 +42,8 @@ final class TagsCommand implements Callable<Integer> {
     JsonObject wanted = deleted.isEmpty() ? new JsonObject() : own();
     deleted.forEach(wanted::remove);
     SettingText.tags(tags).forEach(wanted::put);
-    JsonObject done = agent.post("tags", new JsonObject().put("tags", wanted));
+    JsonObject done =
+        agent.post(Operation.TAGS.route().path(), new JsonObject().put("tags", wanted));
     answer.print(done, words(done.getJsonObject("tags", new JsonObject())));
     return 0;
   }

@@ -31,7 +31,7 @@ public final class GossipVerticle extends VerticleBase {
   private final List<NodeListener> listeners;
   private GossipOptions options;
   private GossipNode node;
-  private BusDoor door;
+  private BusService service;
   private RecoveryRequests recovery;
   private ClusterRequests cluster;
 
@@ -90,15 +90,17 @@ public final class GossipVerticle extends VerticleBase {
     node.listen(recovery);
     cluster = new ClusterRequests(context, node);
     node.listen(cluster);
-    door = new BusDoor(vertx, bus, addresses, node, recovery, cluster);
+    service = new BusService(vertx, bus, addresses, node, recovery, cluster);
     return DeploymentHook.unlessReached(context, open(bus, addresses));
   }
 
   private Future<Void> open(LocalBus bus, Addresses addresses) {
-    return door.open()
+    return service
+        .open()
         .compose(served -> RelayClaim.takeOver(context, options))
         .compose(served -> node.start(memory(bus, addresses)))
-        .recover(problem -> door.close().transform(closed -> Future.<Void>failedFuture(problem)));
+        .recover(
+            problem -> service.close().transform(closed -> Future.<Void>failedFuture(problem)));
   }
 
   private SavedStateLoader memory(LocalBus bus, Addresses addresses) {
@@ -110,7 +112,7 @@ public final class GossipVerticle extends VerticleBase {
   /** Leaves the cluster within the leave timeout, then releases all resources. */
   @Override
   public Future<?> stop() {
-    return node.leave().eventually(door::close);
+    return node.leave().eventually(service::close);
   }
 
   /**

@@ -28,6 +28,7 @@ import io.gossip.bus.StateSetRequest;
 import io.gossip.bus.TalkRequests;
 import io.gossip.bus.Testimony;
 import io.gossip.bus.WatchesAnswer;
+import io.gossip.bus.internal.Operation;
 import io.gossip.member.Bytes;
 import io.gossip.member.GoExpression;
 import io.gossip.member.LimitExceeded;
@@ -51,6 +52,7 @@ import java.util.UUID;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -101,70 +103,65 @@ final class FakePeer {
     this.self = self;
     this.members = new FakeMembers(self, event -> bus.publish(addresses.members(), event));
     this.state = new FakeState(entry -> bus.publish(addresses.state(), entry));
-    serveMembers();
-    serveTalk();
-    serveState();
+    for (Operation operation : Operation.values()) {
+      Function<Object, Future<JsonObject>> handler = handler(operation);
+      if (handler != null) {
+        served.add(bus.serve(operation.address(addresses.prefix()), handler));
+      }
+    }
   }
 
-  private void serveMembers() {
-    serve(addresses.list(), body -> nothing(body, members::list));
-    serve(addresses.join(), this::join);
-    serve(addresses.leave(), body -> nothing(body, this::leave));
-    serve(addresses.rejoin(), body -> nothing(body, this::rejoin));
-    serve(addresses.away(), this::away);
-    serve(addresses.tags(), this::tags);
-    serve(addresses.everywhere(), this::everywhere);
-    serve(addresses.stats(), body -> nothing(body, this::stats));
-    serve(addresses.agreement(), body -> nothing(body, FakePeer::agreement));
-    serve(
-        addresses.cluster(),
-        body -> {
-          ClusterStatus.filter(body);
-          return ClusterStatus.empty();
-        });
-    serve(addresses.drift(), body -> nothing(body, this::drift));
-    serve(addresses.watches(), this::watches);
-    serve(addresses.whyOthers(), this::whyOthers);
-    serve(
-        addresses.consumers(),
-        body -> ConsumersAnswer.of(StateRequests.consumers(body), List.of(), List.of()));
-    serve(addresses.forceLeave(), this::forceLeave);
-    serve(addresses.recover(), body -> nothing(body, this::recoverOnRequest));
-    serve(addresses.rtt(), this::rtt);
+  /** Returns {@code null} for the operations of the store, which a fake cluster does not have. */
+  private @Nullable Function<Object, Future<JsonObject>> handler(Operation operation) {
+    return switch (operation) {
+      case LIST -> atomic(body -> nothing(body, members::list));
+      case JOIN -> atomic(this::join);
+      case LEAVE -> atomic(body -> nothing(body, this::leave));
+      case REJOIN -> atomic(body -> nothing(body, this::rejoin));
+      case AWAY -> atomic(this::away);
+      case TAGS -> atomic(this::tags);
+      case EVERYWHERE -> atomic(this::everywhere);
+      case FORCE_LEAVE -> atomic(this::forceLeave);
+      case KEYS -> atomic(this::keys);
+      case STATS -> atomic(body -> nothing(body, this::stats));
+      case AGREEMENT -> atomic(body -> nothing(body, FakePeer::agreement));
+      case DRIFT -> atomic(body -> nothing(body, this::drift));
+      case RTT -> atomic(this::rtt);
+      case WATCHES -> atomic(this::watches);
+      case WHY_OTHERS -> atomic(this::whyOthers);
+      case EVENTS_SEND -> atomic(this::sendEvent);
+      case QUERY -> this::query;
+      case MESSAGES_SEND -> atomic(this::send);
+      case STATE_SET -> atomic(this::set);
+      case STATE_DELETE -> atomic(this::delete);
+      case STATE_GET -> atomic(this::get);
+      case STATE_LIST -> atomic(body -> state.list().of(StateRequests.listing(body)).toJson());
+      case CONSUMERS ->
+          atomic(body -> ConsumersAnswer.of(StateRequests.consumers(body), List.of(), List.of()));
+      case CLUSTER -> atomic(FakePeer::cluster);
+      case RECOVER -> atomic(body -> nothing(body, this::recoverOnRequest));
+      case STORAGE_STATS, HISTORY, FILM, AUDIT, AUDIT_LIST, WHY -> null;
+    };
   }
 
-  private void serveTalk() {
-    serve(
-        addresses.eventsSend(),
-        body -> {
-          EventRequest request = TalkRequests.event(body);
-          return here(() -> event(request.name(), request.payload(), request.coalesce()).toJson());
-        });
-    serve(addresses.messagesSend(), this::send);
-    serve(addresses.keys(), this::keys);
-    served.add(bus.serve(addresses.query(), this::query));
+  private static JsonObject cluster(Object body) {
+    ClusterStatus.filter(body);
+    return ClusterStatus.empty();
   }
 
-  private void serveState() {
-    serve(addresses.stateSet(), this::set);
-    serve(
-        addresses.stateDelete(),
-        body -> {
-          String key = StateRequests.delete(body);
-          return here(
-              () -> {
-                if (!state.delete(self, key)) {
-                  throw FailureCode.NOT_FOUND.failure("this peer has no key " + key);
-                }
-                return new JsonObject();
-              });
-        });
-    serve(addresses.stateGet(), this::get);
-    serve(
-        addresses.stateList(),
-        body -> {
-          Optional<String> owner = StateRequests.list(body);
-          return owner.map(state.list()::of).orElseGet(state::list).toJson();
+  private JsonObject sendEvent(Object body) {
+    EventRequest request = TalkRequests.event(body);
+    return here(() -> event(request.name(), request.payload(), request.coalesce()).toJson());
+  }
+
+  private JsonObject delete(Object body) {
+    String key = StateRequests.delete(body);
+    return here(
+        () -> {
+          if (!state.delete(self, key)) {
+            throw FailureCode.NOT_FOUND.failure("this peer has no key " + key);
+          }
+          return new JsonObject();
         });
   }
 
@@ -233,9 +230,8 @@ final class FakePeer {
     return Future.join(served.stream().map(MessageConsumer::unregister).toList()).mapEmpty();
   }
 
-  private void serve(String address, Function<Object, JsonObject> server) {
-    served.add(
-        bus.serve(address, body -> Future.succeededFuture(locked(() -> server.apply(body)))));
+  private Function<Object, Future<JsonObject>> atomic(Function<Object, JsonObject> handler) {
+    return body -> Future.succeededFuture(locked(() -> handler.apply(body)));
   }
 
   private static JsonObject nothing(Object body, Supplier<JsonObject> action) {

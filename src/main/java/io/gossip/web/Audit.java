@@ -4,6 +4,7 @@ import io.gossip.bus.AuditEntry;
 import io.gossip.bus.JsonText;
 import io.gossip.bus.OptionRule;
 import io.gossip.bus.TextFile;
+import io.gossip.bus.internal.HttpRoute;
 import io.gossip.web.http.MountedRequest;
 import io.gossip.web.http.PathGuard;
 import io.gossip.web.http.Source;
@@ -109,7 +110,7 @@ final class Audit implements PlatformHandler {
     request
         .handler(
             chunk -> {
-              if (body.length() <= ActionRoutes.MAX_STATE_BYTES) {
+              if (body.length() <= HttpRoute.MAX_STATE_BYTES) {
                 body.appendBuffer(chunk);
               }
             })

@@ -1,6 +1,7 @@
 package io.gossip.web;
 
 import io.gossip.bus.FailureCode;
+import io.gossip.bus.internal.Operation;
 import io.vertx.core.AsyncResult;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
@@ -8,7 +9,6 @@ import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.Base64;
 import java.util.HexFormat;
-import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 
@@ -18,20 +18,10 @@ final class AuditFacts {
   private static final Set<Integer> KEY_BYTES = Set.of(16, 24, 32);
   private static final int FINGERPRINT_BYTES = 4;
 
-  /** The request field that names the target. */
-  private static final Map<String, String> TARGETS =
-      Map.of(
-          "join", "addresses",
-          "force-leave", "name",
-          "event", "name",
-          "query", "name",
-          "state/set", "key",
-          "state/delete", "key");
-
   private AuditFacts() {}
 
   static boolean hasTarget(String action) {
-    return TARGETS.containsKey(action) || KEY_CHANGES.contains(action);
+    return !targetField(action).isEmpty() || KEY_CHANGES.contains(action);
   }
 
   /** The target, or an empty string if the request names none. */
@@ -39,8 +29,8 @@ final class AuditFacts {
     if (KEY_CHANGES.contains(action)) {
       return request.getValue("key") instanceof String key ? fingerprint(key) : "";
     }
-    String field = TARGETS.get(action);
-    Object value = field == null ? "" : request.getValue(field);
+    String field = targetField(action);
+    Object value = field.isEmpty() ? "" : request.getValue(field);
     if (value instanceof JsonArray list) {
       return list.stream().map(String::valueOf).collect(Collectors.joining(","));
     }
@@ -64,6 +54,10 @@ final class AuditFacts {
       case "everywhere" -> size(reply, "missing") == 0 ? "done" : "partial";
       default -> "done";
     };
+  }
+
+  private static String targetField(String action) {
+    return Operation.ofAction(action).map(operation -> operation.route().auditField()).orElse("");
   }
 
   private static int size(JsonObject reply, String list) {

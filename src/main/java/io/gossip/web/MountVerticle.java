@@ -1,6 +1,7 @@
 package io.gossip.web;
 
 import io.gossip.bus.OptionRule;
+import io.gossip.bus.internal.HttpRoute;
 import io.gossip.web.http.Loopback;
 import io.gossip.web.http.MountedRequest;
 import io.gossip.web.http.RequestBodies;
@@ -111,7 +112,7 @@ final class MountVerticle extends VerticleBase {
       RequestBodies.defer(application);
       handOver.accept(Buffer.buffer());
     } else {
-      RequestBodies.read(application, ActionRoutes.MAX_STATE_BYTES, handOver);
+      RequestBodies.read(application, HttpRoute.MAX_STATE_BYTES, handOver);
     }
   }
 

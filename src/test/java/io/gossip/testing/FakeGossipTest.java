@@ -7,10 +7,12 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gossip.bus.KeysAnswer;
+import io.gossip.bus.LocalBus;
 import io.gossip.bus.QueryAnswers;
 import io.gossip.bus.QueryRequest;
 import io.gossip.bus.Recovery;
 import io.gossip.bus.Schemas;
+import io.gossip.bus.StateList;
 import io.gossip.client.GossipClient;
 import io.gossip.client.LiveGroup;
 import io.gossip.client.Register;
@@ -60,6 +62,19 @@ class FakeGossipTest {
     List<String> fromPeer =
         transcript(client(FakeGossip.SELF), new RealCluster(peers, peer.actualPort()));
     assertEquals(String.join("\n", fromPeer), String.join("\n", fromFake));
+  }
+
+  @Test
+  void filtersTheStateListByKey() throws Exception {
+    FakeGossip fake = FakeGossip.create(vertx);
+    fake.state(FakeGossip.SELF, "load", 1);
+    fake.state(FakeGossip.SELF, "zone", "a");
+    JsonObject list =
+        await(
+            new LocalBus(vertx).request("gossip.state.list", new JsonObject().put("key", "zone")));
+    assertEquals(
+        List.of("zone"),
+        StateList.ofJson(list).entries().stream().map(entry -> entry.key()).toList());
   }
 
   @Test

@@ -1,6 +1,8 @@
 package io.gossip.cli.common;
 
 import io.gossip.bus.TextFile;
+import io.gossip.bus.internal.HttpRoute;
+import io.gossip.bus.internal.Operation;
 import io.gossip.member.HostAndPort;
 import io.gossip.member.Printable;
 import io.vertx.core.json.DecodeException;
@@ -17,7 +19,6 @@ import java.util.Base64;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import javax.net.ssl.SSLException;
 import org.jspecify.annotations.Nullable;
@@ -29,9 +30,6 @@ public final class AgentApi {
   public static final String PASSWORD = "GOSSIP_PASSWORD";
 
   private static final String TOKEN_FILE = "tokenFile";
-
-  /** What an agent takes only from the user who runs it, unless people log in. */
-  private static final Pattern OWNERS = Pattern.compile("(keys|force-leave|recover)\\b");
 
   private static final int UNAUTHORIZED = 401;
   private static final int UNAVAILABLE = 503;
@@ -249,7 +247,7 @@ public final class AgentApi {
     String resource = agent.path() + ROOT + path;
     Map<String, String> headers = headers();
     try {
-      if (OWNERS.matcher(path).lookingAt() && !headers.containsKey("Authorization")) {
+      if (needsAdmin(path) && !headers.containsKey("Authorization")) {
         // Asked before: without the proof the agent would refuse it, and put that on record.
         String session = agent.path() + ROOT + "session";
         proof(AgentHttp.send(at, secured, session, headers, "", ANSWER), at)
@@ -259,6 +257,12 @@ public final class AgentApi {
     } catch (IOException e) {
       throw nobody(e);
     }
+  }
+
+  /** Without logins, an agent accepts these actions only from the user who runs it. */
+  private static boolean needsAdmin(String path) {
+    Optional<Operation> action = Operation.ofAction(path);
+    return action.isPresent() && action.get().route().access() == HttpRoute.Access.ADMIN;
   }
 
   /** What proves that this user runs the agent, if it wants to know that. */

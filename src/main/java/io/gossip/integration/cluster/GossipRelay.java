@@ -5,6 +5,7 @@ import io.gossip.bus.FailureCode;
 import io.gossip.bus.LocalBus;
 import io.gossip.bus.Why;
 import io.gossip.bus.WhyRequest;
+import io.gossip.bus.internal.Operation;
 import io.vertx.core.Future;
 import io.vertx.core.Handler;
 import io.vertx.core.VerticleBase;
@@ -13,6 +14,7 @@ import io.vertx.core.eventbus.Message;
 import io.vertx.core.eventbus.MessageConsumer;
 import io.vertx.core.json.JsonObject;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
@@ -43,38 +45,7 @@ final class GossipRelay extends VerticleBase {
 
   /** What the peer and its store are asked for. */
   static List<String> requests(Addresses of) {
-    return List.of(
-        of.list(),
-        of.join(),
-        of.leave(),
-        of.away(),
-        of.rejoin(),
-        of.tags(),
-        of.stats(),
-        of.agreement(),
-        of.drift(),
-        of.watches(),
-        of.consumers(),
-        of.cluster(),
-        of.storageStats(),
-        of.history(),
-        of.film(),
-        of.audit(),
-        of.auditList(),
-        of.why(),
-        of.whyOthers(),
-        of.eventsSend(),
-        of.query(),
-        of.messagesSend(),
-        of.everywhere(),
-        of.stateSet(),
-        of.stateDelete(),
-        of.stateGet(),
-        of.stateList(),
-        of.keys(),
-        of.forceLeave(),
-        of.recover(),
-        of.rtt());
+    return Arrays.stream(Operation.values()).map(each -> each.address(of.prefix())).toList();
   }
 
   /** What the peer publishes. */

@@ -5,6 +5,8 @@ import io.gossip.bus.FailureCode;
 import io.gossip.bus.MemberJson;
 import io.gossip.bus.Why;
 import io.gossip.bus.WhyRequest;
+import io.gossip.bus.internal.HttpRoute;
+import io.gossip.bus.internal.Operation;
 import io.gossip.member.Condition;
 import io.gossip.member.Member;
 import io.gossip.web.http.CoalescedResponses;
@@ -38,21 +40,35 @@ public final class PeerRoutes {
     router.get(api + "/members").handler(this::members);
     router.get(api + "/members/:name").handler(rc -> answer(rc, member(rc.pathParam("name"))));
     router.get(api + "/members/:name/why").handler(rc -> shared.answer(rc, () -> why(rc)));
-    router
-        .get(api + "/members/:name/why/others")
-        .handler(rc -> shared.answer(rc, () -> peer.whyOthers(rc.pathParam("name"))));
-    router
-        .get(api + "/members/:name/watches")
-        .handler(rc -> answer(rc, peer.watches(rc.pathParam("name"))));
     router.get(api + "/stats").handler(rc -> answer(rc, stats()));
-    router.get(api + "/drift").handler(rc -> answer(rc, peer.drift()));
-    router.get(api + "/consumers").handler(rc -> answer(rc, peer.consumers(address(rc))));
-    router
-        .get(api + "/cluster")
-        .handler(rc -> shared.answer(rc, () -> peer.cluster(rc.request().getParam("filter", ""))));
-    router.get(api + "/rtt").handler(rc -> answer(rc, rtt(rc)));
     router.get(api + "/rtts").handler(rc -> answer(rc, rtts.get(tag(rc))));
     router.get(api + "/state").handler(rc -> answer(rc, state(rc)));
+    for (Operation operation : Operation.values()) {
+      if (operation.hasRoute() && operation.route().access() == HttpRoute.Access.READER) {
+        router.get(api + "/" + operation.route().path()).handler(rc -> read(rc, operation));
+      }
+    }
+  }
+
+  private void read(RoutingContext rc, Operation operation) {
+    JsonObject request = withParameters(new JsonObject(), rc, operation.route());
+    if (operation.route().coalesced()) {
+      shared.answer(rc, () -> peer.forward(operation, request));
+    } else {
+      answer(rc, peer.forward(operation, request));
+    }
+  }
+
+  /** Adds the route's query and path parameters to a request, replacing fields of the same name. */
+  public static JsonObject withParameters(JsonObject request, RoutingContext rc, HttpRoute route) {
+    for (String name : route.queryParameters()) {
+      String value = rc.request().getParam(name);
+      if (value != null) {
+        request.put(name, value);
+      }
+    }
+    route.pathParameters().forEach(name -> request.put(name, rc.pathParam(name)));
+    return request;
   }
 
   /** A peer whose name another has taken does not know that it is the one to name as a problem. */
@@ -67,11 +83,6 @@ public final class PeerRoutes {
               }
               return stats;
             });
-  }
-
-  private static JsonObject address(RoutingContext rc) {
-    String address = rc.request().getParam("address");
-    return address == null ? new JsonObject() : new JsonObject().put("address", address);
   }
 
   private Future<JsonObject> state(RoutingContext rc) {
@@ -157,10 +168,6 @@ public final class PeerRoutes {
   private static String tag(RoutingContext rc) {
     String by = rc.request().getParam("by");
     return by == null ? "" : by;
-  }
-
-  private Future<JsonObject> rtt(RoutingContext rc) {
-    return peer.rtt(rc.request().getParam("a"), rc.request().getParam("b"));
   }
 
   private void members(RoutingContext rc) {

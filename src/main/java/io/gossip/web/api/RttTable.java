@@ -1,6 +1,7 @@
 package io.gossip.web.api;
 
 import io.gossip.bus.MemberJson;
+import io.gossip.bus.internal.Operation;
 import io.gossip.member.Member;
 import io.gossip.member.MemberState;
 import io.vertx.core.Future;
@@ -81,7 +82,8 @@ final class RttTable {
 
   /** Coordinates tell a distance, so both ways are the same. */
   private Future<?> ask(List<String> names, int row, int column, Number[][] cells) {
-    return peer.rtt(names.get(row), names.get(column))
+    return peer.forward(
+            Operation.RTT, new JsonObject().put("a", names.get(row)).put("b", names.get(column)))
         .onSuccess(
             answer -> {
               cells[row][column] = answer.getNumber("rttMillis");
