@@ -12,9 +12,9 @@ import org.sqlite.util.OSInfo;
 
 /**
  * SQLite's own code, which the driver unpacks into the folder for temporary files and loads there.
- * Many hosts and Docker's {@code tmpfs} allow no code in that folder.
+ * Many hosts and Docker's {@code tmpfs} allow no code in that folder. For internal use.
  */
-final class SqliteLibrary {
+public final class SqliteLibrary {
   private static final Logger LOG = LoggerFactory.getLogger(StorageVerticle.class);
   private static final String FOLDER = "org.sqlite.tmpdir";
 
@@ -25,7 +25,7 @@ final class SqliteLibrary {
    *
    * @throws IOException if neither is possible
    */
-  static synchronized void load(Path folder) throws IOException {
+  public static synchronized void load(Path folder) throws IOException {
     if (System.getProperty(FOLDER) != null) {
       return; // the user has chosen a folder: the first connection says what is wrong there
     }

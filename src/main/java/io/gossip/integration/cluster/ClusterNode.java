@@ -49,17 +49,26 @@ final class ClusterNode {
     RaftHost raft = new RaftHost(nodes, options.toSettings());
     Routing routing = new Routing(nodes, options.getMaxAvoidedPercent());
     InnerPeer peer = new InnerPeer(options, List.of(routing, nodes, raft));
-    return peer.start(before)
+    return raft.open(peer)
+        .compose(opened -> peer.start(before))
         .compose(
             started ->
                 peer.call(
                     () -> {
                       ClusterNode node = new ClusterNode(peer, nodes, raft, routing);
                       nodes.joined(peer.node().name(), node.id);
-                      raft.joined(peer, node.id);
-                      return Future.succeededFuture(node);
+                      return raft.joined(peer, node.id).map(node);
                     }))
-        .recover(problem -> peer.leave().transform(left -> Future.failedFuture(problem)));
+        .recover(problem -> leave(peer, raft).transform(left -> Future.failedFuture(problem)));
+  }
+
+  /** Releases the data directory, and stops the peer. */
+  Future<Void> leave() {
+    return leave(peer, raft);
+  }
+
+  private static Future<Void> leave(InnerPeer peer, RaftHost raft) {
+    return peer.call(raft::close).transform(closed -> peer.leave());
   }
 
   String id() {
@@ -95,7 +104,7 @@ final class ClusterNode {
     peer.<Void>call(
             () -> {
               nodes.own(id, told);
-              return peer.write(Map.of(VertxNode.KEY, BusProbe.addTo(FeatureLevel.addTo(value))));
+              return peer.write(Map.of(VertxNode.KEY, BusProbe.addTo(raft.describe(value))));
             })
         .onComplete(done);
   }

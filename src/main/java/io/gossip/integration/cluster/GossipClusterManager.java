@@ -141,6 +141,18 @@ public final class GossipClusterManager implements ClusterManager {
     return agreement instanceof RaftAgreement raft ? raft.ready() : Future.succeededFuture(true);
   }
 
+  /**
+   * Removes this node from the Raft group before it is shut down permanently. Other nodes take over
+   * its copy of the maps, locks and counters, and the copy in its data directory is deleted. The
+   * node can still use shared data. Fails if the handover does not finish within {@code
+   * handoverMillis}.
+   *
+   * <p>Only a node with a data directory needs this call. It keeps its seat when it merely closes.
+   */
+  public Future<Void> decommission() {
+    return agreement instanceof RaftAgreement raft ? raft.decommission() : Future.succeededFuture();
+  }
+
   /** Installs this manager only if it is configured and no other manager is set. */
   @Override
   public void init(VertxBootstrap bootstrap) {
@@ -220,7 +232,7 @@ public final class GossipClusterManager implements ClusterManager {
                       ? joined.peer().options().getHandoverMillis()
                       : 0),
               TimeUnit.MILLISECONDS)
-          .transform(any -> joined.peer().leave())
+          .transform(any -> joined.leave())
           .onComplete(done);
     }
   }

@@ -43,6 +43,7 @@ public final class GossipClusterOptions {
   private long maxQueuedBytes = DEFAULT_MAX_QUEUED_BYTES;
   private @Nullable StorageOptions storage;
   private @Nullable WebOptions web;
+  private @Nullable String dataDirectory;
   private int joinMillis = DEFAULT_JOIN_MILLIS;
   private boolean startAlone = DEFAULT_START_ALONE;
   private int confirmMillis = DEFAULT_CONFIRM_MILLIS;
@@ -66,6 +67,7 @@ public final class GossipClusterOptions {
     maxQueuedBytes = other.maxQueuedBytes;
     setStorage(other.storage);
     setWeb(other.web);
+    dataDirectory = other.dataDirectory;
     joinMillis = other.joinMillis;
     startAlone = other.startAlone;
     confirmMillis = other.confirmMillis;
@@ -205,6 +207,20 @@ public final class GossipClusterOptions {
   }
 
   /**
+   * The directory in which this node stores maps, locks and counters, so that they survive a
+   * restart of the whole cluster. It is created if necessary, and each node needs its own. If any
+   * node has one, only such nodes become voters. By default, the data is kept in memory only.
+   */
+  public GossipClusterOptions setDataDirectory(@Nullable String value) {
+    dataDirectory = value == null ? null : OptionRule.text("dataDirectory", value);
+    return this;
+  }
+
+  public @Nullable String getDataDirectory() {
+    return dataDirectory;
+  }
+
+  /**
    * The number of nodes required to bootstrap the Raft group for maps, locks and counters, 1 to
    * 1,000. Set it to more than half of the planned nodes to prevent a split brain when the cluster
    * starts during a network partition.
@@ -238,6 +254,8 @@ public final class GossipClusterOptions {
   /**
    * How long a failed voter keeps its seat if no node can replace it and at least three voters
    * remain, 100 to 3,600,000 ms. A voter that has left or has been replaced is removed at once.
+   * With a {@code dataDirectory}, it is how long a stopped voter keeps its seat if another node
+   * could take it.
    */
   public GossipClusterOptions setReplaceMillis(int value) {
     replaceMillis = OptionRule.range("replaceMillis", value, 100, 3_600_000);
@@ -253,7 +271,7 @@ public final class GossipClusterOptions {
    * 86,400,000 ms; 0 for never. They continue from their most advanced copy of the data, or start
    * empty if they have none. If the missing voters are running behind a network partition, both
    * sides accept writes until it heals, and the writes that the original group accepted in that
-   * time are lost.
+   * time are lost. It must be 0 with a {@code dataDirectory}.
    */
   public GossipClusterOptions setRestartMillis(int value) {
     restartMillis = value == 0 ? 0 : OptionRule.range("restartMillis", value, 1_000, 86_400_000);
@@ -338,6 +356,9 @@ public final class GossipClusterOptions {
   }
 
   Settings toSettings() {
+    if (dataDirectory != null && restartMillis != 0) {
+      throw OptionRule.broken("restartMillis", "be 0 if dataDirectory is set", restartMillis);
+    }
     long heap = Runtime.getRuntime().maxMemory();
     Limits limits =
         new Limits(

@@ -4,7 +4,6 @@ import io.gossip.bus.FailureCode;
 import io.gossip.bus.QuorumLoss;
 import io.gossip.bus.Recovery;
 import io.gossip.bus.StateJson;
-import io.gossip.bus.VertxNode;
 import io.gossip.integration.cluster.raft.Consensus;
 import io.gossip.integration.cluster.raft.Group;
 import io.vertx.core.Future;
@@ -82,7 +81,7 @@ final class QuorumReporter {
   private Recovery describe(Group group) {
     String id = group.founder() + "/" + group.succession();
     if (latest == null || !latest.id().equals(id)) {
-      latest = new Recovery(id, host.time(), VertxNode.member(group.first().get(0)));
+      latest = new Recovery(id, host.time(), host.member(group.first().get(0)));
     }
     return latest;
   }

@@ -10,6 +10,7 @@ import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import io.vertx.core.internal.VertxInternal;
+import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import io.vertx.core.shareddata.AsyncMap;
 import io.vertx.core.shareddata.Counter;
@@ -105,11 +106,16 @@ final class RaftAgreement implements Agreement {
     peer.call(
             () -> {
               Consensus inUse = host.inUse();
-              ready = ready || inUse == null || inUse.ready();
+              ready = ready || (host.storageProblem() == null && (inUse == null || inUse.ready()));
               return Future.succeededFuture(ready);
             })
         .onComplete(done);
     return done.future();
+  }
+
+  /** See {@link GossipClusterManager#decommission}. */
+  Future<Void> decommission() {
+    return call(consensus -> consensus.decommission(peer.options().getHandoverMillis()));
   }
 
   /** Adds who decides, and who has which lock, to the numbers of the peer. */
@@ -120,6 +126,11 @@ final class RaftAgreement implements Agreement {
           GroupView group = started == null ? null : started.group();
           if (started != null && group != null) {
             Voting.add(stats, started, group, host);
+          }
+          String problem = host.storageProblem();
+          if (problem != null) {
+            stats.put(
+                "problems", stats.getJsonArray("problems", new JsonArray()).copy().add(problem));
           }
           return Future.succeededFuture(stats);
         });

@@ -9,16 +9,21 @@ import io.gossip.integration.cluster.raft.Group;
 import io.gossip.integration.cluster.raft.Host;
 import io.gossip.integration.cluster.raft.Parts;
 import io.gossip.integration.cluster.raft.Settings;
+import io.gossip.integration.cluster.raft.Storage;
 import io.gossip.member.Bytes;
 import io.gossip.member.MemberEvent;
 import io.gossip.member.StateEntry;
 import io.gossip.node.NodeListener;
+import io.vertx.core.Context;
+import io.vertx.core.Future;
+import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -35,7 +40,15 @@ final class RaftHost implements Host, NodeListener {
   /** Whether the optional dependency is there. */
   static final boolean ENGINE = engine();
 
+  /**
+   * How long a starting node waits for the previous user of its directory to be declared failed.
+   */
+  private static final long TAKEOVER_MILLIS = 15_000;
+
+  private static final long POLL_MILLIS = 100;
+
   private final ClusterNodes nodes;
+  private final ReplicaIds ids;
   private final Settings settings;
   private final Parts parts = new Parts();
   private final Random random = new Random();
@@ -44,10 +57,13 @@ final class RaftHost implements Host, NodeListener {
   private @Nullable Consensus consensus;
   private @Nullable QuorumReporter reporter;
   private boolean leaving;
+  private @Nullable DataDirectory directory;
+  private @Nullable String conflict;
   private String self = "";
 
   RaftHost(ClusterNodes nodes, Settings settings) {
     this.nodes = nodes;
+    this.ids = new ReplicaIds(nodes::ids, nodes::ended);
     this.settings = settings;
   }
 
@@ -60,22 +76,107 @@ final class RaftHost implements Host, NodeListener {
     }
   }
 
-  /** The peer has joined its group. */
-  void joined(InnerPeer joined, String id) {
+  /** Opens the data directory, before the peer starts. */
+  Future<Void> open(InnerPeer starting) {
+    String path = starting.options().getDataDirectory();
+    if (path == null) {
+      return Future.succeededFuture();
+    }
+    return starting.call(
+        () -> {
+          Context loop = starting.vertx().getOrCreateContext();
+          return loop.executeBlocking(
+                  () -> DataDirectory.open(Path.of(path), task -> complete(loop, task)))
+              .onSuccess(opened -> directory = opened)
+              .mapEmpty();
+        });
+  }
+
+  private static void complete(Context loop, Runnable task) {
+    try {
+      loop.runOnContext(now -> task.run());
+    } catch (RejectedExecutionException closed) {
+      LOG.debug("A write completed after the node had closed");
+    }
+  }
+
+  /** The peer has joined. Starts a stored replica, unless another node runs a copy of it. */
+  Future<Void> joined(InnerPeer joined, String id) {
+    String stored = directory == null ? null : directory.storage().contents().id();
+    self = stored == null ? id : stored;
+    ids.joined(id, self, directory != null, time());
+    return start(joined, now() + TAKEOVER_MILLIS);
+  }
+
+  private Future<Void> start(InnerPeer joined, long deadline) {
+    String copied = copiedDirectory();
+    if (copied != null) {
+      return now() >= deadline
+          ? Future.failedFuture(new IllegalStateException(copied))
+          : joined.vertx().timer(POLL_MILLIS).compose(due -> start(joined, deadline));
+    }
     peer = joined;
-    self = id;
     if (ENGINE) {
       reporter = new QuorumReporter(joined, this);
       reporter.start();
     }
+    if (directory != null && directory.storage().contents().hasGroup()) {
+      consensus();
+    }
+    return Future.succeededFuture();
+  }
+
+  private @Nullable String copiedDirectory() {
+    String original = directory == null ? null : ids.original();
+    return directory == null || original == null
+        ? null
+        : DataDirectory.refusal(
+            directory.path(),
+            "it is a copy of the directory that the running node "
+                + VertxNode.member(original)
+                + " uses. Start this node with an empty directory");
+  }
+
+  /** Adds this node's feature level and replica ID to its description. */
+  Bytes describe(Bytes description) {
+    return ids.addTo(FeatureLevel.addTo(description));
+  }
+
+  /** Why the data directory is not in use; {@code null} if nothing is wrong. */
+  @Nullable String storageProblem() {
+    String problem = consensus == null ? null : consensus.storageProblem();
+    return problem == null || directory == null
+        ? conflict
+        : DataDirectory.refusal(directory.path(), problem);
+  }
+
+  /** Stops the replica, and releases the data directory. */
+  Future<Void> close() {
+    leaving = true;
+    if (consensus != null) {
+      consensus.close();
+    }
+    DataDirectory open = directory;
+    directory = null;
+    return open == null ? Future.succeededFuture() : open.close();
   }
 
   /** Starts it with the first use; on the peer's event loop. */
   Consensus consensus() {
+    if (conflict != null) {
+      throw new IllegalStateException(conflict);
+    }
+    if (leaving && consensus == null) {
+      throw new IllegalStateException("This node has left its cluster");
+    }
     Consensus started = consensus;
     if (started == null) {
-      started = new Consensus(this, settings);
+      Storage storage = directory == null ? null : directory.storage();
+      started = new Consensus(this, settings, storage);
       consensus = started;
+      if (storage != null) {
+        started.restore(storage.contents());
+      }
       told.values().forEach(this::learn);
     }
     return started;
@@ -83,7 +184,7 @@ final class RaftHost implements Host, NodeListener {
 
   /** Returns {@code null} if no node is known to have used shared data. */
   @Nullable Consensus inUse() {
-    return told.isEmpty() || leaving ? consensus : consensus();
+    return told.isEmpty() || leaving || conflict != null ? consensus : consensus();
   }
 
   long maxDataBytes() {
@@ -110,14 +211,39 @@ final class RaftHost implements Host, NodeListener {
 
   @Override
   public void changed(MemberEvent event) {
-    Consensus running = consensus;
-    if (running != null) {
-      running.nodesChanged();
+    nodesChanged();
+  }
+
+  private void described(StateEntry entry) {
+    try {
+      ids.described(entry.peer(), entry.gone() ? null : entry.value());
+    } catch (RuntimeException e) {
+      LOG.debug("Ignoring the invalid description of {}: {}", entry.peer(), e.toString());
+    }
+    nodesChanged();
+  }
+
+  private void nodesChanged() {
+    if (peer != null && conflict == null) {
+      conflict = copiedDirectory();
+      if (conflict != null) {
+        LOG.error(conflict);
+        if (consensus != null) {
+          consensus.close();
+          consensus = null;
+        }
+      }
+    }
+    if (consensus != null) {
+      consensus.nodesChanged();
     }
   }
 
   @Override
   public void stateChanged(StateEntry entry) {
+    if (entry.key().equals(VertxNode.KEY)) {
+      described(entry);
+    }
     if (entry.key().equals(KEY) && peer != null && entry.peer().equals(peer.node().name())) {
       return;
     }
@@ -139,7 +265,7 @@ final class RaftHost implements Host, NodeListener {
         || JsonEnvelope.STATUS.is(message.payload())) {
       return;
     }
-    if (leaving && consensus == null) {
+    if ((leaving && consensus == null) || conflict != null) {
       return;
     }
     if (!ENGINE) {
@@ -166,17 +292,32 @@ final class RaftHost implements Host, NodeListener {
 
   @Override
   public List<String> nodes() {
-    return nodes.ids();
+    return ids.ids();
   }
 
   @Override
   public int featureLevel(String node) {
-    return node.equals(self) ? Consensus.FEATURE_LEVEL : nodes.featureLevel(node);
+    return node.equals(self) ? Consensus.FEATURE_LEVEL : nodes.featureLevel(ids.node(node));
   }
 
   @Override
   public boolean ended(String node) {
-    return nodes.ended(node);
+    return ids.ended(node);
+  }
+
+  @Override
+  public String run(String node) {
+    return ids.node(node);
+  }
+
+  @Override
+  public boolean durable(String node) {
+    return ids.durable(node);
+  }
+
+  /** The name of the member behind a Raft ID. */
+  String member(String node) {
+    return VertxNode.member(ids.node(node));
   }
 
   @Override
@@ -196,7 +337,7 @@ final class RaftHost implements Host, NodeListener {
 
   @Override
   public void send(String node, Bytes message) {
-    String member = VertxNode.member(node);
+    String member = member(node);
     for (Bytes part : Parts.of(message, random.nextLong())) {
       peer()
           .node()

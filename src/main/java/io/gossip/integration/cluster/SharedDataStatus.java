@@ -33,14 +33,14 @@ final class SharedDataStatus {
     if (consensus == null || view == null) {
       return status;
     }
-    status.put("raft", raft(consensus, view));
+    status.put("raft", raft(consensus, view, node.raft()));
     Inventory inventory = consensus.inventory();
     if (inventory != null) {
       status.put(
           "data",
           data(inventory, filter)
               .put("source", self)
-              .put("stale", !consensus.leader().equals(node.id()))
+              .put("stale", !consensus.leader().equals(node.raft().self()))
               .put("maxBytes", node.raft().maxDataBytes()));
     }
     return status;
@@ -56,7 +56,7 @@ final class SharedDataStatus {
     return agreement instanceof PostgresAgreement ? "postgresql" : "custom";
   }
 
-  private static JsonObject raft(Consensus consensus, GroupView view) {
+  private static JsonObject raft(Consensus consensus, GroupView view, RaftHost host) {
     String leader = consensus.leader();
     List<ReplicaStatus> replicas = consensus.replicas();
     long quorum = replicas.stream().filter(ReplicaStatus::voter).count() / 2 + 1;
@@ -65,23 +65,23 @@ final class SharedDataStatus {
     JsonObject raft =
         new JsonObject()
             .put("state", consensus.problem() == null ? state : "lost")
-            .put("leader", VertxNode.member(leader))
+            .put("leader", host.member(leader))
             .put("term", view.term())
             .put("quorum", quorum)
             .put("failuresTolerated", Math.max(0, voting - quorum))
             .put(
                 "replicas",
-                new JsonArray(replicas.stream().map(SharedDataStatus::replica).toList()));
+                new JsonArray(replicas.stream().map(each -> replica(each, host)).toList()));
     if (consensus.leaderSince() > 0) {
       raft.put("leaderSince", consensus.leaderSince());
     }
     return raft;
   }
 
-  private static JsonObject replica(ReplicaStatus replica) {
+  private static JsonObject replica(ReplicaStatus replica, RaftHost host) {
     JsonObject json =
         new JsonObject()
-            .put("name", VertxNode.member(replica.node()))
+            .put("name", host.member(replica.node()))
             .put("voter", replica.voter())
             .put("state", replica.state().name().toLowerCase(Locale.ROOT).replace('_', '-'));
     replica.lag().ifPresent(lag -> json.put("lag", lag));

@@ -29,10 +29,10 @@ final class Voting {
     Tenure tenure = consensus.tenure();
     JsonObject voting =
         new JsonObject()
-            .put("leader", VertxNode.member(consensus.leader()))
+            .put("leader", host.member(consensus.leader()))
             .put("leaderSince", consensus.leaderSince())
             .put("term", group.term())
-            .put("voters", new JsonArray(members(group.voterNodes())))
+            .put("voters", new JsonArray(members(group.voterNodes(), host)))
             .put("votersSince", new JsonArray(List.copyOf(tenure.votes().values())))
             .put("missing", new JsonArray(missing))
             .put("locks", locks);
@@ -60,18 +60,18 @@ final class Voting {
     return view == null || problem == null
         ? null
         : new QuorumLoss(
-            VertxNode.member(host.self()),
-            members(view.voterNodes()),
+            host.member(host.self()),
+            members(view.voterNodes(), host),
             missing(view, host),
             problem);
   }
 
   private static List<String> missing(GroupView view, RaftHost host) {
     return members(
-        view.voterNodes().stream().filter(node -> !host.nodes().contains(node)).toList());
+        view.voterNodes().stream().filter(node -> !host.nodes().contains(node)).toList(), host);
   }
 
-  private static List<String> members(List<String> nodes) {
-    return nodes.stream().map(VertxNode::member).toList();
+  private static List<String> members(List<String> nodes, RaftHost host) {
+    return nodes.stream().map(host::member).toList();
   }
 }

@@ -60,7 +60,7 @@ final class AgreedState {
     }
   }
 
-  private final long fenceBase;
+  private long fenceBase;
   private final Consumer<Waiting> granted;
   private MapStore maps = new MapStore();
   private final Map<String, Long> counters = new LinkedHashMap<>();
@@ -82,6 +82,11 @@ final class AgreedState {
   /** The latest time that came with an operation. */
   long time() {
     return now;
+  }
+
+  /** The group's fence base, unless the number of a {@code TIME} entry has raised it. */
+  long fenceBase() {
+    return fenceBase;
   }
 
   /** When the next entry ends, in epoch ms. */
@@ -175,6 +180,7 @@ final class AgreedState {
   Outcome apply(long index, Operation operation) {
     advance(operation.time());
     if (operation.kind() == Kind.TIME) {
+      fenceBase = Math.max(fenceBase, operation.number());
       return Outcome.of(true);
     }
     if (operation.kind() == Kind.GONE) {
@@ -346,7 +352,7 @@ final class AgreedState {
   /** All that is needed to go on from here, in parts of a limited size. */
   void save(Consumer<List<Operation>> part) {
     Parts parts = new Parts(part);
-    parts.add(Operation.of(Kind.TIME, "", Bytes.EMPTY).at(now));
+    parts.add(Operation.of(Kind.TIME, "", Bytes.EMPTY).with(fenceBase, 0).at(now));
     maps.forEach(entry -> parts.add(saved(entry)));
     counters.forEach(
         (name, value) ->
@@ -421,7 +427,10 @@ final class AgreedState {
   private void load(Operation is) {
     String name = is.name();
     switch (is.kind()) {
-      case TIME -> now = is.time();
+      case TIME -> {
+        now = is.time();
+        fenceBase = Math.max(fenceBase, is.number());
+      }
       case IS_ENTRY -> maps.put(name, is.key(), is.value(), is.number());
       case IS_COUNTER -> counters.put(name, is.number());
       case IS_WAITING ->

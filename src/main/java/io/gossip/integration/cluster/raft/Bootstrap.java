@@ -7,7 +7,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeoutException;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -29,6 +28,7 @@ final class Bootstrap {
   private final Outbox outbox;
   private final Roster roster;
   private final Quorum quorum;
+  private final Persistence persistence;
   private final Founding founding;
   private final Map<String, DataCopy.Position> copies = new HashMap<>();
   private @Nullable Recovery recovery;
@@ -41,7 +41,9 @@ final class Bootstrap {
       Consensus consensus,
       Outbox outbox,
       Roster roster,
-      Quorum quorum) {
+      Quorum quorum,
+      Persistence persistence) {
+    this.persistence = persistence;
     this.host = host;
     this.settings = settings;
     this.consensus = consensus;
@@ -49,6 +51,10 @@ final class Bootstrap {
     this.roster = roster;
     this.quorum = quorum;
     this.founding = new Founding(host.self(), settings.expectNodes());
+  }
+
+  void restore(Founding.Vote vote) {
+    founding.restore(vote);
   }
 
   /** Whether another node or an operator has recently asked for a group. */
@@ -130,11 +136,12 @@ final class Bootstrap {
     GroupView view = consensus.effectiveView();
     if (view == null || mayReplace(view, proposal)) {
       DataCopy copy = consensus.copy();
+      Founding.Vote vote = founding.asked(proposal.ballot(), proposal.group());
+      persistence.saveVote(vote);
       outbox.send(
           from,
           new ControlMessage.Promise(
-              founding.asked(proposal.ballot(), proposal.group()),
-              copy == null ? DataCopy.Position.NONE : copy.position()));
+              vote, copy == null ? DataCopy.Position.NONE : copy.position()));
     } else {
       consensus.sendView(from);
     }
@@ -221,13 +228,13 @@ final class Bootstrap {
     List<String> current = agreed.stream().filter(node -> host.featureLevel(node) > 0).toList();
     // A base would bar older nodes from voting, so it is introduced only in their absence.
     boolean useBase = base > 0 || current.size() == agreed.size();
-    List<String> eligible = useBase ? current : agreed;
+    List<String> eligible = roster.preferDurable(useBase ? current : agreed);
     List<String> voters = List.of(best);
     boolean empty = position(best).equals(DataCopy.Position.NONE);
     if (empty) {
       voters =
-          Stream.concat(Stream.of(host.self()), eligible.stream())
-              .distinct()
+          eligible.stream()
+              .sorted(Comparator.comparing(node -> !node.equals(host.self())))
               .limit(Membership.odd(Math.min(settings.voters(), eligible.size())))
               .toList();
     }

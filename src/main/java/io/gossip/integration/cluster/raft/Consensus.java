@@ -1,10 +1,12 @@
 package io.gossip.integration.cluster.raft;
 
 import static io.gossip.integration.cluster.raft.Later.ignore;
+import static io.gossip.integration.cluster.raft.Later.then;
 
 import io.gossip.member.Bytes;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
@@ -28,6 +30,11 @@ public final class Consensus {
   /** Lets the founder's replica request votes first. */
   private static final long HEAD_START_MILLIS = 300;
 
+  private static final long STEP_DOWN_MILLIS = 2_000;
+
+  /** Responses carry no run ID, so each process numbers its calls from a random point. */
+  private static final long CALL_NUMBERS = 1L << 40;
+
   private final Host host;
   private final Settings settings;
   private final Inbox inbox = new Inbox();
@@ -41,6 +48,8 @@ public final class Consensus {
   private final LeaderTasks leaderTasks;
   private final CopyTransfer transfer;
   private final GroupMerge merge;
+  private final Rivals rivals;
+  private final Persistence persistence;
   private @Nullable GroupView known;
   private @Nullable GroupView announced;
 
@@ -54,8 +63,11 @@ public final class Consensus {
   /** The data of a former replica, kept until the group no longer depends on a single copy. */
   private @Nullable DataCopy spare;
 
-  /** The number of this node's latest replica in the current group, or -1. */
-  private long latestReplica = -1;
+  /** Why this node's disk cannot be used until it restarts. */
+  private @Nullable String storageFault;
+
+  private boolean writeFailed;
+  private boolean decommissioned;
 
   private long knownSince;
   private long clockSyncAt = Long.MIN_VALUE;
@@ -64,19 +76,49 @@ public final class Consensus {
   private boolean ticking;
   private boolean closed;
 
-  public Consensus(Host host, Settings settings) {
+  /** Creates it. With a storage, {@link #restore} must be the first call. */
+  public Consensus(Host host, Settings settings, @Nullable Storage storage) {
     this.host = host;
     this.settings = settings;
-    outbox = new Outbox(host, message -> deliver(host.self(), message));
+    persistence = new Persistence(host.self(), storage, this::writeFailed);
+    outbox = new Outbox(host, persistence.whenFlushed(), message -> deliver(host.self(), message));
     roster = new Roster(host);
     quorum = new Quorum(host, settings, roster);
-    requests = new Requests(host.self(), settings.limits());
+    requests =
+        new Requests(
+            host.run(host.self()), settings.limits(), host.random().nextLong(CALL_NUMBERS));
     router = new RequestRouter(host, this, outbox, requests);
     locks = new LockClient(host, this, requests);
-    bootstrap = new Bootstrap(host, settings, this, outbox, roster, quorum);
+    bootstrap = new Bootstrap(host, settings, this, outbox, roster, quorum, persistence);
     leaderTasks = new LeaderTasks(host, settings, outbox, roster, this::tickSoon);
     transfer = new CopyTransfer(host, this, outbox);
     merge = new GroupMerge(host, this, outbox);
+    rivals = new Rivals(host, quorum);
+  }
+
+  /** Continues where this node's previous process stopped. */
+  public void restore(StoredState stored) {
+    Founding.Vote vote = stored.vote();
+    if (vote != null) {
+      bootstrap.restore(vote);
+    }
+    GroupView view = stored.view();
+    if (view == null) {
+      return;
+    }
+    known = view;
+    knownSince = host.now();
+    roster.requireLevel(view.group().featureLevel());
+    RestoredLog log = stored.takeLog();
+    if (log != null) {
+      DurableStore store = persistence.resume(log);
+      if (log.group().equals(view.group()) && !view.removed(log.self())) {
+        start(new Replica.Start(log.group(), log.self(), log, null, store));
+      } else {
+        spare = log.replay(host);
+      }
+    }
+    wake();
   }
 
   // Calls of the application
@@ -130,17 +172,77 @@ public final class Consensus {
     return successor;
   }
 
-  /** Hands this node's replica over to nodes that stay, then closes. */
+  /** Closes. A durable node keeps its seat; any other first hands its replica over. */
   public CompletableFuture<Void> leave(long timeoutMillis) {
-    return new Handover(host, settings, this, outbox, roster, quorum, transfer)
-        .start(timeoutMillis)
+    return (persistence.durable() ? stepDown(timeoutMillis) : leaveInMemory(timeoutMillis))
         .whenComplete((done, problem) -> close());
+  }
+
+  private CompletableFuture<Void> stepDown(long timeoutMillis) {
+    CompletableFuture<Void> done = new CompletableFuture<>();
+    if (replica == null || !replica.leads()) {
+      done.complete(null);
+    } else {
+      host.after(Math.min(timeoutMillis, STEP_DOWN_MILLIS), () -> done.complete(null));
+      // The successor may need this node's vote, which is sent after the flush.
+      then(
+          leaderTasks.stepDown(replica),
+          (result, problem) ->
+              host.after(1, () -> persistence.whenFlushed().execute(() -> done.complete(null))));
+    }
+    return done;
+  }
+
+  private CompletableFuture<Void> leaveInMemory(long timeoutMillis) {
+    return handOver(timeoutMillis)
+        .thenAccept(
+            failure ->
+                failure.ifPresent(
+                    cause ->
+                        LOG.error(
+                            "Leaving without a handover of maps, locks and counters: {}. The remaining nodes may lose the quorum or the data",
+                            cause)));
+  }
+
+  private CompletableFuture<Optional<String>> handOver(long timeoutMillis) {
+    return new Handover(host, settings, this, outbox, roster, quorum, transfer)
+        .start(timeoutMillis);
+  }
+
+  /**
+   * Hands this node's replica over and deletes its stored copy. The node remains a client, and
+   * hosts no replica until it restarts. Fails with an {@link IllegalStateException} if the other
+   * nodes cannot take over.
+   */
+  public CompletableFuture<Void> decommission(long timeoutMillis) {
+    String refusal = closed ? CLOSED : problem();
+    if (refusal == null && needed() && List.of(host.self()).containsAll(roster.staying())) {
+      refusal = "no other node can take over the data";
+    }
+    CompletableFuture<Optional<String>> handover =
+        refusal == null
+            ? handOver(timeoutMillis)
+            : CompletableFuture.completedFuture(Optional.of(refusal));
+    return handover.thenCompose(
+        failure -> {
+          if (failure.isPresent() || needed()) {
+            throw new IllegalStateException(
+                "Cannot decommission this node: "
+                    + failure.orElse("no other node has taken over the data"));
+          }
+          decommissioned = true;
+          if (known != null && problem() == null) {
+            releaseSpare(known);
+          }
+          return CompletableFuture.runAsync(() -> {}, persistence.whenFlushed());
+        });
   }
 
   /** Stops at once. */
   public void close() {
     closed = true;
     retireReplica();
+    persistence.close();
     spare = null;
     bootstrap.failRecovery(new IllegalStateException(CLOSED));
     requests.failAll(CLOSED);
@@ -185,6 +287,7 @@ public final class Consensus {
   public void nodesChanged() {
     transfer.nodesChanged();
     roster.update();
+    chooseGroup();
     wake();
   }
 
@@ -196,26 +299,70 @@ public final class Consensus {
   // The view and the local replica
 
   void learn(GroupView view) {
-    GroupView previous = known;
-    if (previous != null && !view.newerThan(previous)) {
+    if (known != null && rivals.conflicts(known, view.group())) {
+      rivals.add(view);
+      chooseGroup();
+    } else if (known == null || view.newerThan(known)) {
+      follow(view, false);
+    }
+  }
+
+  /** Decides between groups with unrelated data. Data on disk is never given up for another's. */
+  private void chooseGroup() {
+    GroupView own = known;
+    GroupView rival = rivals.running().orElse(null);
+    if (closed || own == null || rival == null) {
       return;
     }
+    boolean running = quorum.present(own);
+    boolean stored = stores(own.group());
+    boolean yields =
+        rivals.outranks(rival, own) ? running || !stored : !running && !stored && copy() == null;
+    if (yields && stored) {
+      stopHosting(Rivals.describe(own.group(), rival.group()));
+    }
+    if (yields && (!stored || rival.group().lineage() < own.group().lineage())) {
+      DataCopy discarded = copy();
+      if (discarded != null && discarded.state().size() > 0) {
+        LOG.error(
+            "Discarding {} map entries and counters of the in-memory Raft group created by {}: the cluster has a durable group",
+            discarded.state().size(),
+            own.group().founder());
+      }
+      rivals.switched(own, rival);
+      roster.forgetUnable();
+      follow(rival, true);
+    }
+  }
+
+  private boolean stores(Group group) {
+    Group stored = persistence.storedGroup();
+    return stored != null && stored.lineage() == group.lineage();
+  }
+
+  private void follow(GroupView view, boolean unrelated) {
+    GroupView previous = known;
     if (previous == null || !view.group().equals(previous.group())) {
       retireReplica();
       if (previous != null) {
-        spare = merge.groupChanged(previous, view.group(), spare);
-        reportRecovery(previous.group(), view.group());
+        spare = unrelated ? null : merge.groupChanged(previous, view.group(), spare);
+        if (!unrelated || (view.group().startedEmpty() && !quorum.present(previous))) {
+          reportRecovery(previous.group(), view.group());
+        }
       }
       roster.requireLevel(view.group().featureLevel());
-      latestReplica = -1;
       tenure = Tenure.NONE;
       knownSince = host.now();
-    } else if (replica != null
-        && replica.self().number() <= view.index()
-        && !view.has(replica.self())) {
+    } else if (replica != null && view.removed(replica.self())) {
       retireReplica();
     }
     known = view;
+    remember(view);
+    if (unrelated && announced != null) {
+      // Replaces this node's announcement of the other group.
+      announced = view;
+      publish(view);
+    }
     tenure = tenure.with(view, host.time());
     bootstrap.reset();
     startIfFirstVoter(view);
@@ -247,7 +394,9 @@ public final class Consensus {
     Group group = view.group();
     boolean due =
         group.first().indexOf(host.self()) == 0 || host.now() - knownSince >= HEAD_START_MILLIS;
-    if (due && latestReplica < 0 && view.voters().contains(new Endpoint(host.self(), 0))) {
+    if (due
+        && persistence.latestReplica(group) < 0
+        && view.voters().contains(new Endpoint(host.self(), 0))) {
       startReplica(group, 0);
     }
   }
@@ -260,20 +409,64 @@ public final class Consensus {
   }
 
   private void startReplica(Group group, long number) {
+    if (!canHost(group)) {
+      return;
+    }
     retireReplica();
-    leaderTasks.reset();
-    latestReplica = number;
-    replica =
-        new Replica(
+    DataCopy seed = number == 0 && group.first().size() == 1 ? spare : null;
+    RestoredLog log =
+        seed == null ? null : RestoredLog.seeded(group, seed.state(), seed.position().index());
+    start(
+        new Replica.Start(
             group,
             new Endpoint(host.self(), number),
-            host,
-            settings.limits(),
-            spare,
-            outbox,
-            this::tickSoon,
-            this::granted);
+            log,
+            seed == null ? null : seed.clock(),
+            persistence.create(group, number, log)));
     wake();
+  }
+
+  private void start(Replica.Start start) {
+    leaderTasks.reset();
+    replica = new Replica(start, host, settings.limits(), outbox, this::tickSoon, this::granted);
+  }
+
+  private boolean canHost(Group group) {
+    return storageFault == null
+        && !decommissioned
+        && (persistence.storedGroup() == null || stores(group));
+  }
+
+  private void remember(GroupView view) {
+    if (persistence.storedGroup() == null || stores(view.group())) {
+      persistence.saveView(view);
+    }
+  }
+
+  private void releaseSpare(GroupView view) {
+    spare = null;
+    if (replica == null
+        && storageFault == null
+        && stores(view.group())
+        && !view.memberNodes().contains(host.self())
+        && view.voterNodes().stream().allMatch(host::durable)) {
+      persistence.erase();
+    }
+  }
+
+  private void writeFailed(String error) {
+    writeFailed = true;
+    stopHosting(error + ". Fix the cause and restart the node");
+  }
+
+  private void stopHosting(String cause) {
+    if (storageFault == null) {
+      storageFault = cause;
+      LOG.error("This node cannot store maps, locks and counters: {}", cause);
+      roster.markUnable(host.self());
+      retireReplica();
+      spare = null;
+    }
   }
 
   private void retireReplica() {
@@ -288,12 +481,14 @@ public final class Consensus {
   private void granted(AgreedState.Waiting lock) {
     if (leads()) {
       outbox.send(
-          lock.owner().node(), new ControlMessage.Granted(lock.owner().number(), lock.fence()));
+          roster.nodeOf(lock.owner().node()),
+          new ControlMessage.Granted(lock.owner().number(), lock.fence()));
     }
   }
 
   void sendView(String node) {
-    if (known != null) {
+    // After a failed write, the view may rest on an entry that never reached a majority.
+    if (known != null && !writeFailed) {
       outbox.send(node, new ControlMessage.View(known));
     }
   }
@@ -303,6 +498,7 @@ public final class Consensus {
       boolean newTerm = announced == null || announced.term() != view.term();
       announced = view;
       known = view;
+      remember(view);
       tenure = tenure.with(view, host.time());
       publish(view);
       router.retry(newTerm);
@@ -313,7 +509,10 @@ public final class Consensus {
     ByteWriter out = new ByteWriter();
     view.write(out);
     tenure.write(out);
-    host.announce(out.trailingFlag(view.equals(resigned)).done());
+    Bytes announcement = out.trailingFlag(view.equals(resigned)).done();
+    if (!writeFailed) {
+      persistence.whenFlushed().execute(() -> host.announce(announcement));
+    }
   }
 
   /** Without a successor, nodes that have no replica would not learn that the leader is gone. */
@@ -365,6 +564,7 @@ public final class Consensus {
     }
     roster.update();
     requests.expire(host.now(), this::timeoutCause);
+    chooseGroup();
     if (replica != null) {
       tick(replica);
     }
@@ -378,7 +578,7 @@ public final class Consensus {
       boolean redundant =
           view.term() > 0 && view.voters().size() >= Membership.REDUNDANT && quorum.present(view);
       if (replica == null ? redundant : replica.caughtUp() && quorum.present(view)) {
-        spare = null;
+        releaseSpare(view);
       }
       merge.offer(view);
       merge.decide(replica, view.group());
@@ -404,6 +604,7 @@ public final class Consensus {
     if (local.leads()) {
       missedLeader = null;
       announce(local.view());
+      leaderTasks.exceedFenceBase(local, rivals.fenceBaseBelow(local.view()));
       leaderTasks.run(local);
     } else if (leader != null) {
       if (!leader.equals(missedLeader)
@@ -412,7 +613,7 @@ public final class Consensus {
         local.leaderGone();
       }
       router.follow(leader.node());
-      if (local.self().number() > 0 && !local.caughtUp() && host.now() >= clockSyncAt) {
+      if (local.needsTimeEntry() && host.now() >= clockSyncAt) {
         clockSyncAt = host.now() + CLOCK_SYNC_MILLIS;
         ignore(ask(RaftCodec.newTerm(), CLOCK_SYNC_MILLIS));
       }
@@ -420,9 +621,12 @@ public final class Consensus {
   }
 
   private String timeoutCause() {
-    return known == null
-        ? bootstrap.describe()
-        : Objects.requireNonNullElse(problem(), "the leader did not respond");
+    String cause =
+        known == null
+            ? bootstrap.describe()
+            : Objects.requireNonNullElse(problem(), "the leader did not respond");
+    String storage = storageProblem();
+    return storage == null ? cause : cause + ". On this node, " + storage;
   }
 
   // Status
@@ -444,6 +648,21 @@ public final class Consensus {
     return view == null || quorum.present(view) ? null : quorum.describe(view);
   }
 
+  /** Why this node's data directory is not in use; {@code null} if nothing is wrong. */
+  public @Nullable String storageProblem() {
+    GroupView own = known;
+    if (storageFault != null || own == null || !stores(own.group()) || quorum.present(own)) {
+      return storageFault;
+    }
+    return rivals.running().map(rival -> Rivals.describe(own.group(), rival.group())).orElse(null);
+  }
+
+  /** Whether every voter has a disk, so that acknowledged writes survive a full restart. */
+  public boolean durable() {
+    GroupView view = effectiveView();
+    return view != null && view.voterNodes().stream().allMatch(host::durable);
+  }
+
   /**
    * Whether the group has all its voters, and this node or a newer one holds a copy. Asks the
    * leader for such a copy, so that a later handover does not depend on the size of the data.
@@ -453,12 +672,15 @@ public final class Consensus {
     if (view == null) {
       return true;
     }
-    if (!host.nodes().contains(view.leader())) {
+    if (storageFault != null || !host.nodes().contains(view.leader())) {
       return false;
+    }
+    List<String> staying = roster.candidates();
+    if (!persistence.durable() && staying.stream().anyMatch(host::durable)) {
+      return quorum.present(view) && durable();
     }
     outbox.send(view.leader(), new ControlMessage.StandbyWanted());
     boolean olderLeader = host.featureLevel(view.leader()) == 0;
-    List<String> staying = roster.staying();
     long voters = view.voterNodes().stream().filter(staying::contains).count();
     boolean holdsCopy = view.memberNodes().size() == 1 || view.memberNodes().contains(host.self());
     return quorum.present(view)
@@ -548,7 +770,10 @@ public final class Consensus {
   /** Whether this node has a replica, has yet to start one, or offers a copy to the leader. */
   boolean needed() {
     boolean starting =
-        known != null && latestReplica < 0 && known.voterNodes().contains(host.self());
+        known != null
+            && canHost(known.group())
+            && persistence.latestReplica(known.group()) < 0
+            && known.voterNodes().contains(host.self());
     return !closed && (replica != null || starting || merge.offering());
   }
 
@@ -560,13 +785,19 @@ public final class Consensus {
     @Override
     public void onRaft(String from, ControlMessage.Raft message) {
       Group group = message.group();
-      if (known == null || group.compareTo(known.group()) > 0) {
+      if (!canHost(group)) {
+        outbox.send(from, new ControlMessage.Unable());
+        sendView(from);
+        return;
+      }
+      if (known == null
+          || (group.compareTo(known.group()) > 0 && !rivals.conflicts(known, group))) {
         learn(GroupView.of(group));
       } else if (!group.equals(known.group())) {
         sendView(from);
         return;
       }
-      if (message.replica() > latestReplica) {
+      if (message.replica() > persistence.latestReplica(group)) {
         startReplica(group, message.replica());
       }
       if (replica != null && replica.self().number() == message.replica() && !replica.over()) {
@@ -611,7 +842,11 @@ public final class Consensus {
 
     @Override
     public void onPropose(String from, ControlMessage.Propose message) {
-      bootstrap.onPropose(from, message);
+      if (storageFault == null && !decommissioned) {
+        bootstrap.onPropose(from, message);
+      } else {
+        outbox.send(from, new ControlMessage.Unable());
+      }
     }
 
     @Override

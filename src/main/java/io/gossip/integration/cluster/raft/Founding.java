@@ -93,6 +93,11 @@ final class Founding {
     return own;
   }
 
+  /** Continues with the vote of this node's previous process. */
+  void restore(Vote vote) {
+    own = vote;
+  }
+
   /** Whether a round of this node is under way. */
   boolean asks(long now) {
     return now - since < ROUND_MILLIS;

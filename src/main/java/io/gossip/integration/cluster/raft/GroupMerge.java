@@ -97,6 +97,11 @@ final class GroupMerge {
   void onOffer(String from, CopyOffer offer) {
     GroupView view = consensus.group();
     if (view != null && view.group().equals(offer.group()) && consensus.leads()) {
+      if (host.durable(host.self()) && offer.lineage() != view.group().lineage()) {
+        // Stored data is never replaced.
+        outbox.send(from, new ControlMessage.CopyDeclined(view.group()));
+        return;
+      }
       if (offers.isEmpty()) {
         decideAt = host.now() + COLLECT_MILLIS;
       }

@@ -37,6 +37,11 @@ public record GroupView(
     return voters.contains(endpoint) || learners.contains(endpoint);
   }
 
+  /** Whether the replica was added before this view, and is not part of it. */
+  boolean removed(Endpoint replica) {
+    return replica.number() <= index && !has(replica);
+  }
+
   /** Nodes of the voters. */
   public List<String> voterNodes() {
     return voters.stream().map(Endpoint::node).toList();

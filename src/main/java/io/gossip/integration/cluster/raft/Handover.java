@@ -2,6 +2,7 @@ package io.gossip.integration.cluster.raft;
 
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
@@ -23,7 +24,7 @@ final class Handover {
   private final Roster roster;
   private final Quorum quorum;
   private final CopyTransfer transfer;
-  private final CompletableFuture<Void> done = new CompletableFuture<>();
+  private final CompletableFuture<Optional<String>> done = new CompletableFuture<>();
   private long notifyAt = Long.MIN_VALUE;
 
   Handover(
@@ -43,7 +44,8 @@ final class Handover {
     this.transfer = transfer;
   }
 
-  CompletableFuture<Void> start(long limitMillis) {
+  /** Completes with the reason why the handover has failed, if it has. */
+  CompletableFuture<Optional<String>> start(long limitMillis) {
     roster.markLeaving(host.self(), true);
     poll(host.now(), limitMillis);
     return done;
@@ -53,13 +55,13 @@ final class Handover {
     long elapsed = host.now() - startedAt;
     GroupView view = consensus.effectiveView();
     if (view == null || !needed(view) || roster.able().stream().allMatch(roster::leaving)) {
-      done.complete(null);
+      done.complete(Optional.empty());
     } else if (roster.staying().isEmpty()) {
       giveUp("the remaining nodes run an older version");
     } else if (quorum.missing()
         && !(quorum.lost(view) && roster.able().size() >= settings.expectNodes())
         && passCopy(view)) {
-      done.complete(null);
+      done.complete(Optional.empty());
     } else if (elapsed >= limitMillis) {
       giveUp("it did not finish within handoverMillis (" + limitMillis + ")");
     } else {
@@ -67,7 +69,7 @@ final class Handover {
         notifyAt = host.now() + NOTIFY_MILLIS;
         // The second half of the limit is reserved for shrinking the group instead.
         var leaving = new ControlMessage.Leaving(elapsed < limitMillis / 2);
-        Stream.concat(view.memberNodes().stream(), roster.staying().stream().limit(CANDIDATES))
+        Stream.concat(view.memberNodes().stream(), roster.candidates().stream().limit(CANDIDATES))
             .distinct()
             .filter(host.nodes()::contains)
             .forEach(node -> outbox.send(node, leaving));
@@ -107,9 +109,6 @@ final class Handover {
   }
 
   private void giveUp(String cause) {
-    LOG.error(
-        "Leaving without a handover of maps, locks and counters: {}. The remaining nodes may lose the quorum or the data",
-        cause);
-    done.complete(null);
+    done.complete(Optional.of(cause));
   }
 }

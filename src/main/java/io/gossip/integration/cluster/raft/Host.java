@@ -9,8 +9,18 @@ import java.util.Random;
  * one thread.
  */
 public interface Host {
-  /** Id of this node. */
+  /** ID of this node. A durable node keeps it across restarts. */
   String self();
+
+  /** The ID of a present node's current process, which identifies its calls and locks. */
+  default String run(String node) {
+    return node;
+  }
+
+  /** Whether the node has a disk. A node never seen before is assumed to be like this one. */
+  default boolean durable(String node) {
+    return false;
+  }
 
   /** Ids of all nodes that are present, this one included, sorted. */
   List<String> nodes();

@@ -98,7 +98,7 @@ final class LeaderTasks {
     Map<String, Long> lives = leader.state().callers();
     lives.forEach(
         (node, life) -> {
-          if (roster.vanished(node) || roster.absentFor(node, UNSEEN_MILLIS)) {
+          if (roster.runs().vanished(node) || roster.runs().absentFor(node, UNSEEN_MILLIS)) {
             evict(leader, node, life);
           }
         });
@@ -108,10 +108,11 @@ final class LeaderTasks {
       checkLocks(leader, lives);
     }
     if (change.isDone()) {
-      newcomers.retainAll(Set.copyOf(roster.staying()));
+      List<String> candidates = roster.candidates();
+      newcomers.retainAll(Set.copyOf(candidates));
       new Membership(
               host.self(),
-              roster.staying(),
+              candidates,
               members(leader, view.voters()),
               members(leader, view.learners()),
               settings.voters(),
@@ -134,7 +135,7 @@ final class LeaderTasks {
         evict(leader, owner.node(), life);
       } else {
         outbox.send(
-            owner.node(),
+            roster.nodeOf(owner.node()),
             new ControlMessage.LockCheck(
                 new Held(lock.lock(), owner.life(), owner.number(), lock.fence())));
       }
@@ -149,7 +150,10 @@ final class LeaderTasks {
           self || (present(each) && leader.followers().healthySince(each, roster.lastLeaveAt()));
       members.add(
           new Membership.Member(
-              each, status(each), healthy, !self && leader.followers().silent(each)));
+              each,
+              status(each, endpoints.size()),
+              healthy,
+              !self && leader.followers().silent(each)));
     }
     return members;
   }
@@ -158,18 +162,46 @@ final class LeaderTasks {
     return roster.able().contains(member.node()) && !goneReplicas.contains(member);
   }
 
-  private Status status(Endpoint member) {
+  private Status status(Endpoint member, int seats) {
     String node = member.node();
     if (present(member)) {
       if (!roster.leaving(node)) {
-        return Status.STAYING;
+        boolean displaced =
+            !host.durable(node) && roster.staying().stream().anyMatch(host::durable);
+        return displaced ? Status.LEAVING : Status.STAYING;
       }
       return roster.canWait(node) ? Status.LEAVING : Status.LEAVING_NOW;
     }
     if (goneReplicas.contains(member) || roster.leaving(node) || host.ended(node)) {
       return Status.ENDED;
     }
-    return roster.absentFor(node, settings.replaceMillis()) ? Status.OVERDUE : Status.ABSENT;
+    boolean overdue = roster.absentFor(node, settings.replaceMillis());
+    if (!host.durable(node)) {
+      return overdue ? Status.OVERDUE : Status.ABSENT;
+    }
+    // A present node has a failed disk, which it does not use again before a restart.
+    boolean replaceable =
+        (overdue || host.nodes().contains(node))
+            && roster.staying().stream().filter(host::durable).count()
+                >= Membership.odd(Math.min(settings.voters(), seats));
+    return replaceable ? Status.ABSENT : Status.STOPPED;
+  }
+
+  /** Passes the leadership to another voter that is up to date, if there is one. */
+  CompletableFuture<?> stepDown(Replica leader) {
+    return members(leader, leader.view().voters()).stream()
+        .filter(each -> each.stays() && each.healthy() && !each.endpoint().equals(leader.self()))
+        .findFirst()
+        .<CompletableFuture<?>>map(each -> leader.transferLeadership(each.endpoint()))
+        .orElse(CompletableFuture.completedFuture(null));
+  }
+
+  /** Keeps fencing tokens above those of another group, which the cluster no longer uses. */
+  void exceedFenceBase(Replica leader, long other) {
+    if (other > leader.state().fenceBase()) {
+      long base = Group.originAt(host, other + Bootstrap.FENCE_MARGIN);
+      ignore(leader.write(Operation.of(Kind.TIME, "fence", Bytes.EMPTY).with(base, 0)));
+    }
   }
 
   private void apply(Replica leader, Membership.Step step) {

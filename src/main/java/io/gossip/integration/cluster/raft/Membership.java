@@ -31,6 +31,8 @@ record Membership(
     LEAVING,
     /** Shutting down, and nearly out of time. */
     LEAVING_NOW,
+    /** A durable voter that is not running, but keeps its seat. */
+    STOPPED,
     /** Declared failed, but it may return. */
     ABSENT,
     /** Absent for longer than {@code replaceMillis}. */
@@ -48,6 +50,10 @@ record Membership(
   record Member(Endpoint endpoint, Status status, boolean healthy, boolean silent) {
     boolean stays() {
       return status == Status.STAYING;
+    }
+
+    boolean seated() {
+      return stays() || status == Status.STOPPED;
     }
 
     boolean leaves() {
@@ -88,11 +94,12 @@ record Membership(
   }
 
   private int target() {
-    return odd(Math.min(maxVoters, staying.size() + count(Member::absent)));
+    int away = count(voter -> voter.absent() || voter.status == Status.STOPPED);
+    return odd(Math.min(maxVoters, staying.size() + away));
   }
 
   private boolean complete() {
-    return count(Member::stays) >= target();
+    return count(Member::seated) >= target();
   }
 
   private boolean surplus() {
@@ -125,7 +132,7 @@ record Membership(
   }
 
   private Optional<Step> promote() {
-    boolean replaces = count(Member::stays) < voters.size();
+    boolean replaces = count(Member::seated) < voters.size();
     boolean endsOdd =
         voters.size() % 2 == 0 || learners.stream().filter(Member::healthy).count() > 1;
     return !complete() && (replaces || endsOdd)
@@ -146,7 +153,7 @@ record Membership(
   private Optional<Step> add() {
     // A sole voter gets a learner, so that a second copy exists. MicroRaft allows two learners.
     int members = Math.max(target(), Math.min(2, staying.size()));
-    if (count(Member::stays) + learners.size() >= members || learners.size() >= 2) {
+    if (count(Member::seated) + learners.size() >= members || learners.size() >= 2) {
       return Optional.empty();
     }
     return staying.stream()

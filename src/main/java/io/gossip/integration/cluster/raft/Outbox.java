@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.TreeMap;
+import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 
 /** Sends control messages, and paces large responses to the speed of the network. */
@@ -34,20 +35,26 @@ final class Outbox {
   private final Map<String, Long> transitMillis = Newest.added(MAX_NODES);
 
   private final Host host;
+  private final Executor whenFlushed;
   private final Consumer<ControlMessage> local;
 
   /** By node and request number. Until encoded, responses only refer to stored values. */
   private final Map<String, NavigableMap<Long, ControlMessage>> delayed = new HashMap<>();
 
-  Outbox(Host host, Consumer<ControlMessage> local) {
+  Outbox(Host host, Executor whenFlushed, Consumer<ControlMessage> local) {
+    this.whenFlushed = whenFlushed;
     this.host = host;
     this.local = local;
   }
 
-  /** A message to this node itself is delivered before the method returns. */
+  /**
+   * Sends a message once the state that it may reveal is durable. Without a pending flush, a
+   * message to this node itself is delivered before the method returns.
+   */
   void send(String node, ControlMessage message) {
+    Executor gate = message instanceof ControlMessage.Request ? Runnable::run : whenFlushed;
     if (node.equals(host.self())) {
-      local.accept(message);
+      gate.execute(() -> local.accept(message));
     } else {
       Bytes bytes = message.encode(host.self());
       if (bytes.length() >= LARGE_BYTES) {
@@ -61,7 +68,7 @@ final class Outbox {
                 host.now(),
                 host.now() + Math.min(MAX_RECEIPT_MILLIS, allowed)));
       }
-      host.send(node, bytes);
+      gate.execute(() -> host.send(node, bytes));
     }
   }
 

@@ -59,13 +59,21 @@ final class Quorum {
     return missingSince != Long.MAX_VALUE && host.now() - missingSince >= millis;
   }
 
-  /** Whether the group can never commit again, or {@code restartMillis} says to assume so. */
+  /** Whether a voter or any present node has a disk. */
+  boolean durable(GroupView view) {
+    return Stream.concat(view.voterNodes().stream(), host.nodes().stream()).anyMatch(host::durable);
+  }
+
+  /**
+   * Whether the group can never commit again, or {@code restartMillis} says to assume so. Only an
+   * operator can declare a durable group lost.
+   */
   boolean lost(GroupView view) {
     return !present(view)
         && missingFor(0)
         && (host.now() < forcedUntil
-            || awaited(view).isEmpty()
-            || missingFor(settings.restartMillis()));
+            || (!durable(view)
+                && (awaited(view).isEmpty() || missingFor(settings.restartMillis()))));
   }
 
   /** Treats a missing quorum as lost until the given time, on the word of an operator. */
@@ -95,6 +103,10 @@ final class Quorum {
           + "Recovery needs a response from every node, and at least "
           + settings.expectNodes()
           + " of them (expectNodes)";
+    }
+    if (durable(view)) {
+      return cause
+          + "Start these nodes with their data directories. If those are lost, run 'gossip recover'. It continues from a surviving copy; the latest writes may be lost";
     }
     return cause
         + "If the nodes "

@@ -221,7 +221,7 @@ final class RaftCodec {
     };
   }
 
-  private static void writeEntry(ByteWriter out, LogEntry entry) {
+  static void writeEntry(ByteWriter out, LogEntry entry) {
     out.number(entry.getIndex()).number(entry.getTerm());
     if (entry.getOperation() instanceof UpdateRaftGroupMembersOp change) {
       out.flag(true);
@@ -235,7 +235,7 @@ final class RaftCodec {
     }
   }
 
-  private static LogEntry readEntry(ByteReader in) {
+  static LogEntry readEntry(ByteReader in) {
     return MODEL
         .createLogEntryBuilder()
         .setIndex(in.number())
@@ -254,7 +254,7 @@ final class RaftCodec {
         .build();
   }
 
-  private static void writeChunk(SnapshotChunk chunk, ByteWriter out) {
+  static void writeChunk(SnapshotChunk chunk, ByteWriter out) {
     out.number(chunk.getIndex())
         .number(chunk.getTerm())
         .number(chunk.getSnapshotChunkIndex())
@@ -263,7 +263,7 @@ final class RaftCodec {
     out.all(((Saved) chunk.getOperation()).part(), (bytes, each) -> each.write(bytes));
   }
 
-  private static SnapshotChunk readChunk(ByteReader in) {
+  static SnapshotChunk readChunk(ByteReader in) {
     return MODEL
         .createSnapshotChunkBuilder()
         .setIndex(in.number())

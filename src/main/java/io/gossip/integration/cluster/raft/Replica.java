@@ -21,6 +21,7 @@ import io.microraft.model.message.InstallSnapshotRequest;
 import io.microraft.model.message.PreVoteResponse;
 import io.microraft.model.message.RaftMessage;
 import io.microraft.persistence.NopRaftStore;
+import io.microraft.persistence.RaftStore;
 import io.microraft.report.RaftGroupMembers;
 import io.microraft.report.RaftNodeReport;
 import io.microraft.report.RaftTerm;
@@ -41,19 +42,22 @@ import org.jspecify.annotations.Nullable;
 
 /** One replica of the state in MicroRaft's hands. Ends with its node, or when it is replaced. */
 final class Replica {
-  private static final RaftConfig CONFIG =
-      RaftConfig.newBuilder()
-          .setLeaderHeartbeatPeriodSecs(1)
-          .setLeaderHeartbeatTimeoutSecs(RaftClock.LEADER_TIMEOUT_SECONDS)
-          .setLeaderElectionTimeoutMillis(RaftClock.ELECTION_MILLIS)
-          // A fallback: snapshots are triggered by bytes, at moments that disturb no transfer.
-          .setCommitCountToTakeSnapshot(200_000)
-          .setMaxPendingLogEntryCount(1_000)
-          .setAppendEntriesRequestBatchSize(500)
-          .setTransferSnapshotsFromFollowersEnabled(false)
-          // Its timer keeps an ended replica and its data in memory for this long.
-          .setRaftNodeReportPublishPeriodSecs(25)
-          .build();
+  /** A fallback: snapshots are triggered by bytes, at moments that disturb no transfer. */
+  private static final int SNAPSHOT_ENTRIES = 200_000;
+
+  /**
+   * What a replica starts from.
+   *
+   * @param log {@code null} for an empty replica
+   * @param clock the time of inherited data; {@code null} if the log is the replica's own
+   * @param store {@code null} on a node without a disk
+   */
+  record Start(
+      Group group,
+      Endpoint self,
+      @Nullable RestoredLog log,
+      @Nullable LogClock clock,
+      @Nullable DurableStore store) {}
 
   private final Endpoint self;
   private final Host host;
@@ -70,9 +74,20 @@ final class Replica {
   private final LogClock clock;
   private final RetainedLog log;
   private final Followers followers;
+  private final @Nullable DurableStore store;
+
+  /** Whether entries are applied as they are written, so that their timestamps are current. */
+  private final boolean seesLiveLog;
+
+  /** The log from disk, until a leader has confirmed how much of it is committed. */
+  private @Nullable RestoredLog unconfirmed;
+
+  private @Nullable DataCopy replayed;
+  private boolean started;
   private int lastLedTerm;
   private int followersTerm;
   private long appliedIndex;
+  private long appliedTimeRequest;
 
   // One chunk each, which describes its whole snapshot. The latest may be of an incomplete one.
   private @Nullable SnapshotChunk latestChunk;
@@ -87,33 +102,32 @@ final class Replica {
   /**
    * Starts it. One of the first voters looks for a leader; any other waits to be taken in.
    *
-   * @param inherited data to start from if this is the only first voter
    * @param changed told when leader or members may have changed
    * @param granted hears who gets a lock that it had to wait for
    */
   Replica(
-      Group group,
-      Endpoint self,
+      Start start,
       Host host,
       Limits limits,
-      @Nullable DataCopy inherited,
       Outbox outbox,
       Runnable changed,
       Consumer<Waiting> granted) {
-    this.self = self;
+    Group group = start.group;
+    this.self = start.self;
     this.host = host;
     this.state = new AgreedState(group.fenceBase(), granted);
     this.raftClock = new RaftClock(host);
     this.limits = limits;
     this.log = new RetainedLog(limits.logBytes());
     this.followers = new Followers(host, outbox);
-    DataCopy seed = self.number() == 0 && group.first().size() == 1 ? inherited : null;
-    this.clock = seed == null ? new LogClock(host) : seed.clock();
+    this.store = start.store;
+    this.clock = start.clock == null ? new LogClock(host) : start.clock;
+    this.unconfirmed = start.clock == null ? start.log : null;
+    this.seesLiveLog = self.number() == 0 && unconfirmed == null;
     RaftNode.RaftNodeBuilder builder = RaftNode.newBuilder().setGroupId(group);
-    if (seed != null) {
-      InitialSnapshot initial = InitialSnapshot.of(group, seed);
-      latestChunk = initial.chunks().get(0);
-      builder.setRestoredState(initial.restoredBy(self));
+    if (start.log != null) {
+      latestChunk = start.log.snapshot().stream().findFirst().orElse(null);
+      builder.setRestoredState(start.log.toRaftState());
     } else {
       builder
           .setLocalEndpoint(self)
@@ -121,14 +135,8 @@ final class Replica {
     }
     this.raft =
         builder
-            .setStore(
-                new NopRaftStore() {
-                  @Override
-                  public void persistSnapshotChunk(SnapshotChunk chunk) {
-                    latestChunk = chunk;
-                  }
-                })
-            .setConfig(CONFIG)
+            .setStore(observed(store))
+            .setConfig(config(start.log == null ? 0 : start.log.entries().size()))
             .setRandom(host.random())
             .setClock(raftClock)
             .setModelFactory(RaftCodec.MODEL)
@@ -138,6 +146,9 @@ final class Replica {
                 new Transport() {
                   @Override
                   public void send(RaftEndpoint to, RaftMessage message) {
+                    if (ended) {
+                      return; // Its store no longer records what it would confirm.
+                    }
                     Endpoint target = (Endpoint) to;
                     RaftMessage adapted = followers().sending(target, message, snapshot);
                     outbox.send(
@@ -156,6 +167,43 @@ final class Replica {
                 })
             .build();
     ignore(raft.start());
+    started = true;
+  }
+
+  /** MicroRaft derives the capacity of its log from the snapshot interval. */
+  private static RaftConfig config(int restoredEntries) {
+    return RaftConfig.newBuilder()
+        .setLeaderHeartbeatPeriodSecs(1)
+        .setLeaderHeartbeatTimeoutSecs(RaftClock.LEADER_TIMEOUT_SECONDS)
+        .setLeaderElectionTimeoutMillis(RaftClock.ELECTION_MILLIS)
+        .setCommitCountToTakeSnapshot(Math.max(SNAPSHOT_ENTRIES, 2 * restoredEntries))
+        .setMaxPendingLogEntryCount(1_000)
+        .setAppendEntriesRequestBatchSize(500)
+        .setTransferSnapshotsFromFollowersEnabled(false)
+        // Its timer keeps an ended replica and its data in memory for this long.
+        .setRaftNodeReportPublishPeriodSecs(25)
+        .build();
+  }
+
+  private RaftStore observed(@Nullable DurableStore durable) {
+    if (durable != null) {
+      durable.observeChunks(chunk -> latestChunk = chunk);
+      return durable;
+    }
+    return new NopRaftStore() {
+      @Override
+      public void persistSnapshotChunk(SnapshotChunk chunk) {
+        latestChunk = chunk;
+      }
+    };
+  }
+
+  private void applied(long index) {
+    appliedIndex = index;
+    if (unconfirmed != null && (started || index >= unconfirmed.lastIndex())) {
+      unconfirmed = null;
+      replayed = null;
+    }
   }
 
   Endpoint self() {
@@ -180,11 +228,15 @@ final class Replica {
 
   /** Its data, or {@code null} if it has not received any yet. */
   @Nullable DataCopy copy() {
+    if (unconfirmed != null) {
+      replayed = replayed == null ? unconfirmed.replay(host) : replayed;
+      return replayed;
+    }
     Group group = (Group) raft.getGroupId();
     return appliedIndex == 0
         ? null
         : new DataCopy(
-            new DataCopy.Position(group.succession(), group.fenceBase() + appliedIndex),
+            new DataCopy.Position(group.succession(), state.fenceBase() + appliedIndex),
             state,
             clock);
   }
@@ -204,11 +256,20 @@ final class Replica {
   }
 
   /**
-   * Whether it has caught up with the log and its time. An added replica finds out by requesting a
-   * {@code TIME} entry and waiting until it has applied it.
+   * Whether it has caught up with the log and its time. An added or restarted replica finds out by
+   * requesting a {@code TIME} entry and waiting until it has applied it.
    */
   boolean caughtUp() {
-    return self.number() == 0 ? appliedIndex > 0 : clock.synced();
+    return seesLiveLog ? appliedIndex > 0 : clock.synced() && unconfirmed == null;
+  }
+
+  boolean needsTimeEntry() {
+    return !seesLiveLog && !caughtUp();
+  }
+
+  /** The number of the latest {@code TIME} request of this process that has been applied. */
+  long appliedTimeRequest() {
+    return appliedTimeRequest;
   }
 
   /** The index of the latest committed operation or membership change. */
@@ -411,6 +472,9 @@ final class Replica {
     if (!ended) {
       ignore(raft.terminate());
       ended = true;
+      if (store != null) {
+        store.close();
+      }
     }
   }
 
@@ -467,24 +531,32 @@ final class Replica {
         return state.look((Operation) operation);
       }
       Operation change = payload.operation();
-      appliedIndex = index;
+      applied(index);
       log.applied(index, payload);
       boolean requestedHere =
-          change.kind() == Kind.TIME && change.caller().node().equals(self.node());
-      clock.observe(change.time(), self.number() == 0 || requestedHere);
+          change.kind() == Kind.TIME && change.caller().node().equals(host.run(self.node()));
+      if (requestedHere) {
+        appliedTimeRequest = Math.max(appliedTimeRequest, change.caller().number());
+      }
+      clock.observe(change.time(), seesLiveLog || requestedHere);
       return state.apply(index, change);
     }
 
     @Override
     public void takeSnapshot(long index, Consumer<Object> chunks) {
       snapshotAt = host.time();
+      // The snapshot releases entries that a replay would need.
+      unconfirmed = null;
+      if (store != null) {
+        store.takingSnapshot(state.bytes());
+      }
       state.save(part -> chunks.accept(new Saved(part)));
     }
 
     @Override
     public void installSnapshot(long index, List<Object> chunks) {
       state.load(chunks.stream().flatMap(chunk -> ((Saved) chunk).part().stream()).iterator());
-      appliedIndex = index;
+      applied(index);
       clock.observe(state.time(), false);
     }
 

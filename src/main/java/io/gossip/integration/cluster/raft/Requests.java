@@ -96,6 +96,12 @@ final class Requests {
   private boolean advancing;
 
   Requests(String self, Limits limits) {
+    this(self, limits, 0);
+  }
+
+  /** Numbers calls from above {@code last}. */
+  Requests(String self, Limits limits, long last) {
+    this.last = last;
     this.self = self;
     this.limits = limits;
   }

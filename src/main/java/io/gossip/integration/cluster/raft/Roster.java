@@ -1,61 +1,68 @@
 package io.gossip.integration.cluster.raft;
 
 import io.gossip.member.Newest;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.stream.Stream;
 
 /** Tracks which nodes are absent, leaving or unable to host a replica. */
 final class Roster {
-  private static final int MAX_ABSENT = 10_000;
+  private record Leave(String run, boolean canWait) {}
 
   private final Host host;
-  private final Set<String> unable = new HashSet<>();
-  private final Map<String, Long> vanishedAt = Newest.added(MAX_ABSENT);
-  private final Map<String, Long> missedAt = Newest.added(MAX_ABSENT);
+  private final Presence nodes;
+  private final Presence runs;
 
-  /** The value says whether the node can wait for a replacement. */
-  private final Map<String, Boolean> leaving = Newest.added(MAX_ABSENT);
+  /** The value is the run that has reported it. */
+  private final Map<String, String> unable = Newest.added(Presence.MAX_ABSENT);
 
-  private List<String> present = List.of();
+  private final Map<String, Leave> leaving = Newest.added(Presence.MAX_ABSENT);
   private int requiredLevel;
   private long lastLeaveAt = Long.MIN_VALUE;
 
   Roster(Host host) {
     this.host = host;
+    this.nodes = new Presence(host);
+    this.runs = new Presence(host);
   }
 
   void update() {
-    List<String> nodes = host.nodes();
-    if (!nodes.equals(present)) {
-      Set<String> current = new HashSet<>(nodes);
-      present.stream()
-          .filter(node -> !current.contains(node))
-          .forEach(node -> vanishedAt.put(node, host.now()));
-      vanishedAt.keySet().removeAll(current);
-      missedAt.keySet().removeAll(current);
-      unable.removeIf(vanishedAt::containsKey);
-      present = nodes;
+    List<String> present = host.nodes();
+    if (nodes.update(present)) {
+      unable.keySet().removeIf(nodes::vanished);
+    }
+    if (runs.update(present.stream().map(host::run).toList())) {
+      // A durable node returns under its old ID.
+      for (String node : present) {
+        String run = host.run(node);
+        unable.computeIfPresent(node, (same, marked) -> marked.equals(run) ? marked : null);
+        leaving.computeIfPresent(node, (same, leave) -> leave.run.equals(run) ? leave : null);
+      }
     }
   }
 
   /** Whether the node was present once and is absent now. */
   boolean vanished(String node) {
-    return vanishedAt.containsKey(node);
+    return nodes.vanished(node);
   }
 
   Stream<String> vanishedSince(long time) {
-    return vanishedAt.entrySet().stream()
-        .filter(each -> each.getValue() >= time)
-        .map(Map.Entry::getKey);
+    return nodes.vanishedSince(time);
   }
 
   /** Whether the node has been absent for this long, counted from the first such query. */
   boolean absentFor(String node, long millis) {
-    return !present.contains(node)
-        && host.now() - missedAt.computeIfAbsent(node, first -> host.now()) >= millis;
+    return nodes.absentFor(node, millis);
+  }
+
+  /** The processes of the nodes, which make calls and hold locks. */
+  Presence runs() {
+    return runs;
+  }
+
+  /** The node that runs the given process; the process itself if it is absent. */
+  String nodeOf(String run) {
+    return host.nodes().stream().filter(node -> host.run(node).equals(run)).findAny().orElse(run);
   }
 
   void requireLevel(int level) {
@@ -63,14 +70,19 @@ final class Roster {
   }
 
   void markUnable(String node) {
-    unable.add(node);
+    unable.put(node, host.run(node));
+  }
+
+  /** Forgets refusals of other nodes, which concerned the previous group. */
+  void forgetUnable() {
+    unable.keySet().removeIf(node -> !node.equals(host.self()));
   }
 
   void markLeaving(String node, boolean canWait) {
     if (!leaving.containsKey(node)) {
       lastLeaveAt = host.now();
     }
-    leaving.merge(node, canWait, Boolean::logicalAnd);
+    leaving.put(node, new Leave(host.run(node), canWait && canWait(node)));
   }
 
   boolean leaving(String node) {
@@ -78,7 +90,8 @@ final class Roster {
   }
 
   boolean canWait(String node) {
-    return leaving.getOrDefault(node, true);
+    Leave leave = leaving.get(node);
+    return leave == null || leave.canWait;
   }
 
   /** When the latest leave was first announced. */
@@ -88,7 +101,7 @@ final class Roster {
 
   /** The present nodes that can host a replica. */
   List<String> able() {
-    return host.nodes().stream().filter(node -> !unable.contains(node)).toList();
+    return host.nodes().stream().filter(node -> !unable.containsKey(node)).toList();
   }
 
   /** The present nodes that can host a replica of the current group and are not leaving. */
@@ -96,5 +109,15 @@ final class Roster {
     return able().stream()
         .filter(node -> !leaving(node) && host.featureLevel(node) >= requiredLevel)
         .toList();
+  }
+
+  /** The staying nodes that should host replicas: the durable ones, if there are any. */
+  List<String> candidates() {
+    return preferDurable(staying());
+  }
+
+  List<String> preferDurable(List<String> nodes) {
+    List<String> durable = nodes.stream().filter(host::durable).toList();
+    return durable.isEmpty() ? nodes : durable;
   }
 }

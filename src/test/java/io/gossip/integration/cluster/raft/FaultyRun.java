@@ -28,13 +28,23 @@ final class FaultyRun {
   /** After the last fault everything has to work again in this time. */
   private static final long MENDED_MILLIS = 15_000;
 
+  /** Where the nodes keep their data. */
+  enum Mode {
+    MEMORY,
+    DURABLE,
+    /** Disks that complete writes without flushing them: a rule that is broken on purpose. */
+    UNFLUSHED
+  }
+
   private final SimulatedNodes network;
+  private final Map<String, SimulatedDisk> disks = new TreeMap<>();
   private final Random random;
   private final boolean readsAtLeader;
   private final int voters;
   private final Map<String, Node> byName = new TreeMap<>();
   private final Map<String, List<Step>> histories = new TreeMap<>();
   private final Map<String, Long> troubles = new TreeMap<>();
+  private boolean restartAtNextAcknowledgment;
   private boolean over;
   private int values;
   private int open;
@@ -45,7 +55,7 @@ final class FaultyRun {
    * @param readsAtLeader reads what the node that takes itself for the leader has, without asking
    *     it whether it is: a rule that is broken on purpose
    */
-  FaultyRun(long seed, boolean readsAtLeader) {
+  FaultyRun(long seed, boolean readsAtLeader, Mode mode) {
     int size = 3 + (int) Math.floorMod(seed, 3L);
     this.voters = size == 5 && seed % 2 == 0 ? 5 : 3;
     this.network =
@@ -54,7 +64,18 @@ final class FaultyRun {
     this.random = network.random;
     this.readsAtLeader = readsAtLeader;
     for (int i = 0; i < size; i++) {
-      byName.put("n" + i, network.start("n" + i));
+      if (mode != Mode.MEMORY) {
+        SimulatedDisk disk = new SimulatedDisk(network);
+        disk.flushes = mode == Mode.DURABLE;
+        disks.put("n" + i, disk);
+      }
+      startIfDown("n" + i);
+    }
+  }
+
+  private void startIfDown(String name) {
+    if (!byName.containsKey(name) || !byName.get(name).up) {
+      byName.put(name, network.start(name, disks.get(name)));
     }
   }
 
@@ -72,11 +93,7 @@ final class FaultyRun {
     if (!network.runUntil(MENDED_MILLIS, () -> open == 0)) {
       return open + " operations have not ended";
     }
-    for (String name : List.copyOf(byName.keySet())) {
-      if (!byName.get(name).up) {
-        byName.put(name, network.start(name));
-      }
-    }
+    List.copyOf(byName.keySet()).forEach(this::startIfDown);
     for (Node node : byName.values()) {
       CompletableFuture<Outcome> last =
           node.consensus.ask(of(Kind.ADD, "last").with(1, 0), MENDED_MILLIS);
@@ -170,6 +187,10 @@ final class FaultyRun {
           if (problem == null) {
             String gave = " = " + value.done() + " " + value.number() + " " + text(value);
             add(object, new Step(what + gave, called, network.now(), answered.apply(value)));
+            if (restartAtNextAcknowledgment && !over && !operation.kind().reads()) {
+              restartAtNextAcknowledgment = false;
+              network.after(0, () -> network.up().forEach(this::restart));
+            }
           } else if (!operation.kind().reads()) {
             add(object, new Step(what, called, OPEN, unknown));
           }
@@ -322,8 +343,12 @@ final class FaultyRun {
       return;
     }
     List<Node> up = network.up();
+    if (up.isEmpty()) {
+      network.after(500, this::harm);
+      return;
+    }
     Node one = up.get(random.nextInt(up.size()));
-    switch (random.nextInt(7)) {
+    switch (random.nextInt(disks.isEmpty() ? 7 : 11)) {
       case 0 -> network.loss = random.nextDouble() * 0.3;
       case 1 -> network.delay = 1 + random.nextLong(60);
       case 2 -> {
@@ -339,22 +364,24 @@ final class FaultyRun {
         network.heal();
       }
       case 5 -> one.clockAhead = random.nextLong(20_000) - 10_000;
+      case 7 -> up.forEach(this::restart);
+      case 8 -> up.stream().filter(node -> random.nextBoolean()).toList().forEach(this::restart);
+      case 9 -> one.disk.maxLatency = 1 + random.nextLong(200);
+      case 10 -> restartAtNextAcknowledgment = true;
       default -> {
-        if (mayDie()) {
-          String name = one.id.substring(0, one.id.indexOf('@'));
-          trouble(one);
-          network.kill(one);
-          network.after(
-              random.nextLong(4_000),
-              () -> {
-                if (!byName.get(name).up) {
-                  byName.put(name, network.start(name));
-                }
-              });
+        if (!disks.isEmpty() || mayDie()) {
+          restart(one);
         }
       }
     }
     network.after(200 + random.nextLong(2_500), this::harm);
+  }
+
+  private void restart(Node node) {
+    String name = node.id.substring(0, node.id.indexOf('@'));
+    trouble(node);
+    network.kill(node);
+    network.after(random.nextLong(4_000), () -> startIfDown(name));
   }
 
   private void trouble(Node node) {
@@ -362,8 +389,9 @@ final class FaultyRun {
   }
 
   /**
-   * Kills stay within the fault tolerance. Most voters must survive, and fewer than expectNodes may
-   * be down: restarted together behind a partition, that many would create a second group.
+   * Without disks, kills stay within the fault tolerance. Most voters must survive, and fewer than
+   * expectNodes may be down: restarted together behind a partition, that many would create a second
+   * group.
    */
   private boolean mayDie() {
     List<GroupView> views = network.up().stream().map(each -> each.consensus.group()).toList();

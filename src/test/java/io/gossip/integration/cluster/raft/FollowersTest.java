@@ -22,15 +22,10 @@ class FollowersTest {
   private static final Group GROUP = new Group(1, 2, 0, "a", List.of("a", "b"));
 
   private final Node host = new SimulatedCluster(1).start(1).get(0);
-  private final Outbox outbox = new Outbox(host, message -> {});
+  private final Outbox outbox = new Outbox(host, Runnable::run, message -> {});
   private final Followers followers = new Followers(host, outbox);
   private final SnapshotChunk snapshot =
-      InitialSnapshot.of(
-              GROUP,
-              new DataCopy(
-                  DataCopy.Position.NONE, new AgreedState(0, lock -> {}), new LogClock(host)))
-          .chunks()
-          .get(0);
+      RestoredLog.seeded(GROUP, new AgreedState(0, lock -> {}), 0).snapshot().get(0);
   private final List<LogEntry> entries =
       LongStream.rangeClosed(11, 15)
           .mapToObj(

@@ -4,10 +4,13 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.gossip.integration.cluster.raft.FaultyRun.Mode;
 import io.gossip.integration.cluster.raft.Linearizability.Step;
 import java.util.List;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /**
  * Maps, counters and locks behave as if there were one of each, whatever happens to nodes and
@@ -48,14 +51,15 @@ class LinearizabilityTest {
         : LongStream.of(one);
   }
 
-  @Test
-  void allAnswersFitOneOrder() {
+  @ParameterizedTest
+  @EnumSource(names = {"MEMORY", "DURABLE"})
+  void allAnswersFitOneOrder(Mode mode) {
     int[] operations = new int[1];
     List<String> problems =
         seeds(30)
             .mapToObj(
                 seed -> {
-                  FaultyRun run = new FaultyRun(seed, false);
+                  FaultyRun run = new FaultyRun(seed, false, mode);
                   String problem = run.problem();
                   operations[0] += run.operations();
                   return problem.isEmpty() ? "" : "seed " + seed + ": " + problem;
@@ -66,12 +70,20 @@ class LinearizabilityTest {
     assertTrue(operations[0] > 100, "only " + operations[0] + " operations");
   }
 
+  @Test
+  void aMissingFlushIsCaught() {
+    assertTrue(
+        LongStream.range(0, 50)
+            .mapToObj(seed -> new FaultyRun(seed, false, Mode.UNFLUSHED).problem())
+            .anyMatch(problem -> problem.contains("fit no order")));
+  }
+
   /** The check would be worth nothing if it did not see this. */
   @Test
   void aReadFromADeposedLeaderIsCaught() {
     assertTrue(
         LongStream.range(0, 200)
-            .mapToObj(seed -> new FaultyRun(seed, true).problem())
+            .mapToObj(seed -> new FaultyRun(seed, true, Mode.MEMORY).problem())
             .anyMatch(problem -> problem.contains("fit no order")));
   }
 }

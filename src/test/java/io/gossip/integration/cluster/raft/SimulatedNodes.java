@@ -41,6 +41,10 @@ final class SimulatedNodes {
       new PriorityQueue<>(
           (a, b) -> a.at != b.at ? Long.compare(a.at, b.at) : Long.compare(a.order, b.order));
   private final Map<String, Node> nodes = new TreeMap<>();
+
+  /** The latest process behind each Raft ID. */
+  private final Map<String, Node> holders = new HashMap<>();
+
   private final Set<String> cutOff = new HashSet<>();
   private final Settings settings;
   private long now = 1_000_000;
@@ -76,12 +80,20 @@ final class SimulatedNodes {
   }
 
   Node start(String name) {
+    return start(name, null);
+  }
+
+  Node start(String name, SimulatedDisk disk) {
     int run = 1;
     while (nodes.containsKey(name + "@" + run)) {
       run++;
     }
-    Node node = new Node(name + "@" + run);
+    Node node = new Node(name + "@" + run, disk);
     nodes.put(node.id, node);
+    holders.put(node.self(), node);
+    if (disk != null) {
+      node.consensus.restore(node.storage.contents());
+    }
     nodes.values().stream().filter(other -> connected(node, other)).forEach(node::learn);
     changed();
     return node;
@@ -165,6 +177,9 @@ final class SimulatedNodes {
 
   final class Node implements Host {
     final String id;
+    final SimulatedDisk disk;
+    private final Storage storage;
+    private final String raftId;
     final Consensus consensus;
     private final Map<String, Told> told = new HashMap<>();
     boolean up = true;
@@ -180,9 +195,15 @@ final class SimulatedNodes {
     long clockAhead;
     private final List<Runnable> missed = new ArrayList<>();
 
-    Node(String id) {
+    Node(String id, SimulatedDisk disk) {
       this.id = id;
-      this.consensus = new Consensus(this, settings);
+      this.disk = disk;
+      this.storage = disk == null ? null : Storage.read(disk);
+      this.raftId = disk == null || storage.contents().id() == null ? id : storage.contents().id();
+      if (disk != null) {
+        disk.attach(this);
+      }
+      this.consensus = new Consensus(this, settings, storage);
     }
 
     /** Its process gets no time: what comes in waits. */
@@ -210,12 +231,29 @@ final class SimulatedNodes {
 
     @Override
     public String self() {
-      return id;
+      return raftId;
+    }
+
+    @Override
+    public String run(String node) {
+      return node.equals(raftId) ? id : holders.containsKey(node) ? holders.get(node).id : node;
+    }
+
+    @Override
+    public boolean durable(String node) {
+      Node holder = holders.get(node);
+      boolean seen = holder != null && (holder.up || startedAt <= holder.downAt);
+      return (seen ? holder.disk : disk) != null;
     }
 
     @Override
     public List<String> nodes() {
-      return nodes.values().stream().filter(this::sees).map(node -> node.id).toList();
+      return nodes.values().stream()
+          .filter(this::sees)
+          .map(Node::self)
+          .distinct()
+          .sorted()
+          .toList();
     }
 
     private boolean sees(Node other) {
@@ -230,19 +268,20 @@ final class SimulatedNodes {
 
     @Override
     public int featureLevel(String node) {
-      return nodes.get(node).level;
+      return holders.get(node).level;
     }
 
     @Override
     public boolean ended(String node) {
-      Node gone = nodes.get(node);
+      Node gone = holders.get(node);
       // Only nodes that knew a member learn that it has left.
-      if (gone.left && startedAt <= gone.downAt && !sees(gone)) {
+      if (!durable(node) && gone.left && startedAt <= gone.downAt && !sees(gone)) {
         return true;
       }
 
       String name = node.substring(0, node.indexOf('@') + 1);
-      return nodes().stream().anyMatch(other -> other.startsWith(name) && !other.equals(node));
+      return !(durable(node) && nodes().contains(node))
+          && nodes().stream().anyMatch(other -> other.startsWith(name) && !other.equals(node));
     }
 
     @Override
@@ -262,8 +301,7 @@ final class SimulatedNodes {
 
     @Override
     public void send(String to, Bytes message) {
-      Node other = nodes.get(to);
-      if (other != null && random.nextDouble() >= loss) {
+      if (holders.containsKey(to) && random.nextDouble() >= loss) {
         long transfer = 0;
         if (message.length() > DATAGRAM_BYTES) {
           transfer =
@@ -278,6 +316,8 @@ final class SimulatedNodes {
             () -> {
               assertFalse(outOfMemory, "send buffers exhausted the heap");
               inTransit -= message.length();
+              // A restarted durable node also receives what was sent to its predecessor.
+              Node other = holders.get(to);
               if (connected(this, other) && (up || downAt >= sentAt)) {
                 other.does(() -> other.consensus.received(message));
               }
@@ -302,7 +342,7 @@ final class SimulatedNodes {
 
     /** Takes over what another has been told. */
     private void learn(Node from) {
-      if (!up || now < pausedUntil) {
+      if (!up || now < pausedUntil || (!from.up && from.disk != null)) {
         return;
       }
       from.told.forEach(

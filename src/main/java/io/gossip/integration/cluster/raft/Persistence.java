@@ -1,0 +1,103 @@
+package io.gossip.integration.cluster.raft;
+
+import io.gossip.integration.cluster.raft.StoredState.ReplicaId;
+import io.gossip.member.Newest;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.Executor;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/** What a node remembers about Raft groups and its replicas, on disk if it has one. */
+final class Persistence {
+  private static final int MAX_GROUPS = 16;
+
+  private final Journal journal;
+  private final Map<Group, Long> latestReplicas = Newest.added(MAX_GROUPS);
+  private final boolean durable;
+  private @Nullable GroupView savedView;
+  private @Nullable Group storedGroup;
+  private long generation;
+
+  Persistence(String self, @Nullable Storage storage, Consumer<String> failed) {
+    durable = storage != null;
+    journal = new Journal(storage == null ? null : storage.disk(), failed);
+    if (storage != null) {
+      StoredState stored = storage.contents();
+      savedView = stored.view();
+      generation = stored.chunks().generation();
+      ReplicaId replica = stored.replica();
+      if (replica != null) {
+        latestReplicas.put(replica.group(), replica.number());
+      }
+      // A crash may have left the chunks of an incomplete snapshot.
+      long unused = stored.chunks().key(stored.chunks().count());
+      journal.save(
+          StoredState.idRow(self), new Disk.Delete(Disk.Table.SNAPSHOT, unused, Long.MAX_VALUE));
+    }
+  }
+
+  boolean durable() {
+    return durable;
+  }
+
+  /** Runs actions once everything that was saved before them is durable. */
+  Executor whenFlushed() {
+    return journal;
+  }
+
+  /** The group whose data is on disk. */
+  @Nullable Group storedGroup() {
+    return storedGroup;
+  }
+
+  /** The number of this node's latest replica in the group, or -1. */
+  long latestReplica(Group group) {
+    return latestReplicas.getOrDefault(group, -1L);
+  }
+
+  void saveView(GroupView view) {
+    GroupView saved = savedView;
+    if (saved == null || !saved.group().equals(view.group()) || saved.index() < view.index()) {
+      savedView = view;
+      journal.save(StoredState.viewRow(view));
+    }
+  }
+
+  void saveVote(Founding.Vote vote) {
+    journal.save(StoredState.voteRow(vote));
+  }
+
+  /** Returns the store of the replica that was found on disk. */
+  DurableStore resume(RestoredLog log) {
+    storedGroup = log.group();
+    DurableStore store = new DurableStore(journal, () -> ++generation);
+    store.resume(log);
+    return store;
+  }
+
+  /** Records a new replica, and returns its store if this node has a disk. */
+  @Nullable DurableStore create(Group group, long number, @Nullable RestoredLog seed) {
+    latestReplicas.put(group, number);
+    if (!durable) {
+      return null;
+    }
+    storedGroup = group;
+    DurableStore store = new DurableStore(journal, () -> ++generation);
+    store.create(new ReplicaId(group, number), seed == null ? List.of() : seed.snapshot());
+    return store;
+  }
+
+  /** Deletes the data of a replica that the group has removed. */
+  void erase() {
+    if (storedGroup != null) {
+      storedGroup = null;
+      journal.add(StoredState::eraseReplica);
+      journal.flush();
+    }
+  }
+
+  void close() {
+    journal.close();
+  }
+}

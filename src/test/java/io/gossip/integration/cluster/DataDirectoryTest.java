@@ -1,0 +1,204 @@
+package io.gossip.integration.cluster;
+
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.gossip.bus.LocalBus;
+import io.gossip.bus.Schemas;
+import io.gossip.node.Waiting;
+import io.vertx.core.Future;
+import io.vertx.core.Vertx;
+import io.vertx.core.VertxOptions;
+import io.vertx.core.json.JsonObject;
+import io.vertx.core.shareddata.AsyncMap;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.Statement;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Cluster managers with real sockets and SQLite files. */
+@Timeout(120)
+class DataDirectoryTest {
+  private final List<Vertx> started = new ArrayList<>();
+  private final List<GossipClusterManager> running = new ArrayList<>();
+  private Managers managers = new Managers();
+
+  @TempDir private Path folder;
+
+  @AfterEach
+  void stopAll() throws Exception {
+    await(Future.join(started.stream().map(Vertx::close).toList()));
+    started.clear();
+    running.clear();
+    managers = new Managers();
+  }
+
+  private static <T> T await(Future<T> future) throws Exception {
+    return future.await(60, TimeUnit.SECONDS);
+  }
+
+  private GossipClusterOptions options(String directory) {
+    return managers.options().setDataDirectory(folder.resolve(directory).toString());
+  }
+
+  private Vertx start(GossipClusterOptions options) throws Exception {
+    GossipClusterManager manager = new GossipClusterManager(options);
+    Vertx vertx = await(Managers.start(manager, new VertxOptions()));
+    started.add(vertx);
+    running.add(manager);
+    return vertx;
+  }
+
+  private Vertx start(String directory) throws Exception {
+    return start(options(directory));
+  }
+
+  private static AsyncMap<String, String> map(Vertx vertx) throws Exception {
+    return await(vertx.sharedData().<String, String>getAsyncMap("m"));
+  }
+
+  private static JsonObject stats(Vertx vertx, int voters) throws Exception {
+    return Waiting.until(
+        vertx,
+        30,
+        () -> new LocalBus(vertx).request("gossip.stats", new JsonObject()),
+        stats -> stats.getJsonObject("gauges").getInteger("voting.voters", 0) == voters);
+  }
+
+  private Path storedValue() throws Exception {
+    await(map(start("a")).put("key", "a recognizable value"));
+    stopAll();
+    return folder.resolve("a").resolve(SqliteDisk.FILE);
+  }
+
+  private void assertRefusedAndKept(Path file, String cause) throws Exception {
+    byte[] before = Files.readAllBytes(file);
+    String message = assertThrows(IllegalStateException.class, () -> start("a")).getMessage();
+    assertTrue(message.startsWith("Cannot use dataDirectory " + file.getParent()), message);
+    assertTrue(message.contains(cause), message);
+    assertArrayEquals(before, Files.readAllBytes(file));
+    managers = new Managers();
+  }
+
+  @Test
+  void dataSurvivesARestartUnderOtherNames() throws Exception {
+    for (String directory : List.of("a", "b", "c")) {
+      start(directory);
+    }
+    await(map(started.get(1)).put("key", "value"));
+    stats(started.get(1), 3);
+    stopAll();
+
+    for (String directory : List.of("c", "a", "b")) {
+      GossipClusterOptions options = options(directory);
+      options.getGossip().setName("new-" + directory);
+      start(options);
+    }
+    assertEquals("value", await(map(started.get(0)).get("key")));
+    JsonObject stats = stats(started.get(0), 3);
+    Schemas.assertValid("stats", stats);
+    JsonObject voting = stats.getJsonObject("voting");
+    assertEquals(
+        Set.of("new-a", "new-b", "new-c"),
+        Set.copyOf(voting.getJsonArray("voters").stream().toList()));
+
+    await(running.get(0).decommission());
+    stats(started.get(1), 1);
+    assertEquals("value", await(map(started.get(0)).get("key")));
+  }
+
+  @Test
+  void filesAreOwnerOnly() throws Exception {
+    await(map(start("a")).put("key", "value"));
+    assertEquals("rwx------", mode(folder.resolve("a")));
+    try (Stream<Path> files = Files.list(folder.resolve("a"))) {
+      assertEquals(
+          List.of("raft.db rw-------", "raft.db-wal rw-------"),
+          files.sorted().map(file -> file.getFileName() + " " + mode(file)).toList());
+    }
+  }
+
+  private static String mode(Path file) {
+    return PosixFilePermissions.toString(
+        assertDoesNotThrow(() -> Files.getPosixFilePermissions(file)));
+  }
+
+  @Test
+  void aDirectoryInUseIsRefused() throws Exception {
+    await(map(start("a")).put("key", "value"));
+    String message = assertThrows(IllegalStateException.class, () -> start("a")).getMessage();
+    assertTrue(message.contains("raft.db is in use by another node"), message);
+    assertEquals("value", await(map(started.get(0)).get("key")));
+  }
+
+  @Test
+  void aCopiedDirectoryIsRefused() throws Exception {
+    Path file = storedValue();
+    Files.copy(file, Files.createDirectory(folder.resolve("b")).resolve(SqliteDisk.FILE));
+    Vertx original = start("a");
+    String message = assertThrows(IllegalStateException.class, () -> start("b")).getMessage();
+    assertTrue(
+        message.contains("it is a copy of the directory that the running node node-1 uses"),
+        message);
+    assertEquals("a recognizable value", await(map(original).get("key")));
+  }
+
+  @Test
+  void damagedFilesAreRefusedAndKept() throws Exception {
+    Path file = storedValue();
+    byte[] intact = Files.readAllBytes(file);
+
+    byte[] flipped = intact.clone();
+    flipped[new String(intact, StandardCharsets.ISO_8859_1).indexOf("recognizable")] ^= 1;
+    Files.write(file, flipped);
+    assertRefusedAndKept(file, "is damaged (wrong checksum in row");
+
+    for (int length : List.of(0, 10, intact.length - 4_096)) {
+      Files.write(file, Arrays.copyOf(intact, length));
+      assertRefusedAndKept(file, "is damaged (");
+    }
+
+    Files.write(file, intact);
+    assertEquals("a recognizable value", await(map(start("a")).get("key")));
+  }
+
+  @Test
+  void otherFormatsAreRefusedAndKept() throws Exception {
+    Path file = storedValue();
+    execute(file, "PRAGMA user_version = 2");
+    assertRefusedAndKept(file, "has format 2, but this version reads format 1");
+    execute(file, "PRAGMA application_id = 0");
+    assertRefusedAndKept(file, "was not created by the cluster manager");
+  }
+
+  private static void execute(Path file, String sql) throws Exception {
+    try (Connection connection = DriverManager.getConnection("jdbc:sqlite:" + file);
+        Statement statement = connection.createStatement()) {
+      statement.execute(sql);
+    }
+  }
+
+  @Test
+  void automaticRecoveryIsRefused() {
+    GossipClusterOptions options = options("a").setRestartMillis(5_000);
+    String message =
+        assertThrows(IllegalArgumentException.class, () -> start(options)).getMessage();
+    assertTrue(message.startsWith("restartMillis must be 0 if dataDirectory is set"), message);
+  }
+}
