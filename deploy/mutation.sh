@@ -11,6 +11,13 @@
 set -euo pipefail
 cd "$(dirname "$0")/.."
 
+# Replaces a subpackage with its parent if the parent has a threshold, which covers both.
+with_threshold() {
+  while read -r package; do
+    if grep -q "^${package%%.*} " deploy/mutation.txt; then echo "${package%%.*}"; else echo "$package"; fi
+  done
+}
+
 since='' sample='' threads=''
 while [[ "${1:-}" == --* ]]; do
   case $1 in
@@ -28,7 +35,7 @@ else
   mapfile -t packages < <({
     git diff --name-only "$since"
     git ls-files --others --exclude-standard
-  } | sed -n 's|^src/main/java/io/gossip/\(.*\)/[^/]*\.java$|\1|p' | tr / . | sort -u)
+  } | sed -n 's|^src/main/java/io/gossip/\(.*\)/[^/]*\.java$|\1|p' | tr / . | with_threshold | sort -u)
   echo "changed since $(git log -1 --format='%h %s' "$since"): ${packages[*]:-no package}"
 fi
 

@@ -103,11 +103,6 @@ public final class Leaver {
     return true;
   }
 
-  /** Members that have confirmed our leave. */
-  int heard() {
-    return heard.size();
-  }
-
   /** Called after every input: the leave ends as soon as it was sent often enough, and heard. */
   public void endIfSpread(Effects out) {
     if (!waiting) {
