@@ -79,6 +79,7 @@ final class MetricHelp {
     say("table.size", "Entries in the peer's internal tables");
     // Raft
     say("voting.quorum", "Whether maps, locks and counters have a Raft quorum: 1 or 0");
+    say("voting.durable", "Whether every Raft voter has a data directory: 1 or 0");
     say("voting.voters", "Raft voters");
     say("voting.missing", "Raft voters that are unreachable");
     say("recoveries", "Recoveries from a lost Raft quorum; each may have lost the latest writes");

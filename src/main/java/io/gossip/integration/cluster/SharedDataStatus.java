@@ -66,6 +66,7 @@ final class SharedDataStatus {
         new JsonObject()
             .put("state", consensus.problem() == null ? state : "lost")
             .put("leader", host.member(leader))
+            .put("durable", consensus.durable())
             .put("term", view.term())
             .put("quorum", quorum)
             .put("failuresTolerated", Math.max(0, voting - quorum))

@@ -34,6 +34,7 @@ final class Voting {
             .put("term", group.term())
             .put("voters", new JsonArray(members(group.voterNodes(), host)))
             .put("votersSince", new JsonArray(List.copyOf(tenure.votes().values())))
+            .put("durable", consensus.durable())
             .put("missing", new JsonArray(missing))
             .put("locks", locks);
     if (consensus.snapshotAt() > 0) {
@@ -49,6 +50,7 @@ final class Voting {
         .put("voting.missing", missing.size())
         .put("voting.quorum", loss == null ? 1 : 0)
         .put("voting.recoveries", group.group().succession() - 1)
+        .put("voting.durable", consensus.durable() ? 1 : 0)
         .put("voting.term", group.term())
         .put("voting.locks", locks.size());
   }

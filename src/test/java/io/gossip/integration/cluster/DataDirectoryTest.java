@@ -114,6 +114,7 @@ class DataDirectoryTest {
     JsonObject stats = stats(started.get(0), 3);
     Schemas.assertValid("stats", stats);
     JsonObject voting = stats.getJsonObject("voting");
+    assertTrue(voting.getBoolean("durable"));
     assertEquals(
         Set.of("new-a", "new-b", "new-c"),
         Set.copyOf(voting.getJsonArray("voters").stream().toList()));
