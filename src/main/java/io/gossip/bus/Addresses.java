@@ -169,6 +169,11 @@ public record Addresses(String prefix) {
     return prefix + ".queries." + name;
   }
 
+  /** Request: send a request to one member and wait for its response. */
+  public String request() {
+    return Operation.REQUEST.address(prefix);
+  }
+
   /** Published: incoming opaque messages. */
   public String messages() {
     return prefix + ".messages";

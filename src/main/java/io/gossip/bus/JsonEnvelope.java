@@ -15,10 +15,18 @@ public final class JsonEnvelope {
   /** A request for the status of shared data, or its reply. */
   public static final JsonEnvelope STATUS = new JsonEnvelope("gossip.cluster:");
 
+  /** An application's request to one member, or its response. */
+  public static final JsonEnvelope REQUEST = new JsonEnvelope("rpc:");
+
   private final Bytes prefix;
 
   private JsonEnvelope(String name) {
     prefix = ClusterMessage.payload(Bytes.ofText(name));
+  }
+
+  /** Returns whether the payload is any of these envelopes. */
+  public static boolean isAny(Bytes payload) {
+    return RECOVER.is(payload) || STATUS.is(payload) || REQUEST.is(payload);
   }
 
   public boolean is(Bytes payload) {

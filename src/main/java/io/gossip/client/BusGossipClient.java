@@ -1,6 +1,7 @@
 package io.gossip.client;
 
 import io.gossip.bus.Addresses;
+import io.gossip.bus.DirectRequest;
 import io.gossip.bus.EventHeard;
 import io.gossip.bus.Film;
 import io.gossip.bus.FilmRequest;
@@ -149,6 +150,14 @@ final class BusGossipClient implements GossipClient {
   @Override
   public Future<QueryAnswers> query(QueryRequest request, Handler<QueryAnswers.Response> each) {
     return talk.query(given("request", request), given("each", each));
+  }
+
+  @Override
+  public Future<QueryAnswers.Response> request(DirectRequest request) {
+    // The peer enforces the request's own timeout.
+    long timeout = DirectRequest.MAX_TIMEOUT_MILLIS + SPARE_MILLIS;
+    return bus.request(addresses.request(), given("request", request).toJson(), timeout)
+        .map(QueryAnswers.Response::ofJson);
   }
 
   @Override

@@ -1,6 +1,7 @@
 package io.gossip.client;
 
 import io.gossip.bus.Addresses;
+import io.gossip.bus.DirectRequest;
 import io.gossip.bus.EventHeard;
 import io.gossip.bus.FailureCode;
 import io.gossip.bus.Film;
@@ -194,9 +195,22 @@ public interface GossipClient {
   Future<QueryAnswers> query(QueryRequest request, Handler<QueryAnswers.Response> each);
 
   /**
-   * Registers a handler for queries with the given name. No response is sent if the handler's
-   * future fails or succeeds with {@code null}. If several handlers have the same name, each query
-   * is delivered to one of them.
+   * Sends a request directly to one vertx-gossip peer, which handles it with {@link #onQuery}. The
+   * request is delivered at most once and is not retried.
+   *
+   * @return the response. Fails with NOT_FOUND if the member is not live, NOT_STARTED if it has no
+   *     such handler, NO_ANSWER if it departs or does not respond in time, and otherwise with the
+   *     failure of its handler
+   */
+  default Future<QueryAnswers.Response> request(DirectRequest request) {
+    return Future.failedFuture(
+        new UnsupportedOperationException("This client does not support direct requests"));
+  }
+
+  /**
+   * Registers a handler for queries and {@linkplain #request direct requests} with the given name.
+   * If the handler's future fails or succeeds with {@code null}, a query gets no response and a
+   * request fails. If several handlers have the same name, each call is delivered to one of them.
    */
   Registration onQuery(String name, Function<QueryHeard, Future<Bytes>> handler);
 

@@ -1,8 +1,15 @@
 package io.gossip.client;
 
+import io.gossip.bus.DirectRequest;
+import io.gossip.bus.FailureCode;
+import io.gossip.bus.QueryAnswers;
+import io.gossip.member.Bytes;
 import io.gossip.member.Member;
 import io.gossip.member.Printable;
+import io.vertx.core.Future;
 import io.vertx.core.Handler;
+import io.vertx.core.buffer.Buffer;
+import io.vertx.core.json.JsonObject;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -21,13 +28,15 @@ import org.slf4j.LoggerFactory;
 public final class KeyOwnership {
   private static final Logger LOG = LoggerFactory.getLogger(KeyOwnership.class);
 
+  private final GossipClient client;
   private final LiveGroup group;
   private final OwnershipOptions options;
   private volatile Cached cached;
 
   private record Cached(List<Member> members, KeyAssignment assignment) {}
 
-  KeyOwnership(LiveGroup group, OwnershipOptions options) {
+  KeyOwnership(GossipClient client, LiveGroup group, OwnershipOptions options) {
+    this.client = client;
     this.group = group;
     this.options = new OwnershipOptions(options);
     this.cached = new Cached(List.of(), KeyAssignment.of(List.of(), options));
@@ -73,6 +82,38 @@ public final class KeyOwnership {
           }
         });
     return this;
+  }
+
+  /** Sends a JSON request to the owner of a key, with a timeout of five seconds. */
+  public Future<QueryAnswers.Response> request(String key, String name, JsonObject payload) {
+    Buffer encoded = Objects.requireNonNull(payload, "payload must not be null").toBuffer();
+    return request(key, name, encoded, DirectRequest.DEFAULT_TIMEOUT_MILLIS);
+  }
+
+  /**
+   * Sends a request to the owner of a key, which may be this peer. The owner handles it with {@link
+   * GossipClient#onQuery}. The key itself is not sent; include it in the payload if the handler
+   * needs it.
+   *
+   * @param name the name of the handler
+   * @return the response. Fails with NOT_FOUND if the key has no owner, and otherwise as {@link
+   *     GossipClient#request} does
+   */
+  public Future<QueryAnswers.Response> request(
+      String key, String name, Buffer payload, long timeoutMillis) {
+    Objects.requireNonNull(name, "name must not be null");
+    Bytes bytes =
+        Bytes.wrap(Objects.requireNonNull(payload, "payload must not be null").getBytes());
+    Optional<Member> owner = owner(key);
+    if (owner.isEmpty()) {
+      String cause =
+          group.ready().isComplete()
+              ? "the group has no live member with a positive weight"
+              : "the group has no members yet; wait for LiveGroup.ready()";
+      return Future.failedFuture(
+          FailureCode.NOT_FOUND.failure("request " + name + " has no recipient: " + cause));
+    }
+    return client.request(new DirectRequest(owner.get().name(), name, bytes, timeoutMillis));
   }
 
   @SuppressWarnings("ReferenceEquality")

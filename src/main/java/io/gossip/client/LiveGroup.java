@@ -23,6 +23,7 @@ import java.util.function.Predicate;
  * can be read from any thread. Close it when it is no longer needed.
  */
 public final class LiveGroup implements Registration {
+  private final GossipClient client;
   private final Predicate<Member> belongs;
   private final Promise<List<Member>> ready = Promise.promise();
   private final List<Listener> listeners = new ArrayList<>();
@@ -33,6 +34,7 @@ public final class LiveGroup implements Registration {
   private volatile Optional<Context> context = Optional.empty();
 
   LiveGroup(GossipClient client, Predicate<Member> belongs) {
+    this.client = client;
     this.belongs = belongs;
     this.following =
         client.follow(
@@ -104,7 +106,8 @@ public final class LiveGroup implements Registration {
 
   /** Assigns keys to these members. Keep the result instead of calling this for each lookup. */
   public KeyOwnership ownership(OwnershipOptions options) {
-    return new KeyOwnership(this, Objects.requireNonNull(options, "options must not be null"));
+    return new KeyOwnership(
+        client, this, Objects.requireNonNull(options, "options must not be null"));
   }
 
   /**

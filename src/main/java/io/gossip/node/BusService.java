@@ -61,6 +61,7 @@ final class BusService {
   private final GossipNode node;
   private final RecoveryRequests recovery;
   private final ClusterRequests cluster;
+  private final DirectRequests direct;
   private final List<MessageConsumer<?>> served = new ArrayList<>();
 
   BusService(
@@ -69,13 +70,15 @@ final class BusService {
       Addresses addresses,
       GossipNode node,
       RecoveryRequests recovery,
-      ClusterRequests cluster) {
+      ClusterRequests cluster,
+      DirectRequests direct) {
     this.vertx = vertx;
     this.bus = bus;
     this.addresses = addresses;
     this.node = node;
     this.recovery = recovery;
     this.cluster = cluster;
+    this.direct = direct;
   }
 
   /**
@@ -134,6 +137,7 @@ final class BusService {
       case WHY_OTHERS -> body -> node.whyOthers(Requests.member(body)).map(OthersAnswer::toJson);
       case EVENTS_SEND -> this::event;
       case QUERY -> this::query;
+      case REQUEST -> direct::serve;
       case MESSAGES_SEND -> this::message;
       case STATE_SET -> this::setState;
       case STATE_DELETE -> this::deleteState;

@@ -90,7 +90,9 @@ public final class GossipVerticle extends VerticleBase {
     node.listen(recovery);
     cluster = new ClusterRequests(context, node);
     node.listen(cluster);
-    service = new BusService(vertx, bus, addresses, node, recovery, cluster);
+    DirectRequests direct = new DirectRequests(context, bus, addresses, node);
+    node.listen(direct);
+    service = new BusService(vertx, bus, addresses, node, recovery, cluster, direct);
     return DeploymentHook.unlessReached(context, open(bus, addresses));
   }
 

@@ -187,7 +187,7 @@ public final class FakeGossip {
   }
 
   /**
-   * Sets a member's response to the application's queries with the given name.
+   * Sets a member's response to the application's queries and requests with the given name.
    *
    * @param answer computes the response from the query
    */

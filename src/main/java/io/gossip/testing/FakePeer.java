@@ -3,6 +3,7 @@ package io.gossip.testing;
 import io.gossip.bus.Addresses;
 import io.gossip.bus.ClusterStatus;
 import io.gossip.bus.ConsumersAnswer;
+import io.gossip.bus.DirectRequest;
 import io.gossip.bus.EventHeard;
 import io.gossip.bus.EventRequest;
 import io.gossip.bus.FailureCode;
@@ -19,6 +20,7 @@ import io.gossip.bus.QueryHeard;
 import io.gossip.bus.QueryRequest;
 import io.gossip.bus.QuorumLoss;
 import io.gossip.bus.Recovery;
+import io.gossip.bus.RequestHandlers;
 import io.gossip.bus.Requests;
 import io.gossip.bus.RttRequest;
 import io.gossip.bus.StateGetRequest;
@@ -131,6 +133,7 @@ final class FakePeer {
       case WHY_OTHERS -> atomic(this::whyOthers);
       case EVENTS_SEND -> atomic(this::sendEvent);
       case QUERY -> this::query;
+      case REQUEST -> this::request;
       case MESSAGES_SEND -> atomic(this::send);
       case STATE_SET -> atomic(this::set);
       case STATE_DELETE -> atomic(this::delete);
@@ -453,9 +456,8 @@ final class FakePeer {
             throw new LimitExceeded(
                 toAll ? "broadcast message" : "message", request.payload().length(), limit);
           }
-          boolean there = members.present().stream().anyMatch(m -> m.name().equals(request.to()));
-          if (!request.to().isEmpty() && !there) {
-            throw new UnknownMember(request.to(), "is not a live member");
+          if (!toAll) {
+            checkLive(request.to());
           }
           sent.add(
               new FakeGossip.SentMessage(
@@ -498,6 +500,46 @@ final class FakePeer {
           }
           return new QueryAnswers(request.acknowledge() ? asked : List.of(), responses).toJson();
         });
+  }
+
+  private void checkLive(String name) {
+    if (members.present().stream().noneMatch(member -> member.name().equals(name))) {
+      throw new UnknownMember(name, "is not a live member");
+    }
+  }
+
+  /** The application handles requests to this peer; other members respond as the test has set. */
+  private Future<JsonObject> request(Object body) {
+    DirectRequest request = DirectRequest.of(body);
+    String to = request.to();
+    locked(
+        () ->
+            here(
+                () -> {
+                  checkLive(to);
+                  return new JsonObject();
+                }));
+    QueryHeard heard = heard(request.name(), request.payload(), self, request.timeoutMillis());
+    Future<Bytes> response =
+        to.equals(self)
+            ? RequestHandlers.call(bus, addresses, heard)
+            : Future.succeededFuture(heard).map(any -> locked(() -> respond(to, heard)));
+    return response
+        .map(payload -> new QueryAnswers.Response(to, payload).toJson())
+        .recover(cause -> Future.failedFuture(RequestHandlers.failure(request, cause)));
+  }
+
+  private Bytes respond(String member, QueryHeard request) {
+    Function<QueryHeard, Buffer> handler =
+        answers.getOrDefault(member, Map.of()).get(request.name());
+    if (handler == null) {
+      throw FailureCode.NOT_STARTED.failure("no handler is registered; call FakeGossip.answer");
+    }
+    Buffer response = handler.apply(request);
+    if (response == null) {
+      throw FailureCode.NO_ANSWER.failure("the handler returned null");
+    }
+    return RequestHandlers.withinLimit(Bytes.wrap(response.getBytes()));
   }
 
   private void checkSize(QueryRequest request) {

@@ -5,9 +5,13 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.gossip.bus.QueryAnswers;
+import io.gossip.bus.QueryHeard;
 import io.gossip.member.Member;
 import io.gossip.testing.FakeGossip;
+import io.vertx.core.Future;
 import io.vertx.core.Vertx;
+import io.vertx.core.json.JsonObject;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
@@ -105,6 +109,30 @@ class KeyOwnershipTest {
             .filter(line -> line.contains("Using weight"))
             .map(line -> line.substring(line.indexOf("Using weight")))
             .toList());
+  }
+
+  @Test
+  void aRequestReachesTheOwnerOfItsKey() throws Exception {
+    gossip.join("other");
+    gossip.answer("other", "echo", QueryHeard::buffer);
+    client.onQueryJson("echo", request -> Future.succeededFuture(request.json()));
+    KeyOwnership ownership = client.group().ownership().onChange(changes::add);
+    changes.take();
+    for (String key : KEYS) {
+      JsonObject payload = JsonObject.of("key", key);
+      QueryAnswers.Response response = ownership.request(key, "echo", payload).await(20, SECONDS);
+      assertEquals(ownership.owner(key).orElseThrow().name(), response.from());
+      assertEquals(payload, response.json());
+    }
+  }
+
+  @Test
+  void aRequestFailsIfTheKeyHasNoOwner() throws Exception {
+    LiveGroup group = client.group("role", "cache");
+    group.ready().await(20, SECONDS);
+    assertEquals(
+        "request get has no recipient: the group has no live member with a positive weight",
+        group.ownership().request("key", "get", new JsonObject()).cause().getMessage());
   }
 
   private static List<String> keys(Predicate<String> filter) {

@@ -36,6 +36,7 @@ public enum Operation {
   // Messaging
   EVENTS_SEND("events.send", operatorAction("event").auditing("name")),
   QUERY("query", operatorAction("query").auditing("name").withLongTimeout()),
+  REQUEST("request"),
   MESSAGES_SEND("messages.send"),
 
   // tag::example[]

@@ -1,0 +1,147 @@
+package io.gossip.node;
+
+import static java.util.concurrent.TimeUnit.SECONDS;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.gossip.bus.DirectRequest;
+import io.gossip.bus.FailureCode;
+import io.gossip.bus.MessageHeard;
+import io.gossip.bus.QueryAnswers;
+import io.gossip.bus.Schemas;
+import io.gossip.client.GossipClient;
+import io.gossip.member.Bytes;
+import io.gossip.member.MemberState;
+import io.gossip.testing.FakeGossip;
+import io.vertx.core.Future;
+import io.vertx.core.Promise;
+import io.vertx.core.eventbus.ReplyException;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+@Timeout(90)
+class DirectRequestsTest {
+  private static final int LIMIT = DirectRequest.MAX_PAYLOAD_BYTES;
+
+  private final LoopbackPeers peers = new LoopbackPeers();
+  private final GossipClient a = peers.client("a");
+  private final GossipClient b = peers.client("b");
+
+  @AfterEach
+  void close() throws Exception {
+    peers.close();
+  }
+
+  @Test
+  void oneHandlerRespondsAndMessageHandlersSeeNothing() throws Exception {
+    startPeers();
+    BlockingQueue<MessageHeard> messages = new LinkedBlockingQueue<>();
+    b.onMessages(messages::add);
+    AtomicInteger calls = new AtomicInteger();
+    for (int handler = 0; handler < 2; handler++) {
+      b.onQuery(
+          "echo",
+          request -> {
+            calls.incrementAndGet();
+            assertEquals("a", request.from());
+            return Future.succeededFuture(request.payload());
+          });
+    }
+    for (int size : new int[] {0, 10, LIMIT}) {
+      DirectRequest request = new DirectRequest("b", "echo", Bytes.wrap(new byte[size]), 20_000);
+      QueryAnswers.Response response = a.request(request).await(30, SECONDS);
+      assertEquals(new QueryAnswers.Response("b", request.payload()), response);
+    }
+    assertEquals(3, calls.get());
+    a.message(Bytes.ofText("first"), "b");
+    assertEquals("first", messages.take().payload().text());
+    Schemas.assertValid("direct-request", request("b", "echo").toJson());
+  }
+
+  @Test
+  void failuresReachTheCaller() throws Exception {
+    startPeers();
+    assertFailures(a, b, "b");
+  }
+
+  @Test
+  void theFakePeerFailsInTheSameWay() {
+    FakeGossip.create(peers.vertx(), "a");
+    assertFailures(a, a, FakeGossip.SELF);
+  }
+
+  @Test
+  void aRequestFailsAsSoonAsTheMemberLeaves() throws Exception {
+    startPeers();
+    CountDownLatch received = new CountDownLatch(1);
+    b.onQuery(
+        "slow",
+        request -> {
+          received.countDown();
+          return Promise.<Bytes>promise().future();
+        });
+    Future<?> response = a.request(request("b", "slow"));
+    received.await();
+    b.leave();
+    assertFails(504, "request slow to member b failed: the member has left or failed", response);
+  }
+
+  @Test
+  void theNumberOfPendingRequestsIsLimited() throws Exception {
+    peers.start("a");
+    a.onQuery("slow", request -> Promise.<Bytes>promise().future());
+    for (int i = 0; i < DirectRequests.MAX_PENDING; i++) {
+      a.request(request("a", "slow"));
+    }
+    assertFails(429, "10000 requests are already waiting", a.request(request("a", "slow")));
+  }
+
+  private static void assertFailures(GossipClient caller, GossipClient receiver, String to) {
+    receiver.onQuery("conflict", any -> Future.failedFuture(FailureCode.CONFLICT.failure("busy")));
+    receiver.onQuery("null", any -> Future.succeededFuture());
+    receiver.onQuery("large", any -> Future.succeededFuture(Bytes.wrap(new byte[LIMIT + 1])));
+    receiver.onQuery("slow", any -> Promise.<Bytes>promise().future());
+    assertFails(
+        409,
+        "request conflict to member " + to + " failed: busy",
+        caller.request(request(to, "conflict")));
+    assertFails(504, "the handler returned null", caller.request(request(to, "null")));
+    assertFails(413, "524288", caller.request(request(to, "large")));
+    assertFails(503, "no handler is registered", caller.request(request(to, "unknown")));
+    assertFails(404, "nobody", caller.request(request("nobody", "slow")));
+    assertFails(
+        504, "request slow", caller.request(new DirectRequest(to, "slow", Bytes.EMPTY, 20)));
+    for (long timeout : new long[] {0, -10_000, Long.MAX_VALUE}) {
+      assertFails(
+          400,
+          "timeoutMillis",
+          caller.request(new DirectRequest(to, "slow", Bytes.EMPTY, timeout)));
+    }
+    assertFails(
+        413,
+        "524288",
+        caller.request(new DirectRequest(to, "slow", Bytes.wrap(new byte[LIMIT + 1]), 20)));
+  }
+
+  private void startPeers() throws Exception {
+    peers.group("a", "b");
+    peers.awaitState("a", 30, "b", MemberState.ALIVE);
+    peers.awaitState("b", 30, "a", MemberState.ALIVE);
+  }
+
+  private static DirectRequest request(String to, String name) {
+    return new DirectRequest(to, name, Bytes.EMPTY, DirectRequest.MAX_TIMEOUT_MILLIS);
+  }
+
+  private static void assertFails(int code, String text, Future<?> response) {
+    ReplyException failure = assertThrows(ReplyException.class, () -> response.await(30, SECONDS));
+    assertEquals(code, failure.failureCode(), failure.getMessage());
+    assertTrue(String.valueOf(failure.getMessage()).contains(text), failure.getMessage());
+  }
+}
