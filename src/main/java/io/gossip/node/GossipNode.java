@@ -14,6 +14,9 @@ import io.gossip.node.transport.PacketDoor;
 import io.gossip.peer.Peer;
 import io.gossip.protocol.ProtocolConfig;
 import io.gossip.serf.IncomingQuery;
+import io.gossip.node.transport.InboundLinks;
+import io.gossip.node.transport.OutboundLinks;
+import io.gossip.wire.WireOptions;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
@@ -32,6 +35,7 @@ import java.util.SplittableRandom;
 import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.function.BiConsumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
@@ -74,6 +78,7 @@ public final class GossipNode {
   private RunningPeer peer;
   private OwnView view;
   private OwnSettings settings;
+  private OutboundLinks links;
 
   /**
    * Creates a node without starting it.
@@ -429,6 +434,9 @@ public final class GossipNode {
     if (view != null) {
       view.close();
     }
+    if (links != null) {
+      links.close();
+    }
     if (parts != null) {
       parts.close();
     }
@@ -504,6 +512,19 @@ public final class GossipNode {
           }
         });
     return promise.future();
+  }
+
+  /** Starts to accept links, and returns the sending side. Both end with this node. */
+  Future<OutboundLinks> openLinks(BiConsumer<String, Bytes> receiver) {
+    return get(
+        running -> {
+          WireOptions wire = parts.keys().wire(options);
+          BiConsumer<String, Bytes> guarded =
+              (from, message) -> parts.faults().guard("link", () -> receiver.accept(from, message));
+          parts.inbound().upgrade(new InboundLinks(vertx, name(), wire, parts.counters(), guarded));
+          links = new OutboundLinks(context, name(), wire, parts.counters());
+          return links;
+        });
   }
 
   /** Feeds a datagram as if it had come in; on the node's context only. */

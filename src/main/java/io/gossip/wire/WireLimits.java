@@ -56,6 +56,12 @@ public final class WireLimits {
   /** Members that one repair compares or tells of; what is more waits for the next. */
   public static final int REPAIR_MARKS = 4_096;
 
+  /** The hello that opens a link. */
+  public static final int LINK_HELLO = 4_096;
+
+  /** A frame on a link, without its length field. */
+  public static final int LINK_FRAME = 1024 * 1024;
+
   /** A user message among our own peers (contract §2). */
   public static final int NOTICE_BYTES = 1024 * 1024;
 

@@ -13,6 +13,7 @@ import io.gossip.integration.cluster.raft.Storage;
 import io.gossip.member.Bytes;
 import io.gossip.member.MemberEvent;
 import io.gossip.member.StateEntry;
+import io.gossip.node.NodeLinks;
 import io.gossip.node.NodeListener;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
@@ -51,6 +52,7 @@ final class RaftHost implements Host, NodeListener {
   private final ReplicaIds ids;
   private final Settings settings;
   private final Parts parts = new Parts();
+  private final NodeLinks links = new NodeLinks();
   private final Random random = new Random();
   private final Map<String, Bytes> told = new HashMap<>();
   private @Nullable InnerPeer peer;
@@ -116,6 +118,7 @@ final class RaftHost implements Host, NodeListener {
           : joined.vertx().timer(POLL_MILLIS).compose(due -> start(joined, deadline));
     }
     peer = joined;
+    links.attach(joined.node(), this::received);
     if (ENGINE) {
       reporter = new QuorumReporter(joined, this);
       reporter.start();
@@ -211,6 +214,7 @@ final class RaftHost implements Host, NodeListener {
 
   @Override
   public void changed(MemberEvent event) {
+    links.changed(event);
     nodesChanged();
   }
 
@@ -259,27 +263,30 @@ final class RaftHost implements Host, NodeListener {
 
   @Override
   public void delivered(MessageHeard message) {
-    if (peer == null
-        || !ClusterMessage.is(message.payload())
-        || JsonEnvelope.RECOVER.is(message.payload())
-        || JsonEnvelope.STATUS.is(message.payload())) {
-      return;
+    if (peer != null
+        && ClusterMessage.is(message.payload())
+        && !JsonEnvelope.RECOVER.is(message.payload())
+        && !JsonEnvelope.STATUS.is(message.payload())) {
+      received(message.from(), ClusterMessage.content(message.payload()));
     }
+  }
+
+  private void received(String member, Bytes part) {
     if ((leaving && consensus == null) || conflict != null) {
       return;
     }
     if (!ENGINE) {
-      send(message.from(), Consensus.unable(self));
+      send(member, Consensus.unable(self));
       return;
     }
     try {
-      Bytes whole = parts.received(ClusterMessage.content(message.payload()));
+      Bytes whole = parts.received(part);
       if (whole != null) {
         consensus().received(whole);
       }
     } catch (IllegalArgumentException e) {
       LOG.debug(
-          "Ignoring an invalid Raft control message from {}: {}", message.from(), e.getMessage());
+          "Ignoring an invalid Raft control message from {}: {}", member, e.getMessage());
     }
   }
 
@@ -338,7 +345,11 @@ final class RaftHost implements Host, NodeListener {
   @Override
   public void send(String node, Bytes message) {
     String member = member(node);
+    boolean acceptsLinks = featureLevel(node) > 0;
     for (Bytes part : Parts.of(message, random.nextLong())) {
+      if (acceptsLinks && links.send(member, part)) {
+        continue;
+      }
       peer()
           .node()
           .commands()

@@ -50,6 +50,14 @@ public final class InboundStreams {
     void watcherEnded(long token);
   }
 
+  /** Takes over the connections that open with certain requests. */
+  public interface Upgrade {
+    /** Returns whether it now owns the socket and its handlers. */
+    boolean takes(NetSocket socket, GossipMessage request) throws DecodeException;
+
+    void close();
+  }
+
   private final Map<Long, Stream> streams = new HashMap<>();
   private final Map<String, Integer> perHost = new HashMap<>();
   private final StreamQueue queue = new StreamQueue(MOST_WAITING);
@@ -62,6 +70,7 @@ public final class InboundStreams {
   private final Kinds messagesIn;
   private final Kinds messagesOut;
   private final CallBack calls;
+  private Upgrade upgrade;
   private long lastToken;
   private long bytes;
 
@@ -128,6 +137,15 @@ public final class InboundStreams {
     }
 
     void requested(GossipMessage request) {
+      try {
+        if (upgrade != null && upgrade.takes(socket, request)) {
+          forget(this);
+          return;
+        }
+      } catch (DecodeException e) {
+        undecodable(e);
+        return;
+      }
       messagesIn.add(request);
       reader.drops().forEach((reason, n) -> counters.add("drops", reason.text(), n));
       if (!calls.takes(token, host, request)) {
@@ -205,6 +223,11 @@ public final class InboundStreams {
     }
   }
 
+  /** Offers every later request to the upgrade first, and closes it with the streams. */
+  public void upgrade(Upgrade first) {
+    upgrade = first;
+  }
+
   public int open() {
     return streams.size();
   }
@@ -269,6 +292,9 @@ public final class InboundStreams {
   /** Closes all. */
   public void close() {
     queue.close();
+    if (upgrade != null) {
+      upgrade.close();
+    }
     for (Stream stream : streams.values().toArray(Stream[]::new)) {
       stream.end("streams.stopped");
     }
