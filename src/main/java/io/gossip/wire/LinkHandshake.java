@@ -148,7 +148,9 @@ public final class LinkHandshake {
       throw new DecodeException(DropReason.MALFORMED);
     }
     return new LinkFrames(
-        key == null ? null : new SecretKeySpec(derive(key, DERIVE_LINK_KEY, hello, challenge), "AES"));
+        key == null
+            ? null
+            : new SecretKeySpec(derive(key, DERIVE_LINK_KEY, hello, challenge), "AES"));
   }
 
   /** Whether the link still uses the key with which this member sends. */

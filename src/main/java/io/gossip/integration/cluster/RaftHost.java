@@ -285,8 +285,7 @@ final class RaftHost implements Host, NodeListener {
         consensus().received(whole);
       }
     } catch (IllegalArgumentException e) {
-      LOG.debug(
-          "Ignoring an invalid Raft control message from {}: {}", member, e.getMessage());
+      LOG.debug("Ignoring an invalid Raft control message from {}: {}", member, e.getMessage());
     }
   }
 

@@ -94,7 +94,7 @@ public final class InboundLinks implements InboundStreams.Upgrade {
     return true;
   }
 
-  /** Closes all links. */
+  @Override
   public void close() {
     List.copyOf(links).forEach(Link::close);
     ticker.stop();

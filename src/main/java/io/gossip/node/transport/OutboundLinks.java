@@ -202,7 +202,8 @@ public final class OutboundLinks {
       if (ended
           || frames == null
           || silentTicks >= STALLED_TICKS
-          || unwrittenBytes + size > MAX_UNWRITTEN_BYTES - (size > BULK_BYTES ? RESERVE_BYTES : 0)) {
+          || unwrittenBytes + size
+              > MAX_UNWRITTEN_BYTES - (size > BULK_BYTES ? RESERVE_BYTES : 0)) {
         return false;
       }
       if (queuedBytes + size > LinkFrames.CAPACITY) {

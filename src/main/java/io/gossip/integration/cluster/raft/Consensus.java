@@ -754,6 +754,10 @@ public final class Consensus {
     return replica == null ? 0 : replica.snapshotAt();
   }
 
+  @Nullable TermWitness witness() {
+    return replica == null ? null : replica.witness();
+  }
+
   @Nullable AgreedState state() {
     return replica == null ? null : replica.state();
   }

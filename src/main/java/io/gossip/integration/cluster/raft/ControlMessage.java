@@ -88,7 +88,9 @@ sealed interface ControlMessage {
             Group group = Group.read(in);
             yield new Raft(group, in.number(), RaftCodec.read(group, in));
           }
-          case Request.TYPE -> new Request(Operation.read(in), in.trailingFlag());
+          case Request.TYPE ->
+              new Request(
+                  Operation.read(in), in.trailingFlag(), in.more() ? TermWitness.read(in) : null);
           case Response.TYPE -> new Response(in.number(), in.number(), Outcome.read(in));
           case Redirect.TYPE -> new Redirect(in.text());
           case Granted.TYPE -> new Granted(in.number(), in.number());
@@ -146,7 +148,8 @@ sealed interface ControlMessage {
   }
 
   /** A call to the leader. It is refusable if the sender understands {@link Capacity} refusals. */
-  record Request(Operation operation, boolean refusable) implements ControlMessage {
+  record Request(Operation operation, boolean refusable, @Nullable TermWitness witness)
+      implements ControlMessage {
     static final int TYPE = 2;
 
     @Override
@@ -157,7 +160,11 @@ sealed interface ControlMessage {
     @Override
     public void write(ByteWriter out) {
       operation.write(out);
-      out.trailingFlag(refusable);
+      if (witness == null) {
+        out.trailingFlag(refusable);
+      } else {
+        witness.write(out.flag(refusable));
+      }
     }
 
     @Override

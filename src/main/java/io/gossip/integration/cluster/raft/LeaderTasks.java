@@ -80,7 +80,9 @@ final class LeaderTasks {
       operation = Capacity.admit(operation, leader.state(), free);
     }
     then(
-        operation.kind().reads() ? leader.read(operation) : leader.write(operation),
+        operation.kind().reads()
+            ? leader.read(operation, request.witness())
+            : leader.write(operation),
         (outcome, problem) -> {
           // Without a response the caller backs off and retries under the same number.
           if (problem == null) {

@@ -37,6 +37,7 @@ final class Outbox {
   private final Host host;
   private final Executor whenFlushed;
   private final Consumer<ControlMessage> local;
+  private final CommitNotices notices;
 
   /** By node and request number. Until encoded, responses only refer to stored values. */
   private final Map<String, NavigableMap<Long, ControlMessage>> delayed = new HashMap<>();
@@ -45,6 +46,7 @@ final class Outbox {
     this.whenFlushed = whenFlushed;
     this.host = host;
     this.local = local;
+    this.notices = new CommitNotices(host, this::sendNow);
   }
 
   /**
@@ -52,6 +54,12 @@ final class Outbox {
    * message to this node itself is delivered before the method returns.
    */
   void send(String node, ControlMessage message) {
+    if (!notices.delays(node, message)) {
+      sendNow(node, message);
+    }
+  }
+
+  private void sendNow(String node, ControlMessage message) {
     Executor gate = message instanceof ControlMessage.Request ? Runnable::run : whenFlushed;
     if (node.equals(host.self())) {
       gate.execute(() -> local.accept(message));

@@ -8,7 +8,6 @@ import io.gossip.integration.cluster.raft.Operation.Caller;
 import io.gossip.integration.cluster.raft.Operation.Kind;
 import io.gossip.integration.cluster.raft.RaftCodec.Saved;
 import io.microraft.MembershipChangeMode;
-import io.microraft.Ordered;
 import io.microraft.QueryPolicy;
 import io.microraft.RaftConfig;
 import io.microraft.RaftEndpoint;
@@ -86,6 +85,10 @@ final class Replica {
   private boolean started;
   private int lastLedTerm;
   private int followersTerm;
+
+  /** The latest term in which MicroRaft served a read, and so had applied all earlier terms. */
+  private int readTerm = -1;
+
   private long appliedIndex;
   private long appliedTimeRequest;
 
@@ -403,17 +406,40 @@ final class Replica {
   }
 
   /** A linearizable read. Expiry is committed first, so that no later leader can undo it. */
-  CompletableFuture<Outcome> read(Operation operation) {
-    return read(operation, time());
+  CompletableFuture<Outcome> read(Operation operation, @Nullable TermWitness witness) {
+    return read(operation, witness, time());
   }
 
-  private CompletableFuture<Outcome> read(Operation operation, long time) {
+  private CompletableFuture<Outcome> read(
+      Operation operation, @Nullable TermWitness witness, long time) {
     if (state.seesExpired(operation, time)) {
-      return write(RaftCodec.newTerm()).thenCompose(done -> read(operation, time));
+      return write(RaftCodec.newTerm()).thenCompose(done -> read(operation, null, time));
     }
+    if (witness != null && confirmedBy(witness)) {
+      return CompletableFuture.completedFuture(state.look(operation));
+    }
+    int term = raft.getTerm().getTerm();
     return raft.<Outcome>query(
             operation, QueryPolicy.LINEARIZABLE, Optional.empty(), Optional.empty())
-        .thenApply(Ordered::getResult);
+        .thenApply(
+            done -> {
+              readTerm = term;
+              return done.getResult();
+            });
+  }
+
+  /** {@code null} if this replica has ended. */
+  @Nullable TermWitness witness() {
+    return over()
+        ? null
+        : new TermWitness((Group) raft.getGroupId(), self, raft.getTerm().getTerm());
+  }
+
+  private boolean confirmedBy(TermWitness witness) {
+    return leads()
+        && readTerm == witness.term()
+        && raft.getCommittedMembers().getLogIndex() == raft.getEffectiveMembers().getLogIndex()
+        && witness.confirms(self, view());
   }
 
   /** Whether to take a snapshot now. A replica that is catching up would have to start over. */

@@ -83,7 +83,8 @@ final class RequestRouter {
     if (leader.isEmpty()) {
       return false;
     }
-    outbox.send(leader, new ControlMessage.Request(operation, true));
+    TermWitness witness = operation.kind().reads() ? consensus.witness() : null;
+    outbox.send(leader, new ControlMessage.Request(operation, true, witness));
     return true;
   }
 }

@@ -28,7 +28,12 @@ class ControlMessageTest {
     GroupView view = GroupView.of(new Group(1, 1, 5, "a", List.of("a")));
     Operation put = SimulatedCluster.put("k", 1);
     assertExtends(new ControlMessage.Leaving(false), new ControlMessage.Leaving(true));
-    assertExtends(new ControlMessage.Request(put, false), new ControlMessage.Request(put, true));
+    assertExtends(
+        new ControlMessage.Request(put, false, null), new ControlMessage.Request(put, true, null));
+    Group group = new Group(1, 3, 5, "a", List.of("a"));
+    assertExtends(
+        new ControlMessage.Request(put, true, null),
+        new ControlMessage.Request(put, true, new TermWitness(group, new Endpoint("b", 2), 7)));
     assertExtends(
         new ControlMessage.Propose(ballot, null, null),
         new ControlMessage.Propose(ballot, null, view));

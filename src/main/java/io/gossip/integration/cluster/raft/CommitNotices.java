@@ -1,0 +1,50 @@
+package io.gossip.integration.cluster.raft;
+
+import io.microraft.model.message.AppendEntriesRequest;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.function.BiConsumer;
+
+/**
+ * Delays the appends that only tell a follower the commit index. MicroRaft sends one after every
+ * commit, although the next append carries the same information. Raft tolerates late and lost
+ * messages, so the only effect is that an idle follower applies the last entry slightly later.
+ */
+final class CommitNotices {
+  static final long DELAY_MILLIS = 5;
+
+  private final Host host;
+  private final BiConsumer<String, ControlMessage> sender;
+  private final Map<String, ControlMessage.Raft> delayed = new HashMap<>();
+  private boolean scheduled;
+
+  CommitNotices(Host host, BiConsumer<String, ControlMessage> sender) {
+    this.host = host;
+    this.sender = sender;
+  }
+
+  /** Returns whether the message was kept, to be sent later unless another append replaces it. */
+  boolean delays(String node, ControlMessage message) {
+    if (!(message instanceof ControlMessage.Raft raft)
+        || !(raft.message() instanceof AppendEntriesRequest append)) {
+      return false;
+    }
+    // MicroRaft sets a flow control number whenever it waits for the response.
+    if (!append.getLogEntries().isEmpty() || append.getFlowControlSequenceNumber() != 0) {
+      delayed.remove(node);
+      return false;
+    }
+    delayed.put(node, raft);
+    if (!scheduled) {
+      scheduled = true;
+      host.after(DELAY_MILLIS, this::due);
+    }
+    return true;
+  }
+
+  private void due() {
+    scheduled = false;
+    delayed.forEach(sender);
+    delayed.clear();
+  }
+}
