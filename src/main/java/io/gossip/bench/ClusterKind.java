@@ -1,12 +1,11 @@
 package io.gossip.bench;
 
-import io.gossip.integration.cluster.GossipClusterManager;
-import io.gossip.integration.cluster.GossipClusterOptions;
-import io.gossip.node.GossipOptions;
 import io.vertx.core.spi.cluster.ClusterManager;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.ServiceLoader;
+import java.util.stream.Collectors;
 
 /**
  * A cluster manager that {@code bench cluster} can measure. Others than ours are found as services
@@ -14,8 +13,7 @@ import java.util.ServiceLoader;
  */
 public interface ClusterKind {
   /** Ours. */
-  ClusterKind GOSSIP =
-      new ClusterKind() {
+  ClusterKind GOSSIP = new ClusterKind() {
         @Override
         public String name() {
           return "gossip";
@@ -23,15 +21,7 @@ public interface ClusterKind {
 
         @Override
         public ClusterManager manager(int number, List<Integer> ports) {
-          GossipOptions gossip =
-              new GossipOptions()
-                  // The last has the lowest name, hence leads, and is the one that is killed.
-                  .setName("node-" + (ports.size() - number))
-                  .setHost("127.0.0.1")
-                  .setPort(ports.get(number))
-                  .setStorage(false)
-                  .setSeeds(number == 0 ? List.of() : List.of("127.0.0.1:" + ports.get(0)));
-          return new GossipClusterManager(new GossipClusterOptions().setGossip(gossip));
+          return new GossipVariant(name(), false, false).manager(number, ports);
         }
       };
 
@@ -57,16 +47,16 @@ public interface ClusterKind {
    * @throws IllegalArgumentException naming those that are there, if it is not
    */
   static ClusterKind named(String name) {
-    StringBuilder there = new StringBuilder(GOSSIP.name());
-    if (name.equals(GOSSIP.name())) {
-      return GOSSIP;
-    }
-    for (ClusterKind kind : ServiceLoader.load(ClusterKind.class)) {
+    List<ClusterKind> kinds = new ArrayList<>(List.of(GOSSIP));
+    kinds.add(new GossipVariant("gossip-encrypted", true, false));
+    kinds.add(new GossipVariant("gossip-durable", false, true));
+    ServiceLoader.load(ClusterKind.class).forEach(kinds::add);
+    for (ClusterKind kind : kinds) {
       if (kind.name().equals(name)) {
         return kind;
       }
-      there.append(", ").append(kind.name());
     }
+    String there = kinds.stream().map(ClusterKind::name).collect(Collectors.joining(", "));
     throw new IllegalArgumentException(
         "--managers must list only cluster managers on the class path, "
             + there

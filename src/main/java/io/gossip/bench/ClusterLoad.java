@@ -37,7 +37,11 @@ final class ClusterLoad {
     Future<Boolean> get(String key);
   }
 
-  private record Workload(String name, int inFlight, IntFunction<Future<?>> call) {}
+  private record Workload(String name, int inFlight, IntFunction<Future<?>> call) {
+    Workload with(int concurrency) {
+      return new Workload(name, concurrency, call);
+    }
+  }
 
   private final ClusterPlan plan;
   private final Context context;
@@ -102,11 +106,13 @@ final class ClusterLoad {
     }
     progress.accept("warming up for " + plan.warmUpMillis() / 1_000 + " s");
     for (Workload put : preparations) {
-      new Run(put, 0, KEYS).latencies();
+      new Run(put.with(plan.inFlight()), 0, KEYS).latencies();
     }
     long end = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(plan.warmUpMillis());
     for (int turn = 0; System.nanoTime() - end < 0; turn++) {
-      new Run(all.get(turn % all.size()), WARM_UP_SLICE_MILLIS, 1).latencies();
+      // Concurrent rounds reach the thresholds of the JIT compilers sooner.
+      int inFlight = turn / all.size() % 3 == 0 ? plan.inFlight() : 1;
+      new Run(all.get(turn % all.size()).with(inFlight), WARM_UP_SLICE_MILLIS, 1).latencies();
     }
     for (Workload workload : all) {
       measure(workload, figures);

@@ -36,7 +36,6 @@ class ClusterLoadTest {
 
     assertEquals(Set.of("get3PerSecond", "get300PerSecond"), rates(figures));
     assertEquals(Set.of(3, 300), valueSizes());
-    assertEquals(1, maxInFlight);
   }
 
   @Test

@@ -14,6 +14,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 
 /**
  * Nodes on a simulated network: time passes by events, and all chance comes from one seed. They
@@ -50,6 +51,10 @@ final class SimulatedNodes {
   private long now = 1_000_000;
   private long order;
   double loss;
+
+  /** Sees every message that is sent. */
+  Consumer<Bytes> observer = message -> {};
+
   int newNodeLevel = Consensus.FEATURE_LEVEL;
   long minDelay = 1;
   long delay = 2;
@@ -301,6 +306,7 @@ final class SimulatedNodes {
 
     @Override
     public void send(String to, Bytes message) {
+      observer.accept(message);
       if (holders.containsKey(to) && random.nextDouble() >= loss) {
         long transfer = 0;
         if (message.length() > DATAGRAM_BYTES) {

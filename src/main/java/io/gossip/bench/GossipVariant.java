@@ -1,0 +1,46 @@
+package io.gossip.bench;
+
+import io.gossip.integration.cluster.GossipClusterManager;
+import io.gossip.integration.cluster.GossipClusterOptions;
+import io.gossip.node.GossipOptions;
+import io.vertx.core.spi.cluster.ClusterManager;
+import java.nio.file.Path;
+import java.util.Base64;
+import java.util.List;
+import org.jspecify.annotations.NullMarked;
+
+/** The gossip cluster manager, optionally with a cluster key or a data directory. */
+@NullMarked
+record GossipVariant(String name, boolean encrypted, boolean durable) implements ClusterKind {
+  /** The nodes listen only on the loopback interface, so the key need not be secret. */
+  private static final String KEY = Base64.getEncoder().encodeToString(new byte[32]);
+
+  @Override
+  public ClusterManager manager(int number, List<Integer> ports) {
+    if (durable) {
+      throw new IllegalArgumentException(name + " needs a data directory");
+    }
+    return new GossipClusterManager(options(number, ports));
+  }
+
+  @Override
+  public ClusterManager manager(int number, List<Integer> ports, Path directory) {
+    return new GossipClusterManager(
+        options(number, ports).setDataDirectory(durable ? directory.toString() : null));
+  }
+
+  private GossipClusterOptions options(int number, List<Integer> ports) {
+    GossipOptions gossip =
+        new GossipOptions()
+            // The last node has the lowest name, so it leads. It is also the one that is killed.
+            .setName("node-" + (ports.size() - number))
+            .setHost("127.0.0.1")
+            .setPort(ports.get(number))
+            .setStorage(false)
+            .setSeeds(number == 0 ? List.of() : List.of("127.0.0.1:" + ports.get(0)));
+    if (encrypted) {
+      gossip.setEncrypt(KEY);
+    }
+    return new GossipClusterOptions().setGossip(gossip);
+  }
+}
