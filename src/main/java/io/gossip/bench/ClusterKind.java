@@ -13,7 +13,8 @@ import java.util.stream.Collectors;
  */
 public interface ClusterKind {
   /** Ours. */
-  ClusterKind GOSSIP = new ClusterKind() {
+  ClusterKind GOSSIP =
+      new ClusterKind() {
         @Override
         public String name() {
           return "gossip";

@@ -2,6 +2,7 @@ package io.gossip.integration.cluster.raft;
 
 import io.microraft.model.message.AppendEntriesRequest;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.function.BiConsumer;
 
@@ -13,9 +14,11 @@ import java.util.function.BiConsumer;
 final class CommitNotices {
   static final long DELAY_MILLIS = 5;
 
+  private record Notice(ControlMessage message, long at) {}
+
   private final Host host;
   private final BiConsumer<String, ControlMessage> sender;
-  private final Map<String, ControlMessage.Raft> delayed = new HashMap<>();
+  private final Map<String, Notice> delayed = new HashMap<>();
   private boolean scheduled;
 
   CommitNotices(Host host, BiConsumer<String, ControlMessage> sender) {
@@ -34,17 +37,29 @@ final class CommitNotices {
       delayed.remove(node);
       return false;
     }
-    delayed.put(node, raft);
-    if (!scheduled) {
-      scheduled = true;
-      host.after(DELAY_MILLIS, this::due);
-    }
+    Notice replaced = delayed.get(node);
+    delayed.put(node, new Notice(raft, replaced == null ? host.now() + DELAY_MILLIS : replaced.at));
+    schedule(DELAY_MILLIS);
     return true;
   }
 
-  private void due() {
+  private void schedule(long millis) {
+    if (!scheduled) {
+      scheduled = true;
+      host.after(millis, this::sendDue);
+    }
+  }
+
+  private void sendDue() {
     scheduled = false;
-    delayed.forEach(sender);
-    delayed.clear();
+    long now = host.now();
+    for (String node : List.copyOf(delayed.keySet())) {
+      Notice notice = delayed.get(node);
+      if (notice != null && notice.at <= now) {
+        delayed.remove(node);
+        sender.accept(node, notice.message);
+      }
+    }
+    delayed.values().stream().mapToLong(Notice::at).min().ifPresent(at -> schedule(at - now));
   }
 }
