@@ -219,6 +219,11 @@ public record Addresses(String prefix) {
     return Operation.KEYS.address(prefix);
   }
 
+  /** Request: check which of the members in use have stopped responding. */
+  public String routing() {
+    return Operation.ROUTING.address(prefix);
+  }
+
   /** Request: mark a failed member as left. */
   public String forceLeave() {
     return Operation.FORCE_LEAVE.address(prefix);

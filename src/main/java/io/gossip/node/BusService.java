@@ -16,6 +16,7 @@ import io.gossip.bus.OthersAnswer;
 import io.gossip.bus.QueryAnswers;
 import io.gossip.bus.QueryRequest;
 import io.gossip.bus.Requests;
+import io.gossip.bus.RoutingRequest;
 import io.gossip.bus.RttRequest;
 import io.gossip.bus.StateGetRequest;
 import io.gossip.bus.StateJson;
@@ -128,6 +129,7 @@ final class BusService {
       case TAGS -> this::tags;
       case EVERYWHERE -> this::everywhere;
       case FORCE_LEAVE -> this::forceLeave;
+      case ROUTING -> this::routing;
       case KEYS -> this::keys;
       case STATS -> withoutFields(this::stats);
       case AGREEMENT -> withoutFields(node::agreement);
@@ -169,6 +171,11 @@ final class BusService {
   private Future<JsonObject> everywhere(Object body) {
     return node.everywhere(Requests.everywhere(body))
         .map(missing -> new JsonObject().put("missing", new JsonArray(missing)));
+  }
+
+  private Future<JsonObject> routing(Object body) {
+    RoutingRequest request = RoutingRequest.of(body);
+    return node.unresponsive(request.inUse(), request.avoided()).map(RoutingRequest::reply);
   }
 
   private Future<JsonObject> stats() {

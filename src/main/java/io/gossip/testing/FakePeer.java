@@ -22,6 +22,7 @@ import io.gossip.bus.QuorumLoss;
 import io.gossip.bus.Recovery;
 import io.gossip.bus.RequestHandlers;
 import io.gossip.bus.Requests;
+import io.gossip.bus.RoutingRequest;
 import io.gossip.bus.RttRequest;
 import io.gossip.bus.StateGetRequest;
 import io.gossip.bus.StateJson;
@@ -124,6 +125,7 @@ final class FakePeer {
       case TAGS -> atomic(this::tags);
       case EVERYWHERE -> atomic(this::everywhere);
       case FORCE_LEAVE -> atomic(this::forceLeave);
+      case ROUTING -> atomic(FakePeer::routing);
       case KEYS -> atomic(this::keys);
       case STATS -> atomic(body -> nothing(body, this::stats));
       case AGREEMENT -> atomic(body -> nothing(body, FakePeer::agreement));
@@ -398,6 +400,12 @@ final class FakePeer {
       state.forget(request.name());
     }
     return new JsonObject();
+  }
+
+  /** Fake members respond for as long as they are present. */
+  private static JsonObject routing(Object body) {
+    RoutingRequest.of(body);
+    return RoutingRequest.reply(List.of());
   }
 
   private JsonObject rtt(Object body) {

@@ -23,6 +23,7 @@ public enum Operation {
   TAGS("tags", operatorAction("tags")),
   EVERYWHERE("everywhere", operatorAction("everywhere").withLongTimeout()),
   FORCE_LEAVE("force-leave", adminAction("force-leave").auditing("name")),
+  ROUTING("routing"),
   KEYS("keys", adminAction("keys/:op")),
 
   // Diagnostics

@@ -8,4 +8,8 @@ import java.util.OptionalDouble;
  * @param suspected whether it owes an answer to a probe at the moment
  * @param rttMillis last measured round trip
  */
-record Candidate(Server server, boolean suspected, OptionalDouble rttMillis) {}
+record Candidate(Server server, boolean suspected, OptionalDouble rttMillis) {
+  String member() {
+    return server.member();
+  }
+}

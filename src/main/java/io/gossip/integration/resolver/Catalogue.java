@@ -1,5 +1,6 @@
 package io.gossip.integration.resolver;
 
+import io.gossip.bus.AvoidedShare;
 import io.gossip.client.GroupFollower;
 import io.gossip.client.ServicePorts;
 import io.gossip.member.Member;
@@ -12,6 +13,9 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalDouble;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Who serves what. Written from one context; the choice may be read from any thread. Knows no bus.
@@ -21,7 +25,12 @@ final class Catalogue implements GroupFollower {
   private final Preference preference;
   private final Map<String, Member> members = new LinkedHashMap<>();
   private final ServicePorts ports;
-  private volatile Map<String, List<Server>> chosen = Map.of();
+  private volatile Map<String, Choice> chosen = Map.of();
+  private List<String> unresponsive = List.of();
+
+  private record Choice(List<Server> servers, List<String> inUse, List<String> avoided) {
+    static final Choice NONE = new Choice(List.of(), List.of(), List.of());
+  }
 
   Catalogue(ResolverOptions options) {
     this.options = options;
@@ -31,7 +40,25 @@ final class Catalogue implements GroupFollower {
 
   /** The servers to choose from; the same list as long as nothing has changed for them. */
   List<Server> servers(String service) {
-    return chosen.getOrDefault(service, List.of());
+    return chosen.getOrDefault(service, Choice.NONE).servers();
+  }
+
+  /** The members whose silence changes the choice of servers; none if there is no alternative. */
+  List<String> inUse(String service) {
+    return chosen.getOrDefault(service, Choice.NONE).inUse();
+  }
+
+  /** The members that are left out because they do not respond. */
+  List<String> avoided(String service) {
+    return chosen.getOrDefault(service, Choice.NONE).avoided();
+  }
+
+  /** Replaces the members that do not respond to pings, longest silence first. */
+  void unresponsive(List<String> names) {
+    if (!names.equals(unresponsive)) {
+      unresponsive = names;
+      choose();
+    }
   }
 
   @Override
@@ -87,13 +114,35 @@ final class Catalogue implements GroupFollower {
                         .add(candidate(member, port)));
       }
     }
-    Map<String, List<Server>> next = new HashMap<>();
+    Map<String, Choice> next = new HashMap<>();
     for (Map.Entry<String, List<Candidate>> each : candidates.entrySet()) {
-      List<Server> servers = preference.choose(each.getValue(), zone, options.getRttSlackMillis());
-      List<Server> before = servers(each.getKey());
-      next.put(each.getKey(), servers.equals(before) ? before : servers);
+      next.put(each.getKey(), choose(each.getValue(), zone, servers(each.getKey())));
     }
     chosen = Map.copyOf(next);
+  }
+
+  private Choice choose(List<Candidate> candidates, String zone, List<Server> before) {
+    Set<String> names = candidates.stream().map(Candidate::member).collect(Collectors.toSet());
+    // Suspects are left out in any case, so they use up the limit first.
+    List<String> silent =
+        Stream.concat(
+                candidates.stream().filter(Candidate::suspected).map(Candidate::member),
+                unresponsive.stream().filter(names::contains))
+            .distinct()
+            .toList();
+    List<String> skipped = AvoidedShare.select(names, silent, options.getMaxAvoidedPercent());
+    List<Server> servers =
+        preference.choose(
+            candidates.stream().filter(each -> !skipped.contains(each.member())).toList(),
+            zone,
+            options.getRttSlackMillis());
+    List<String> offered = servers.stream().map(Server::member).toList();
+    return new Choice(
+        servers.equals(before) ? before : servers,
+        names.size() < 2
+            ? List.of()
+            : Stream.concat(offered.stream(), silent.stream()).distinct().toList(),
+        silent.stream().filter(name -> !offered.contains(name)).toList());
   }
 
   /** Whoever has said that it goes is spared at once; a suspect has not been convicted. */

@@ -15,6 +15,7 @@ final class CatalogueFeed {
   private final GossipClient client;
   private final Catalogue catalogue;
   private final GroupFeed feed;
+  private final ResponsivenessFeed responsiveness;
   private long timer = NO_TIMER;
   private boolean closed;
 
@@ -24,6 +25,7 @@ final class CatalogueFeed {
     this.client = GossipClient.create(vertx, options.getAddress());
     this.catalogue = catalogue;
     this.feed = new GroupFeed(context, client, catalogue);
+    this.responsiveness = new ResponsivenessFeed(context, catalogue, options);
     if (options.getPrefer().equals("rtt")) {
       context.runOnContext(started -> refresh(options.getRttRefreshMillis()));
     }
@@ -34,8 +36,14 @@ final class CatalogueFeed {
     return feed.filled();
   }
 
+  /** Called for each request to a service, on any thread. */
+  void used(String service) {
+    responsiveness.used(service);
+  }
+
   void close() {
     feed.close();
+    responsiveness.close();
     context.runOnContext(
         stopped -> {
           closed = true;

@@ -11,9 +11,9 @@ import java.util.concurrent.ConcurrentHashMap;
  * key, such as {@code service.api=8080}. The peer must run in the same Vert.x instance.
  *
  * <p>Members that have failed, are leaving, have left or are in maintenance are excluded from the
- * next request onward. Suspect members are used only if no other member is available. The client's
- * load balancer selects among the remaining servers. If there are none, the request fails
- * immediately.
+ * next request onward. Suspect members are used only if no other member is available, and members
+ * that have stopped responding to pings are avoided within a second. The client's load balancer
+ * selects among the remaining servers. If there are none, the request fails immediately.
  *
  * <p>Vert.x does not notify a resolver when a client is closed. The subscription for each client
  * therefore stays active until this resolver or the Vert.x instance is closed.

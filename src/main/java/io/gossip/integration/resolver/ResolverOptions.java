@@ -17,6 +17,7 @@ public final class ResolverOptions {
   public static final int DEFAULT_RTT_SLACK_MILLIS = 2;
   public static final int DEFAULT_RTT_REFRESH_MILLIS = 5_000;
   public static final int DEFAULT_WAIT_MILLIS = 5_000;
+  public static final int DEFAULT_MAX_AVOIDED_PERCENT = 50;
 
   private String address = DEFAULT_ADDRESS;
   private String prefix = DEFAULT_PREFIX;
@@ -25,6 +26,7 @@ public final class ResolverOptions {
   private int rttSlackMillis = DEFAULT_RTT_SLACK_MILLIS;
   private int rttRefreshMillis = DEFAULT_RTT_REFRESH_MILLIS;
   private int waitMillis = DEFAULT_WAIT_MILLIS;
+  private int maxAvoidedPercent = DEFAULT_MAX_AVOIDED_PERCENT;
 
   /** Creates options with default values. */
   public ResolverOptions() {}
@@ -38,6 +40,7 @@ public final class ResolverOptions {
     rttSlackMillis = other.rttSlackMillis;
     rttRefreshMillis = other.rttRefreshMillis;
     waitMillis = other.waitMillis;
+    maxAvoidedPercent = other.maxAvoidedPercent;
   }
 
   /**
@@ -135,5 +138,18 @@ public final class ResolverOptions {
 
   public int getWaitMillis() {
     return waitMillis;
+  }
+
+  /**
+   * Largest share of a service's members that requests avoid because they do not respond to pings,
+   * 0 to 100 percent. One member always remains. 0 disables these pings.
+   */
+  public ResolverOptions setMaxAvoidedPercent(int value) {
+    maxAvoidedPercent = OptionRule.range("maxAvoidedPercent", value, 0, 100);
+    return this;
+  }
+
+  public int getMaxAvoidedPercent() {
+    return maxAvoidedPercent;
   }
 }

@@ -45,6 +45,7 @@ final class ServiceEndpoints<E>
   }
 
   private Resolved<E> build(String service, EndpointBuilder<E, Server> builder) {
+    feed.used(service);
     List<Server> servers = catalogue.servers(service);
     EndpointBuilder<E, Server> all = builder;
     for (Server server : servers) {
@@ -61,6 +62,7 @@ final class ServiceEndpoints<E>
   /** Asked before each request: whoever has failed is out with the next one. */
   @Override
   public boolean isValid(Resolved<E> resolved) {
+    feed.used(resolved.service());
     return catalogue.servers(resolved.service()).equals(resolved.servers());
   }
 

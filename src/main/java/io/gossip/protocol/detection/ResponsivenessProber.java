@@ -28,8 +28,8 @@ public final class ResponsivenessProber {
   private static final long TICK_MILLIS = 100;
   private static final long PING_INTERVAL_TICKS = 2;
 
-  /** The silence that is tolerated in addition to the member's round-trip timeout. */
-  private static final long TOLERANCE_MILLIS = 400;
+  /** A shorter silence is tolerated, however quickly the member usually responds. */
+  private static final long MIN_SILENCE_MILLIS = 500;
 
   private static final int MIN_UNANSWERED = 3;
 
@@ -152,8 +152,10 @@ public final class ResponsivenessProber {
         && target.silentMillis < timeoutMillis(target);
   }
 
+  /** Leaves a distant member the time to respond to a second ping. */
   private long timeoutMillis(Target target) {
-    return TOLERANCE_MILLIS + RoundTrips.patience(context, target.member);
+    long secondPing = PING_INTERVAL_TICKS * TICK_MILLIS;
+    return Math.max(MIN_SILENCE_MILLIS, secondPing + RoundTrips.patience(context, target.member));
   }
 
   private void ping(long now, List<Target> due, Effects out) {

@@ -40,7 +40,7 @@ public final class RoutingBench implements Callable<Integer> {
   private int shutdowns = 3;
 
   @Option(names = "--overload", description = "Seconds of CPU overload, for gossip only.")
-  private int overloadSeconds = 30;
+  private int overloadSeconds = 20;
 
   @Option(names = "--busy-threads", description = "Threads that cause the overload.")
   private int busyThreads = 8 * Runtime.getRuntime().availableProcessors();

@@ -47,6 +47,40 @@ class CatalogueTest {
     return catalogue.servers("api").stream().map(Server::member).sorted().toList();
   }
 
+  @Test
+  void unresponsiveMembersAreAvoidedUpToTheLimit() {
+    Catalogue catalogue = preferring("any");
+    catalogue.members(
+        List.of(alive("a", "z", 1), alive("b", "z", 1), alive("c", "z", 1), alive("d", "z", 1)));
+    catalogue.unresponsive(List.of("c", "a", "b"));
+    assertEquals(List.of("b", "d"), names(catalogue));
+    assertEquals(List.of("c", "a"), catalogue.avoided("api"));
+    assertEquals(List.of("b", "d", "c", "a"), catalogue.inUse("api"));
+
+    catalogue.member(member("d", MemberState.SUSPECT, "z", 1, HERE));
+    assertEquals(List.of("a", "b"), names(catalogue), "a suspect counts towards the limit");
+
+    catalogue.unresponsive(List.of());
+    assertEquals(List.of("a", "b", "c"), names(catalogue));
+  }
+
+  @Test
+  void requestsLeaveTheZoneWhenItsServerIsUnresponsive() {
+    Catalogue catalogue = preferring("zone");
+    catalogue.members(
+        List.of(
+            member("self", MemberState.LEAVING, "z1", 0, HERE),
+            alive("a", "z1", 1),
+            alive("b", "z2", 1)));
+    assertEquals(List.of("a"), catalogue.inUse("api"));
+    catalogue.unresponsive(List.of("a"));
+    assertEquals(List.of("b"), names(catalogue));
+
+    catalogue.forget("b");
+    assertEquals(List.of("a"), names(catalogue), "the last server is never avoided");
+    assertEquals(List.of(), catalogue.inUse("api"));
+  }
+
   /** The zone is a tag of the peer that is asked, and may change while it runs. */
   @Test
   void theOwnZoneIsThatOfThePeerItself() {
