@@ -34,22 +34,26 @@ final class Cluster implements AutoCloseable {
    * @param graceSeconds how long a node may take to exit after SIGTERM
    * @param options overrides of the cluster manager's defaults
    */
-  record Template(String classPath, int heapMiB, int graceSeconds, JsonObject options) {
+  record Template(String classPath, int heapMiB, int graceSeconds, JsonObject options, boolean durable) {
     /** This build, with default options and the default grace period of Kubernetes. */
     static Template current(int heapMiB) {
-      return new Template(System.getProperty("java.class.path"), heapMiB, 30, new JsonObject());
+      return new Template(System.getProperty("java.class.path"), heapMiB, 30, new JsonObject(), false);
     }
 
     /** Takes the product and its dependencies from an executable jar instead. */
     Template withJar(Path jar) throws URISyntaxException {
       Path application =
           Path.of(SoakNode.class.getProtectionDomain().getCodeSource().getLocation().toURI());
-      return new Template(jar + File.pathSeparator + application, heapMiB, graceSeconds, options);
+      return new Template(jar + File.pathSeparator + application, heapMiB, graceSeconds, options, durable);
     }
 
     Template withHandoverSeconds(int seconds) {
       return new Template(
-          classPath, heapMiB, seconds + 10, options.copy().put("handoverMillis", seconds * 1_000));
+          classPath, heapMiB, seconds + 10, options.copy().put("handoverMillis", seconds * 1_000), durable);
+    }
+
+    Template withDataDirectory() {
+      return new Template(classPath, heapMiB, graceSeconds, options, true);
     }
   }
 
@@ -59,12 +63,14 @@ final class Cluster implements AutoCloseable {
 
   private final Path logs;
   private final Network network;
+  private final Volumes volumes;
   private final List<NodeProcess> nodes = new CopyOnWriteArrayList<>();
   private final Thread cleanup = new Thread(this::destroy);
   private int started;
 
   Cluster(Path logs, boolean partitions) throws IOException, InterruptedException {
     this.logs = Files.createDirectories(logs);
+    volumes = new Volumes(logs.resolve("data"));
     network = new Network(partitions);
     Runtime.getRuntime().addShutdownHook(cleanup);
     log("Node logs: %s", logs);
@@ -79,6 +85,10 @@ final class Cluster implements AutoCloseable {
 
   List<NodeProcess> nodes() {
     return List.copyOf(nodes);
+  }
+
+  Volumes volumes() {
+    return volumes;
   }
 
   Network network() {
@@ -127,6 +137,9 @@ final class Cluster implements AutoCloseable {
     JsonObject options =
         JsonObject.of("gossip", gossip, "expectNodes", 2, "joinMillis", TIMEOUT_SECONDS * 1_000)
             .mergeIn(template.options());
+    if (template.durable()) {
+      options.put("dataDirectory", volumes.attach(name).toString());
+    }
     ProcessBuilder java =
         new ProcessBuilder(
             Path.of(System.getProperty("java.home"), "bin", "java").toString(),
@@ -157,15 +170,20 @@ final class Cluster implements AutoCloseable {
     for (NodeProcess node : leaving) {
       node.awaitShutdown(start + TimeUnit.SECONDS.toNanos(graceSeconds));
       nodes.remove(node);
+      volumes.detach(node.name());
     }
     log("  stopped in %.1f s: %s", secondsSince(start), leaving);
   }
 
-  void kill(NodeProcess node) throws InterruptedException {
+  void kill(List<NodeProcess> victims) throws InterruptedException {
     checkRunning();
-    node.kill();
-    nodes.remove(node);
-    log("  killed: %s", node);
+    victims.forEach(NodeProcess::sendKill);
+    for (NodeProcess node : victims) {
+      node.kill();
+      nodes.remove(node);
+      volumes.detach(node.name());
+    }
+    log("  killed: %s", victims);
   }
 
   /** Writes version 0 to the keys from 0. Writes are repeated, so this checks no availability. */
@@ -238,6 +256,7 @@ final class Cluster implements AutoCloseable {
       for (NodeProcess node : nodes) {
         node.kill();
       }
+      volumes.deleteAll();
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     } catch (InterruptedException e) {

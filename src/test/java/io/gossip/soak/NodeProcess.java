@@ -110,6 +110,15 @@ final class NodeProcess {
     return call("voting").getJsonObject("result");
   }
 
+  void decommission() throws CallFailedException {
+    call("decommission");
+  }
+
+  /** See {@link VisitCounter#visit}. */
+  JsonObject visit(String cookie) throws CallFailedException {
+    return call("visit", cookie).getJsonObject("result");
+  }
+
   String name() {
     return name;
   }
@@ -124,6 +133,12 @@ final class NodeProcess {
 
   void signal(String signal) throws IOException, InterruptedException {
     control.signal(signal);
+  }
+
+  /** Sends SIGKILL without waiting. */
+  void sendKill() {
+    stopping = true;
+    process.toHandle().destroyForcibly();
   }
 
   void kill() throws InterruptedException {

@@ -1,5 +1,7 @@
 package io.gossip.soak;
 
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
+
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -19,13 +21,14 @@ final class Soak {
   /**
    * What to run.
    *
-   * @param duration steps repeat until this has elapsed; each runs at least once
+   * @param duration steps repeat until this has elapsed; each runs at least {@code rounds} times
    * @param initial the first nodes; if it differs from {@code template}, the run begins with a
    *     rolling upgrade
    */
   record Plan(
       long seed,
       Duration duration,
+      int rounds,
       int entries,
       List<Step> steps,
       Cluster.Template initial,
@@ -82,7 +85,7 @@ final class Soak {
     }
     List<Step> round = new ArrayList<>(plan.steps());
     for (int i = 0;
-        i < round.size() || Cluster.secondsSince(start) < plan.duration().toSeconds();
+        i < plan.rounds() * round.size() || Cluster.secondsSince(start) < plan.duration().toSeconds();
         i++) {
       if (i % round.size() == 0) {
         Collections.shuffle(round, random);
@@ -144,10 +147,25 @@ final class Soak {
         stop(targets(cluster.awaitFaultTolerance()).subList(0, 2));
       }
       case SCALE_IN -> stop(nodes.subList(0, 1 + random.nextInt(2)));
-      case KILL -> cluster.kill(target);
+      case KILL -> cluster.kill(List.of(target));
       case KILL_AND_STOP -> {
-        cluster.kill(target);
-        stop(others.subList(0, 1));
+        cluster.kill(List.of(target));
+        cluster.stop(others.subList(0, 1), plan.template().graceSeconds());
+        if (plan.template().durable()) {
+          // Both keep their seats, so there is no quorum until they return.
+          scaleTo(Cluster.SIZE);
+        }
+      }
+      case RESTART -> {
+        for (NodeProcess old : nodes) {
+          cluster.stop(List.of(old), plan.template().graceSeconds());
+          workload.awaitProgress(cluster.nodes());
+          scaleTo(Cluster.SIZE);
+        }
+      }
+      case KILL_ALL -> {
+        cluster.kill(nodes);
+        scaleTo(Cluster.SIZE);
       }
       case PAUSE -> {
         target.signal("STOP");
@@ -161,7 +179,8 @@ final class Soak {
       }
       case HOST_LOSS -> {
         cluster.network().isolate(target.address());
-        cluster.kill(target);
+        cluster.kill(List.of(target));
+        cluster.volumes().deleteDetached();
         outage(step, target, others);
         cluster.network().heal();
       }
@@ -191,7 +210,14 @@ final class Soak {
     cluster.start(plan.template(), size - cluster.nodes().size()).forEach(workload::attach);
   }
 
+  /** Removes the nodes permanently. */
   private void stop(List<NodeProcess> nodes) throws IOException, InterruptedException {
+    for (NodeProcess node : nodes) {
+      if (cluster.volumes().has(node.name())) {
+        assertDoesNotThrow(node::decommission);
+      }
+    }
     cluster.stop(nodes, plan.template().graceSeconds());
+    cluster.volumes().deleteDetached();
   }
 }

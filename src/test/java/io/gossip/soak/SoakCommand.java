@@ -27,7 +27,8 @@ public final class SoakCommand implements Callable<Integer> {
     SOAK,
     BURST,
     KEYS,
-    REWRITE
+    REWRITE,
+    RESTART
   }
 
   @Parameters(
@@ -37,20 +38,30 @@ public final class SoakCommand implements Callable<Integer> {
         "soak: deployments and faults under load (default)",
         "burst: 30,000 concurrent puts all succeed",
         "keys: keys() causes no election",
-        "rewrite: 5,000 writes of 1 MB leave the heap flat"
+        "rewrite: 5,000 writes of 1 MB leave the heap flat",
+        "restart: time and disk use when a durable cluster restarts"
       })
   List<Check> checks;
 
   @Option(
       names = "--minutes",
       paramLabel = "N",
-      description = "Duration of the soak test (default: 30). Each step runs at least once.")
+      description = "Duration of the soak test (default: 30).")
   int minutes = 30;
+
+  @Option(
+      names = "--rounds",
+      paramLabel = "N",
+      description = "Run each step at least this often (default: 1).")
+  int rounds = 1;
+
+  @Option(names = "--durable", description = "Give each node a data directory.")
+  boolean durable;
 
   @Option(
       names = "--entries",
       paramLabel = "N",
-      description = "Entries of 1 kB for soak and keys (default: 100000).")
+      description = "Entries of 1 kB for soak, keys and restart (default: 100000).")
   int entries = 100_000;
 
   @Option(
@@ -100,6 +111,7 @@ public final class SoakCommand implements Callable<Integer> {
   @Override
   public Integer call() throws Exception {
     require(minutes >= 0, "--minutes must be at least 0, was " + minutes);
+    require(rounds >= 1, "--rounds must be at least 1, was " + rounds);
     require(entries >= 100, "--entries must be at least 100, was " + entries);
     require(heap >= 32, "--heap must be at least 32, was " + heap);
     require(jar == null || Files.isRegularFile(jar), "--jar must be a file, was " + jar);
@@ -130,16 +142,22 @@ public final class SoakCommand implements Callable<Integer> {
 
   private void run(Check check, Path logs) throws Exception {
     Cluster.Template current = Cluster.Template.current(heap);
-    Cluster.Template template = jar == null ? current : current.withJar(jar);
+    Cluster.Template tested = jar == null ? current : current.withJar(jar);
+    Cluster.Template template =
+        durable || check == Check.RESTART ? tested.withDataDirectory() : tested;
     if (check == Check.SOAK) {
       Cluster.Template initial = upgradeFrom == null ? template : current.withJar(upgradeFrom);
       Soak.run(
           new Soak.Plan(
-              seed, Duration.ofMinutes(minutes), entries, availableSteps(), initial, template),
+              seed, Duration.ofMinutes(minutes), rounds, entries, availableSteps(), initial, template),
           logs);
       return;
     }
     try (Cluster cluster = new Cluster(logs, false)) {
+      if (check == Check.RESTART) {
+        Restart.run(cluster, template, entries);
+        return;
+      }
       Overload overload = new Overload(cluster, template);
       if (check == Check.BURST) {
         overload.burst(30_000);
@@ -157,7 +175,9 @@ public final class SoakCommand implements Callable<Integer> {
     String problem = Network.problem();
     List<Step> available = new ArrayList<>();
     for (Step step : steps.isEmpty() ? List.of(Step.values()) : steps) {
-      if (problem.isEmpty() || !step.needsNamespaces()) {
+      if (step.needsDataDirectories() && !durable) {
+        require(steps.isEmpty(), "--steps " + step + " needs --durable");
+      } else if (problem.isEmpty() || !step.needsNamespaces()) {
         available.add(step);
       } else {
         require(steps.isEmpty(), "--steps " + step + " cannot run: " + problem);

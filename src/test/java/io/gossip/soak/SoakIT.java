@@ -29,7 +29,7 @@ class SoakIT {
     // The default limit would make the result depend on the speed of the machine.
     Cluster.Template nodes = SMALL.withHandoverSeconds(90);
     Soak.run(
-        new Soak.Plan(1, Duration.ZERO, 2_000, List.of(steps), nodes, nodes), LOGS.resolve(name));
+        new Soak.Plan(1, Duration.ZERO, 1, 2_000, List.of(steps), nodes, nodes), LOGS.resolve(name));
   }
 
   @Test
@@ -41,6 +41,22 @@ class SoakIT {
         Step.SCALE_IN,
         Step.KILL_AND_STOP,
         Step.PAUSE);
+  }
+
+  @Test
+  void anInMemoryClusterBecomesDurableAndSurvivesKillsOfAllNodes() throws Exception {
+    Cluster.Template memory = SMALL.withHandoverSeconds(90);
+    Soak.run(
+        new Soak.Plan(
+            1, Duration.ZERO, 2, 2_000, List.of(Step.KILL_ALL), memory, memory.withDataDirectory()),
+        LOGS.resolve("durable"));
+  }
+
+  @Test
+  void aWebSessionSurvivesARestartOfAllNodes() throws Exception {
+    try (Cluster cluster = new Cluster(LOGS.resolve("restart"), false)) {
+      Restart.run(cluster, SMALL.withDataDirectory(), 500);
+    }
   }
 
   @Test

@@ -92,6 +92,8 @@ public final class SoakNode {
       case "increment" -> vertx.sharedData().getCounter("soak").compose(Counter::incrementAndGet);
       case "lock" -> vertx.sharedData().getLock("soak").map(SoakNode::release);
       case "ready" -> ready();
+      case "decommission" -> manager.decommission();
+      case "visit" -> VisitCounter.visit(vertx, args.getString(0));
       case "nodes" -> Future.succeededFuture(manager.getNodes().size());
       case "voting" ->
           GossipClient.create(vertx)

@@ -1,6 +1,9 @@
 package io.gossip.soak;
 
-/** An operation or fault that a three-node cluster must survive. Each ends with three nodes. */
+/**
+ * An operation or fault that a three-node cluster must survive. Each ends with three nodes. Durable
+ * nodes are decommissioned before an update or scaling removes them.
+ */
 enum Step {
   /** Three times: starts a node, waits for its readiness check, and stops an old one. */
   ROLLING,
@@ -19,7 +22,15 @@ enum Step {
   /** Drops all packets to and from a node, then restores the network. */
   PARTITION,
   /** Kills an isolated node, so that no closed connection reveals the failure. */
-  HOST_LOSS;
+  HOST_LOSS,
+  /** Stops each node in turn, and starts a new one with its data directory. */
+  RESTART,
+  /** Sends SIGKILL to all nodes at once, and starts new ones with their data directories. */
+  KILL_ALL;
+
+  boolean needsDataDirectories() {
+    return this == RESTART || this == KILL_ALL;
+  }
 
   boolean needsNamespaces() {
     return this == PARTITION || this == HOST_LOSS;
