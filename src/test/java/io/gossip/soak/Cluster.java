@@ -34,22 +34,29 @@ final class Cluster implements AutoCloseable {
    * @param graceSeconds how long a node may take to exit after SIGTERM
    * @param options overrides of the cluster manager's defaults
    */
-  record Template(String classPath, int heapMiB, int graceSeconds, JsonObject options, boolean durable) {
+  record Template(
+      String classPath, int heapMiB, int graceSeconds, JsonObject options, boolean durable) {
     /** This build, with default options and the default grace period of Kubernetes. */
     static Template current(int heapMiB) {
-      return new Template(System.getProperty("java.class.path"), heapMiB, 30, new JsonObject(), false);
+      return new Template(
+          System.getProperty("java.class.path"), heapMiB, 30, new JsonObject(), false);
     }
 
     /** Takes the product and its dependencies from an executable jar instead. */
     Template withJar(Path jar) throws URISyntaxException {
       Path application =
           Path.of(SoakNode.class.getProtectionDomain().getCodeSource().getLocation().toURI());
-      return new Template(jar + File.pathSeparator + application, heapMiB, graceSeconds, options, durable);
+      return new Template(
+          jar + File.pathSeparator + application, heapMiB, graceSeconds, options, durable);
     }
 
     Template withHandoverSeconds(int seconds) {
       return new Template(
-          classPath, heapMiB, seconds + 10, options.copy().put("handoverMillis", seconds * 1_000), durable);
+          classPath,
+          heapMiB,
+          seconds + 10,
+          options.copy().put("handoverMillis", seconds * 1_000),
+          durable);
     }
 
     Template withDataDirectory() {

@@ -85,7 +85,8 @@ final class Soak {
     }
     List<Step> round = new ArrayList<>(plan.steps());
     for (int i = 0;
-        i < plan.rounds() * round.size() || Cluster.secondsSince(start) < plan.duration().toSeconds();
+        i < plan.rounds() * round.size()
+            || Cluster.secondsSince(start) < plan.duration().toSeconds();
         i++) {
       if (i % round.size() == 0) {
         Collections.shuffle(round, random);

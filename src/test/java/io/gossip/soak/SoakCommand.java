@@ -149,7 +149,13 @@ public final class SoakCommand implements Callable<Integer> {
       Cluster.Template initial = upgradeFrom == null ? template : current.withJar(upgradeFrom);
       Soak.run(
           new Soak.Plan(
-              seed, Duration.ofMinutes(minutes), rounds, entries, availableSteps(), initial, template),
+              seed,
+              Duration.ofMinutes(minutes),
+              rounds,
+              entries,
+              availableSteps(),
+              initial,
+              template),
           logs);
       return;
     }

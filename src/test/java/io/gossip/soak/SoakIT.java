@@ -29,7 +29,8 @@ class SoakIT {
     // The default limit would make the result depend on the speed of the machine.
     Cluster.Template nodes = SMALL.withHandoverSeconds(90);
     Soak.run(
-        new Soak.Plan(1, Duration.ZERO, 1, 2_000, List.of(steps), nodes, nodes), LOGS.resolve(name));
+        new Soak.Plan(1, Duration.ZERO, 1, 2_000, List.of(steps), nodes, nodes),
+        LOGS.resolve(name));
   }
 
   @Test

@@ -23,7 +23,7 @@ final class VisitCounter {
         .respond(
             request -> {
               Integer before = request.session().get("visits");
- int visits = before == null ? 1 : before + 1;
+              int visits = before == null ? 1 : before + 1;
               request.session().put("visits", visits);
               return sessions.flush(request).map(visits);
             });

@@ -4,8 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.gossip.interop.InstalledProgram;
 import io.gossip.client.GossipClient;
+import io.gossip.interop.InstalledProgram;
 import io.gossip.node.GossipOptions;
 import io.gossip.node.Waiting;
 import io.vertx.core.Future;
@@ -68,13 +68,17 @@ public class FullDataDirectoryIT {
     fill(first.sharedData().<Integer, byte[]>getAsyncMap("m").await(), acknowledged);
     JsonObject stats =
         Waiting.until(
-            first, 60, () -> GossipClient.create(first).stats(), all -> all.containsKey("problems"));
+            first,
+            60,
+            () -> GossipClient.create(first).stats(),
+            all -> all.containsKey("problems"));
     String problems = stats.getJsonArray("problems").encode();
     assertTrue(problems.contains("raft.db is full. Fix the cause and restart the node"), problems);
     first.close().await();
 
     Files.delete(filler);
-    AsyncMap<Integer, byte[]> map = start(disk).sharedData().<Integer, byte[]>getAsyncMap("m").await();
+    AsyncMap<Integer, byte[]> map =
+        start(disk).sharedData().<Integer, byte[]>getAsyncMap("m").await();
     assertTrue(acknowledged.get() > 10, acknowledged + " writes");
     assertEquals(acknowledged.get(), map.size().await());
   }
