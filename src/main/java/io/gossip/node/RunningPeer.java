@@ -82,6 +82,7 @@ final class RunningPeer {
     witnesses = new EvidenceQueries(peer, effects, parts);
     parts.inputs().attach(peer, effects);
     peer.start(now(), effects);
+    parts.inbound().serveWaiting();
   }
 
   MemberList members() {

@@ -73,6 +73,7 @@ public final class InboundStreams {
   private Upgrade upgrade;
   private long lastToken;
   private long bytes;
+  private boolean closed;
 
   public InboundStreams(
       Vertx vertx,
@@ -234,7 +235,7 @@ public final class InboundStreams {
 
   public void accept(NetSocket socket) {
     String host = socket.remoteAddress().hostAddress();
-    if (!answerer.attached()) {
+    if (closed) {
       turnAway(socket);
     } else if (place(host)) {
       open(socket, host);
@@ -244,11 +245,35 @@ public final class InboundStreams {
       if (surplus != null) {
         turnAway(surplus);
       }
+      if (!answerer.attached() && surplus != socket) {
+        closeUnlessAttachedInTime(socket);
+      }
+    }
+  }
+
+  /** Loading the saved state can take minutes, and by then the sender has given up. */
+  private void closeUnlessAttachedInTime(NetSocket socket) {
+    vertx.setTimer(
+        timeoutMillis,
+        late -> {
+          if (!closed && !answerer.attached()) {
+            turnAway(socket);
+          }
+        });
+  }
+
+  /** Opens the waiting streams that have a place, including those accepted during startup. */
+  public void serveWaiting() {
+    for (NetSocket next = queue.next(this::place); next != null; next = queue.next(this::place)) {
+      open(next, next.remoteAddress().hostAddress());
+      next.resume();
     }
   }
 
   private boolean place(String host) {
-    return streams.size() < MOST && perHost.getOrDefault(host, 0) < MOST_OF_ONE_HOST;
+    return answerer.attached()
+        && streams.size() < MOST
+        && perHost.getOrDefault(host, 0) < MOST_OF_ONE_HOST;
   }
 
   private void turnAway(NetSocket socket) {
@@ -261,7 +286,7 @@ public final class InboundStreams {
     streams.put(stream.token, stream);
     perHost.merge(host, 1, Integer::sum);
     socket.exceptionHandler(broken -> stream.broken());
-    socket.closeHandler(closed -> stream.closed());
+    socket.closeHandler(ended -> stream.closed());
     socket.handler(stream::read);
   }
 
@@ -291,6 +316,7 @@ public final class InboundStreams {
 
   /** Closes all. */
   public void close() {
+    closed = true;
     queue.close();
     if (upgrade != null) {
       upgrade.close();
@@ -305,10 +331,6 @@ public final class InboundStreams {
     vertx.cancelTimer(stream.deadline);
     bytes -= stream.held;
     perHost.computeIfPresent(stream.host, (host, open) -> open > 1 ? open - 1 : null);
-    NetSocket next = queue.next(this::place);
-    if (next != null) {
-      open(next, next.remoteAddress().hostAddress());
-      next.resume();
-    }
+    serveWaiting();
   }
 }

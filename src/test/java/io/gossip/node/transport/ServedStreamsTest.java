@@ -55,7 +55,6 @@ class ServedStreamsTest implements InboundStreams.Answerer {
   private final BlockingQueue<String> told = new LinkedBlockingQueue<>();
   private final List<Socket> sockets = new ArrayList<>();
   private InboundStreams streams;
-  private volatile boolean attached = true;
   private int port;
 
   private void serve(long timeoutMillis) throws Exception {
@@ -84,7 +83,7 @@ class ServedStreamsTest implements InboundStreams.Answerer {
 
   @Override
   public boolean attached() {
-    return attached;
+    return true;
   }
 
   @Override
@@ -177,7 +176,7 @@ class ServedStreamsTest implements InboundStreams.Answerer {
     assertEquals(0, all(sockets.get(1)).length);
     assertCounted(1, "streams.unreadable");
 
-    attached = false;
+    onLoop(() -> streams.close());
     assertEquals(0, all(connect()).length);
     assertCounted(1, "streams.turned-away");
     awaitOpen(0);
