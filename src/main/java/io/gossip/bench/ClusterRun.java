@@ -13,12 +13,14 @@ import io.vertx.core.shareddata.Lock;
 import io.vertx.core.shareddata.SharedData;
 import io.vertx.core.spi.cluster.ClusterManager;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
 import java.util.Queue;
+import java.util.UUID;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
@@ -254,7 +256,9 @@ public final class ClusterRun {
   }
 
   private static Future<Void> register(Vertx vertx, int number) {
-    return vertx.eventBus().consumer("address." + number, message -> {}).completion();
+    // Consecutive numbers would compress far better than real addresses.
+    UUID id = UUID.nameUUIDFromBytes(String.valueOf(number).getBytes(StandardCharsets.UTF_8));
+    return vertx.eventBus().consumer("ws." + id, message -> {}).completion();
   }
 
   /** The killed node comes back, the other one is closed and comes back, then both are killed. */

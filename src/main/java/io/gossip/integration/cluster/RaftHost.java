@@ -265,8 +265,7 @@ final class RaftHost implements Host, NodeListener {
   public void delivered(MessageHeard message) {
     if (peer != null
         && ClusterMessage.is(message.payload())
-        && !JsonEnvelope.RECOVER.is(message.payload())
-        && !JsonEnvelope.STATUS.is(message.payload())) {
+        && !JsonEnvelope.isAny(message.payload())) {
       received(message.from(), ClusterMessage.content(message.payload()));
     }
   }
@@ -339,6 +338,11 @@ final class RaftHost implements Host, NodeListener {
   @Override
   public void after(long millis, Runnable task) {
     peer().vertx().timer(Math.max(1, millis), TimeUnit.MILLISECONDS).onSuccess(due -> task.run());
+  }
+
+  @Override
+  public void soon(Runnable task) {
+    peer().vertx().runOnContext(now -> task.run());
   }
 
   @Override

@@ -178,6 +178,20 @@ final class AgreedState {
 
   /** Does what is at a place of the log. */
   Outcome apply(long index, Operation operation) {
+    if (operation.kind() == Kind.BATCH) {
+      applyBatch(index, operation);
+      return Outcome.of(true);
+    }
+    return applyOne(index, operation);
+  }
+
+  /** Applies the operations of a batch in order, and returns their outcomes. */
+  List<Outcome> applyBatch(long index, Operation batch) {
+    advance(batch.time());
+    return WriteBatches.unpack(batch).stream().map(each -> applyOne(index, each)).toList();
+  }
+
+  private Outcome applyOne(long index, Operation operation) {
     advance(operation.time());
     if (operation.kind() == Kind.TIME) {
       fenceBase = Math.max(fenceBase, operation.number());

@@ -11,8 +11,16 @@ final class ByteWriter {
   /** Room for the fields after a large value, which would otherwise double the buffer. */
   private static final int SLACK = 256;
 
-  private byte[] buffer = new byte[256];
+  private byte[] buffer;
   private int length;
+
+  ByteWriter() {
+    this(0);
+  }
+
+  ByteWriter(int expectedBytes) {
+    buffer = new byte[expectedBytes + SLACK];
+  }
 
   ByteWriter number(long value) {
     room(10);

@@ -39,6 +39,11 @@ public interface Host {
 
   void after(long millis, Runnable task);
 
+  /** Runs the task after the input that has already arrived. */
+  default void soon(Runnable task) {
+    after(0, task);
+  }
+
   /** Sends a message, which may get lost, come late or twice. */
   void send(String node, Bytes message);
 

@@ -51,6 +51,7 @@ public record Operation(
     // What the leader itself adds
     TIME,
     GONE,
+    BATCH,
     // Parts of a snapshot
     IS_ENTRY,
     IS_COUNTER,

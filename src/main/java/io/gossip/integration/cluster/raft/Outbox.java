@@ -25,6 +25,7 @@ final class Outbox {
   private static final long MAX_RECEIPT_MILLIS = 10_000;
   private static final long MIN_BYTES_PER_MILLI = 2_000;
 
+  private static final int FINGERPRINT_BYTES = 1024;
   private static final int MAX_NODES = 1_000;
 
   private record Transfer(String node, int hash, int length, long sentAt, long deadline) {}
@@ -71,7 +72,7 @@ final class Outbox {
         transfers.add(
             new Transfer(
                 node,
-                bytes.hashCode(),
+                fingerprint(bytes),
                 bytes.length(),
                 host.now(),
                 host.now() + Math.min(MAX_RECEIPT_MILLIS, allowed)));
@@ -92,8 +93,13 @@ final class Outbox {
 
   void acknowledge(String sender, Bytes message) {
     if (message.length() >= LARGE_BYTES) {
-      send(sender, new ControlMessage.Receipt(message.hashCode()));
+      send(sender, new ControlMessage.Receipt(fingerprint(message)));
     }
+  }
+
+  /** The header identifies a message well enough, and hashing all of it would be costly. */
+  private static int fingerprint(Bytes large) {
+    return 31 * large.slice(0, FINGERPRINT_BYTES).hashCode() + large.length();
   }
 
   void acknowledged(String node, int hash) {

@@ -8,6 +8,7 @@ import io.gossip.integration.cluster.raft.Operation.Caller;
 import io.gossip.integration.cluster.raft.Operation.Kind;
 import io.gossip.integration.cluster.raft.RaftCodec.Saved;
 import io.microraft.MembershipChangeMode;
+import io.microraft.Ordered;
 import io.microraft.QueryPolicy;
 import io.microraft.RaftConfig;
 import io.microraft.RaftEndpoint;
@@ -73,6 +74,7 @@ final class Replica {
   private final LogClock clock;
   private final RetainedLog log;
   private final Followers followers;
+  private final WriteBatches batches;
   private final @Nullable DurableStore store;
 
   /** Whether entries are applied as they are written, so that their timestamps are current. */
@@ -123,6 +125,7 @@ final class Replica {
     this.limits = limits;
     this.log = new RetainedLog(limits.logBytes());
     this.followers = new Followers(host, outbox);
+    this.batches = new WriteBatches(host, group, this::replicate);
     this.store = start.store;
     this.clock = start.clock == null ? new LogClock(host) : start.clock;
     this.unconfirmed = start.clock == null ? start.log : null;
@@ -387,12 +390,12 @@ final class Replica {
     Runnable append =
         () ->
             then(
-                raft.<Outcome>replicate(new RetainedLog.Payload(operation.at(time()))),
+                batches.write(operation),
                 (done, problem) -> {
                   writes.remove(what);
                   pendingBytes -= operation.size();
                   if (problem == null) {
-                    written.complete(done.getResult());
+                    written.complete(done);
                   } else {
                     written.completeExceptionally(problem);
                   }
@@ -403,6 +406,10 @@ final class Replica {
       append.run();
     }
     return written;
+  }
+
+  private CompletableFuture<Object> replicate(Operation entry) {
+    return raft.replicate(new RetainedLog.Payload(entry.at(time()))).thenApply(Ordered::getResult);
   }
 
   /** A linearizable read. Expiry is committed first, so that no later leader can undo it. */
@@ -565,7 +572,7 @@ final class Replica {
         appliedTimeRequest = Math.max(appliedTimeRequest, change.caller().number());
       }
       clock.observe(change.time(), seesLiveLog || requestedHere);
-      return state.apply(index, change);
+      return change.kind() == Kind.BATCH ? state.applyBatch(index, change) : state.apply(index, change);
     }
 
     @Override

@@ -6,10 +6,13 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.gossip.integration.cluster.raft.Operation.Caller;
 import io.gossip.integration.cluster.raft.Operation.Kind;
 import io.gossip.integration.cluster.raft.SimulatedNodes.Node;
+import io.gossip.member.Bytes;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** What a call costs in messages, and when a read may skip the round of heartbeats. */
@@ -40,6 +43,48 @@ class MessageCountTest {
   @Test
   void aPutTakesSixMessages() {
     assertEquals(6, messagesPerCall(settled(3).get(1), put("k", 10)));
+  }
+
+  @Test
+  void writesThatArriveTogetherShareOneRoundAndKeepTheirOwnOutcomes() {
+    Node caller = settled(3).get(1);
+    long start = cluster.network.now();
+
+    List<Long> counts =
+        Stream.generate(() -> caller.consensus.ask(SimulatedCluster.INCREMENT, 10_000))
+            .limit(3)
+            .toList()
+            .stream()
+            .map(call -> cluster.await(call).number())
+            .toList();
+
+    assertEquals(List.of(2L, 3L, 4L), counts);
+    assertEquals(4, cluster.network.now() - start, "four hops of 1 ms");
+  }
+
+  @Test
+  void grantsOfOneLockThatArriveTogetherHaveDifferentTokens() {
+    Node caller = settled(3).get(1);
+    Operation lock = Operation.of(Kind.LOCK, "l", Bytes.EMPTY);
+    cluster.ask(caller, lock);
+    Caller first = lastRequest().caller();
+    Operation unlock = Operation.of(Kind.UNLOCK, "l", Bytes.EMPTY);
+
+    var unused = caller.consensus.ask(unlock.with(first.number(), 0), 10_000);
+    var second = caller.consensus.ask(lock, 10_000);
+    unused = caller.consensus.ask(unlock.with(first.number() + 2, 0), 10_000);
+    var third = caller.consensus.ask(lock, 10_000);
+
+    assertTrue(cluster.await(second).done());
+    assertTrue(cluster.await(third).number() > second.join().number());
+  }
+
+  private Operation lastRequest() {
+    return sent.stream()
+        .filter(ControlMessage.Request.class::isInstance)
+        .map(message -> ((ControlMessage.Request) message).operation())
+        .reduce((earlier, later) -> later)
+        .orElseThrow();
   }
 
   @Test
