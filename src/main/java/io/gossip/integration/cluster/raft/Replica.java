@@ -230,6 +230,9 @@ final class Replica {
       snapshot = latestChunk;
       log.snapshotted(state.bytes());
     }
+    if (report.getReason() == RaftNodeReport.RaftNodeReportReason.TAKE_SNAPSHOT) {
+      LogHead.repair(raft);
+    }
   }
 
   /** Its data, or {@code null} if it has not received any yet. */
@@ -572,7 +575,9 @@ final class Replica {
         appliedTimeRequest = Math.max(appliedTimeRequest, change.caller().number());
       }
       clock.observe(change.time(), seesLiveLog || requestedHere);
-      return change.kind() == Kind.BATCH ? state.applyBatch(index, change) : state.apply(index, change);
+      return change.kind() == Kind.BATCH
+          ? state.applyBatch(index, change)
+          : state.apply(index, change);
     }
 
     @Override
