@@ -2,7 +2,7 @@
 # Create the cluster key once, then apply the manifest:
 #   kubectl create secret generic shop-gossip \
 #     --from-literal=keyring="[\"$(java -jar target/gossip.jar keygen)\"]"
-#   kubectl apply --server-side -f deploy/kubernetes/clustered
+#   kubectl apply --server-side -f deploy/kubernetes/clustered/vertx.yaml
 # Use --server-side: client-side apply mishandles changes to a port that has both TCP and UDP entries.
 # The application calls Vertx.clusteredVertx(...) or constructs GossipClusterManager() without options.
 apiVersion: v1

@@ -52,6 +52,8 @@ function Figures({ raft, data }) {
     Figure("voters", "Voters reachable", `${reachable} of ${voters.length}`, `Quorum: ${raft.quorum}`, lost || (reachable < voters.length ? "suspect" : "")),
     Figure("tolerance", "Failure tolerance", number(raft.failuresTolerated),
       lost ? "Quorum lost" : raft.failuresTolerated ? `${count(raft.failuresTolerated, "more voter")} can fail` : "No voter can fail", lost || (raft.failuresTolerated ? "" : "suspect")),
+    raft.durable == null ? null : Figure("durability", "Durability", raft.durable ? "On disk" : "In memory",
+      raft.durable ? "Survives a restart of all nodes" : "Lost if all nodes stop"),
     data ? Figure("size", data.stale ? "Map data (stale)" : "Map data", size(data.bytes), [
       `${percent(used)} of ${size(data.maxBytes)}`, data.refusedWrites ? `, ${count(data.refusedWrites, "write")} refused` : "", Share(used),
     ], used >= NEARLY_FULL ? "suspect" : "") : null,

@@ -37,6 +37,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.yaml.snakeyaml.LoaderOptions;
 import org.yaml.snakeyaml.Yaml;
 import org.yaml.snakeyaml.constructor.SafeConstructor;
@@ -175,15 +177,36 @@ class ClusteringTest {
     assertTrue(Files.exists(Path.of(store)));
   }
 
+  private static List<JsonObject> manifest(String file) throws Exception {
+    String yaml = Files.readString(Path.of("deploy/kubernetes/clustered", file));
+    return StreamSupport.stream(
+            new Yaml(new SafeConstructor(new LoaderOptions())).loadAll(yaml).spliterator(), false)
+        .map(each -> new JsonObject(Json.encode(each)))
+        .toList();
+  }
+
   @Test
-  void thePodsAreConfiguredWithWhatTheLibraryReads() throws Exception {
-    String yaml = Files.readString(Path.of("deploy/kubernetes/clustered/vertx.yaml"));
-    List<JsonObject> objects =
-        StreamSupport.stream(
-                new Yaml(new SafeConstructor(new LoaderOptions())).loadAll(yaml).spliterator(),
-                false)
-            .map(each -> new JsonObject(Json.encode(each)))
-            .toList();
+  void theDataDirectoryIsOnTheVolumeOfItsPod() throws Exception {
+    List<JsonObject> objects = manifest("statefulset.yaml");
+    String config = objects.get(0).getJsonObject("data").getString("cluster.json");
+    Path directory = Path.of(new GossipClusterOptions(new JsonObject(config)).getDataDirectory());
+    JsonObject set = objects.get(2).getJsonObject("spec");
+    assertEquals("Parallel", set.getString("podManagementPolicy"));
+    JsonObject claim = set.getJsonArray("volumeClaimTemplates").getJsonObject(0);
+    JsonObject mount =
+        new JsonObject()
+            .put("name", claim.getJsonObject("metadata").getString("name"))
+            .put("mountPath", directory.getParent().toString());
+    JsonObject pod = set.getJsonObject("template").getJsonObject("spec");
+    assertTrue(pod.encode().contains(mount.encode()), pod::encode);
+    assertEquals(
+        "OnRootMismatch", pod.getJsonObject("securityContext").getString("fsGroupChangePolicy"));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"vertx.yaml", "statefulset.yaml"})
+  void thePodsAreConfiguredWithWhatTheLibraryReads(String file) throws Exception {
+    List<JsonObject> objects = manifest(file);
     String config = objects.get(0).getJsonObject("data").getString("cluster.json");
     GossipOptions gossip = new GossipClusterOptions(new JsonObject(config)).getGossip();
     JsonObject service = objects.get(1);

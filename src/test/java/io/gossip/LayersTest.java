@@ -54,11 +54,12 @@ class LayersTest {
           entry("integration", Set.of("client", "bus", "member")),
           entry(CLUSTER, Set.of("node", "storage", "web", "bus", "member")),
           entry("bench", Set.of(CLUSTER, "node", "client", "bus", "member")),
+          // The snapshot commands read the cluster manager's files.
           entry(
               "cli",
               Set.of(
-                  "node", "storage", "web", "health", "client", "remote", "sim", "bench", "bus",
-                  "member")));
+                  CLUSTER, "node", "storage", "web", "health", "client", "remote", "sim", "bench",
+                  "bus", "member")));
 
   /**
    * The inner structure of a package. Its top layer uses the subpackages, and they use the rest of

@@ -52,6 +52,8 @@ class PagesIT {
           new Elsewhere("security.adoc", "gossip why b --web https", TLS),
           new Elsewhere("security.adoc", "gossip tags --web https", TLS),
           new Elsewhere(
+              "durability.adoc", "gossip snapshot", "needs a cluster: SnapshotTest runs it"),
+          new Elsewhere(
               "operate.adoc", "gossip recover", "needs a lost quorum: QuorumLossTest runs it"),
           new Elsewhere(
               "operate.adoc", "gossip why", "its members failed in ways that WhyTest makes"));

@@ -234,6 +234,16 @@ public record Addresses(String prefix) {
     return Operation.RECOVER.address(prefix);
   }
 
+  /** Request: read a snapshot of the cluster-wide maps and counters, one page at a time. */
+  public String snapshot() {
+    return Operation.SNAPSHOT.address(prefix);
+  }
+
+  /** Request: remove this node from the Raft group. */
+  public String decommission() {
+    return Operation.DECOMMISSION.address(prefix);
+  }
+
   /** Published: a manual or automatic recovery from a lost Raft quorum. */
   public String recovery() {
     return prefix + ".recovery";

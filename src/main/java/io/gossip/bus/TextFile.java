@@ -100,7 +100,7 @@ public final class TextFile {
     }
     Path folder = file.toAbsolutePath().getParent();
     if (folder != null) {
-      keepNames(folder);
+      flushDirectory(folder);
     }
   }
 
@@ -177,8 +177,8 @@ public final class TextFile {
     }
   }
 
-  /** Where a folder can be opened at all: not on Windows, which keeps names by itself. */
-  private static void keepNames(Path folder) {
+  /** Makes a rename durable. Does nothing on Windows, which cannot open a directory. */
+  public static void flushDirectory(Path folder) {
     try (FileChannel names = FileChannel.open(folder, READ)) {
       names.force(true);
     } catch (IOException e) {

@@ -52,6 +52,8 @@ import picocli.CommandLine.UnmatchedArgumentException;
       RejoinCommand.class,
       ForceLeaveCommand.class,
       RecoverCommand.class,
+      DecommissionCommand.class,
+      SnapshotCommand.class,
       AwayCommand.class,
       TagsCommand.class,
       EventCommand.class,

@@ -38,6 +38,8 @@ final class ActionFacts {
           entry("force-leave", new Phrase("ran", "run", " force-leave", " force-leave on ")),
           entry("recover", new Phrase("requested", "request", " a recovery from quorum loss")),
           entry("raft.recover", new Phrase("started", "start", " a recovery")),
+          entry("snapshot", new Phrase("saved", "save", " a snapshot of the shared data")),
+          entry("decommission", new Phrase("decommissioned", "decommission", " this node")),
           entry("state/set", new Phrase("set", "set", " a state key", " the state key ")),
           entry("state/delete", new Phrase("deleted", "delete", " a state key", " the state key ")),
           entry("keys", LIST_KEYS),
@@ -59,7 +61,7 @@ final class ActionFacts {
           entry("logout", new Phrase("logged", "log", " out")));
 
   private static final Set<String> READ_ONLY =
-      Set.of("login", "logout", "keys", "keys/list", "query", "everywhere");
+      Set.of("login", "logout", "keys", "keys/list", "query", "everywhere", "snapshot");
 
   private ActionFacts() {}
 

@@ -18,6 +18,7 @@ import io.gossip.bus.QueryRequest;
 import io.gossip.bus.Requests;
 import io.gossip.bus.RoutingRequest;
 import io.gossip.bus.RttRequest;
+import io.gossip.bus.SnapshotRequest;
 import io.gossip.bus.StateGetRequest;
 import io.gossip.bus.StateJson;
 import io.gossip.bus.StateList;
@@ -64,6 +65,9 @@ final class BusService {
   private final ClusterRequests cluster;
   private final DirectRequests direct;
   private final List<MessageConsumer<?>> served = new ArrayList<>();
+  private volatile SharedDataAdmin admin =
+      SharedDataAdmin.refusing(
+          "this peer is not a clustered Vert.x node. Send the request to such a node");
 
   BusService(
       Vertx vertx,
@@ -114,6 +118,10 @@ final class BusService {
     return Future.all(served.stream().map(MessageConsumer::completion).toList()).mapEmpty();
   }
 
+  void sharedDataAdmin(SharedDataAdmin admin) {
+    this.admin = admin;
+  }
+
   Future<Void> close() {
     return Future.join(served.stream().map(MessageConsumer::unregister).toList()).mapEmpty();
   }
@@ -148,6 +156,8 @@ final class BusService {
       case CONSUMERS -> this::consumers;
       case CLUSTER -> cluster::serve;
       case RECOVER -> recovery::serve;
+      case SNAPSHOT -> body -> admin.snapshot(SnapshotRequest.of(body));
+      case DECOMMISSION -> withoutFields(() -> emptyReply(admin.decommission()));
       case STORAGE_STATS, HISTORY, FILM, AUDIT, AUDIT_LIST, WHY -> null;
     };
   }

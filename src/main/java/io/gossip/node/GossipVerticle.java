@@ -133,6 +133,14 @@ public final class GossipVerticle extends VerticleBase {
     cluster.handler(handler);
   }
 
+  /**
+   * Sets the code that executes {@code gossip.snapshot} and {@code gossip.decommission}. The
+   * cluster manager calls this after deployment.
+   */
+  public void sharedDataAdmin(SharedDataAdmin admin) {
+    service.sharedDataAdmin(admin);
+  }
+
   /** Returns the UDP and TCP listen port, or 0 before the verticle has started. */
   public int actualPort() {
     return node == null ? 0 : node.actualPort();

@@ -24,6 +24,7 @@ import io.gossip.bus.RequestHandlers;
 import io.gossip.bus.Requests;
 import io.gossip.bus.RoutingRequest;
 import io.gossip.bus.RttRequest;
+import io.gossip.bus.SnapshotRequest;
 import io.gossip.bus.StateGetRequest;
 import io.gossip.bus.StateJson;
 import io.gossip.bus.StateRequests;
@@ -145,8 +146,21 @@ final class FakePeer {
           atomic(body -> ConsumersAnswer.of(StateRequests.consumers(body), List.of(), List.of()));
       case CLUSTER -> atomic(FakePeer::cluster);
       case RECOVER -> atomic(body -> nothing(body, this::recoverOnRequest));
+      case SNAPSHOT -> atomic(FakePeer::snapshot);
+      case DECOMMISSION ->
+          atomic(body -> nothing(body, () -> withoutRaft("decommission this node")));
       case STORAGE_STATS, HISTORY, FILM, AUDIT, AUDIT_LIST, WHY -> null;
     };
+  }
+
+  private static JsonObject snapshot(Object body) {
+    SnapshotRequest.of(body);
+    return withoutRaft("save a snapshot");
+  }
+
+  private static JsonObject withoutRaft(String operation) {
+    throw FailureCode.CONFLICT.failure(
+        "Cannot " + operation + ": this peer is not a clustered Vert.x node");
   }
 
   private static JsonObject cluster(Object body) {

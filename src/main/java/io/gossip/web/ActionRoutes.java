@@ -9,6 +9,7 @@ import io.gossip.web.api.PeerRequests;
 import io.gossip.web.api.PeerRoutes;
 import io.gossip.web.http.RequestBodies;
 import io.vertx.core.Future;
+import io.vertx.core.Handler;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.eventbus.ReplyException;
 import io.vertx.core.json.JsonObject;
@@ -36,8 +37,7 @@ final class ActionRoutes {
                 ? guard.guard(route)
                 : guard.guardForOwner(route))
             .handler(RequestBodies.upTo(http.maxBodyBytes()))
-            .handler(
-                operation == Operation.QUERY ? new QueryRoute(peer) : rc -> forward(rc, operation));
+            .handler(handler(operation));
       }
     }
     // Whoever reads the keys can read the traffic, and join.
@@ -47,6 +47,14 @@ final class ActionRoutes {
             rc ->
                 PeerRoutes.answer(
                     rc, peer.forward(Operation.KEYS, new JsonObject().put("op", "list"))));
+  }
+
+  private Handler<RoutingContext> handler(Operation operation) {
+    return switch (operation) {
+      case QUERY -> new QueryRoute(peer);
+      case SNAPSHOT -> new SnapshotRoute(peer);
+      default -> rc -> forward(rc, operation);
+    };
   }
 
   private void forward(RoutingContext rc, Operation operation) {

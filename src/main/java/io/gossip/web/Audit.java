@@ -98,6 +98,13 @@ final class Audit implements PlatformHandler {
   }
 
   /**
+   * Notes that a streamed response has begun. {@link #result} replaces this once it is complete.
+   */
+  static void partial(RoutingContext rc) {
+    rc.put(OUTCOME, "partial");
+  }
+
+  /**
    * The body of a request that is refused before a route reads it. A route that reads the body
    * replaces these handlers.
    */

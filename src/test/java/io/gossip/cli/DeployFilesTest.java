@@ -124,7 +124,12 @@ class DeployFilesTest {
 
   /** What the client merges itself goes by port numbers: of TCP and UDP on one port one is lost. */
   @ParameterizedTest
-  @ValueSource(strings = {"kubernetes/gossip.yaml", "kubernetes/clustered/vertx.yaml"})
+  @ValueSource(
+      strings = {
+        "kubernetes/gossip.yaml",
+        "kubernetes/clustered/vertx.yaml",
+        "kubernetes/clustered/statefulset.yaml"
+      })
   void theClusterItselfMergesTheManifests(String file) throws IOException {
     List<String> commands =
         Files.readAllLines(DEPLOY.resolve(file)).stream()

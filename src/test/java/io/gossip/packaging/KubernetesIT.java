@@ -12,6 +12,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Base64;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
@@ -32,7 +33,8 @@ import org.junit.jupiter.api.io.TempDir;
 class KubernetesIT {
   private static final Pattern COMMAND = Pattern.compile("#   (kubectl (?:.*\\\\\n# +)*.*)");
   private static final String GROUP = "deploy/kubernetes";
-  private static final String CLUSTERED = "deploy/kubernetes/clustered";
+  private static final String CLUSTERED = "deploy/kubernetes/clustered/vertx.yaml";
+  private static final String DURABLE = "deploy/kubernetes/clustered/statefulset.yaml";
 
   @TempDir private static Path folder;
   private static ControlPlane cluster;
@@ -104,11 +106,26 @@ class KubernetesIT {
     await(3, () -> names("shop", "pods").size());
   }
 
+  /** No pod becomes ready here, as after a full restart, and all three must still be created. */
+  @Test
+  void theDurableApplicationStartsAllPodsWithAVolumeEach() throws Exception {
+    kubectl("create namespace orders");
+    kubectl("label namespace orders pod-security.kubernetes.io/enforce=restricted");
+    apply("orders", DURABLE);
+    await(Set.of("orders-0", "orders-1", "orders-2"), () -> names("orders", "pods"));
+    assertEquals(
+        Set.of("data-orders-0", "data-orders-1", "data-orders-2"),
+        names("orders", "persistentvolumeclaims"));
+  }
+
   /** A client that merges by port numbers loses one of TCP and UDP. */
   @Test
   void aLaterChangeOfThePortKeepsTcpAndUdp() throws Exception {
-    for (String files : List.of(GROUP, CLUSTERED)) {
-      String namespace = "later-" + Path.of(files).getFileName();
+    Map<String, String> services =
+        Map.of(GROUP, "gossip", CLUSTERED, "shop-cluster", DURABLE, "orders-cluster");
+    for (String files : List.of(GROUP, CLUSTERED, DURABLE)) {
+      String service = services.get(files);
+      String namespace = "later-" + service;
       kubectl("create namespace " + namespace);
       apply(namespace, files);
       Path changed = Files.createDirectory(folder.resolve(namespace));
@@ -118,7 +135,6 @@ class KubernetesIT {
       String again = commands.get(commands.size() - 1).replace(files, changed.toString());
       assertFalse(again.contains(files), again);
       run(again);
-      String service = files.equals(GROUP) ? "gossip" : "shop-cluster";
       JsonObject after =
           new JsonObject(kubectl("-n " + namespace + " get service " + service + " -o json"));
       JsonArray ports = after.getJsonObject("spec").getJsonArray("ports");
@@ -154,7 +170,7 @@ class KubernetesIT {
   }
 
   private static Path manifest(String files) throws Exception {
-    try (Stream<Path> found = Files.list(Path.of(files))) {
+    try (Stream<Path> found = Files.walk(Path.of(files), 1)) {
       return found.filter(Files::isRegularFile).findFirst().orElseThrow();
     }
   }

@@ -47,10 +47,7 @@ class OperationRoutesTest {
   void start() throws Exception {
     for (Operation operation : ROUTED) {
       String address = operation.address("gossip");
-      new LocalBus(vertx)
-          .serve(
-              address,
-              body -> Future.succeededFuture(new JsonObject().put("to", address).put("got", body)));
+      new LocalBus(vertx).serve(address, body -> Future.succeededFuture(reply(operation, body)));
     }
     String hash = PasswordHash.of("secret", 10_000);
     Path users = folder.resolve("users");
@@ -64,6 +61,15 @@ class OperationRoutesTest {
                 .setUsers(users.toString()));
     verticle.audit = audit::add;
     site = new Site(vertx, verticle);
+  }
+
+  private static JsonObject reply(Operation operation, Object body) {
+    JsonObject echo = new JsonObject().put("to", operation.address("gossip")).put("got", body);
+    if (operation != Operation.SNAPSHOT) {
+      return echo;
+    }
+    String file = Base64.getEncoder().encodeToString(echo.toBuffer().getBytes());
+    return new JsonObject().put("id", "1").put("data", file).put("last", true);
   }
 
   @AfterEach
@@ -105,6 +111,8 @@ class OperationRoutesTest {
         consumers reader
         cluster reader
         recover admin
+        snapshot admin
+        decommission admin
         """,
         actual.toString());
   }
@@ -113,7 +121,7 @@ class OperationRoutesTest {
   void eachRouteForwardsItsBodyAndParameters() throws Exception {
     for (Operation operation : ROUTED) {
       HttpRoute route = operation.route();
-      JsonObject body = isRead(route) ? new JsonObject() : new JsonObject().put("field", 1);
+      JsonObject body = isRead(route) ? new JsonObject() : body(operation, "field", 1);
       JsonObject expected = body.copy();
       route.pathParameters().forEach(name -> expected.put(name, name));
       route.queryParameters().forEach(name -> expected.put(name, name));
@@ -139,7 +147,7 @@ class OperationRoutesTest {
       HttpRoute route = operation.route();
       if (!isRead(route)) {
         assertEquals(Optional.of(operation), Operation.ofAction(path(route)));
-        call(route, "admin", new JsonObject().put(route.auditField(), "target"));
+        call(route, "admin", body(operation, route.auditField(), "target"));
         String about = route.auditField().isEmpty() ? "-" : "target";
         assertEquals(
             "user=admin from=127.0.0.1 action=%s about=%s outcome=done status=200"
@@ -159,6 +167,7 @@ class OperationRoutesTest {
     Set<Operation> special =
         Set.of(
             Operation.QUERY, // Streams its responses.
+            Operation.SNAPSHOT, // Streams a file.
             Operation.KEYS, // Is also a GET, and is audited by fingerprint.
             Operation.JOIN, // May succeed in part.
             Operation.EVERYWHERE, // May succeed in part.
@@ -182,6 +191,11 @@ class OperationRoutesTest {
             source + " names " + operation);
       }
     }
+  }
+
+  /** The snapshot route accepts no fields, because it manages the transfer itself. */
+  private static JsonObject body(Operation operation, String field, Object value) {
+    return operation == Operation.SNAPSHOT ? new JsonObject() : new JsonObject().put(field, value);
   }
 
   /** Sends each parameter with its own name as the value. */

@@ -51,6 +51,8 @@ public enum Operation {
   CONSUMERS("consumers", read("consumers", "address")),
   CLUSTER("cluster", read("cluster", "filter").coalescing()),
   RECOVER("recover", adminAction("recover")),
+  SNAPSHOT("snapshot", adminAction("snapshot")),
+  DECOMMISSION("decommission", adminAction("decommission").withLongTimeout()),
   // end::example[]
 
   // Handled by the store

@@ -8,6 +8,8 @@ import io.gossip.member.Printable;
 import io.vertx.core.json.DecodeException;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
+import java.io.OutputStream;
+import java.io.UncheckedIOException;
 import java.net.ProtocolException;
 import java.net.SocketException;
 import java.net.URI;
@@ -218,6 +220,10 @@ public final class AgentApi {
           "the agent at " + at + " did not respond in time; the operation may still complete",
           cause);
     }
+    if (cause instanceof AgentHttp.DownloadFailed) {
+      return new CommandFailed(
+          "the download from " + at + " was interrupted: " + cause.getMessage(), cause);
+    }
     if (cause instanceof UnknownHostException) {
       return new CommandFailed("cannot resolve the --web host " + at.at().host(), cause);
     }
@@ -240,7 +246,25 @@ public final class AgentApi {
     return new CommandFailed("cannot connect to the agent at " + at + " (" + hint + ")", cause);
   }
 
+  /**
+   * Runs an action whose response is a file, and copies that file.
+   *
+   * @throws IOException if the target cannot be written
+   */
+  public void download(String action, OutputStream target) throws CommandFailed, IOException {
+    try {
+      read(exchange(action, "{}", ANSWER, connection -> AgentHttp.copy(connection, target)));
+    } catch (UncheckedIOException e) {
+      throw e.getCause();
+    }
+  }
+
   private JsonObject answer(String path, String body, Duration patience) throws CommandFailed {
+    return read(exchange(path, body, patience, AgentHttp.WHOLE));
+  }
+
+  private AgentHttp.Response exchange(
+      String path, String body, Duration patience, AgentHttp.Reader reader) throws CommandFailed {
     WebAddress agent = WebAddress.parse("--web", web).reachable();
     HostAndPort at = agent.at();
     WebTls secured = tls(agent);
@@ -253,7 +277,7 @@ public final class AgentApi {
         proof(AgentHttp.send(at, secured, session, headers, "", ANSWER), at)
             .ifPresent(token -> headers.put("Authorization", "Bearer " + token));
       }
-      return read(AgentHttp.send(at, secured, resource, headers, body, patience));
+      return AgentHttp.send(at, secured, resource, headers, body, patience, reader);
     } catch (IOException e) {
       throw nobody(e);
     }

@@ -4,6 +4,7 @@ import io.gossip.member.HostAndPort;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
+import java.io.UncheckedIOException;
 import java.net.HttpURLConnection;
 import java.net.ProtocolException;
 import java.net.Proxy;
@@ -23,8 +24,26 @@ import org.jspecify.annotations.Nullable;
  */
 final class AgentHttp {
   private static final int CONNECT_MILLIS = 3_000;
+  private static final int COPY_BYTES = 64 * 1024;
+
+  /** Reads the whole response as text. */
+  static final Reader WHOLE = connection -> read(connection, Integer.MAX_VALUE);
 
   private AgentHttp() {}
+
+  /** Consumes the response to a request. */
+  interface Reader {
+    Response read(HttpURLConnection connection) throws IOException;
+  }
+
+  /** The connection failed while a file was being received. */
+  static final class DownloadFailed extends IOException {
+    private static final long serialVersionUID = 1L;
+
+    DownloadFailed(IOException cause) {
+      super(cause.getMessage(), cause);
+    }
+  }
 
   record Response(int status, String body) {}
 
@@ -54,6 +73,18 @@ final class AgentHttp {
       String body,
       Duration readTimeout)
       throws IOException {
+    return send(at, tls, path, headers, body, readTimeout, WHOLE);
+  }
+
+  static Response send(
+      HostAndPort at,
+      @Nullable WebTls tls,
+      String path,
+      Map<String, String> headers,
+      String body,
+      Duration readTimeout,
+      Reader reader)
+      throws IOException {
     URI uri = URI.create((tls == null ? "http://" : "https://") + at + path);
     HttpURLConnection connection = (HttpURLConnection) uri.toURL().openConnection(socksProxy(at));
     configure(connection, tls, (int) readTimeout.toMillis());
@@ -71,7 +102,7 @@ final class AgentHttp {
           out.write(body.getBytes(StandardCharsets.UTF_8));
         }
       }
-      return read(connection, Integer.MAX_VALUE);
+      return reader.read(connection);
     } catch (SocketTimeoutException e) {
       throw new ResponseTimeout(e);
     } finally {
@@ -117,6 +148,30 @@ final class AgentHttp {
       }
       return new Response(status, new String(body, StandardCharsets.UTF_8));
     }
+  }
+
+  /**
+   * Copies the body of a successful response, and reads any other response as text.
+   *
+   * @throws UncheckedIOException if the target cannot be written
+   */
+  static Response copy(HttpURLConnection connection, OutputStream target) throws IOException {
+    if (status(connection) != HttpURLConnection.HTTP_OK) {
+      return WHOLE.read(connection);
+    }
+    byte[] buffer = new byte[COPY_BYTES];
+    try (InputStream in = connection.getInputStream()) {
+      for (int length = in.read(buffer); length >= 0; length = in.read(buffer)) {
+        try {
+          target.write(buffer, 0, length);
+        } catch (IOException e) {
+          throw new UncheckedIOException(e);
+        }
+      }
+    } catch (IOException e) {
+      throw new DownloadFailed(e);
+    }
+    return new Response(HttpURLConnection.HTTP_OK, "");
   }
 
   /** The SOCKS proxy that a plain socket would use, such as an SSH tunnel. */

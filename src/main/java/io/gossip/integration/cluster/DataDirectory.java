@@ -33,7 +33,7 @@ record DataDirectory(Path path, SqliteDisk disk, Storage storage) {
     }
   }
 
-  private static String describe(IOException cause) {
+  static String describe(IOException cause) {
     if (cause instanceof AccessDeniedException denied) {
       return "permission denied for " + denied.getFile();
     }

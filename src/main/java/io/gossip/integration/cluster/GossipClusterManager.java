@@ -197,6 +197,7 @@ public final class GossipClusterManager implements ClusterManager {
               joined
                   .peer()
                   .sharedDataHandler(filter -> SharedDataStatus.of(joined, agreement, filter));
+              joined.peer().sharedDataAdmin(RaftAdmin.of(joined, agreement));
               return joined;
             })
         .<Void>mapEmpty()

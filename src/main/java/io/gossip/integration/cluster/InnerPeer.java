@@ -8,6 +8,7 @@ import io.gossip.node.GossipNode;
 import io.gossip.node.GossipOptions;
 import io.gossip.node.GossipVerticle;
 import io.gossip.node.NodeListener;
+import io.gossip.node.SharedDataAdmin;
 import io.gossip.storage.StorageOptions;
 import io.gossip.storage.StorageVerticle;
 import io.vertx.core.Context;
@@ -158,6 +159,10 @@ final class InnerPeer {
   /** Runs the handler on the peer's event loop for each status request, with its filter. */
   void sharedDataHandler(Function<String, JsonObject> handler) {
     peer.sharedDataHandler(filter -> call(() -> Future.succeededFuture(handler.apply(filter))));
+  }
+
+  void sharedDataAdmin(SharedDataAdmin admin) {
+    peer.sharedDataAdmin(admin);
   }
 
   GossipClusterOptions options() {

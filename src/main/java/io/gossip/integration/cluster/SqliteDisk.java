@@ -96,7 +96,7 @@ final class SqliteDisk implements Disk {
     }
   }
 
-  private static void createDirectory(Path directory) throws IOException {
+  static void createDirectory(Path directory) throws IOException {
     if (Files.isDirectory(directory)) {
       return;
     }
@@ -130,7 +130,7 @@ final class SqliteDisk implements Disk {
     }
   }
 
-  private static void flushEntry(Path entry) {
+  static void flushEntry(Path entry) {
     try (FileChannel directory = FileChannel.open(entry.getParent())) {
       directory.force(true);
     } catch (IOException e) {

@@ -172,6 +172,15 @@ public final class Consensus {
     return successor;
   }
 
+  /**
+   * Copies the maps and counters, including every write that was acknowledged before this call.
+   * Fails with an {@link IllegalStateException} if this node has no replica, and with a {@link
+   * TimeoutException} if the replica cannot confirm in time that it is up to date.
+   */
+  public CompletableFuture<Backup> backup(long timeoutMillis) {
+    return new BackupBarrier(host, this, () -> replica, requests.next()).start(timeoutMillis);
+  }
+
   /** Closes. A durable node keeps its seat; any other first hands its replica over. */
   public CompletableFuture<Void> leave(long timeoutMillis) {
     return (persistence.durable() ? stepDown(timeoutMillis) : leaveInMemory(timeoutMillis))

@@ -1,0 +1,121 @@
+# Three pods of a clustered Vert.x application whose maps and counters survive a full restart.
+# See the durability page of the manual. Create the cluster key once, then apply the manifest:
+#   kubectl create secret generic orders-gossip \
+#     --from-literal=keyring="[\"$(java -jar target/gossip.jar keygen)\"]"
+#   kubectl apply --server-side -f deploy/kubernetes/clustered/statefulset.yaml
+# Use --server-side: client-side apply mishandles changes to a port that has both TCP and UDP entries.
+# Before you reduce replicas, run "gossip decommission" on each pod that will be removed.
+apiVersion: v1
+kind: ConfigMap
+metadata:
+  name: orders
+  labels: {app.kubernetes.io/name: orders}
+data:
+  # The dashboard listens on loopback, for "gossip snapshot save" and "gossip decommission".
+  cluster.json: |
+    {
+      "gossip": {
+        "seeds": ["orders-cluster:7946"],
+        "keyring": "/etc/gossip/keyring",
+        "storage": false
+      },
+      "dataDirectory": "/var/lib/orders/raft",
+      "expectNodes": 2,
+      "web": {"port": 8081}
+    }
+---
+# Seed discovery. Includes pods that are not ready, because no pod is ready until a quorum has formed.
+apiVersion: v1
+kind: Service
+metadata:
+  name: orders-cluster
+  labels: {app.kubernetes.io/name: orders}
+spec:
+  clusterIP: None
+  publishNotReadyAddresses: true
+  selector: {app.kubernetes.io/name: orders}
+  ports:
+    - {name: gossip-tcp, port: 7946, targetPort: gossip-tcp, protocol: TCP}
+    - {name: gossip-udp, port: 7946, targetPort: gossip-udp, protocol: UDP}
+---
+apiVersion: apps/v1
+kind: StatefulSet
+metadata:
+  name: orders
+  labels: {app.kubernetes.io/name: orders}
+spec:
+  serviceName: orders-cluster
+  replicas: 3
+  minReadySeconds: 5
+  # With OrderedReady, the first pod would wait for a quorum and the others would never start.
+  # Updates still replace one pod at a time.
+  podManagementPolicy: Parallel
+  selector:
+    matchLabels: {app.kubernetes.io/name: orders}
+  template:
+    metadata:
+      labels: {app.kubernetes.io/name: orders}
+    spec:
+      # The application closes Vert.x on SIGTERM. The node keeps its seat in the Raft group.
+      terminationGracePeriodSeconds: 30
+      securityContext:
+        runAsNonRoot: true
+        runAsUser: 10001
+        runAsGroup: 10001
+        # Lets the node create its directory on a new volume.
+        fsGroup: 10001
+        # The default policy would make the owner-only files group-writable on every start.
+        fsGroupChangePolicy: OnRootMismatch
+        seccompProfile: {type: RuntimeDefault}
+      # Two voters on one host would lose the quorum together.
+      topologySpreadConstraints:
+        - maxSkew: 1
+          topologyKey: kubernetes.io/hostname
+          whenUnsatisfiable: ScheduleAnyway
+          labelSelector:
+            matchLabels: {app.kubernetes.io/name: orders}
+      containers:
+        - name: orders
+          image: orders
+          env:
+            - {name: JAVA_TOOL_OPTIONS, value: -Dvertx.gossip.config=/etc/vertx/cluster.json}
+          ports:
+            # The event bus also listens on a free port, unless EventBusOptions specifies one.
+            - {name: gossip-tcp, containerPort: 7946, protocol: TCP}
+            - {name: gossip-udp, containerPort: 7946, protocol: UDP}
+            - {name: http, containerPort: 8080, protocol: TCP}
+          # Serve GossipClusterManager.ready() here, so that an update waits until the pod has caught up.
+          readinessProbe:
+            httpGet: {path: /ready, port: http}
+            periodSeconds: 2
+          securityContext:
+            allowPrivilegeEscalation: false
+            capabilities: {drop: [ALL]}
+          volumeMounts:
+            - {name: data, mountPath: /var/lib/orders}
+            - {name: config, mountPath: /etc/vertx, readOnly: true}
+            - {name: keyring, mountPath: /etc/gossip, readOnly: true}
+      volumes:
+        - name: config
+          configMap: {name: orders}
+        - name: keyring
+          secret: {secretName: orders-gossip}
+  volumeClaimTemplates:
+    - metadata:
+        name: data
+        labels: {app.kubernetes.io/name: orders}
+      spec:
+        accessModes: [ReadWriteOnce]
+        resources:
+          requests: {storage: 2Gi}
+---
+# A stopped voter keeps its seat, so three voters tolerate only one eviction at a time.
+apiVersion: policy/v1
+kind: PodDisruptionBudget
+metadata:
+  name: orders
+  labels: {app.kubernetes.io/name: orders}
+spec:
+  maxUnavailable: 1
+  selector:
+    matchLabels: {app.kubernetes.io/name: orders}

@@ -1,0 +1,88 @@
+package io.gossip.integration.cluster;
+
+import io.gossip.bus.FailureCode;
+import io.gossip.bus.SnapshotRequest;
+import io.gossip.integration.cluster.raft.Backup;
+import io.gossip.integration.cluster.raft.Consensus;
+import io.gossip.integration.cluster.raft.GroupView;
+import io.gossip.node.SharedDataAdmin;
+import io.vertx.core.Future;
+import io.vertx.core.json.JsonObject;
+import java.util.Objects;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.TimeoutException;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/** Executes operators' requests on this node's Raft replica. */
+final class RaftAdmin implements SharedDataAdmin {
+  private static final long BARRIER_MILLIS = 10_000;
+  private static final String CANNOT_SAVE = "Cannot save a snapshot: ";
+
+  private final InnerPeer peer;
+  private final RaftHost host;
+  private final RaftAgreement agreement;
+  private final SnapshotTransfers transfers;
+
+  private RaftAdmin(ClusterNode node, RaftAgreement agreement) {
+    this.peer = node.peer();
+    this.host = node.raft();
+    this.agreement = agreement;
+    this.transfers = new SnapshotTransfers(peer.vertx(), SnapshotTransfers.IDLE_MILLIS);
+  }
+
+  /** With a backend other than Raft, the result refuses all requests. */
+  static SharedDataAdmin of(ClusterNode node, @Nullable Agreement agreement) {
+    if (agreement instanceof RaftAgreement raft) {
+      return new RaftAdmin(node, raft);
+    }
+    if (agreement == null) {
+      return SharedDataAdmin.refusing(
+          "this node has no shared data, because io.microraft:microraft is not on its class path");
+    }
+    return SharedDataAdmin.refusing(
+        agreement instanceof PostgresAgreement
+            ? "shared data is stored in PostgreSQL, not on the nodes. Back it up with pg_dump; nodes can be stopped at any time"
+            : "shared data is stored by the application's own Agreement, not in Raft");
+  }
+
+  @Override
+  public Future<JsonObject> snapshot(SnapshotRequest request) {
+    return peer.call(() -> transfers.serve(request, this::backup));
+  }
+
+  private Future<Backup> backup() {
+    Consensus consensus = host.inUse();
+    GroupView view = consensus == null ? null : consensus.group();
+    if (consensus == null || view == null) {
+      String cause =
+          Objects.requireNonNullElse(
+              host.storageProblem(), "no map, lock or counter has been used in this cluster");
+      return Future.failedFuture(FailureCode.CONFLICT.failure(CANNOT_SAVE + cause));
+    }
+    return Future.fromCompletionStage(consensus.backup(BARRIER_MILLIS))
+        .recover(cause -> Future.failedFuture(notSaved(cause, view)));
+  }
+
+  private Throwable notSaved(Throwable cause, GroupView view) {
+    if (cause instanceof TimeoutException) {
+      return FailureCode.NO_ANSWER.failure(CANNOT_SAVE + cause.getMessage());
+    }
+    String voters =
+        view.voterNodes().stream().map(host::member).sorted().collect(Collectors.joining(", "));
+    return FailureCode.CONFLICT.failure(
+        CANNOT_SAVE + cause.getMessage() + ". Send the request to a voter: " + voters);
+  }
+
+  @Override
+  public Future<Void> decommission() {
+    return agreement.decommission().recover(cause -> Future.failedFuture(withCode(cause)));
+  }
+
+  private static Throwable withCode(Throwable failure) {
+    Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
+    return cause instanceof IllegalStateException
+        ? FailureCode.CONFLICT.failure(String.valueOf(cause.getMessage()))
+        : failure;
+  }
+}

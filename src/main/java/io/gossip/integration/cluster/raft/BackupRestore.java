@@ -1,0 +1,46 @@
+package io.gossip.integration.cluster.raft;
+
+import io.gossip.integration.cluster.raft.Operation.Kind;
+import io.gossip.member.Bytes;
+import java.util.ArrayList;
+import java.util.Iterator;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+
+/** Turns the records of a {@link Backup} into the only voter of a new Raft group. */
+public final class BackupRestore {
+  private BackupRestore() {}
+
+  /**
+   * Writes the voter to an empty disk. The group has a lineage of its own, so that it never merges
+   * with the group from which the backup was taken.
+   *
+   * @param id the Raft ID of the voter, which no node has used
+   * @param nowMicros the current time; it keeps fencing tokens above those issued after the backup
+   * @return completes when everything is flushed
+   * @throws IllegalArgumentException if a record is malformed
+   */
+  public static CompletableFuture<Void> write(
+      Iterator<Bytes> records, Disk disk, String id, long nowMicros) {
+    Backup.Header header = Backup.Header.decode(records.next());
+    List<Operation> saved = new ArrayList<>();
+    saved.add(Operation.of(Kind.TIME, "", Bytes.EMPTY).at(header.logTime()));
+    records.forEachRemaining(record -> saved.addAll(Backup.decode(record)));
+
+    long origin = Math.max(nowMicros, header.highestToken() + Bootstrap.FENCE_MARGIN);
+    Group group = new Group(1, 1, origin, id, List.of(id));
+    AgreedState state = new AgreedState(group.fenceBase(), lock -> {});
+    state.load(saved.iterator());
+
+    CompletableFuture<Void> flushed = new CompletableFuture<>();
+    Persistence persistence =
+        new Persistence(
+            id,
+            Storage.read(disk),
+            error -> flushed.completeExceptionally(new IllegalStateException(error)));
+    persistence.create(group, 0, RestoredLog.seeded(group, state, header.highestToken()));
+    persistence.saveView(GroupView.of(group));
+    persistence.whenFlushed().execute(() -> flushed.complete(null));
+    return flushed;
+  }
+}

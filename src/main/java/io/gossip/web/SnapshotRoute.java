@@ -1,0 +1,65 @@
+package io.gossip.web;
+
+import io.gossip.bus.Requests;
+import io.gossip.bus.SnapshotRequest;
+import io.gossip.bus.internal.Operation;
+import io.gossip.web.api.PeerRequests;
+import io.gossip.web.http.Problem;
+import io.vertx.core.Future;
+import io.vertx.core.Handler;
+import io.vertx.core.buffer.Buffer;
+import io.vertx.core.http.HttpServerResponse;
+import io.vertx.core.json.JsonObject;
+import io.vertx.ext.web.RoutingContext;
+import java.util.Base64;
+
+/** Streams a snapshot file. It requests a page only after the previous one has been written. */
+final class SnapshotRoute implements Handler<RoutingContext> {
+  private final PeerRequests peer;
+
+  SnapshotRoute(PeerRequests peer) {
+    this.peer = peer;
+  }
+
+  @Override
+  public void handle(RoutingContext rc) {
+    Future<JsonObject> first =
+        ActionRoutes.run(
+            rc,
+            (asked, body) -> {
+              Requests.empty(body);
+              return peer.forward(Operation.SNAPSHOT, body);
+            });
+    send(rc, first);
+  }
+
+  private void send(RoutingContext rc, Future<JsonObject> page) {
+    page.onComplete(next -> write(rc, next), cause -> Problem.send(rc, cause));
+  }
+
+  private void write(RoutingContext rc, JsonObject page) {
+    String id = page.getString("id");
+    HttpServerResponse response = rc.response();
+    if (response.closed()) {
+      request(id, true);
+      return;
+    }
+    if (!response.headWritten()) {
+      response.setChunked(true).putHeader("content-type", "application/octet-stream");
+      Audit.partial(rc);
+    }
+    Buffer data = Buffer.buffer(Base64.getDecoder().decode(page.getString("data")));
+    if (page.getBoolean("last")) {
+      Audit.result(rc, Future.succeededFuture(page));
+      response.end(data);
+    } else {
+      response
+          .write(data)
+          .onComplete(written -> send(rc, request(id, false)), cause -> request(id, true));
+    }
+  }
+
+  private Future<JsonObject> request(String id, boolean cancel) {
+    return peer.forward(Operation.SNAPSHOT, new SnapshotRequest(id, cancel).toJson());
+  }
+}

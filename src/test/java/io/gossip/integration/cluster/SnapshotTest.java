@@ -1,0 +1,326 @@
+package io.gossip.integration.cluster;
+
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.gossip.bus.LocalBus;
+import io.gossip.bus.Schemas;
+import io.gossip.bus.SnapshotRequest;
+import io.gossip.cli.Console;
+import io.gossip.integration.cluster.raft.Backup;
+import io.gossip.integration.cluster.raft.BackupTest;
+import io.gossip.node.GossipVerticle;
+import io.gossip.node.SharedDataAdmin;
+import io.gossip.node.Waiting;
+import io.gossip.storage.StorageOptions;
+import io.gossip.web.Site;
+import io.gossip.web.WebOptions;
+import io.gossip.web.WebVerticle;
+import io.vertx.core.Future;
+import io.vertx.core.Vertx;
+import io.vertx.core.VertxOptions;
+import io.vertx.core.eventbus.ReplyException;
+import io.vertx.core.json.JsonObject;
+import io.vertx.core.shareddata.AsyncMap;
+import io.vertx.pgclient.PgBuilder;
+import io.vertx.sqlclient.Pool;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The snapshot and decommission commands, against cluster managers with real sockets and files. */
+@Timeout(120)
+class SnapshotTest {
+  private final List<Vertx> started = new ArrayList<>();
+  private Managers managers = new Managers();
+
+  @TempDir private Path folder;
+
+  @AfterEach
+  void stopAll() throws Exception {
+    await(Future.join(started.stream().map(Vertx::close).toList()));
+    started.clear();
+    managers = new Managers();
+  }
+
+  private static <T> T await(Future<T> future) throws Exception {
+    return future.await(60, TimeUnit.SECONDS);
+  }
+
+  private String path(String name) {
+    return folder.resolve(name).toString();
+  }
+
+  private Vertx start(GossipClusterOptions options) throws Exception {
+    Vertx vertx = await(Managers.start(new GossipClusterManager(options), new VertxOptions()));
+    started.add(vertx);
+    return vertx;
+  }
+
+  private Vertx durable(String directory) throws Exception {
+    return start(managers.options().setDataDirectory(path(directory)));
+  }
+
+  private static String web(Vertx vertx, WebOptions options) throws Exception {
+    WebVerticle verticle = new WebVerticle(options.setPort(0));
+    await(vertx.deployVerticle(verticle));
+    return verticle.url();
+  }
+
+  private static String web(Vertx vertx) throws Exception {
+    return web(vertx, new WebOptions());
+  }
+
+  private static AsyncMap<String, String> map(Vertx vertx) throws Exception {
+    return await(vertx.sharedData().<String, String>getAsyncMap("sessions"));
+  }
+
+  private static long fence(Vertx vertx) throws Exception {
+    return ((FencedLock) await(vertx.sharedData().getLock("held"))).fence();
+  }
+
+  private static JsonObject request(Vertx vertx, String address, JsonObject body) throws Exception {
+    return await(new LocalBus(vertx).request(address, body));
+  }
+
+  private static void awaitVoters(Vertx vertx, Predicate<List<?>> wanted) throws Exception {
+    Waiting.until(
+        vertx,
+        30,
+        () -> new LocalBus(vertx).request("gossip.stats", new JsonObject()),
+        stats ->
+            stats.containsKey("voting")
+                && wanted.test(stats.getJsonObject("voting").getJsonArray("voters").getList()));
+  }
+
+  private static String succeeds(String... args) {
+    Console run = Console.run(args);
+    assertEquals(0, run.exit(), run.err());
+    return run.out();
+  }
+
+  private static void fails(String cause, String... args) {
+    Console run = Console.run(args);
+    assertEquals(1, run.exit(), run.out() + run.err());
+    assertTrue(run.err().contains(cause), run.err());
+  }
+
+  private List<String> list(String directory) throws Exception {
+    try (Stream<Path> files = Files.list(folder.resolve(directory))) {
+      return files.map(file -> file.getFileName().toString()).sorted().toList();
+    }
+  }
+
+  private String mode(String file) throws Exception {
+    return PosixFilePermissions.toString(Files.getPosixFilePermissions(folder.resolve(file)));
+  }
+
+  @Test
+  void anInMemoryClusterIsRestoredAsADurableOne() throws Exception {
+    for (int i = 0; i < 3; i++) {
+      start(managers.options());
+    }
+    Vertx writer = started.get(0);
+    String large = "x".repeat(700_000);
+    await(map(writer).put("large", large));
+    awaitVoters(writer, voters -> voters.size() == 3);
+    String web = web(started.get(2));
+    await(await(writer.sharedData().getCounter("orders")).addAndGet(41));
+    fence(writer);
+    await(map(writer).put("long", "lives", 3_600_000));
+    await(map(writer).put("short", "expires", 5_000));
+    await(map(writer).put("last", "acknowledged"));
+    assertEquals(
+        "Saved 4 map entries and 1 counter to " + path("backup") + ".",
+        succeeds("snapshot", "save", path("backup"), "--web", web).strip());
+    assertEquals("rw-------", mode("backup"));
+    await(map(writer).put("later", "not saved"));
+    long laterFence = ((FencedLock) await(writer.sharedData().getLock("later"))).fence();
+    stopAll();
+
+    JsonObject summary = new JsonObject(succeeds("snapshot", "inspect", path("backup"), "--json"));
+    Schemas.assertValid("snapshot-summary", summary);
+    assertEquals("node-3", summary.getString("member"));
+    assertEquals(Files.size(folder.resolve("backup")), summary.getLong("bytes"));
+    assertTrue(succeeds("snapshot", "inspect", path("backup")).contains("sessions (4 entries)"));
+    succeeds("snapshot", "restore", path("backup"), "--data-dir", path("a"));
+    assertEquals(List.of("raft.db"), list("a"));
+    assertEquals("rwx------ rw-------", mode("a") + " " + mode("a/raft.db"));
+
+    Vertx first = durable("a");
+    durable("b");
+    Vertx reader = durable("c");
+    assertEquals(large, await(map(reader).get("large")));
+    assertEquals("acknowledged", await(map(reader).get("last")));
+    assertNull(await(map(reader).get("later")));
+    assertEquals(42, await(await(reader.sharedData().getCounter("orders")).incrementAndGet()));
+    assertTrue(fence(reader) > laterFence);
+    AsyncMap<String, String> sessions = map(reader);
+    Waiting.until(reader, 30, sessions::size, size -> size == 3);
+    assertNull(await(sessions.get("short")));
+
+    awaitVoters(first, voters -> voters.size() == 3);
+    succeeds("decommission", "--web", web(first));
+    awaitVoters(reader, voters -> !voters.contains("node-1"));
+    await(first.close());
+    assertEquals("lives", await(sessions.get("long")));
+  }
+
+  @Test
+  void badFilesAndUsedDirectoriesAreRefused() throws Exception {
+    Vertx node = durable("live");
+    await(map(node).put("key", "value"));
+    succeeds("snapshot", "save", path("good"), "--web", web(node));
+    byte[] good = Files.readAllBytes(folder.resolve("good"));
+
+    byte[] altered = good.clone();
+    altered[good.length - 40] ^= 1;
+    assertRefused(altered, "it is truncated or damaged (wrong checksum)");
+    assertRefused(Arrays.copyOf(good, good.length - 1), "it is truncated or damaged");
+    assertRefused(Arrays.copyOf(good, good.length + 1), "it is truncated or damaged");
+    assertRefused(Arrays.copyOf(good, 10), "it is truncated after 10 bytes");
+    assertRefused(new byte[0], "it is truncated after 0 bytes");
+    assertRefused(new byte[100], "it is not a snapshot file");
+    byte[] newer = good.clone();
+    newer[11] = 2;
+    assertRefused(newer, "it has format 2, but this version reads format 1");
+    fails("no such file", "snapshot", "inspect", path("absent"));
+
+    fails("is not empty", "snapshot", "restore", path("good"), "--data-dir", path("live"));
+    assertEquals(List.of("raft.db", "raft.db-wal"), list("live"));
+    fails("is in the way", "snapshot", "restore", path("good"), "--data-dir", path("good"));
+    assertArrayEquals(good, Files.readAllBytes(folder.resolve("good")));
+    Files.createDirectories(folder.resolve("volume/lost+found"));
+    succeeds("snapshot", "restore", path("good"), "--data-dir", path("volume"));
+  }
+
+  private void assertRefused(byte[] content, String cause) throws Exception {
+    Files.write(folder.resolve("bad"), content);
+    fails(cause, "snapshot", "inspect", path("bad"));
+    fails(cause, "snapshot", "restore", path("bad"), "--data-dir", path("new"));
+    assertFalse(Files.exists(folder.resolve("new")));
+  }
+
+  @Test
+  void savingIsPrivilegedAndAudited() throws Exception {
+    GossipClusterOptions options = managers.options();
+    options.getGossip().setStorage(true);
+    Vertx node = start(options.setStorage(new StorageOptions().setFile(path("gossip.db"))));
+    await(map(node).put("key", "a secret"));
+    String off = web(node, new WebOptions().setActions("off"));
+    fails("Actions are disabled", "snapshot", "save", path("backup"), "--web", off);
+    fails("Actions are disabled", "decommission", "--web", off);
+
+    Site site = Site.on(node, "gossip");
+    assertEquals(401, site.postJson("/api/v1/snapshot", "{}").status());
+    assertEquals(401, site.postJson("/api/v1/decommission", "{}").status());
+    succeeds("snapshot", "save", path("backup"), "--web", web(node));
+    Waiting.until(
+        node,
+        30,
+        () -> site.getting("/api/v1/audit"),
+        audit ->
+            audit.body().contains("\"action\":\"snapshot\",\"outcome\":\"done\"")
+                && audit.body().contains("\"action\":\"snapshot\",\"outcome\":\"refused\""));
+  }
+
+  @Test
+  void aFailedSaveNamesItsCauseAndKeepsThePreviousFile() throws Exception {
+    Files.writeString(folder.resolve("backup"), "previous");
+    Vertx agent = Vertx.vertx();
+    started.add(agent);
+    await(agent.deployVerticle(new GossipVerticle(new Managers().options().getGossip())));
+    String plain = web(agent);
+    fails("not a clustered Vert.x node", "snapshot", "save", path("backup"), "--web", plain);
+    fails("not a clustered Vert.x node", "decommission", "--web", plain);
+
+    Vertx voter = start(managers.options());
+    String web = web(voter);
+    fails(
+        "no map, lock or counter has been used", "snapshot", "save", path("backup"), "--web", web);
+    await(map(voter).put("key", "value"));
+    fails("no other node can take over the data", "decommission", "--web", web);
+    fails("it is a directory", "snapshot", "save", folder.toString(), "--web", web);
+    fails("does not exist", "snapshot", "save", path("absent/backup"), "--web", web);
+
+    Vertx client = start(managers.options());
+    String other = web(client);
+    succeeds("decommission", "--web", other);
+    assertEquals("value", await(map(client).get("key")));
+    fails(
+        "this node has no replica. Send the request to a voter: node-1",
+        "snapshot",
+        "save",
+        path("backup"),
+        "--web",
+        other);
+    assertEquals(List.of("backup"), list(""));
+    assertEquals("previous", Files.readString(folder.resolve("backup")));
+  }
+
+  @Test
+  void transfersAreLimitedAndCanBeCancelled() throws Exception {
+    Vertx node = start(managers.options());
+    await(map(node).put("key", "value"));
+    JsonObject page = new JsonObject();
+    for (int i = 0; i < SnapshotTransfers.MAX_OPEN; i++) {
+      page = request(node, "gossip.snapshot", new JsonObject());
+      Schemas.assertValid("snapshot-page", page);
+    }
+    assertEquals(429, failureCode(node, new JsonObject()));
+    JsonObject next = new JsonObject().put("id", page.getString("id"));
+    assertTrue(
+        request(node, "gossip.snapshot", next.copy().put("cancel", true)).getBoolean("last"));
+    assertEquals(404, failureCode(node, next));
+    assertEquals(400, failureCode(node, new JsonObject().put("cancel", true)));
+    assertEquals(400, failureCode(node, new JsonObject().put("page", 1)));
+    succeeds("snapshot", "save", path("backup"), "--web", web(node));
+  }
+
+  @Test
+  void anAbandonedTransferExpires() throws Exception {
+    Vertx vertx = Vertx.vertx(new VertxOptions().setEventLoopPoolSize(1));
+    started.add(vertx);
+    SnapshotTransfers transfers = new SnapshotTransfers(vertx, 1);
+    Future<Backup> backup = Future.succeededFuture(BackupTest.sample());
+    Future<JsonObject> second =
+        vertx
+            .timer(1)
+            .compose(onLoop -> transfers.serve(new SnapshotRequest("", false), () -> backup))
+            .compose(first -> vertx.timer(2).map(first.getString("id")))
+            .compose(id -> transfers.serve(new SnapshotRequest(id, false), () -> backup));
+    assertEquals(404, assertThrows(ReplyException.class, () -> await(second)).failureCode());
+  }
+
+  @Test
+  void otherBackendsAreRefused() {
+    Vertx vertx = Vertx.vertx();
+    started.add(vertx);
+    // The pool is never used, so it opens no connection.
+    Pool pool = PgBuilder.pool().connectingTo("postgresql://127.0.0.1:1/none").using(vertx).build();
+    SharedDataAdmin admin = RaftAdmin.of(null, new PostgresAgreement(pool));
+    assertTrue(admin.decommission().cause().getMessage().contains("stored in PostgreSQL"));
+    Throwable refusal = admin.snapshot(new SnapshotRequest("", false)).cause();
+    assertEquals(409, ((ReplyException) refusal).failureCode());
+    assertTrue(refusal.getMessage().contains("pg_dump"), refusal.getMessage());
+  }
+
+  private static int failureCode(Vertx node, JsonObject body) {
+    return assertThrows(ReplyException.class, () -> request(node, "gossip.snapshot", body))
+        .failureCode();
+  }
+}
