@@ -1134,13 +1134,53 @@
       <build>
         <plugins>
           <plugin>
+            <artifactId>maven-dependency-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>javadoc-dependencies</id>
+                <phase>prepare-package</phase>
+                <goals>
+                  <goal>build-classpath</goal>
+                </goals>
+                <configuration>
+                  <includeScope>compile</includeScope>
+                  <fileSeparator>/</fileSeparator>
+                  <outputProperty>javadoc.dependencies</outputProperty>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
             <groupId>org.apache.maven.plugins</groupId>
             <artifactId>maven-javadoc-plugin</artifactId>
             <version>3.11.2</version>
             <configuration>
               <doclint>all,-missing</doclint>
-              <!-- It has no class of its own, which javadoc takes for a mistake. -->
-              <excludePackageNames>io.gossip.integration</excludePackageNames>
+              <!-- The public API. Every other package is marked internal in its package-info. -->
+              <sourceFileIncludes>
+                <include>io/gossip/bus/*.java</include>
+                <include>io/gossip/client/*.java</include>
+                <include>io/gossip/integration/cluster/*.java</include>
+                <include>io/gossip/integration/config/*.java</include>
+                <include>io/gossip/integration/discovery/*.java</include>
+                <include>io/gossip/integration/health/*.java</include>
+                <include>io/gossip/integration/metrics/*.java</include>
+                <include>io/gossip/integration/resolver/*.java</include>
+                <include>io/gossip/member/*.java</include>
+                <include>io/gossip/node/*.java</include>
+                <include>io/gossip/remote/*.java</include>
+                <include>io/gossip/sim/*.java</include>
+                <include>io/gossip/storage/*.java</include>
+                <include>io/gossip/testing/*.java</include>
+                <include>io/gossip/web/*.java</include>
+              </sourceFileIncludes>
+              <!-- Internal types must be read from class files: Javadoc 17 crashes on the source
+                   of an undocumented record with nested types. This source path has no sources.
+                   Paths are relative to target/reports/apidocs, where Javadoc runs. -->
+              <additionalOptions>
+                <option>-sourcepath '../../classes'</option>
+                <option>-classpath '../../classes${path.separator}${javadoc.dependencies}'</option>
+              </additionalOptions>
               <!-- The module's description is compiled apart and lies in no source folder. -->
               <legacyMode>true</legacyMode>
               <failOnWarnings>true</failOnWarnings>

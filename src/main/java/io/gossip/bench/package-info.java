@@ -5,5 +5,7 @@
  *
  * <p>May import {@code node client bus member} and {@code integration.cluster}; never {@code web}
  * or {@code storage}: whole agents are measured from outside, as child processes.
+ *
+ * <p>This package is internal and may change in any release.
  */
 package io.gossip.bench;

@@ -4,5 +4,7 @@
  *
  * <p>May import {@code node storage web client remote sim bench bus member}; never {@code protocol
  * message wire}.
+ *
+ * <p>This package is internal and may change in any release.
  */
 package io.gossip.cli;

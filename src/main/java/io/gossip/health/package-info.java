@@ -4,6 +4,8 @@
  * of their own.
  *
  * <p>May import {@code bus}, {@code member} and the JSON classes of vertx-core.
+ *
+ * <p>This package is internal and may change in any release.
  */
 @NullMarked
 package io.gossip.health;

@@ -4,5 +4,7 @@
  *
  * <p>May import {@code protocol serf state message member}; never {@code wire}, Vert.x, a socket or
  * a clock.
+ *
+ * <p>This package is internal and may change in any release.
  */
 package io.gossip.peer;

@@ -29,5 +29,7 @@
  * <p>{@link ProtocolConfig} holds all values, and {@link Setting} their names and ranges. {@link
  * Detection}, {@link Departures}, {@link Spreading}, {@link Operations} and {@link Lifeguard}
  * enable individual features.
+ *
+ * <p>This package is internal and may change in any release.
  */
 package io.gossip.protocol;

@@ -3,5 +3,7 @@
  * time in, changes out. A key has one writer, its owner; versions of an owner only rise.
  *
  * <p>May import {@code member} and {@code message}; never Vert.x, a socket or a clock.
+ *
+ * <p>This package is internal and may change in any release.
  */
 package io.gossip.state;

@@ -6,5 +6,7 @@
  * {@code protocol}, Vert.x or a socket. Whatever comes in, only {@link DecodeException} comes out,
  * and nothing is allocated for a length that was not checked. All bounds stand in {@link
  * WireLimits}.
+ *
+ * <p>This package is internal and may change in any release.
  */
 package io.gossip.wire;

@@ -1,2 +1,6 @@
-/** {@code gossip debug}: collects a support bundle from a running agent. */
+/**
+ * {@code gossip debug}: collects a support bundle from a running agent.
+ *
+ * <p>This package is internal and may change in any release.
+ */
 package io.gossip.cli.debug;

@@ -1,2 +1,6 @@
-/** {@code gossip top}: the group live in a terminal. */
+/**
+ * {@code gossip top}: the group live in a terminal.
+ *
+ * <p>This package is internal and may change in any release.
+ */
 package io.gossip.cli.top;

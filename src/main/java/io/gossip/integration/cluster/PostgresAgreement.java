@@ -3,7 +3,6 @@ package io.gossip.integration.cluster;
 import io.vertx.core.Future;
 import io.vertx.core.Handler;
 import io.vertx.core.Vertx;
-import io.vertx.core.internal.VertxInternal;
 import io.vertx.core.shareddata.AsyncMap;
 import io.vertx.core.shareddata.Counter;
 import io.vertx.core.shareddata.Lock;
@@ -27,7 +26,7 @@ public final class PostgresAgreement implements Agreement {
   private static final long LEAVE_MILLIS = 2_500;
 
   private record Started(
-      VertxInternal vertx, PostgresDatabase database, PostgresLocks locks, PostgresPurge purge) {}
+      Vertx vertx, PostgresDatabase database, PostgresLocks locks, PostgresPurge purge) {}
 
   private final Pool pool;
   private final PostgresThread thread = new PostgresThread();
@@ -89,8 +88,7 @@ public final class PostgresAgreement implements Agreement {
   }
 
   @Override
-  public void joined(Vertx clustered, ClusteredNode self) {
-    VertxInternal vertx = (VertxInternal) clustered;
+  public void joined(Vertx vertx, ClusteredNode self) {
     var database = new PostgresDatabase(pool, vertx, thread, timeoutMillis, leaseMillis);
     var leases = new PostgresLeases(database, thread, leaseMillis);
     var locks =

@@ -1,7 +1,7 @@
 package io.gossip.integration.cluster;
 
 import io.vertx.core.Future;
-import io.vertx.core.internal.VertxInternal;
+import io.vertx.core.Vertx;
 import io.vertx.sqlclient.DatabaseException;
 import io.vertx.sqlclient.Pool;
 import io.vertx.sqlclient.Row;
@@ -29,14 +29,14 @@ final class PostgresDatabase {
       List.of("08", "40", "53", "57", "55P03", "25P03", "25006");
 
   private final Pool pool;
-  private final VertxInternal vertx;
+  private final Vertx vertx;
   private final PostgresThread thread;
   private final long timeoutMillis;
   private final String begin;
   private @Nullable Future<Void> tables;
 
   PostgresDatabase(
-      Pool pool, VertxInternal vertx, PostgresThread thread, long timeoutMillis, long leaseMillis) {
+      Pool pool, Vertx vertx, PostgresThread thread, long timeoutMillis, long leaseMillis) {
     this.pool = pool;
     this.vertx = vertx;
     this.thread = thread;

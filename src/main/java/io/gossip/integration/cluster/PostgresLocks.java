@@ -1,11 +1,11 @@
 package io.gossip.integration.cluster;
 
 import io.gossip.integration.cluster.PostgresLeases.Lease;
+import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Handler;
 import io.vertx.core.Promise;
-import io.vertx.core.internal.ContextInternal;
-import io.vertx.core.internal.VertxInternal;
+import io.vertx.core.Vertx;
 import io.vertx.core.shareddata.Lock;
 import io.vertx.sqlclient.Row;
 import io.vertx.sqlclient.RowSet;
@@ -69,7 +69,7 @@ final class PostgresLocks {
         ON CONFLICT (name) DO NOTHING RETURNING fence)
       SELECT fence FROM updated UNION ALL SELECT fence FROM inserted""";
 
-  private final VertxInternal vertx;
+  private final Vertx vertx;
   private final PostgresDatabase database;
   private final PostgresThread thread;
   private final PostgresLeases leases;
@@ -79,7 +79,7 @@ final class PostgresLocks {
   private boolean closed;
 
   PostgresLocks(
-      VertxInternal vertx,
+      Vertx vertx,
       PostgresDatabase database,
       PostgresThread thread,
       PostgresLeases leases,
@@ -94,7 +94,7 @@ final class PostgresLocks {
   }
 
   Future<Lock> lock(String name, long timeoutMillis) {
-    ContextInternal caller = vertx.getOrCreateContext();
+    Context caller = vertx.getOrCreateContext();
     long start = PostgresThread.now();
     return thread
         .call(caller, () -> enqueue(name, timeoutMillis, caller))
@@ -125,7 +125,7 @@ final class PostgresLocks {
     return Future.join(pending).transform(done -> leases.releaseAll());
   }
 
-  private Future<HeldLock> enqueue(String name, long timeoutMillis, ContextInternal caller) {
+  private Future<HeldLock> enqueue(String name, long timeoutMillis, Context caller) {
     if (closed) {
       return Future.failedFuture(left(name));
     }
@@ -150,14 +150,14 @@ final class PostgresLocks {
 
   private static final class Waiter {
     final Promise<HeldLock> result = Promise.promise();
-    final ContextInternal context;
+    final Context context;
 
     /** The queue's number of attempts when this waiter arrived. */
     final long arrivedAfter;
 
     PostgresThread.Timer timer = PostgresThread.Timer.NONE;
 
-    Waiter(ContextInternal context, long arrivedAfter) {
+    Waiter(Context context, long arrivedAfter) {
       this.context = context;
       this.arrivedAfter = arrivedAfter;
     }
@@ -186,7 +186,7 @@ final class PostgresLocks {
       this.name = name;
     }
 
-    Future<HeldLock> add(long timeoutMillis, ContextInternal caller) {
+    Future<HeldLock> add(long timeoutMillis, Context caller) {
       Waiter waiter = new Waiter(caller, attempts);
       waiters.add(waiter);
       long minimum = database.isReady() ? FIRST_RESPONSE_MILLIS : COLD_START_MILLIS;
@@ -329,12 +329,12 @@ final class PostgresLocks {
     /** Whether the caller has received this lock. Accessed on the caller's context. */
     private boolean delivered;
 
-    HeldLock(String name, UUID holder, long fence, long sentAt, ContextInternal caller) {
+    HeldLock(String name, UUID holder, long fence, long sentAt, Context caller) {
       this.fence = fence;
       this.lease = leases.start(name, holder, sentAt, reason -> lost(name, reason, caller));
     }
 
-    private void lost(String name, String reason, ContextInternal caller) {
+    private void lost(String name, String reason, Context caller) {
       LOG.error(
           "Lost lock {} (fencing token {}): {}. Another node may now hold it", name, fence, reason);
       caller.runOnContext(

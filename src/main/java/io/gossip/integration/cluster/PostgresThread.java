@@ -1,5 +1,6 @@
 package io.gossip.integration.cluster;
 
+import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.internal.ContextInternal;
@@ -60,8 +61,8 @@ final class PostgresThread {
   }
 
   /** Runs an action on this thread and reports its result on the given context. */
-  <T> Future<T> call(ContextInternal caller, Supplier<Future<T>> action) {
-    Promise<T> result = caller.promise();
+  <T> Future<T> call(Context caller, Supplier<Future<T>> action) {
+    Promise<T> result = ((ContextInternal) caller).promise();
     execute(() -> adopt(action).onComplete(result));
     return result.future();
   }

@@ -4,5 +4,7 @@
  * with {@link java.lang.Long#compareUnsigned}.
  *
  * <p>May import {@code member}; never Vert.x or {@code wire}.
+ *
+ * <p>This package is internal and may change in any release.
  */
 package io.gossip.message.serf;

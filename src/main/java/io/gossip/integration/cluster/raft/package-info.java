@@ -4,5 +4,7 @@
  *
  * <p>All of it runs on one thread and asks a {@code Host} for time, messages and chance, so that a
  * simulator can run it. May import {@code member}; never Vert.x or the package above.
+ *
+ * <p>This package is internal and may change in any release.
  */
 package io.gossip.integration.cluster.raft;

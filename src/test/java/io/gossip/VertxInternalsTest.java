@@ -1,0 +1,77 @@
+package io.gossip;
+
+import static java.util.stream.Collectors.toCollection;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.Test;
+
+/** Vert.x internals can change in any release, so they are used only where no public API exists. */
+class VertxInternalsTest {
+  private static final Pattern INTERNAL =
+      Pattern.compile(
+          "io\\.vertx(?:\\.\\w+)*?\\.(?:internal|impl)(?:\\.[a-z0-9]+)*\\.([A-Z*]\\w*)");
+
+  private static final String CONTEXT_PROMISE =
+      "a public Promise cannot be bound to the caller's context";
+  private static final String FAILED_START =
+      "only the close future reports that a verticle was undeployed while it was starting";
+  private static final String SERVICE_PROVIDER = "the parameter type of VertxServiceProvider.init";
+  private static final String VERTX_CLOSING = "Vertx has no public way to tell that it is closing";
+
+  private static final List<Use> ALLOWED =
+      List.of(
+          new Use(
+              "ClusterNode",
+              "VertxInternal",
+              "only a close hook runs before Vert.x undeploys the consumers that have to drain"),
+          new Use("DeploymentHook", "CloseFuture", FAILED_START),
+          new Use("DeploymentHook", "ContextInternal", FAILED_START),
+          new Use("GossipClusterManager", "VertxBootstrap", SERVICE_PROVIDER),
+          new Use("GossipClusterManager", "VertxInternal", VERTX_CLOSING),
+          new Use("GossipServiceProvider", "VertxBootstrap", SERVICE_PROVIDER),
+          new Use(
+              "HardClose",
+              "NetSocketInternal",
+              "NetSocket.close waits for pending writes, which a stalled peer never reads"),
+          new Use(
+              "InboundStreams",
+              "NetSocketInternal",
+              "NetServerOptions cannot allow half-closed connections"),
+          new Use(
+              "PortPair",
+              "ContextInternal",
+              "a port is free after its selector's next round, and Vert.x timers end with the"
+                  + " deployment"),
+          new Use("PortPair", "VertxInternal", "the acceptor's event loop has no public accessor"),
+          new Use("PostgresThread", "ContextInternal", CONTEXT_PROMISE),
+          new Use("RaftAgreement", "VertxInternal", CONTEXT_PROMISE),
+          new Use("StorageVerticle", "ContextInternal", FAILED_START),
+          new Use("StorageVerticle", "VertxInternal", VERTX_CLOSING));
+
+  private record Use(String user, String type, String reason) {}
+
+  @Test
+  void onlyTheListedClassesUseInternals() throws IOException {
+    Set<String> found = new TreeSet<>();
+    for (Path file : PublicApiTest.javaFiles(Path.of("src/main/java"))) {
+      String user = file.getFileName().toString().replace(".java", "");
+      INTERNAL
+          .matcher(Files.readString(file))
+          .results()
+          .forEach(use -> found.add(user + " uses " + use.group(1)));
+    }
+    assertEquals(
+        ALLOWED.stream()
+            .map(use -> use.user() + " uses " + use.type())
+            .collect(toCollection(TreeSet::new)),
+        found,
+        "use a public Vert.x API, or list the use with the reason why there is none");
+  }
+}
