@@ -1,12 +1,10 @@
 package io.gossip.integration.cluster.raft;
 
 import static io.gossip.integration.cluster.raft.Later.ignore;
-import static io.gossip.integration.cluster.raft.Later.then;
 
 import io.gossip.member.Bytes;
 import java.util.List;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
@@ -30,8 +28,6 @@ public final class Consensus {
   /** Lets the founder's replica request votes first. */
   private static final long HEAD_START_MILLIS = 300;
 
-  private static final long STEP_DOWN_MILLIS = 2_000;
-
   /** Responses carry no run ID, so each process numbers its calls from a random point. */
   private static final long CALL_NUMBERS = 1L << 40;
 
@@ -49,6 +45,7 @@ public final class Consensus {
   private final CopyTransfer transfer;
   private final GroupMerge merge;
   private final Rivals rivals;
+  private final Departure departure;
   private final Persistence persistence;
   private @Nullable GroupView known;
   private @Nullable GroupView announced;
@@ -63,12 +60,6 @@ public final class Consensus {
   /** The data of a former replica, kept until the group no longer depends on a single copy. */
   private @Nullable DataCopy spare;
 
-  /** Why this node's disk cannot be used until it restarts. */
-  private @Nullable String storageFault;
-
-  private boolean writeFailed;
-  private boolean decommissioned;
-
   private long knownSince;
   private long clockSyncAt = Long.MIN_VALUE;
 
@@ -80,7 +71,7 @@ public final class Consensus {
   public Consensus(Host host, Settings settings, @Nullable Storage storage) {
     this.host = host;
     this.settings = settings;
-    persistence = new Persistence(host.self(), storage, this::writeFailed);
+    persistence = new Persistence(host.self(), storage, this::stopHosting);
     outbox = new Outbox(host, persistence.whenFlushed(), message -> deliver(host.self(), message));
     roster = new Roster(host);
     quorum = new Quorum(host, settings, roster);
@@ -94,6 +85,14 @@ public final class Consensus {
     transfer = new CopyTransfer(host, this, outbox);
     merge = new GroupMerge(host, this, outbox);
     rivals = new Rivals(host, quorum);
+    departure =
+        new Departure(
+            host,
+            this,
+            roster,
+            leaderTasks,
+            persistence,
+            () -> new Handover(host, settings, this, outbox, roster, quorum, transfer));
   }
 
   /** Continues where this node's previous process stopped. */
@@ -183,39 +182,7 @@ public final class Consensus {
 
   /** Closes. A durable node keeps its seat; any other first hands its replica over. */
   public CompletableFuture<Void> leave(long timeoutMillis) {
-    return (persistence.durable() ? stepDown(timeoutMillis) : leaveInMemory(timeoutMillis))
-        .whenComplete((done, problem) -> close());
-  }
-
-  private CompletableFuture<Void> stepDown(long timeoutMillis) {
-    CompletableFuture<Void> done = new CompletableFuture<>();
-    if (replica == null || !replica.leads()) {
-      done.complete(null);
-    } else {
-      host.after(Math.min(timeoutMillis, STEP_DOWN_MILLIS), () -> done.complete(null));
-      // The successor may need this node's vote, which is sent after the flush.
-      then(
-          leaderTasks.stepDown(replica),
-          (result, problem) ->
-              host.after(1, () -> persistence.whenFlushed().execute(() -> done.complete(null))));
-    }
-    return done;
-  }
-
-  private CompletableFuture<Void> leaveInMemory(long timeoutMillis) {
-    return handOver(timeoutMillis)
-        .thenAccept(
-            failure ->
-                failure.ifPresent(
-                    cause ->
-                        LOG.error(
-                            "Leaving without a handover of maps, locks and counters: {}. The remaining nodes may lose the quorum or the data",
-                            cause)));
-  }
-
-  private CompletableFuture<Optional<String>> handOver(long timeoutMillis) {
-    return new Handover(host, settings, this, outbox, roster, quorum, transfer)
-        .start(timeoutMillis);
+    return departure.leave(replica, timeoutMillis).whenComplete((done, problem) -> close());
   }
 
   /**
@@ -224,27 +191,9 @@ public final class Consensus {
    * nodes cannot take over.
    */
   public CompletableFuture<Void> decommission(long timeoutMillis) {
-    String refusal = closed ? CLOSED : problem();
-    if (refusal == null && needed() && List.of(host.self()).containsAll(roster.staying())) {
-      refusal = "no other node can take over the data";
-    }
-    CompletableFuture<Optional<String>> handover =
-        refusal == null
-            ? handOver(timeoutMillis)
-            : CompletableFuture.completedFuture(Optional.of(refusal));
-    return handover.thenCompose(
-        failure -> {
-          if (failure.isPresent() || needed()) {
-            throw new IllegalStateException(
-                "Cannot decommission this node: "
-                    + failure.orElse("no other node has taken over the data"));
-          }
-          decommissioned = true;
-          if (known != null && problem() == null) {
-            releaseSpare(known);
-          }
-          return CompletableFuture.runAsync(() -> {}, persistence.whenFlushed());
-        });
+    return closed
+        ? CompletableFuture.failedFuture(new IllegalStateException(CLOSED))
+        : departure.decommission(timeoutMillis);
   }
 
   /** Stops at once. */
@@ -323,14 +272,15 @@ public final class Consensus {
     if (closed || own == null || rival == null) {
       return;
     }
-    boolean running = quorum.present(own);
-    boolean stored = stores(own.group());
-    boolean yields =
-        rivals.outranks(rival, own) ? running || !stored : !running && !stored && copy() == null;
-    if (yields && stored) {
+    boolean stored = persistence.stores(own.group());
+    if (!rivals.prevails(rival, own, stored, () -> copy() != null)) {
+      return;
+    }
+    if (stored) {
       stopHosting(Rivals.describe(own.group(), rival.group()));
     }
-    if (yields && (!stored || rival.group().lineage() < own.group().lineage())) {
+    // Older data may be what the operator wants, so its node does not serve the rival's instead.
+    if (!stored || rival.group().lineage() < own.group().lineage()) {
       DataCopy discarded = copy();
       if (discarded != null && discarded.state().size() > 0) {
         LOG.error(
@@ -342,11 +292,6 @@ public final class Consensus {
       roster.forgetUnable();
       follow(rival, true);
     }
-  }
-
-  private boolean stores(Group group) {
-    Group stored = persistence.storedGroup();
-    return stored != null && stored.lineage() == group.lineage();
   }
 
   private void follow(GroupView view, boolean unrelated) {
@@ -366,7 +311,7 @@ public final class Consensus {
       retireReplica();
     }
     known = view;
-    remember(view);
+    persistence.saveView(view);
     if (unrelated && announced != null) {
       // Replaces this node's announcement of the other group.
       announced = view;
@@ -418,7 +363,7 @@ public final class Consensus {
   }
 
   private void startReplica(Group group, long number) {
-    if (!canHost(group)) {
+    if (!persistence.canHost(group)) {
       return;
     }
     retireReplica();
@@ -440,37 +385,19 @@ public final class Consensus {
     replica = new Replica(start, host, settings.limits(), outbox, this::tickSoon, this::granted);
   }
 
-  private boolean canHost(Group group) {
-    return storageFault == null
-        && !decommissioned
-        && (persistence.storedGroup() == null || stores(group));
-  }
-
-  private void remember(GroupView view) {
-    if (persistence.storedGroup() == null || stores(view.group())) {
-      persistence.saveView(view);
-    }
-  }
-
-  private void releaseSpare(GroupView view) {
+  /** Drops the copy of a former replica, which the group no longer needs. */
+  void releaseSpare(GroupView view) {
     spare = null;
     if (replica == null
-        && storageFault == null
-        && stores(view.group())
         && !view.memberNodes().contains(host.self())
         && view.voterNodes().stream().allMatch(host::durable)) {
-      persistence.erase();
+      persistence.erase(view.group());
     }
-  }
-
-  private void writeFailed(String error) {
-    writeFailed = true;
-    stopHosting(error + ". Fix the cause and restart the node");
   }
 
   private void stopHosting(String cause) {
-    if (storageFault == null) {
-      storageFault = cause;
+    if (persistence.fault() == null) {
+      persistence.fail(cause);
       LOG.error("This node cannot store maps, locks and counters: {}", cause);
       roster.markUnable(host.self());
       retireReplica();
@@ -497,7 +424,7 @@ public final class Consensus {
 
   void sendView(String node) {
     // After a failed write, the view may rest on an entry that never reached a majority.
-    if (known != null && !writeFailed) {
+    if (known != null && !persistence.writeFailed()) {
       outbox.send(node, new ControlMessage.View(known));
     }
   }
@@ -507,7 +434,7 @@ public final class Consensus {
       boolean newTerm = announced == null || announced.term() != view.term();
       announced = view;
       known = view;
-      remember(view);
+      persistence.saveView(view);
       tenure = tenure.with(view, host.time());
       publish(view);
       router.retry(newTerm);
@@ -519,7 +446,7 @@ public final class Consensus {
     view.write(out);
     tenure.write(out);
     Bytes announcement = out.trailingFlag(view.equals(resigned)).done();
-    if (!writeFailed) {
+    if (!persistence.writeFailed()) {
       persistence.whenFlushed().execute(() -> host.announce(announcement));
     }
   }
@@ -660,8 +587,11 @@ public final class Consensus {
   /** Why this node's data directory is not in use; {@code null} if nothing is wrong. */
   public @Nullable String storageProblem() {
     GroupView own = known;
-    if (storageFault != null || own == null || !stores(own.group()) || quorum.present(own)) {
-      return storageFault;
+    if (persistence.fault() != null
+        || own == null
+        || !persistence.stores(own.group())
+        || quorum.present(own)) {
+      return persistence.fault();
     }
     return rivals.running().map(rival -> Rivals.describe(own.group(), rival.group())).orElse(null);
   }
@@ -681,7 +611,7 @@ public final class Consensus {
     if (view == null) {
       return true;
     }
-    if (storageFault != null || !host.nodes().contains(view.leader())) {
+    if (persistence.fault() != null || !host.nodes().contains(view.leader())) {
       return false;
     }
     List<String> staying = roster.candidates();
@@ -784,7 +714,7 @@ public final class Consensus {
   boolean needed() {
     boolean starting =
         known != null
-            && canHost(known.group())
+            && persistence.canHost(known.group())
             && persistence.latestReplica(known.group()) < 0
             && known.voterNodes().contains(host.self());
     return !closed && (replica != null || starting || merge.offering());
@@ -798,7 +728,7 @@ public final class Consensus {
     @Override
     public void onRaft(String from, ControlMessage.Raft message) {
       Group group = message.group();
-      if (!canHost(group)) {
+      if (!persistence.canHost(group)) {
         outbox.send(from, new ControlMessage.Unable());
         sendView(from);
         return;
@@ -855,7 +785,7 @@ public final class Consensus {
 
     @Override
     public void onPropose(String from, ControlMessage.Propose message) {
-      if (storageFault == null && !decommissioned) {
+      if (persistence.canHost()) {
         bootstrap.onPropose(from, message);
       } else {
         outbox.send(from, new ControlMessage.Unable());

@@ -17,11 +17,20 @@ final class Persistence {
   private final boolean durable;
   private @Nullable GroupView savedView;
   private @Nullable Group storedGroup;
+  private @Nullable String fault;
+  private boolean writeFailed;
+  private boolean decommissioned;
   private long generation;
 
   Persistence(String self, @Nullable Storage storage, Consumer<String> failed) {
     durable = storage != null;
-    journal = new Journal(storage == null ? null : storage.disk(), failed);
+    journal =
+        new Journal(
+            storage == null ? null : storage.disk(),
+            error -> {
+              writeFailed = true;
+              failed.accept(error + ". Fix the cause and restart the node");
+            });
     if (storage != null) {
       StoredState stored = storage.contents();
       savedView = stored.view();
@@ -46,9 +55,39 @@ final class Persistence {
     return journal;
   }
 
-  /** The group whose data is on disk. */
-  @Nullable Group storedGroup() {
-    return storedGroup;
+  /** Whether the disk holds data of this group or of one with the same lineage. */
+  boolean stores(Group group) {
+    return storedGroup != null && !holdsOtherData(group);
+  }
+
+  private boolean holdsOtherData(Group group) {
+    return storedGroup != null && storedGroup.lineage() != group.lineage();
+  }
+
+  /** Whether this node may start replicas at all. */
+  boolean canHost() {
+    return fault == null && !decommissioned;
+  }
+
+  boolean canHost(Group group) {
+    return canHost() && !holdsOtherData(group);
+  }
+
+  /** Why the disk cannot be used until the node restarts. */
+  @Nullable String fault() {
+    return fault;
+  }
+
+  void fail(String cause) {
+    fault = cause;
+  }
+
+  boolean writeFailed() {
+    return writeFailed;
+  }
+
+  void decommission() {
+    decommissioned = true;
   }
 
   /** The number of this node's latest replica in the group, or -1. */
@@ -57,6 +96,9 @@ final class Persistence {
   }
 
   void saveView(GroupView view) {
+    if (holdsOtherData(view.group())) {
+      return;
+    }
     GroupView saved = savedView;
     if (saved == null || !saved.group().equals(view.group()) || saved.index() < view.index()) {
       savedView = view;
@@ -89,8 +131,8 @@ final class Persistence {
   }
 
   /** Deletes the data of a replica that the group has removed. */
-  void erase() {
-    if (storedGroup != null) {
+  void erase(Group group) {
+    if (fault == null && stores(group)) {
       storedGroup = null;
       journal.add(StoredState::eraseReplica);
       journal.flush();

@@ -4,6 +4,7 @@ import io.gossip.member.Newest;
 import java.util.Comparator;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 
 /**
  * Raft groups with unrelated data in a cluster that has durable nodes. Unlike {@link GroupMerge},
@@ -47,7 +48,17 @@ final class Rivals {
         .max(rank);
   }
 
-  boolean outranks(GroupView view, GroupView other) {
+  /**
+   * Whether this node gives up its group for a running rival. While its own group has no quorum,
+   * the node waits for it if it holds data that would otherwise be lost or hidden.
+   */
+  boolean prevails(GroupView rival, GroupView own, boolean stored, BooleanSupplier holdsCopy) {
+    return quorum.present(own)
+        ? outranks(rival, own)
+        : !stored && (outranks(rival, own) || !holdsCopy.getAsBoolean());
+  }
+
+  private boolean outranks(GroupView view, GroupView other) {
     return rank.compare(view, other) > 0;
   }
 

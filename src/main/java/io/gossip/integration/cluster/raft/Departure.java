@@ -1,0 +1,77 @@
+package io.gossip.integration.cluster.raft;
+
+import static io.gossip.integration.cluster.raft.Later.then;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Takes a node out of the group: temporarily if it is durable and closes, else permanently. */
+record Departure(
+    Host host,
+    Consensus consensus,
+    Roster roster,
+    LeaderTasks leaderTasks,
+    Persistence persistence,
+    Supplier<Handover> handovers) {
+  private static final Logger LOG = LoggerFactory.getLogger(Consensus.class);
+  private static final long STEP_DOWN_MILLIS = 2_000;
+
+  /** Completes when the node may close. */
+  CompletableFuture<Void> leave(@Nullable Replica replica, long timeoutMillis) {
+    if (!persistence.durable()) {
+      return handovers.get().start(timeoutMillis).thenAccept(cause -> cause.ifPresent(this::warn));
+    }
+    if (replica == null || !replica.leads()) {
+      return CompletableFuture.completedFuture(null);
+    }
+    CompletableFuture<Void> done = new CompletableFuture<>();
+    host.after(Math.min(timeoutMillis, STEP_DOWN_MILLIS), () -> done.complete(null));
+    // The successor may need this node's vote, which is sent after the flush.
+    then(
+        leaderTasks.stepDown(replica),
+        (result, problem) ->
+            host.after(1, () -> persistence.whenFlushed().execute(() -> done.complete(null))));
+    return done;
+  }
+
+  private void warn(String cause) {
+    LOG.error(
+        "Leaving without a handover of maps, locks and counters: {}. The remaining nodes may lose the quorum or the data",
+        cause);
+  }
+
+  /** See {@link Consensus#decommission}. */
+  CompletableFuture<Void> decommission(long timeoutMillis) {
+    String refusal = consensus.problem();
+    if (refusal == null
+        && consensus.needed()
+        && List.of(host.self()).containsAll(roster.staying())) {
+      refusal = "no other node can take over the data";
+    }
+    return refusal == null
+        ? handovers.get().start(timeoutMillis).thenCompose(this::finish)
+        : refuse(refusal);
+  }
+
+  private CompletableFuture<Void> finish(Optional<String> failure) {
+    if (failure.isPresent() || consensus.needed()) {
+      return refuse(failure.orElse("no other node has taken over the data"));
+    }
+    persistence.decommission();
+    GroupView view = consensus.group();
+    if (view != null && consensus.problem() == null) {
+      consensus.releaseSpare(view);
+    }
+    return CompletableFuture.runAsync(() -> {}, persistence.whenFlushed());
+  }
+
+  private static CompletableFuture<Void> refuse(String cause) {
+    return CompletableFuture.failedFuture(
+        new IllegalStateException("Cannot decommission this node: " + cause));
+  }
+}
