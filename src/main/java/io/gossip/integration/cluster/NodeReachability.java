@@ -17,8 +17,11 @@ import java.util.function.Predicate;
  * avoided until it responds to a {@link BusProbe}. Has no timer and does no I/O.
  */
 final class NodeReachability {
-  /** Vert.x has replaced a stalled connection by then, so something else blocks the probes. */
-  static final int MAX_PROBES = 60;
+  /** TCP retransmits at least every 120 s, so after that something else blocks the probes. */
+  static final int MAX_PROBES = 150;
+
+  /** The first response may have come over a connection that closes as soon as it is flushed. */
+  private static final int REQUIRED_RESPONSES = 2;
 
   private static final int MAX_OUTAGES = 1_000;
 
@@ -28,6 +31,7 @@ final class NodeReachability {
     private final boolean failed;
     private boolean probing;
     private int probes;
+    private int consecutiveResponses;
 
     private Outage(String node, boolean failed) {
       this.node = node;
@@ -101,7 +105,9 @@ final class NodeReachability {
 
   void probeEnded(Outage outage, boolean responded) {
     outage.probing = false;
-    if (responded || ++outage.probes >= MAX_PROBES) {
+    outage.probes++;
+    outage.consecutiveResponses = responded ? outage.consecutiveResponses + 1 : 0;
+    if (outage.consecutiveResponses >= REQUIRED_RESPONSES || outage.probes >= MAX_PROBES) {
       outages.remove(outage.node, outage);
     }
   }

@@ -44,6 +44,8 @@ public final class BenchNode {
     int pingMillis = Integer.parseInt(args[4]);
     if (pingMillis > 0) {
       bus.setClusterPingInterval(pingMillis).setClusterPingReplyInterval(pingMillis);
+      // Vert.x closes a connection only after all its data has entered the socket buffer.
+      bus.setSendBufferSize(1024 * 1024);
     }
     Vertx vertx =
         Vertx.builder()

@@ -47,7 +47,7 @@ public final class RoutingBench implements Callable<Integer> {
 
   @Option(
       names = "--bus-ping",
-      description = "Ping and ping reply interval of the event bus in ms; 0 for Vert.x' default.")
+      description = "Ping interval of the event bus in ms, with a 1 MiB send buffer; 0 for defaults.")
   private int pingMillis;
 
   @Option(names = "--logs", description = "Directory for the node logs.")

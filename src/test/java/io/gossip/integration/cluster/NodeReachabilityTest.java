@@ -32,8 +32,10 @@ class NodeReachabilityTest {
     assertEquals(List.of(), nodes.startProbes(List.of("b@1")), "an unused node is not probed");
     Outage first = probe();
     assertEquals(List.of(), nodes.startProbes(ALL), "one probe at a time");
-    nodes.probeEnded(first, false);
-    assertEquals(Set.of("a@1"), avoided());
+    nodes.probeEnded(first, true);
+    nodes.probeEnded(probe(), false);
+    nodes.probeEnded(probe(), true);
+    assertEquals(Set.of("a@1"), avoided(), "two responses in a row are required");
 
     nodes.probeEnded(probe(), true);
     assertEquals(Set.of(), avoided());
@@ -43,6 +45,7 @@ class NodeReachabilityTest {
   void responseFromBeforeAnOutageDoesNotEndIt() {
     nodes.suspected("a@1");
     nodes.alive("a@1");
+    nodes.probeEnded(probe(), true);
     Outage earlier = probe();
     nodes.suspected("a@1");
     nodes.alive("a@1");
