@@ -47,7 +47,8 @@ public final class RoutingBench implements Callable<Integer> {
 
   @Option(
       names = "--bus-ping",
-      description = "Ping interval of the event bus in ms, with a 1 MiB send buffer; 0 for defaults.")
+      description =
+          "Ping interval of the event bus in ms, with a 1 MiB send buffer; 0 for defaults.")
   private int pingMillis;
 
   @Option(names = "--logs", description = "Directory for the node logs.")
