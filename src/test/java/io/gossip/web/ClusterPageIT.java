@@ -6,13 +6,20 @@ import static io.gossip.web.BusyCluster.figure;
 import static io.gossip.web.QuorumCluster.await;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
+import io.gossip.integration.cluster.GossipClusterManager;
+import io.gossip.integration.cluster.GossipClusterOptions;
+import io.gossip.integration.cluster.Managers;
 import io.gossip.web.BusyCluster.Node;
 import io.vertx.core.Future;
+import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpVersion;
+import io.vertx.core.shareddata.Counter;
+import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
 
 /** The Cluster page of real nodes. */
 @Timeout(240)
@@ -37,6 +44,21 @@ class ClusterPageIT extends InTheBrowser {
       Node leaving = cluster.node(leader.equals("node-1") ? "node-2" : "node-1");
       assertHandover(dashboard, leaving);
       assertQuorumLoss(dashboard, leaving);
+    }
+  }
+
+  @Test
+  void showsThatDataIsDurable(@TempDir Path directory) throws Exception {
+    GossipClusterOptions options = new Managers().options().setDataDirectory(directory.toString());
+    Vertx node =
+        await(
+            Vertx.builder().withClusterManager(new GossipClusterManager(options)).buildClustered());
+    try (Dashboard dashboard = new Dashboard(chromium, Site.on(node, "gossip").verticle.url())) {
+      await(node.sharedData().getCounter("orders").compose(Counter::incrementAndGet));
+      dashboard.at("").find(".pages a", "Cluster").click();
+      assertThat(dashboard.find(".is-durability .value")).hasText("On disk");
+    } finally {
+      await(node.close());
     }
   }
 
