@@ -9,7 +9,6 @@ import io.gossip.node.SharedDataAdmin;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonObject;
 import java.util.Objects;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeoutException;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -80,9 +79,8 @@ final class RaftAdmin implements SharedDataAdmin {
   }
 
   private static Throwable withCode(Throwable failure) {
-    Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
-    return cause instanceof IllegalStateException
-        ? FailureCode.CONFLICT.failure(String.valueOf(cause.getMessage()))
+    return failure instanceof IllegalStateException
+        ? FailureCode.CONFLICT.failure(String.valueOf(failure.getMessage()))
         : failure;
   }
 }

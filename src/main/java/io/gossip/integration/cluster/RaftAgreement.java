@@ -15,6 +15,7 @@ import io.vertx.core.json.JsonObject;
 import io.vertx.core.shareddata.AsyncMap;
 import io.vertx.core.shareddata.Counter;
 import io.vertx.core.shareddata.Lock;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
@@ -91,8 +92,14 @@ final class RaftAgreement implements Agreement {
   /** The future ends on the caller's context: nothing of the application runs on the peer's. */
   private <T> Future<T> call(Function<Consensus, CompletionStage<T>> action) {
     Promise<T> done = vertx.promise();
-    peer.call(() -> Future.fromCompletionStage(action.apply(host.consensus()))).onComplete(done);
+    peer.call(() -> Future.fromCompletionStage(action.apply(host.consensus())))
+        .onComplete(done::complete, cause -> done.fail(unwrap(cause)));
     return done.future();
+  }
+
+  private static Throwable unwrap(Throwable failure) {
+    Throwable cause = failure.getCause();
+    return failure instanceof CompletionException && cause != null ? cause : failure;
   }
 
   /** A promise that completes on the caller's context. */

@@ -125,6 +125,15 @@ class DataDirectoryTest {
   }
 
   @Test
+  void theOnlyNodeCannotBeDecommissioned() throws Exception {
+    await(map(start("a")).put("key", "value"));
+    assertEquals(
+        "Cannot decommission this node: no other node can take over the data",
+        assertThrows(IllegalStateException.class, () -> await(running.get(0).decommission()))
+            .getMessage());
+  }
+
+  @Test
   void filesAreOwnerOnly() throws Exception {
     await(map(start("a")).put("key", "value"));
     assertEquals("rwx------", mode(folder.resolve("a")));
