@@ -14,6 +14,7 @@ import io.vertx.core.Vertx;
 import io.vertx.core.VertxOptions;
 import io.vertx.core.json.JsonObject;
 import io.vertx.core.shareddata.AsyncMap;
+import io.vertx.core.shareddata.Counter;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -186,6 +187,22 @@ class DataDirectoryTest {
 
     Files.write(file, intact);
     assertEquals("a recognizable value", await(map(start("a")).get("key")));
+  }
+
+  /** Fails if an encoding changes without a new format number and a migration. */
+  @Test
+  void aRecordedFileOfFormat1Opens() throws Exception {
+    Path file = Files.createDirectory(folder.resolve("a")).resolve(SqliteDisk.FILE);
+    for (String line : Files.readAllLines(Path.of("src/test/resources/raft/format-1.sql"))) {
+      if (!line.startsWith("--")) {
+        execute(file, line);
+      }
+    }
+    Vertx vertx = start("a");
+    assertEquals(21, await(map(vertx).size()));
+    assertEquals("value", await(map(vertx).get("single")));
+    assertEquals("v19", await(map(vertx).get("k19")));
+    assertEquals(42, await(vertx.sharedData().getCounter("c").compose(Counter::get)));
   }
 
   @Test

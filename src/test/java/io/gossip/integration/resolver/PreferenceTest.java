@@ -66,7 +66,8 @@ class PreferenceTest {
     JsonObject json =
         new JsonObject(
             "{\"address\":\"p\",\"prefix\":\"s.\",\"prefer\":\"rtt\",\"zoneTag\":\"az\","
-                + "\"rttSlackMillis\":7,\"rttRefreshMillis\":900,\"waitMillis\":40}");
+                + "\"rttSlackMillis\":7,\"rttRefreshMillis\":900,\"waitMillis\":40,"
+                + "\"maxAvoidedPercent\":30}");
     assertEquals(json, new ResolverOptions(new ResolverOptions(json)).toJson());
     refused("{\"prefer\":\"best\"}", "prefer must be one of any, zone, rtt, was best");
     refused("{\"waitMillis\":0}", "waitMillis must be between 1 and 600000, was 0");
