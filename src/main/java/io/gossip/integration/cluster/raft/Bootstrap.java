@@ -17,6 +17,9 @@ final class Bootstrap {
   /** For this long only the node with the lowest id proposes; then any waiting node may. */
   private static final long PATIENCE_MILLIS = 1_000;
 
+  /** Long enough for several elections to fail. */
+  private static final long BLOCKED_MILLIS = 5_000;
+
   /** Covers entries that no survivor has seen, should the clock be behind the fencing tokens. */
   static final long FENCE_MARGIN = 1_000_000;
 
@@ -33,6 +36,7 @@ final class Bootstrap {
   private final Map<String, DataCopy.Position> copies = new HashMap<>();
   private @Nullable Recovery recovery;
   private long waitingSince = Long.MAX_VALUE;
+  private long blockedSince = Long.MAX_VALUE;
   private long wantedUntil = Long.MIN_VALUE;
 
   Bootstrap(
@@ -149,15 +153,34 @@ final class Bootstrap {
 
   /** A node that joined after the voters had failed relies on the proposer's knowledge of them. */
   private boolean mayReplace(GroupView view, ControlMessage.Propose proposal) {
-    if (proposal.ballot().succession() <= view.group().succession() || quorum.present(view)) {
+    if (proposal.ballot().succession() <= view.group().succession()) {
       return false;
     }
     GroupView lost = proposal.lost();
+    if (quorum.present(view)) {
+      return lost != null && blockedBy(lost, view);
+    }
     if (lost == null) {
       // An older proposer would start empty.
       return quorum.lost(view) && consensus.copy() == null;
     }
     return quorum.lost(view) || (lost.group().equals(view.group()) && lost.index() >= view.index());
+  }
+
+  /**
+   * Whether a membership change that this node has missed prevents an election. The proposer then
+   * has the longest log but no quorum, and the nodes that see a quorum cannot get its vote.
+   */
+  private boolean blockedBy(GroupView newer, GroupView own) {
+    if (!newer.group().equals(own.group())
+        || newer.index() <= own.index()
+        || quorum.present(newer)
+        || !consensus.leader().isEmpty()) {
+      blockedSince = Long.MAX_VALUE;
+      return false;
+    }
+    blockedSince = Math.min(blockedSince, host.now());
+    return host.now() - blockedSince >= BLOCKED_MILLIS;
   }
 
   void onPromise(String from, ControlMessage.Promise promise) {
@@ -248,6 +271,7 @@ final class Bootstrap {
   /** Ends the current round, because a newer view has arrived. */
   void reset() {
     waitingSince = Long.MAX_VALUE;
+    blockedSince = Long.MAX_VALUE;
     founding.done();
     copies.clear();
   }

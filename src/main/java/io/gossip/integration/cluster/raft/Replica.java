@@ -152,10 +152,11 @@ final class Replica {
                 new Transport() {
                   @Override
                   public void send(RaftEndpoint to, RaftMessage message) {
-                    if (ended) {
-                      return; // Its store no longer records what it would confirm.
+                    // An ended replica's store no longer records what it would confirm. The
+                    // target is null if installing a snapshot has made it forget its leader.
+                    if (ended || !(to instanceof Endpoint target)) {
+                      return;
                     }
-                    Endpoint target = (Endpoint) to;
                     RaftMessage adapted = followers().sending(target, message, snapshot);
                     outbox.send(
                         target.node(), new ControlMessage.Raft(group, target.number(), adapted));

@@ -401,6 +401,7 @@ final class FaultyRun {
         && views.stream().allMatch(view::equals)
         && view.voters().size() >= 3
         && byName.size() - up.size() < byName.size() / 2
-        && up.containsAll(view.voterNodes());
+        && network.up().stream()
+            .allMatch(each -> up.containsAll(each.consensus.effectiveView().voterNodes()));
   }
 }

@@ -52,6 +52,24 @@ class RecoveryTest {
   }
 
   @Test
+  void aVoterThatMissedTheLastMembershipChangeDoesNotBlockTheRecovery() {
+    SimulatedCluster cluster = new SimulatedCluster(1);
+    SimulatedNodes network = cluster.network;
+    List<Node> nodes = cluster.settled(4, 10);
+    Node informed = nodes.get(1);
+    network.cut(List.of(nodes.get(2)));
+    assertTrue(
+        network.runUntil(20_000, () -> informed.consensus.effectiveView().voters().size() == 4));
+    for (Node lost : List.of(nodes.get(0), nodes.get(3))) {
+      network.kill(lost);
+      network.start(lost.id.substring(0, lost.id.indexOf('@')));
+    }
+    network.heal();
+    network.run(10_000);
+    network.up().forEach(node -> assertEquals(10, cluster.size(node)));
+  }
+
+  @Test
   void silenceIsReportedAndRecoveryWaitsForTheOperator() {
     List<Node> nodes = cluster.settled(3, 10);
     nodes.subList(0, 2).forEach(cluster.network::kill);
