@@ -30,7 +30,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 class PagesIT {
   private static final int PATIENCE_SECONDS = 240;
 
-  private static final List<String> SHARED = List.of("target/gossip.jar", "conf", "deploy");
+  private static final List<String> SHARED =
+      List.of("target/gossip.jar", "conf", "deploy", "src/test/java/examples");
 
   /** A command that is not run here, by its first words, and why. */
   private record Elsewhere(String page, String start, String why) {}
@@ -59,7 +60,8 @@ class PagesIT {
               "operate.adoc", "gossip why", "its members failed in ways that WhyTest makes"));
 
   /** Commands that go on until they are stopped, and what tells that they do their work. */
-  private static final Pattern LASTING = Pattern.compile("gossip\\.jar (agent|demo)\\b|curl -sN");
+  private static final Pattern LASTING =
+      Pattern.compile("gossip\\.jar (agent|demo)\\b|curl -sN|RateLimiter");
 
   private static final Pattern MARKDOWN = Pattern.compile("(?ms)^```sh\\n(.*?)^```");
   private static final Pattern ASCIIDOC =
@@ -112,7 +114,7 @@ class PagesIT {
     assertTrue(gossip.toFile().setExecutable(true));
     openNetwork();
     if (commands.stream().anyMatch(PagesIT::asksAnAgent)
-        && commands.stream().noneMatch(command -> command.contains("jar agent"))) {
+        && commands.stream().noneMatch(command -> command.matches(".*(jar agent|RateLimiter).*"))) {
       carryOut("java -jar target/gossip.jar agent --name a --db a.db --web 127.0.0.1:8080");
     }
     for (String command : commands) {
@@ -225,6 +227,9 @@ class PagesIT {
   private static String sign(String command) {
     if (command.startsWith("curl")) {
       return "event:";
+    }
+    if (command.contains("RateLimiter")) {
+      return "Listening on port";
     }
     if (command.contains("jar demo")) {
       return "http://";
