@@ -4,7 +4,7 @@ import io.gossip.bus.QuorumLoss;
 import io.gossip.bus.VertxNode;
 import io.gossip.integration.cluster.raft.Consensus;
 import io.gossip.integration.cluster.raft.GroupView;
-import io.gossip.integration.cluster.raft.Tenure;
+import io.gossip.integration.cluster.raft.RoleTimes;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.List;
@@ -26,14 +26,14 @@ final class Voting {
     }
     List<String> missing = missing(group, host);
     QuorumLoss loss = loss(consensus, host);
-    Tenure tenure = consensus.tenure();
+    RoleTimes roleTimes = consensus.roleTimes();
     JsonObject voting =
         new JsonObject()
             .put("leader", host.member(consensus.leader()))
             .put("leaderSince", consensus.leaderSince())
             .put("term", group.term())
             .put("voters", new JsonArray(members(group.voterNodes(), host)))
-            .put("votersSince", new JsonArray(List.copyOf(tenure.votes().values())))
+            .put("votersSince", new JsonArray(List.copyOf(roleTimes.votes().values())))
             .put("durable", consensus.durable())
             .put("missing", new JsonArray(missing))
             .put("locks", locks);

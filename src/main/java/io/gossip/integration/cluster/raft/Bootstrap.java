@@ -32,7 +32,7 @@ final class Bootstrap {
   private final Roster roster;
   private final Quorum quorum;
   private final Persistence persistence;
-  private final Founding founding;
+  private final BootstrapPaxos paxos;
   private final Map<String, DataCopy.Position> copies = new HashMap<>();
   private @Nullable Recovery recovery;
   private long waitingSince = Long.MAX_VALUE;
@@ -54,11 +54,11 @@ final class Bootstrap {
     this.outbox = outbox;
     this.roster = roster;
     this.quorum = quorum;
-    this.founding = new Founding(host.self(), settings.expectNodes());
+    this.paxos = new BootstrapPaxos(host.self(), settings.expectNodes());
   }
 
-  void restore(Founding.Vote vote) {
-    founding.restore(vote);
+  void restore(BootstrapPaxos.Vote vote) {
+    paxos.restore(vote);
   }
 
   /** Whether another node or an operator has recently asked for a group. */
@@ -102,7 +102,7 @@ final class Bootstrap {
     } else if (host.now() >= open.deadline) {
       List<String> silent =
           roster.able().stream().filter(node -> !copies.containsKey(node)).toList();
-      boolean unheard = founding.enough(roster.able()) && !silent.isEmpty();
+      boolean unheard = paxos.enough(roster.able()) && !silent.isEmpty();
       failRecovery(
           new TimeoutException(
               "Recovery timed out: "
@@ -140,7 +140,7 @@ final class Bootstrap {
     GroupView view = consensus.effectiveView();
     if (view == null || mayReplace(view, proposal)) {
       DataCopy copy = consensus.copy();
-      Founding.Vote vote = founding.asked(proposal.ballot(), proposal.group());
+      BootstrapPaxos.Vote vote = paxos.asked(proposal.ballot(), proposal.group());
       persistence.saveVote(vote);
       outbox.send(
           from,
@@ -188,7 +188,7 @@ final class Bootstrap {
     if (copy != null) {
       copies.put(from, copy);
     }
-    founding.answered(from, promise.vote());
+    paxos.answered(from, promise.vote());
     proceed();
   }
 
@@ -196,18 +196,18 @@ final class Bootstrap {
   void run() {
     long now = host.now();
     List<String> nodes = roster.able();
-    if (!founding.enough(nodes)) {
+    if (!paxos.enough(nodes)) {
       return;
     }
     waitingSince = Math.min(waitingSince, now);
-    if (founding.asks(now)) {
-      propose(nodes.stream().filter(node -> !founding.agrees(node)).toList());
+    if (paxos.asks(now)) {
+      propose(nodes.stream().filter(node -> !paxos.agrees(node)).toList());
       proceed();
     } else if (recovery != null
         || nodes.get(0).equals(host.self())
         || now - waitingSince > PATIENCE_MILLIS) {
       GroupView view = consensus.group();
-      founding.begin(view == null ? 1 : view.group().succession() + 1, now);
+      paxos.begin(view == null ? 1 : view.group().succession() + 1, now);
       propose(nodes);
     } else {
       outbox.send(nodes.get(0), new ControlMessage.GroupWanted());
@@ -216,25 +216,24 @@ final class Bootstrap {
 
   private void propose(List<String> nodes) {
     var message =
-        new ControlMessage.Propose(
-            founding.ballot(), founding.proposal(), consensus.effectiveView());
+        new ControlMessage.Propose(paxos.ballot(), paxos.proposal(), consensus.effectiveView());
     nodes.forEach(node -> outbox.send(node, message));
   }
 
   /** Moves to the next phase if enough nodes have responded. */
   void proceed() {
     List<String> nodes = roster.able();
-    List<String> agreed = founding.agreed(nodes, host.now());
+    List<String> agreed = paxos.agreed(nodes, host.now());
     GroupView view = consensus.effectiveView();
     if (agreed == null || (view != null && quorum.present(view))) {
       return;
     }
-    Group group = founding.proposal();
+    Group group = paxos.proposal();
     if (group != null) {
       consensus.learn(GroupView.of(group));
       nodes.forEach(consensus::sendView);
     } else {
-      founding.propose(newGroup(agreed));
+      paxos.propose(newGroup(agreed));
       propose(nodes);
     }
   }
@@ -265,21 +264,21 @@ final class Bootstrap {
     long origin = useBase ? Group.originAt(host, highest + FENCE_MARGIN) : host.time();
     long lineage = empty || view == null ? origin : view.group().lineage();
     return new Group(
-        founding.ballot().succession(), agreed.size(), origin, host.self(), voters, lineage);
+        paxos.ballot().succession(), agreed.size(), origin, host.self(), voters, lineage);
   }
 
   /** Ends the current round, because a newer view has arrived. */
   void reset() {
     waitingSince = Long.MAX_VALUE;
     blockedSince = Long.MAX_VALUE;
-    founding.done();
+    paxos.done();
     copies.clear();
   }
 
   /** Explains why no group exists yet. */
   String describe() {
     List<String> nodes = host.nodes();
-    return founding.enough(nodes)
+    return paxos.enough(nodes)
         ? "the nodes have not agreed on the first voters yet: " + nodes
         : "only "
             + nodes.size()

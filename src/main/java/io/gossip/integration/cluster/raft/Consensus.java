@@ -53,7 +53,7 @@ public final class Consensus {
   /** The latest view whose leader is known to have stepped down. */
   private @Nullable GroupView resigned;
 
-  private Tenure tenure = Tenure.NONE;
+  private RoleTimes roleTimes = RoleTimes.NONE;
   private @Nullable Replica replica;
   private @Nullable Endpoint missedLeader;
 
@@ -97,7 +97,7 @@ public final class Consensus {
 
   /** Continues where this node's previous process stopped. */
   public void restore(StoredState stored) {
-    Founding.Vote vote = stored.vote();
+    BootstrapPaxos.Vote vote = stored.vote();
     if (vote != null) {
       bootstrap.restore(vote);
     }
@@ -233,7 +233,7 @@ public final class Consensus {
       GroupView view = GroupView.read(in);
       learn(view);
       if (in.more() && view.equals(known)) {
-        tenure = Tenure.read(in);
+        roleTimes = RoleTimes.read(in);
         if (in.trailingFlag()) {
           resigned = view;
         }
@@ -305,7 +305,7 @@ public final class Consensus {
         }
       }
       roster.requireLevel(view.group().featureLevel());
-      tenure = Tenure.NONE;
+      roleTimes = RoleTimes.NONE;
       knownSince = host.now();
     } else if (replica != null && view.removed(replica.self())) {
       retireReplica();
@@ -317,7 +317,7 @@ public final class Consensus {
       announced = view;
       publish(view);
     }
-    tenure = tenure.with(view, host.time());
+    roleTimes = roleTimes.with(view, host.time());
     bootstrap.reset();
     startIfFirstVoter(view);
     merge.offer(view);
@@ -435,7 +435,7 @@ public final class Consensus {
       announced = view;
       known = view;
       persistence.saveView(view);
-      tenure = tenure.with(view, host.time());
+      roleTimes = roleTimes.with(view, host.time());
       publish(view);
       router.retry(newTerm);
     }
@@ -444,7 +444,7 @@ public final class Consensus {
   private void publish(GroupView view) {
     ByteWriter out = new ByteWriter();
     view.write(out);
-    tenure.write(out);
+    roleTimes.write(out);
     Bytes announcement = out.trailingFlag(view.equals(resigned)).done();
     if (!persistence.writeFailed()) {
       persistence.whenFlushed().execute(() -> host.announce(announcement));
@@ -650,7 +650,9 @@ public final class Consensus {
 
   /** When the current leader took over, in epoch milliseconds; 0 if that is unknown. */
   public long leaderSince() {
-    return !tenure.leader().isEmpty() && tenure.leader().equals(leader()) ? tenure.leads() : 0;
+    return !roleTimes.leader().isEmpty() && roleTimes.leader().equals(leader())
+        ? roleTimes.leads()
+        : 0;
   }
 
   /** The voters, then the learners. */
@@ -667,8 +669,8 @@ public final class Consensus {
   }
 
   /** Since when the leader and the voters have had their roles. */
-  public Tenure tenure() {
-    return tenure;
+  public RoleTimes roleTimes() {
+    return roleTimes;
   }
 
   /**

@@ -1,7 +1,7 @@
 package io.gossip.integration.cluster.raft;
 
+import io.gossip.integration.cluster.raft.BootstrapPaxos.Ballot;
 import io.gossip.integration.cluster.raft.Consensus.Held;
-import io.gossip.integration.cluster.raft.Founding.Ballot;
 import io.gossip.member.Bytes;
 import io.microraft.model.message.RaftMessage;
 import java.util.List;
@@ -99,7 +99,8 @@ sealed interface ControlMessage {
               new Propose(
                   Ballot.read(in), Group.readOptional(in), in.more() ? GroupView.read(in) : null);
           case Promise.TYPE ->
-              new Promise(Founding.Vote.read(in), in.more() ? DataCopy.Position.read(in) : null);
+              new Promise(
+                  BootstrapPaxos.Vote.read(in), in.more() ? DataCopy.Position.read(in) : null);
           case View.TYPE -> new View(GroupView.read(in));
           case Leaving.TYPE -> new Leaving(in.trailingFlag());
           case ReplicaGone.TYPE -> new ReplicaGone(in.number());
@@ -280,7 +281,8 @@ sealed interface ControlMessage {
    * The response to a proposal. Nodes that support recovery and fence bases add the position of
    * their copy.
    */
-  record Promise(Founding.Vote vote, DataCopy.@Nullable Position copy) implements ControlMessage {
+  record Promise(BootstrapPaxos.Vote vote, DataCopy.@Nullable Position copy)
+      implements ControlMessage {
     static final int TYPE = 8;
 
     @Override

@@ -106,7 +106,7 @@ final class Persistence {
     }
   }
 
-  void saveVote(Founding.Vote vote) {
+  void saveVote(BootstrapPaxos.Vote vote) {
     journal.save(StoredState.voteRow(vote));
   }
 

@@ -45,7 +45,7 @@ public final class StoredState {
   private final Map<Long, Bytes> metadata = new HashMap<>();
   private final @Nullable String id;
   private final @Nullable GroupView view;
-  private final Founding.@Nullable Vote vote;
+  private final BootstrapPaxos.@Nullable Vote vote;
   private final @Nullable ReplicaId replica;
   private final Chunks chunks;
   private @Nullable RestoredLog log;
@@ -59,7 +59,7 @@ public final class StoredState {
     disk.read(Table.METADATA, 0, Long.MAX_VALUE, metadata::put);
     id = read(ID, ByteReader::text);
     view = read(VIEW, GroupView::read);
-    vote = read(BOOTSTRAP_VOTE, Founding.Vote::read);
+    vote = read(BOOTSTRAP_VOTE, BootstrapPaxos.Vote::read);
     replica = read(REPLICA, in -> new ReplicaId(Group.read(in), in.number()));
     chunks =
         Objects.requireNonNullElse(
@@ -131,7 +131,7 @@ public final class StoredState {
     return view;
   }
 
-  Founding.@Nullable Vote vote() {
+  BootstrapPaxos.@Nullable Vote vote() {
     return vote;
   }
 
@@ -162,7 +162,7 @@ public final class StoredState {
         new GroupView(view.group(), 0, view.index(), "", view.voters(), view.learners())::write);
   }
 
-  static Change voteRow(Founding.Vote vote) {
+  static Change voteRow(BootstrapPaxos.Vote vote) {
     return row(Table.METADATA, BOOTSTRAP_VOTE, vote::write);
   }
 

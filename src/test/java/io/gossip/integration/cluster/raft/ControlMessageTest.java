@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.gossip.integration.cluster.raft.Founding.Ballot;
+import io.gossip.integration.cluster.raft.BootstrapPaxos.Ballot;
 import io.gossip.member.Bytes;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -24,7 +24,7 @@ class ControlMessageTest {
   @Test
   void newFieldsAreAppended() {
     Ballot ballot = new Ballot(2, 1, "a");
-    Founding.Vote vote = new Founding.Vote(ballot, Ballot.NONE, null);
+    BootstrapPaxos.Vote vote = new BootstrapPaxos.Vote(ballot, Ballot.NONE, null);
     GroupView view = GroupView.of(new Group(1, 1, 5, "a", List.of("a")));
     Operation put = SimulatedCluster.put("k", 1);
     assertExtends(new ControlMessage.Leaving(false), new ControlMessage.Leaving(true));

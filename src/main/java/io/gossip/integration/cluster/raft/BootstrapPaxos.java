@@ -7,18 +7,18 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Agrees on the first voters, which Raft has to be given: Paxos for this one decision, by all nodes
- * that are present. A majority of them has to accept, and as many as are expected at least. If that
- * is more than half of all that will ever be, no two groups can be founded.
+ * Single-decree Paxos among the present nodes, which chooses the first voters of a Raft group. A
+ * majority must accept, and at least {@code expectNodes}. If that is more than half of all nodes,
+ * two groups cannot be created.
  */
-final class Founding {
-  /** A round that has not ended by then has met lost messages, or another that was quicker. */
+final class BootstrapPaxos {
+  /** A round that takes longer has lost messages or has been preempted. */
   private static final long ROUND_MILLIS = 300;
 
   /**
-   * A round of questions.
+   * Identifies a round.
    *
-   * @param succession of the group that is to be founded
+   * @param succession of the group to create
    */
   record Ballot(long succession, long number, String node) implements Comparable<Ballot> {
     static final Ballot NONE = new Ballot(0, 0, "");
@@ -43,10 +43,10 @@ final class Founding {
   }
 
   /**
-   * What a node answers.
+   * An acceptor's state.
    *
-   * @param promised the latest round that asked it; it takes no part in earlier ones
-   * @param accepted in which round it accepted a group
+   * @param promised the highest ballot seen; lower ones are rejected
+   * @param accepted the ballot in which it accepted the group
    */
   record Vote(Ballot promised, Ballot accepted, @Nullable Group group) {
     void write(ByteWriter out) {
@@ -71,17 +71,17 @@ final class Founding {
   private final Set<String> agree = new TreeSet<>();
   private long since = Long.MIN_VALUE / 2;
 
-  Founding(String self, int expectNodes) {
+  BootstrapPaxos(String self, int expectNodes) {
     this.self = self;
     this.expectNodes = expectNodes;
   }
 
-  /** Whether enough nodes are there. */
+  /** Whether enough nodes are present. */
   boolean enough(List<String> nodes) {
     return nodes.size() >= expectNodes;
   }
 
-  /** Answers a question of a node that wants to found; with a group it is whether to accept it. */
+  /** Handles a prepare request, or an accept request if it has a group. */
   Vote asked(Ballot ballot, @Nullable Group group) {
     if (ballot.compareTo(own.promised) >= 0) {
       boolean same = ballot.succession == own.accepted.succession;
@@ -114,7 +114,7 @@ final class Founding {
     since = now;
   }
 
-  /** An answer came. */
+  /** Handles a response. */
   void answered(String node, Vote vote) {
     if (vote.promised.compareTo(latest) > 0) {
       latest = vote.promised;
@@ -131,7 +131,7 @@ final class Founding {
     return agree.contains(node);
   }
 
-  /** Who of these nodes agrees to the present question, if they are enough to go on. */
+  /** The nodes that agree in the current phase; {@code null} if they are too few. */
   @Nullable List<String> agreed(List<String> nodes, long now) {
     List<String> all = nodes.stream().filter(agree::contains).toList();
     boolean enough = all.size() > nodes.size() / 2 && enough(all);
@@ -147,17 +147,17 @@ final class Founding {
     agree.clear();
   }
 
-  /** The present question. */
+  /** The current ballot. */
   Ballot ballot() {
     return asking;
   }
 
-  /** What is proposed; {@code null} as long as this node only asks for the others' consent. */
+  /** The proposed group; {@code null} during the prepare phase. */
   @Nullable Group proposal() {
     return proposal;
   }
 
-  /** A group is there. */
+  /** Ends the round, because a group exists. */
   void done() {
     since = Long.MIN_VALUE / 2;
     proposal = null;
