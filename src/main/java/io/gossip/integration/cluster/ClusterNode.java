@@ -147,11 +147,15 @@ final class ClusterNode {
           .addCloseHook(
               done -> {
                 if (active() && nodes.ids().size() > 1) {
-                  drain.run(application, this::withdraw).onComplete(done);
+                  drain.run(application, this::consumedElsewhere, this::withdraw).onComplete(done);
                 } else {
                   done.succeed();
                 }
               });
     }
+  }
+
+  private boolean consumedElsewhere(String address) {
+    return nodes.consumerNodes(address).stream().anyMatch(node -> !node.equals(id));
   }
 }

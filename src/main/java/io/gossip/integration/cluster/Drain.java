@@ -13,6 +13,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiFunction;
+import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -102,9 +103,14 @@ final class Drain {
   /**
    * Completes on the given context within the limit, and never fails.
    *
+   * @param shared whether another node consumes an address. Otherwise the address stays registered:
+   *     senders have no alternative, and verticles may still use it while they stop.
    * @param withdraw completes once the other nodes have dropped a registration
    */
-  Future<Void> run(Context context, BiFunction<String, RegistrationInfo, Future<Void>> withdraw) {
+  Future<Void> run(
+      Context context,
+      Predicate<String> shared,
+      BiFunction<String, RegistrationInfo, Future<Void>> withdraw) {
     if (registered.isEmpty()) {
       return Future.succeededFuture();
     }
@@ -113,7 +119,11 @@ final class Drain {
     draining = true;
     List<Future<Void>> withdrawals = new ArrayList<>();
     registered.forEach(
-        (address, all) -> all.forEach(each -> withdrawals.add(withdraw.apply(address, each))));
+        (address, all) -> {
+          if (shared.test(address)) {
+            all.forEach(each -> withdrawals.add(withdraw.apply(address, each)));
+          }
+        });
     Future<?> withdrawn = Future.join(withdrawals);
     Promise<Void> done = Promise.promise();
     context.runOnContext(now -> await(context, withdrawn, deadline, done));

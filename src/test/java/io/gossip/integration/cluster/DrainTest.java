@@ -8,6 +8,7 @@ import io.gossip.node.Waiting;
 import io.vertx.core.Future;
 import io.vertx.core.Handler;
 import io.vertx.core.Promise;
+import io.vertx.core.VerticleBase;
 import io.vertx.core.Vertx;
 import io.vertx.core.VertxOptions;
 import io.vertx.core.eventbus.Message;
@@ -58,13 +59,44 @@ class DrainTest {
     Future<Message<Object>> response = sender.eventBus().request("work", "slow");
     Message<Object> request = received.get(30, SECONDS);
 
+    sender.eventBus().consumer("work", message -> {}).completion().await(30, SECONDS);
+
     Future<Void> closed = closing.close();
-    Waiting.until(sender, 30, this::registrations, List::isEmpty);
+    Waiting.until(sender, 30, this::registrations, all -> all.size() == 1);
 
     assertFalse(closing.deploymentIDs().isEmpty(), "the consumer's verticle still runs");
     request.reply("done");
     assertEquals("done", response.await(30, SECONDS).body());
     closed.await(30, SECONDS);
+  }
+
+  @Test
+  void theOnlyConsumerReceivesMessagesWhileItsVerticleStops() throws Exception {
+    Vertx sender = start(senderManager);
+    Vertx closing = start(managers.next());
+    CompletableFuture<Object> response = new CompletableFuture<>();
+    closing
+        .deployVerticle(
+            new VerticleBase() {
+              @Override
+              public Future<?> start() {
+                return vertx.eventBus().consumer("work", work -> work.reply("done")).completion();
+              }
+
+              @Override
+              public Future<?> stop() {
+                return sender
+                    .eventBus()
+                    .request("work", "last")
+                    .onComplete(
+                        reply -> response.complete(reply.body()), response::completeExceptionally);
+              }
+            })
+        .await(30, SECONDS);
+
+    closing.close().await(30, SECONDS);
+
+    assertEquals("done", response.get(30, SECONDS));
   }
 
   @Test
