@@ -59,6 +59,10 @@ final class Cluster implements AutoCloseable {
           durable);
     }
 
+    Template inMemory() {
+      return new Template(classPath, heapMiB, graceSeconds, options, false);
+    }
+
     Template withDataDirectory() {
       return new Template(classPath, heapMiB, graceSeconds, options, true);
     }

@@ -80,8 +80,11 @@ final class Soak {
     cluster.nodes().forEach(workload::attach);
     workload.awaitProgress(cluster.nodes());
     long start = System.nanoTime();
-    if (!plan.initial().equals(plan.template())) {
-      upgrade();
+    if (!plan.initial().classPath().equals(plan.template().classPath())) {
+      upgrade(plan.template().inMemory());
+    }
+    if (!plan.initial().durable() && plan.template().durable()) {
+      makeDurable();
     }
     List<Step> round = new ArrayList<>(plan.steps());
     for (int i = 0;
@@ -106,17 +109,28 @@ final class Soak {
    * Follows the manual's upgrade procedure: one node at a time, the leader last, and all voters
    * present before each step. Every mix of versions has to serve calls.
    */
-  private void upgrade() throws IOException, InterruptedException {
+  private void upgrade(Cluster.Template release) throws IOException, InterruptedException {
     List<NodeProcess> old = new ArrayList<>(cluster.nodes());
     while (!old.isEmpty()) {
       NodeProcess leader = cluster.awaitFaultTolerance();
       NodeProcess next = old.remove(old.get(0).equals(leader) ? old.size() - 1 : 0);
       Cluster.log("Upgrading %s, leader %s", next, leader);
-      scaleTo(Cluster.SIZE + 1);
+      cluster.start(release, 1).forEach(workload::attach);
       stop(List.of(next));
       workload.awaitProgress(cluster.nodes());
     }
     Cluster.log("  upgraded: %s", workload.counts());
+  }
+
+  /** A rolling restart. Only durable nodes vote, so there is one voter until the last step. */
+  private void makeDurable() throws IOException, InterruptedException {
+    for (NodeProcess old : cluster.nodes()) {
+      Cluster.log("Restarting %s with a data directory", old);
+      stop(List.of(old));
+      scaleTo(Cluster.SIZE);
+      workload.awaitProgress(cluster.nodes());
+    }
+    Cluster.log("  durable: %s", workload.counts());
   }
 
   /** The nodes in the order in which a step affects them. The leader is first half of the time. */
