@@ -418,6 +418,10 @@ final class Replica {
 
   /** A linearizable read. Expiry is committed first, so that no later leader can undo it. */
   CompletableFuture<Outcome> read(Operation operation, @Nullable TermWitness witness) {
+    if (raft.getEffectiveMembers().getVotingMembers().size() == 1) {
+      // A sole voter commits at once, so it can serve calls in the order of their arrival.
+      batches.flush();
+    }
     return read(operation, witness, time());
   }
 

@@ -66,7 +66,8 @@ final class WriteBatches {
     return result;
   }
 
-  private void flush() {
+  /** Appends the collected writes now. */
+  void flush() {
     if (operations.isEmpty()) {
       return;
     }

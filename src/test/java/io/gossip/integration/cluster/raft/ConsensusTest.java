@@ -33,6 +33,15 @@ class ConsensusTest {
     return Operation.of(Kind.ADD, "c", Bytes.EMPTY).with(number, 0);
   }
 
+  /** Code that is tested on one node often does not wait for a write before it reads. */
+  @Test
+  void aSoleVoterServesAReadAfterTheWritesThatPrecedeIt() {
+    SimulatedCluster single = new SimulatedCluster(1);
+    SimulatedNodes.Node node = single.settled(1, 0).get(0);
+    Later.ignore(node.consensus.ask(SimulatedCluster.put("k", 1), 10_000));
+    assertEquals(1, single.size(node));
+  }
+
   @Test
   void grows() {
     start(3);
