@@ -1,6 +1,13 @@
 package io.gossip.integration.cluster;
 
 import io.gossip.bus.VertxNode;
+import io.gossip.integration.cluster.eventbus.BusProbe;
+import io.gossip.integration.cluster.eventbus.ClusterNodes;
+import io.gossip.integration.cluster.eventbus.Drain;
+import io.gossip.integration.cluster.eventbus.InnerPeer;
+import io.gossip.integration.cluster.eventbus.OwnRegistrations;
+import io.gossip.integration.cluster.eventbus.Routing;
+import io.gossip.integration.cluster.replicated.RaftHost;
 import io.gossip.member.Bytes;
 import io.vertx.core.Completable;
 import io.vertx.core.Context;

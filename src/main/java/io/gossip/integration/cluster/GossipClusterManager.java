@@ -1,5 +1,9 @@
 package io.gossip.integration.cluster;
 
+import io.gossip.integration.cluster.eventbus.BusProbe;
+import io.gossip.integration.cluster.eventbus.InnerPeer;
+import io.gossip.integration.cluster.replicated.RaftAgreement;
+import io.gossip.integration.cluster.replicated.RaftHost;
 import io.gossip.node.GossipNode;
 import io.gossip.web.WebOptions;
 import io.gossip.web.WebVerticle;

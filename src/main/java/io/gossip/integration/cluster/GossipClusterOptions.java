@@ -2,8 +2,8 @@ package io.gossip.integration.cluster;
 
 import io.gossip.bus.JsonText;
 import io.gossip.bus.OptionRule;
-import io.gossip.integration.cluster.raft.Limits;
-import io.gossip.integration.cluster.raft.Settings;
+import io.gossip.integration.cluster.raft.model.Limits;
+import io.gossip.integration.cluster.raft.model.Settings;
 import io.gossip.node.GossipOptions;
 import io.gossip.storage.StorageOptions;
 import io.gossip.web.WebOptions;

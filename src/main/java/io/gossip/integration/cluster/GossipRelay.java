@@ -6,6 +6,8 @@ import io.gossip.bus.LocalBus;
 import io.gossip.bus.Why;
 import io.gossip.bus.WhyRequest;
 import io.gossip.bus.internal.Operation;
+import io.gossip.integration.cluster.eventbus.InnerPeer;
+import io.gossip.integration.cluster.replicated.RaftAgreement;
 import io.vertx.core.Future;
 import io.vertx.core.Handler;
 import io.vertx.core.VerticleBase;

@@ -1,5 +1,6 @@
 package io.gossip.integration.cluster;
 
+import io.gossip.integration.cluster.eventbus.InnerPeer;
 import io.gossip.node.RelayClaim;
 import io.vertx.core.Context;
 import io.vertx.core.Future;

@@ -2,9 +2,13 @@ package io.gossip.integration.cluster;
 
 import io.gossip.bus.FailureCode;
 import io.gossip.bus.SnapshotRequest;
-import io.gossip.integration.cluster.raft.Backup;
+import io.gossip.integration.cluster.eventbus.InnerPeer;
 import io.gossip.integration.cluster.raft.Consensus;
-import io.gossip.integration.cluster.raft.GroupView;
+import io.gossip.integration.cluster.raft.data.Backup;
+import io.gossip.integration.cluster.raft.model.GroupView;
+import io.gossip.integration.cluster.replicated.RaftAgreement;
+import io.gossip.integration.cluster.replicated.RaftHost;
+import io.gossip.integration.cluster.replicated.SnapshotTransfers;
 import io.gossip.node.SharedDataAdmin;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonObject;
@@ -52,7 +56,7 @@ final class RaftAdmin implements SharedDataAdmin {
 
   private Future<Backup> backup() {
     Consensus consensus = host.inUse();
-    GroupView view = consensus == null ? null : consensus.group();
+    GroupView view = consensus == null ? null : consensus.status().group();
     if (consensus == null || view == null) {
       String cause =
           Objects.requireNonNullElse(

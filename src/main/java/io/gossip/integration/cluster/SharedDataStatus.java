@@ -5,9 +5,11 @@ import static io.gossip.bus.ClusterStatus.named;
 
 import io.gossip.bus.VertxNode;
 import io.gossip.integration.cluster.raft.Consensus;
-import io.gossip.integration.cluster.raft.GroupView;
-import io.gossip.integration.cluster.raft.Inventory;
-import io.gossip.integration.cluster.raft.ReplicaStatus;
+import io.gossip.integration.cluster.raft.data.Inventory;
+import io.gossip.integration.cluster.raft.leader.ReplicaStatus;
+import io.gossip.integration.cluster.raft.model.GroupView;
+import io.gossip.integration.cluster.replicated.RaftAgreement;
+import io.gossip.integration.cluster.replicated.RaftHost;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.Comparator;
@@ -29,18 +31,18 @@ final class SharedDataStatus {
     String self = VertxNode.member(node.id());
     JsonObject status = new JsonObject().put("backend", backend(agreement)).put("reportedBy", self);
     Consensus consensus = agreement instanceof RaftAgreement ? node.raft().inUse() : null;
-    GroupView view = consensus == null ? null : consensus.effectiveView();
+    GroupView view = consensus == null ? null : consensus.status().effectiveView();
     if (consensus == null || view == null) {
       return status;
     }
     status.put("raft", raft(consensus, view, node.raft()));
-    Inventory inventory = consensus.inventory();
+    Inventory inventory = consensus.status().inventory();
     if (inventory != null) {
       status.put(
           "data",
           data(inventory, filter)
               .put("source", self)
-              .put("stale", !consensus.leader().equals(node.raft().self()))
+              .put("stale", !consensus.status().leader().equals(node.raft().self()))
               .put("maxBytes", node.raft().maxDataBytes()));
     }
     return status;
@@ -57,24 +59,24 @@ final class SharedDataStatus {
   }
 
   private static JsonObject raft(Consensus consensus, GroupView view, RaftHost host) {
-    String leader = consensus.leader();
-    List<ReplicaStatus> replicas = consensus.replicas();
+    String leader = consensus.status().leader();
+    List<ReplicaStatus> replicas = consensus.status().replicas();
     long quorum = replicas.stream().filter(ReplicaStatus::voter).count() / 2 + 1;
     long voting = replicas.stream().filter(ReplicaStatus::votes).count();
     String state = leader.isEmpty() ? "electing" : "available";
     JsonObject raft =
         new JsonObject()
-            .put("state", consensus.problem() == null ? state : "lost")
+            .put("state", consensus.status().problem() == null ? state : "lost")
             .put("leader", host.member(leader))
-            .put("durable", consensus.durable())
+            .put("durable", consensus.status().durable())
             .put("term", view.term())
             .put("quorum", quorum)
             .put("failuresTolerated", Math.max(0, voting - quorum))
             .put(
                 "replicas",
                 new JsonArray(replicas.stream().map(each -> replica(each, host)).toList()));
-    if (consensus.leaderSince() > 0) {
-      raft.put("leaderSince", consensus.leaderSince());
+    if (consensus.status().leaderSince() > 0) {
+      raft.put("leaderSince", consensus.status().leaderSince());
     }
     return raft;
   }

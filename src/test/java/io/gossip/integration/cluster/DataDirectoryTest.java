@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gossip.bus.LocalBus;
 import io.gossip.bus.Schemas;
+import io.gossip.integration.cluster.replicated.SqliteDisk;
 import io.gossip.node.Waiting;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;

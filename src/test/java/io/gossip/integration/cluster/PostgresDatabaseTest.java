@@ -7,6 +7,7 @@ import static org.junit.Assert.assertThrows;
 import static org.junit.Assert.assertTrue;
 import static org.junit.Assume.assumeTrue;
 
+import io.gossip.integration.cluster.postgres.PostgresSchema;
 import io.gossip.interop.LoopbackPorts;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;

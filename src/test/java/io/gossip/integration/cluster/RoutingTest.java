@@ -4,6 +4,7 @@ import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
+import io.gossip.integration.cluster.eventbus.BusProbe;
 import io.gossip.node.Waiting;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;

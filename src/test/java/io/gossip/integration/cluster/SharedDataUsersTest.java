@@ -24,7 +24,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** Parts of Vert.x that keep what they have in cluster-wide maps. */
+/** Fragments of Vert.x that keep what they have in cluster-wide maps. */
 @Timeout(60)
 class SharedDataUsersTest {
   private final List<Vertx> nodes = new ArrayList<>();

@@ -1,7 +1,12 @@
 package io.gossip.integration.cluster.raft;
 
-import static io.gossip.integration.cluster.raft.Later.ignore;
+import static io.gossip.integration.cluster.raft.model.Later.ignore;
 
+import io.gossip.integration.cluster.raft.data.Backup;
+import io.gossip.integration.cluster.raft.data.DataCopy;
+import io.gossip.integration.cluster.raft.engine.Replica;
+import io.gossip.integration.cluster.raft.message.RaftCodec;
+import io.gossip.integration.cluster.raft.model.Host;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeoutException;

@@ -1,6 +1,15 @@
 package io.gossip.integration.cluster.raft;
 
-import io.gossip.integration.cluster.raft.Operation.Kind;
+import io.gossip.integration.cluster.raft.data.Backup;
+import io.gossip.integration.cluster.raft.data.DataStateMachine;
+import io.gossip.integration.cluster.raft.model.Group;
+import io.gossip.integration.cluster.raft.model.GroupView;
+import io.gossip.integration.cluster.raft.model.Operation;
+import io.gossip.integration.cluster.raft.model.Operation.Kind;
+import io.gossip.integration.cluster.raft.store.Disk;
+import io.gossip.integration.cluster.raft.store.Persistence;
+import io.gossip.integration.cluster.raft.store.RestoredLog;
+import io.gossip.integration.cluster.raft.store.Storage;
 import io.gossip.member.Bytes;
 import java.util.ArrayList;
 import java.util.Iterator;
@@ -27,9 +36,9 @@ public final class BackupRestore {
     saved.add(Operation.of(Kind.TIME, "", Bytes.EMPTY).at(header.logTime()));
     records.forEachRemaining(record -> saved.addAll(Backup.decode(record)));
 
-    long origin = Math.max(nowMicros, header.highestToken() + Bootstrap.FENCE_MARGIN);
+    long origin = Math.max(nowMicros, header.highestToken() + Group.FENCE_MARGIN);
     Group group = new Group(1, 1, origin, id, List.of(id));
-    AgreedState state = new AgreedState(group.fenceBase(), lock -> {});
+    DataStateMachine state = new DataStateMachine(group.fenceBase(), lock -> {});
     state.load(saved.iterator());
 
     CompletableFuture<Void> flushed = new CompletableFuture<>();

@@ -1,5 +1,17 @@
 package io.gossip.integration.cluster.raft;
 
+import io.gossip.integration.cluster.raft.data.DataCopy;
+import io.gossip.integration.cluster.raft.leader.Membership;
+import io.gossip.integration.cluster.raft.leader.Quorum;
+import io.gossip.integration.cluster.raft.leader.Roster;
+import io.gossip.integration.cluster.raft.message.BootstrapPaxos;
+import io.gossip.integration.cluster.raft.message.ControlMessage;
+import io.gossip.integration.cluster.raft.message.Outbox;
+import io.gossip.integration.cluster.raft.model.Group;
+import io.gossip.integration.cluster.raft.model.GroupView;
+import io.gossip.integration.cluster.raft.model.Host;
+import io.gossip.integration.cluster.raft.model.Settings;
+import io.gossip.integration.cluster.raft.store.Persistence;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -13,15 +25,12 @@ import org.jspecify.annotations.Nullable;
  * Creates the first Raft group, or the successor of one that has lost its quorum. A successor
  * starts with a single voter: the node with the most advanced copy of the data.
  */
-final class Bootstrap {
+public final class Bootstrap {
   /** For this long only the node with the lowest id proposes; then any waiting node may. */
   private static final long PATIENCE_MILLIS = 1_000;
 
   /** Long enough for several elections to fail. */
   private static final long BLOCKED_MILLIS = 5_000;
-
-  /** Covers entries that no survivor has seen, should the clock be behind the fencing tokens. */
-  static final long FENCE_MARGIN = 1_000_000;
 
   private record Recovery(Group lost, long deadline, CompletableFuture<Group> result) {}
 
@@ -261,7 +270,7 @@ final class Bootstrap {
               .toList();
     }
     long highest = Math.max(position(best).index(), view == null ? 0 : base + view.index());
-    long origin = useBase ? Group.originAt(host, highest + FENCE_MARGIN) : host.time();
+    long origin = useBase ? Group.originAt(host, highest + Group.FENCE_MARGIN) : host.time();
     long lineage = empty || view == null ? origin : view.group().lineage();
     return new Group(
         paxos.ballot().succession(), agreed.size(), origin, host.self(), voters, lineage);

@@ -1,7 +1,45 @@
 package io.gossip.integration.cluster.raft;
 
-import static io.gossip.integration.cluster.raft.Later.ignore;
+import static io.gossip.integration.cluster.raft.model.Later.ignore;
 
+import io.gossip.integration.cluster.raft.client.CallerContext;
+import io.gossip.integration.cluster.raft.client.LockClient;
+import io.gossip.integration.cluster.raft.client.RequestRouter;
+import io.gossip.integration.cluster.raft.client.Requests;
+import io.gossip.integration.cluster.raft.data.Backup;
+import io.gossip.integration.cluster.raft.data.DataCopy;
+import io.gossip.integration.cluster.raft.data.DataStateMachine;
+import io.gossip.integration.cluster.raft.data.Inventory;
+import io.gossip.integration.cluster.raft.engine.Replica;
+import io.gossip.integration.cluster.raft.leader.LeaderTasks;
+import io.gossip.integration.cluster.raft.leader.Membership;
+import io.gossip.integration.cluster.raft.leader.Quorum;
+import io.gossip.integration.cluster.raft.leader.ReplicaStatus;
+import io.gossip.integration.cluster.raft.leader.ReplicaSurvey;
+import io.gossip.integration.cluster.raft.leader.Roster;
+import io.gossip.integration.cluster.raft.message.BootstrapPaxos;
+import io.gossip.integration.cluster.raft.message.ControlMessage;
+import io.gossip.integration.cluster.raft.message.Outbox;
+import io.gossip.integration.cluster.raft.message.RaftCodec;
+import io.gossip.integration.cluster.raft.message.TermWitness;
+import io.gossip.integration.cluster.raft.model.ByteReader;
+import io.gossip.integration.cluster.raft.model.ByteWriter;
+import io.gossip.integration.cluster.raft.model.DataConflict;
+import io.gossip.integration.cluster.raft.model.Endpoint;
+import io.gossip.integration.cluster.raft.model.Group;
+import io.gossip.integration.cluster.raft.model.GroupView;
+import io.gossip.integration.cluster.raft.model.Held;
+import io.gossip.integration.cluster.raft.model.Host;
+import io.gossip.integration.cluster.raft.model.LogCategory;
+import io.gossip.integration.cluster.raft.model.Operation;
+import io.gossip.integration.cluster.raft.model.Outcome;
+import io.gossip.integration.cluster.raft.model.RoleTimes;
+import io.gossip.integration.cluster.raft.model.Settings;
+import io.gossip.integration.cluster.raft.store.DurableStore;
+import io.gossip.integration.cluster.raft.store.Persistence;
+import io.gossip.integration.cluster.raft.store.RestoredLog;
+import io.gossip.integration.cluster.raft.store.Storage;
+import io.gossip.integration.cluster.raft.store.StoredState;
 import io.gossip.member.Bytes;
 import java.util.List;
 import java.util.Objects;
@@ -16,11 +54,11 @@ import org.slf4j.LoggerFactory;
  * the Raft group and the local replica, and drives its collaborators. Nothing runs before shared
  * data is first used somewhere in the cluster.
  */
-public final class Consensus {
+public final class Consensus implements CallerContext {
   /** The feature level of this version. Level 1 adds fence bases, recovery and standbys. */
   public static final int FEATURE_LEVEL = 1;
 
-  private static final Logger LOG = LoggerFactory.getLogger(Consensus.class);
+  private static final Logger LOG = LoggerFactory.getLogger(LogCategory.RAFT);
   private static final String CLOSED = "This node has left its cluster";
   private static final long TICK_MILLIS = 100;
   private static final long CLOCK_SYNC_MILLIS = 2_000;
@@ -79,7 +117,7 @@ public final class Consensus {
         new Requests(
             host.run(host.self()), settings.limits(), host.random().nextLong(CALL_NUMBERS));
     router = new RequestRouter(host, this, outbox, requests);
-    locks = new LockClient(host, this, requests);
+    locks = new LockClient(host, this::ask, requests);
     bootstrap = new Bootstrap(host, settings, this, outbox, roster, quorum, persistence);
     leaderTasks = new LeaderTasks(host, settings, outbox, roster, this::tickSoon);
     transfer = new CopyTransfer(host, this, outbox);
@@ -132,15 +170,6 @@ public final class Consensus {
     return outcome;
   }
 
-  /**
-   * A lock that this node holds.
-   *
-   * @param life in which it was requested
-   * @param number of the request
-   * @param fence the fencing token, higher than that of every earlier holder
-   */
-  public record Held(String name, long life, long number, long fence) {}
-
   /** Waits for a lock; fails if it is not free in time. */
   public CompletableFuture<Held> lock(String name, long timeoutMillis) {
     return locks.lock(name, timeoutMillis);
@@ -163,6 +192,11 @@ public final class Consensus {
    * nodes do not agree in time.
    */
   public CompletableFuture<Group> recover(long timeoutMillis) {
+    return recover(null, timeoutMillis);
+  }
+
+  /** Like {@link #recover(long)}, but first discards all data except the one with the given ID. */
+  public CompletableFuture<Group> recover(@Nullable String keep, long timeoutMillis) {
     if (closed) {
       return CompletableFuture.failedFuture(new IllegalStateException(CLOSED));
     }
@@ -414,7 +448,7 @@ public final class Consensus {
     }
   }
 
-  private void granted(AgreedState.Waiting lock) {
+  private void granted(DataStateMachine.Waiting lock) {
     if (leads()) {
       outbox.send(
           roster.nodeOf(lock.owner().node()),
@@ -565,9 +599,30 @@ public final class Consensus {
     return storage == null ? cause : cause + ". On this node, " + storage;
   }
 
+  /**
+   * Copies this node's maps and counters without asking the leader, so the latest writes may be
+   * missing. Fails with an {@link IllegalStateException} if this node holds no copy.
+   */
+  public CompletableFuture<Backup> localBackup() {
+    DataCopy copy = copy();
+    return copy == null
+        ? CompletableFuture.failedFuture(new IllegalStateException("this node has no replica"))
+        : CompletableFuture.completedFuture(new Backup(copy, host.run(host.self()), host.time()));
+  }
+
   // Status
 
+  public Consensus status() {
+    return this;
+  }
+
+  /** The bodies of data between which an operator must choose; {@code null} if there are none. */
+  public @Nullable DataConflict conflict() {
+    return null;
+  }
+
   /** The members of the group as its leader announced them; {@code null} if there is none yet. */
+  @Override
   public @Nullable GroupView group() {
     return known;
   }
@@ -682,7 +737,7 @@ public final class Consensus {
 
   /** The held locks; empty if this node has no replica. */
   public List<Taken> taken() {
-    AgreedState state = state();
+    DataStateMachine state = state();
     return state == null
         ? List.of()
         : state.held().stream()
@@ -695,11 +750,12 @@ public final class Consensus {
     return replica == null ? 0 : replica.snapshotAt();
   }
 
-  @Nullable TermWitness witness() {
+  @Override
+  public @Nullable TermWitness witness() {
     return replica == null ? null : replica.witness();
   }
 
-  @Nullable AgreedState state() {
+  @Nullable DataStateMachine state() {
     return replica == null ? null : replica.state();
   }
 
@@ -722,7 +778,8 @@ public final class Consensus {
     return !closed && (replica != null || starting || merge.offering());
   }
 
-  boolean leads() {
+  @Override
+  public boolean leads() {
     return replica != null && replica.leads();
   }
 

@@ -1,7 +1,13 @@
 package io.gossip.integration.cluster.raft;
 
-import io.gossip.integration.cluster.raft.ControlMessage.CopyPart;
-import io.gossip.integration.cluster.raft.ControlMessage.CopyProgress;
+import io.gossip.integration.cluster.raft.data.DataCopy;
+import io.gossip.integration.cluster.raft.data.DataStateMachine;
+import io.gossip.integration.cluster.raft.data.LogClock;
+import io.gossip.integration.cluster.raft.message.ControlMessage.CopyPart;
+import io.gossip.integration.cluster.raft.message.ControlMessage.CopyProgress;
+import io.gossip.integration.cluster.raft.message.Outbox;
+import io.gossip.integration.cluster.raft.model.Host;
+import io.gossip.integration.cluster.raft.model.Operation;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -109,7 +115,7 @@ final class CopyTransfer {
   }
 
   private DataCopy assemble(Incoming transfer, long logTime) {
-    AgreedState state = new AgreedState(0, lock -> {});
+    DataStateMachine state = new DataStateMachine(0, lock -> {});
     state.load(transfer.parts.stream().flatMap(List::stream).iterator());
     LogClock clock = new LogClock(host);
     clock.observe(logTime, true);

@@ -1,7 +1,14 @@
 package io.gossip.integration.cluster.raft;
 
-import static io.gossip.integration.cluster.raft.Later.then;
+import static io.gossip.integration.cluster.raft.model.Later.then;
 
+import io.gossip.integration.cluster.raft.engine.Replica;
+import io.gossip.integration.cluster.raft.leader.LeaderTasks;
+import io.gossip.integration.cluster.raft.leader.Roster;
+import io.gossip.integration.cluster.raft.model.GroupView;
+import io.gossip.integration.cluster.raft.model.Host;
+import io.gossip.integration.cluster.raft.model.LogCategory;
+import io.gossip.integration.cluster.raft.store.Persistence;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -18,7 +25,7 @@ record Departure(
     LeaderTasks leaderTasks,
     Persistence persistence,
     Supplier<Handover> handovers) {
-  private static final Logger LOG = LoggerFactory.getLogger(Consensus.class);
+  private static final Logger LOG = LoggerFactory.getLogger(LogCategory.RAFT);
   private static final long STEP_DOWN_MILLIS = 2_000;
 
   /** Completes when the node may close. */

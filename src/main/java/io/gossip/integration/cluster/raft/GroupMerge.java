@@ -1,6 +1,14 @@
 package io.gossip.integration.cluster.raft;
 
-import io.gossip.integration.cluster.raft.ControlMessage.CopyOffer;
+import io.gossip.integration.cluster.raft.data.DataCopy;
+import io.gossip.integration.cluster.raft.engine.Replica;
+import io.gossip.integration.cluster.raft.message.ControlMessage;
+import io.gossip.integration.cluster.raft.message.ControlMessage.CopyOffer;
+import io.gossip.integration.cluster.raft.message.Outbox;
+import io.gossip.integration.cluster.raft.model.Group;
+import io.gossip.integration.cluster.raft.model.GroupView;
+import io.gossip.integration.cluster.raft.model.Host;
+import io.gossip.integration.cluster.raft.model.LogCategory;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
@@ -17,7 +25,7 @@ import org.slf4j.LoggerFactory;
  * superseded group has issued higher fencing tokens.
  */
 final class GroupMerge {
-  private static final Logger LOG = LoggerFactory.getLogger(Consensus.class);
+  private static final Logger LOG = LoggerFactory.getLogger(LogCategory.RAFT);
 
   /** How long the leader collects offers, so that it can choose the most advanced copy. */
   private static final long COLLECT_MILLIS = 300;
@@ -154,7 +162,7 @@ final class GroupMerge {
 
   private void createSuccessor(Group group, String voter, long lineage, long highestToken) {
     List<String> nodes = host.nodes();
-    long origin = Group.originAt(host, highestToken + Bootstrap.FENCE_MARGIN);
+    long origin = Group.originAt(host, highestToken + Group.FENCE_MARGIN);
     consensus.learn(
         GroupView.of(
             new Group(

@@ -1,5 +1,14 @@
 package io.gossip.integration.cluster.raft;
 
+import io.gossip.integration.cluster.raft.data.DataCopy;
+import io.gossip.integration.cluster.raft.leader.Quorum;
+import io.gossip.integration.cluster.raft.leader.Roster;
+import io.gossip.integration.cluster.raft.message.ControlMessage;
+import io.gossip.integration.cluster.raft.message.Outbox;
+import io.gossip.integration.cluster.raft.model.GroupView;
+import io.gossip.integration.cluster.raft.model.Host;
+import io.gossip.integration.cluster.raft.model.LogCategory;
+import io.gossip.integration.cluster.raft.model.Settings;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -10,7 +19,7 @@ import org.slf4j.LoggerFactory;
 
 /** An orderly leave: keeps this node's replica running until the group no longer needs it. */
 final class Handover {
-  private static final Logger LOG = LoggerFactory.getLogger(Consensus.class);
+  private static final Logger LOG = LoggerFactory.getLogger(LogCategory.RAFT);
   private static final long POLL_MILLIS = 20;
   private static final long NOTIFY_MILLIS = 100;
 

@@ -1,5 +1,9 @@
 package io.gossip.integration.cluster.raft;
 
+import io.gossip.integration.cluster.raft.leader.Quorum;
+import io.gossip.integration.cluster.raft.model.Group;
+import io.gossip.integration.cluster.raft.model.GroupView;
+import io.gossip.integration.cluster.raft.model.Host;
 import io.gossip.member.Newest;
 import java.util.Comparator;
 import java.util.Map;

@@ -7,8 +7,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.gossip.integration.cluster.raft.Operation.Kind;
 import io.gossip.integration.cluster.raft.SimulatedNodes.Node;
+import io.gossip.integration.cluster.raft.data.Backup;
+import io.gossip.integration.cluster.raft.model.Operation.Kind;
 import io.gossip.member.Bytes;
 import java.util.List;
 import java.util.Map;
@@ -59,7 +60,7 @@ public class BackupTest {
     cluster.await(leader.consensus.backup(10_000));
     cluster.network.cut(List.of(leader));
     String message = cluster.failure(leader.consensus.backup(10_000));
-    assertEquals(leader.consensus.problem(), message);
+    assertEquals(leader.consensus.status().problem(), message);
   }
 
   @Test
@@ -85,7 +86,7 @@ public class BackupTest {
 
     Node node = restored.network.start("new", disk);
     assertEquals(2, restored.ask(node, INCREMENT).number());
-    assertEquals(List.of(), node.consensus.taken());
+    assertEquals(List.of(), node.consensus.status().taken());
     assertTrue(restored.await(node.consensus.lock("held", 1_000)).fence() > fence);
     restored.assertIntact(5);
   }

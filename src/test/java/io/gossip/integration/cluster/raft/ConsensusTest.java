@@ -4,7 +4,11 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.gossip.integration.cluster.raft.Operation.Kind;
+import io.gossip.integration.cluster.raft.model.Held;
+import io.gossip.integration.cluster.raft.model.Later;
+import io.gossip.integration.cluster.raft.model.Operation;
+import io.gossip.integration.cluster.raft.model.Operation.Kind;
+import io.gossip.integration.cluster.raft.model.Outcome;
 import io.gossip.member.Bytes;
 import java.util.ArrayList;
 import java.util.List;
@@ -48,9 +52,10 @@ class ConsensusTest {
     assertEquals(1, ask(nodes.get(1), add(1)).number());
     assertEquals(3, ask(nodes.get(2), add(2)).number());
     network.run(2_000);
-    assertEquals(3, nodes.get(0).consensus.group().voters().size());
+    assertEquals(3, nodes.get(0).consensus.status().group().voters().size());
     assertEquals(3, ask(nodes.get(2), Operation.of(Kind.COUNT, "c", Bytes.EMPTY)).number());
-    SimulatedNodes.Node leader = nodes.stream().filter(n -> n.consensus.leads()).findFirst().get();
+    SimulatedNodes.Node leader =
+        nodes.stream().filter(n -> n.consensus.status().leads()).findFirst().get();
     network.kill(leader);
     nodes.remove(leader);
     long start = network.now();
@@ -59,7 +64,7 @@ class ConsensusTest {
   }
 
   private SimulatedNodes.Node leader() {
-    return nodes.stream().filter(node -> node.consensus.leads()).findFirst().orElseThrow();
+    return nodes.stream().filter(node -> node.consensus.status().leads()).findFirst().orElseThrow();
   }
 
   private static Operation entry(Kind kind) {
@@ -99,10 +104,10 @@ class ConsensusTest {
     start(4);
     ask(nodes.get(0), add(1));
     network.run(2_000);
-    CompletableFuture<Consensus.Held> first = nodes.get(0).consensus.lock("l", 1_000);
+    CompletableFuture<Held> first = nodes.get(0).consensus.lock("l", 1_000);
     assertTrue(network.runUntil(2_000, first::isDone));
     SimulatedNodes.Node waits = nodes.get(3);
-    CompletableFuture<Consensus.Held> second = waits.consensus.lock("l", Long.MAX_VALUE);
+    CompletableFuture<Held> second = waits.consensus.lock("l", Long.MAX_VALUE);
     network.run(1_000);
     network.cut(List.of(waits));
     network.run(2 * SimulatedNodes.SILENT_MILLIS);

@@ -4,7 +4,16 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.gossip.integration.cluster.raft.BootstrapPaxos.Ballot;
+import io.gossip.integration.cluster.raft.data.DataCopy;
+import io.gossip.integration.cluster.raft.message.BootstrapPaxos;
+import io.gossip.integration.cluster.raft.message.BootstrapPaxos.Ballot;
+import io.gossip.integration.cluster.raft.message.ControlMessage;
+import io.gossip.integration.cluster.raft.message.TermWitness;
+import io.gossip.integration.cluster.raft.model.ByteWriter;
+import io.gossip.integration.cluster.raft.model.Endpoint;
+import io.gossip.integration.cluster.raft.model.Group;
+import io.gossip.integration.cluster.raft.model.GroupView;
+import io.gossip.integration.cluster.raft.model.Operation;
 import io.gossip.member.Bytes;
 import java.util.List;
 import org.junit.jupiter.api.Test;

@@ -1,16 +1,16 @@
 package io.gossip.integration.cluster.raft;
 
-import static io.gossip.integration.cluster.raft.Later.ignore;
 import static io.gossip.integration.cluster.raft.SimulatedCluster.INCREMENT;
 import static io.gossip.integration.cluster.raft.SimulatedCluster.onKey;
 import static io.gossip.integration.cluster.raft.SimulatedCluster.put;
+import static io.gossip.integration.cluster.raft.model.Later.ignore;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.gossip.integration.cluster.raft.Consensus.Held;
-import io.gossip.integration.cluster.raft.Operation.Kind;
 import io.gossip.integration.cluster.raft.SimulatedNodes.Node;
+import io.gossip.integration.cluster.raft.model.Held;
+import io.gossip.integration.cluster.raft.model.Operation.Kind;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -87,7 +87,7 @@ final class DeploymentRun {
   private boolean redundant() {
     List<String> up = network.up().stream().map(node -> node.id).toList();
     return network.up().stream()
-        .map(node -> node.consensus.group())
+        .map(node -> node.consensus.status().group())
         .allMatch(
             view ->
                 view != null

@@ -10,9 +10,14 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.gossip.integration.cluster.raft.Disk.Table;
-import io.gossip.integration.cluster.raft.Operation.Kind;
 import io.gossip.integration.cluster.raft.SimulatedNodes.Node;
+import io.gossip.integration.cluster.raft.model.Later;
+import io.gossip.integration.cluster.raft.model.Limits;
+import io.gossip.integration.cluster.raft.model.Operation.Kind;
+import io.gossip.integration.cluster.raft.model.Outcome;
+import io.gossip.integration.cluster.raft.model.Settings;
+import io.gossip.integration.cluster.raft.store.Disk.Table;
+import io.gossip.integration.cluster.raft.store.Storage;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -60,8 +65,8 @@ class DurabilityTest {
     cluster.network.run(2_000);
     return nodes.stream()
         .sorted(
-            Comparator.comparing((Node node) -> !node.consensus.leads())
-                .thenComparing(node -> node.consensus.state() == null))
+            Comparator.comparing((Node node) -> !node.consensus.status().leads())
+                .thenComparing(node -> node.consensus.status().state() == null))
         .toList();
   }
 
@@ -86,7 +91,7 @@ class DurabilityTest {
   }
 
   private static Set<String> voters(Node node) {
-    return Set.copyOf(node.consensus.group().voterNodes());
+    return Set.copyOf(node.consensus.status().group().voterNodes());
   }
 
   private long fence(Node node, String lock) {
@@ -242,7 +247,7 @@ class DurabilityTest {
       cluster.awaitReady(started);
       durable.addAll(started);
     }
-    assertTrue(durable.get(0).consensus.durable());
+    assertTrue(durable.get(0).consensus.status().durable());
     kill(durable);
     restart(durable);
     cluster.assertIntact(200);
@@ -275,7 +280,8 @@ class DurabilityTest {
     cluster.assertIntact(5);
     assertTrue(fence(early.get(0), "l") > earlyFence);
     if (withDisks) {
-      assertTrue(early.get(0).consensus.storageProblem().contains("belongs to another cluster"));
+      assertTrue(
+          early.get(0).consensus.status().storageProblem().contains("belongs to another cluster"));
       kill(cluster.network.up());
       assertEquals(50, cluster.size(restart(early).get(0)), "their own data is intact");
     }
@@ -289,7 +295,7 @@ class DurabilityTest {
     List<Node> nodes = settled(3, 5);
     Node foreign = start(other.get(0).disk);
     cluster.network.run(20_000);
-    assertTrue(foreign.consensus.storageProblem().contains("belongs to another cluster"));
+    assertTrue(foreign.consensus.status().storageProblem().contains("belongs to another cluster"));
     assertFalse(foreign.consensus.ready());
     assertTrue(
         cluster
@@ -311,7 +317,8 @@ class DurabilityTest {
     fill(leader, 10, 20, 10);
     cluster.network.run(30_000);
     assertEquals(
-        "the disk is full. Fix the cause and restart the node", leader.consensus.storageProblem());
+        "the disk is full. Fix the cause and restart the node",
+        leader.consensus.status().storageProblem());
     assertEquals(stored, leader.disk.contents());
     assertEquals(ids(nodes), voters(leader));
     cluster.assertIntact(20);
@@ -324,7 +331,7 @@ class DurabilityTest {
     nodes.forEach(node -> node.disk.full = false);
     Node restarted = restart(nodes).get(0);
     assertEquals(10, cluster.ask(restarted, onKey(Kind.GET, "k19")).value().length());
-    assertNull(restarted.consensus.storageProblem());
+    assertNull(restarted.consensus.status().storageProblem());
   }
 
   @Test

@@ -1,11 +1,15 @@
 package io.gossip.integration.cluster.raft;
 
-import static io.gossip.integration.cluster.raft.Later.then;
 import static io.gossip.integration.cluster.raft.Linearizability.OPEN;
+import static io.gossip.integration.cluster.raft.model.Later.then;
 
 import io.gossip.integration.cluster.raft.Linearizability.Step;
-import io.gossip.integration.cluster.raft.Operation.Kind;
 import io.gossip.integration.cluster.raft.SimulatedNodes.Node;
+import io.gossip.integration.cluster.raft.model.GroupView;
+import io.gossip.integration.cluster.raft.model.Held;
+import io.gossip.integration.cluster.raft.model.Operation;
+import io.gossip.integration.cluster.raft.model.Operation.Kind;
+import io.gossip.integration.cluster.raft.model.Outcome;
 import io.gossip.member.Bytes;
 import java.util.ArrayList;
 import java.util.List;
@@ -102,7 +106,7 @@ final class FaultyRun {
         return node.id + " cannot write after all is mended: " + last;
       }
     }
-    if (byName.get("n0").consensus.group().group().succession() > 1) {
+    if (byName.get("n0").consensus.status().group().group().succession() > 1) {
       return "the voters were given up";
     }
     readBack(byName.get("n0"));
@@ -176,8 +180,8 @@ final class FaultyRun {
     long called = network.now();
     open++;
     CompletableFuture<Outcome> outcome =
-        readsAtLeader && operation.kind().reads() && node.consensus.leads()
-            ? CompletableFuture.completedFuture(node.consensus.state().look(operation))
+        readsAtLeader && operation.kind().reads() && node.consensus.status().leads()
+            ? CompletableFuture.completedFuture(node.consensus.status().state().look(operation))
             : node.consensus.ask(operation, 3_000);
     then(
         outcome,
@@ -301,7 +305,7 @@ final class FaultyRun {
         });
   }
 
-  private void unlock(Node node, String who, Consensus.Held held, long locked, Runnable next) {
+  private void unlock(Node node, String who, Held held, long locked, Runnable next) {
     long called = network.now();
     if (!node.up) {
       add("lock", new Step(who + " died", locked, OPEN, before -> free(before, who)));
@@ -394,7 +398,8 @@ final class FaultyRun {
    * group.
    */
   private boolean mayDie() {
-    List<GroupView> views = network.up().stream().map(each -> each.consensus.group()).toList();
+    List<GroupView> views =
+        network.up().stream().map(each -> each.consensus.status().group()).toList();
     GroupView view = views.get(0);
     List<String> up = network.up().stream().map(each -> each.id).toList();
     return view != null
@@ -402,6 +407,6 @@ final class FaultyRun {
         && view.voters().size() >= 3
         && byName.size() - up.size() < byName.size() / 2
         && network.up().stream()
-            .allMatch(each -> up.containsAll(each.consensus.effectiveView().voterNodes()));
+            .allMatch(each -> up.containsAll(each.consensus.status().effectiveView().voterNodes()));
   }
 }

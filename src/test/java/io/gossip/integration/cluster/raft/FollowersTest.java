@@ -1,10 +1,18 @@
 package io.gossip.integration.cluster.raft;
 
-import static io.gossip.integration.cluster.raft.RaftCodec.MODEL;
+import static io.gossip.integration.cluster.raft.message.RaftCodec.MODEL;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 
 import io.gossip.integration.cluster.raft.SimulatedNodes.Node;
+import io.gossip.integration.cluster.raft.data.DataStateMachine;
+import io.gossip.integration.cluster.raft.engine.Followers;
+import io.gossip.integration.cluster.raft.message.ControlMessage;
+import io.gossip.integration.cluster.raft.message.Outbox;
+import io.gossip.integration.cluster.raft.message.RetainedLog;
+import io.gossip.integration.cluster.raft.model.Endpoint;
+import io.gossip.integration.cluster.raft.model.Group;
+import io.gossip.integration.cluster.raft.store.RestoredLog;
 import io.microraft.model.log.LogEntry;
 import io.microraft.model.log.SnapshotChunk;
 import io.microraft.model.message.AppendEntriesRequest;
@@ -25,7 +33,7 @@ class FollowersTest {
   private final Outbox outbox = new Outbox(host, Runnable::run, message -> {});
   private final Followers followers = new Followers(host, outbox);
   private final SnapshotChunk snapshot =
-      RestoredLog.seeded(GROUP, new AgreedState(0, lock -> {}), 0).snapshot().get(0);
+      RestoredLog.seeded(GROUP, new DataStateMachine(0, lock -> {}), 0).snapshot().get(0);
   private final List<LogEntry> entries =
       LongStream.rangeClosed(11, 15)
           .mapToObj(

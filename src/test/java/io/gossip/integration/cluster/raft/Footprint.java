@@ -1,5 +1,6 @@
 package io.gossip.integration.cluster.raft;
 
+import io.gossip.integration.cluster.raft.model.Host;
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
 import java.util.ArrayDeque;

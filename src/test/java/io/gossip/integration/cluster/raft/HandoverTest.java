@@ -4,8 +4,8 @@ import static io.gossip.integration.cluster.raft.SimulatedCluster.onKey;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.gossip.integration.cluster.raft.Operation.Kind;
 import io.gossip.integration.cluster.raft.SimulatedNodes.Node;
+import io.gossip.integration.cluster.raft.model.Operation.Kind;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletionException;
@@ -66,7 +66,7 @@ class HandoverTest {
     cluster.start(2);
     assertTrue(cluster.leave(nodes.subList(0, 2)) < SimulatedCluster.HANDOVER_MILLIS);
     assertEquals(3_000, cluster.size(nodes.get(2)));
-    assertEquals(1, nodes.get(2).consensus.group().group().succession());
+    assertEquals(1, nodes.get(2).consensus.status().group().group().succession());
   }
 
   @ParameterizedTest
@@ -89,7 +89,7 @@ class HandoverTest {
     network.bytesPerMilli = 1_000;
     Node added = cluster.start(1).get(0);
     cluster.awaitReady(List.of(added));
-    assertEquals(3_000, added.consensus.state().look(onKey(Kind.SIZE, "")).number());
+    assertEquals(3_000, added.consensus.status().state().look(onKey(Kind.SIZE, "")).number());
   }
 
   @ParameterizedTest

@@ -6,9 +6,15 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.gossip.integration.cluster.raft.Operation.Caller;
-import io.gossip.integration.cluster.raft.Operation.Kind;
 import io.gossip.integration.cluster.raft.SimulatedNodes.Node;
+import io.gossip.integration.cluster.raft.message.CommitNotices;
+import io.gossip.integration.cluster.raft.message.ControlMessage;
+import io.gossip.integration.cluster.raft.message.TermWitness;
+import io.gossip.integration.cluster.raft.model.Endpoint;
+import io.gossip.integration.cluster.raft.model.Group;
+import io.gossip.integration.cluster.raft.model.Operation;
+import io.gossip.integration.cluster.raft.model.Operation.Caller;
+import io.gossip.integration.cluster.raft.model.Operation.Kind;
 import io.gossip.member.Bytes;
 import java.util.ArrayList;
 import java.util.List;
@@ -95,7 +101,7 @@ class MessageCountTest {
     cluster.network.run(CommitNotices.DELAY_MILLIS + 2);
 
     for (Node node : nodes) {
-      assertTrue(node.consensus.state().look(onKey(Kind.GET, "last")).done());
+      assertTrue(node.consensus.status().state().look(onKey(Kind.GET, "last")).done());
     }
   }
 
@@ -122,7 +128,7 @@ class MessageCountTest {
     TermWitness before = voter.consensus.witness();
     deposed.pause(60_000);
     cluster.ask(voter, put("k0", 1));
-    assertTrue(deposed.consensus.leads());
+    assertTrue(deposed.consensus.status().leads());
 
     assertFalse(answers(deposed, voter.consensus.witness()));
     assertTrue(answers(deposed, before), "a read that was invoked before the election is valid");

@@ -1,16 +1,22 @@
 package io.gossip.integration.cluster.raft;
 
-import static io.gossip.integration.cluster.raft.Later.ignore;
 import static io.gossip.integration.cluster.raft.SimulatedCluster.INCREMENT;
 import static io.gossip.integration.cluster.raft.SimulatedCluster.onKey;
 import static io.gossip.integration.cluster.raft.SimulatedCluster.put;
+import static io.gossip.integration.cluster.raft.model.Later.ignore;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.gossip.integration.cluster.raft.Operation.Caller;
-import io.gossip.integration.cluster.raft.Operation.Kind;
 import io.gossip.integration.cluster.raft.SimulatedNodes.Node;
+import io.gossip.integration.cluster.raft.data.DataStateMachine;
+import io.gossip.integration.cluster.raft.data.Listing;
+import io.gossip.integration.cluster.raft.model.Limits;
+import io.gossip.integration.cluster.raft.model.Operation;
+import io.gossip.integration.cluster.raft.model.Operation.Caller;
+import io.gossip.integration.cluster.raft.model.Operation.Kind;
+import io.gossip.integration.cluster.raft.model.Outcome;
+import io.gossip.integration.cluster.raft.model.Settings;
 import io.gossip.member.Bytes;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -35,9 +41,9 @@ class OverloadTest {
   }
 
   private void burst(Node node, Stream<Operation> calls) {
-    long term = node.consensus.group().term();
+    long term = node.consensus.status().group().term();
     calls.map(call -> node.consensus.ask(call, 10_000)).toList().forEach(cluster::await);
-    assertEquals(term, node.consensus.group().term(), "the burst caused an election");
+    assertEquals(term, node.consensus.status().group().term(), "the burst caused an election");
   }
 
   @ParameterizedTest
@@ -63,7 +69,7 @@ class OverloadTest {
 
   @Test
   void rewritingAKeyKeepsOneExpiryRecord() {
-    AgreedState state = new AgreedState(0, lock -> {});
+    DataStateMachine state = new DataStateMachine(0, lock -> {});
     for (int i = 1; i <= 5_000; i++) {
       state.apply(i, put("k", 1).with(60_000, 0).at(i).from(new Caller("a", 1, i, i)));
     }
@@ -130,10 +136,10 @@ class OverloadTest {
   @Test
   void stallOfAllNodesCausesNoElection() {
     List<Node> nodes = cluster.settled(3, 0);
-    long term = nodes.get(0).consensus.group().term();
+    long term = nodes.get(0).consensus.status().group().term();
     nodes.forEach(node -> node.pause(2_000));
     cluster.network.run(4_000);
-    assertEquals(term, nodes.get(0).consensus.group().term());
+    assertEquals(term, nodes.get(0).consensus.status().group().term());
   }
 
   @Test

@@ -1,17 +1,19 @@
 package io.gossip.integration.cluster.raft;
 
-import static io.gossip.integration.cluster.raft.Later.ignore;
 import static io.gossip.integration.cluster.raft.SimulatedCluster.INCREMENT;
 import static io.gossip.integration.cluster.raft.SimulatedCluster.onKey;
 import static io.gossip.integration.cluster.raft.SimulatedCluster.put;
+import static io.gossip.integration.cluster.raft.model.Later.ignore;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.gossip.integration.cluster.raft.Consensus.Held;
-import io.gossip.integration.cluster.raft.Operation.Kind;
 import io.gossip.integration.cluster.raft.SimulatedNodes.Node;
+import io.gossip.integration.cluster.raft.model.Group;
+import io.gossip.integration.cluster.raft.model.Held;
+import io.gossip.integration.cluster.raft.model.Operation.Kind;
+import io.gossip.integration.cluster.raft.model.Outcome;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -48,7 +50,7 @@ class RecoveryTest {
     assertTrue(lock(nodes.get(1), "orphaned").fence() > orphaned.fence());
     cluster.network.run(5_000);
     assertTrue(cluster.await(survivor.consensus.holds(kept, 1_000)));
-    assertEquals(3, survivor.consensus.group().voters().size());
+    assertEquals(3, survivor.consensus.status().group().voters().size());
   }
 
   @Test
@@ -59,7 +61,8 @@ class RecoveryTest {
     Node informed = nodes.get(1);
     network.cut(List.of(nodes.get(2)));
     assertTrue(
-        network.runUntil(20_000, () -> informed.consensus.effectiveView().voters().size() == 4));
+        network.runUntil(
+            20_000, () -> informed.consensus.status().effectiveView().voters().size() == 4));
     for (Node lost : List.of(nodes.get(0), nodes.get(3))) {
       network.kill(lost);
       network.start(lost.id.substring(0, lost.id.indexOf('@')));
@@ -76,11 +79,11 @@ class RecoveryTest {
     cluster.network.run(1_000);
     Node added = cluster.start(2).get(0);
     assertTrue(cluster.failure(added.consensus.ask(INCREMENT, 60_000)).contains("gossip recover"));
-    assertTrue(added.consensus.problem().contains("no majority"));
+    assertTrue(added.consensus.status().problem().contains("no majority"));
     assertFalse(added.consensus.ready());
     nodes.subList(0, 2).forEach(cluster.network::forceLeave);
     assertEquals(10, cluster.size(added));
-    assertNull(added.consensus.problem());
+    assertNull(added.consensus.status().problem());
   }
 
   @ParameterizedTest
@@ -116,7 +119,7 @@ class RecoveryTest {
     cluster.network.cut(List.of(isolated));
     cluster.network.run(5_000);
     assertTrue(cluster.failure(isolated.consensus.recover(2_000)).contains("expectNodes"));
-    assertTrue(isolated.consensus.problem().contains("gossip recover"));
+    assertTrue(isolated.consensus.status().problem().contains("gossip recover"));
     CompletableFuture<Group> second = isolated.consensus.recover(5_000);
     cluster.network.heal();
     assertTrue(cluster.failure(second).contains("quorum has returned"));
@@ -131,7 +134,7 @@ class RecoveryTest {
     killForGood(nodes.subList(0, 3));
     cluster.size(nodes.get(3));
     cluster.network.run(1_000);
-    killForGood(nodes.stream().filter(node -> node.consensus.leads()).toList());
+    killForGood(nodes.stream().filter(node -> node.consensus.status().leads()).toList());
     assertEquals(3_000, cluster.size(cluster.network.up().get(0)));
   }
 
@@ -187,7 +190,7 @@ class RecoveryTest {
     Node older = cluster.start(2).get(0);
     cluster.network.run(5_000);
     assertTrue(lock(older, "b").fence() > fence);
-    assertEquals(List.of(current.id), current.consensus.group().memberNodes());
+    assertEquals(List.of(current.id), current.consensus.status().group().memberNodes());
   }
 
   @Test
@@ -195,12 +198,12 @@ class RecoveryTest {
     Node current = cluster.start(1).get(0);
     cluster.network.newNodeLevel = 0;
     List<Node> older = cluster.settled(2, 50);
-    assertEquals(3, current.consensus.group().voters().size());
+    assertEquals(3, current.consensus.status().group().voters().size());
     long fence = lock(current, "a").fence();
     killForGood(older);
     cluster.start(1);
     assertTrue(lock(current, "b").fence() > fence);
-    assertEquals(0, current.consensus.group().group().fenceBase());
+    assertEquals(0, current.consensus.status().group().group().fenceBase());
   }
 
   @ParameterizedTest
@@ -217,13 +220,13 @@ class RecoveryTest {
     }
     // The next leader has to search for the position of the deposed one.
     nodes.subList(1, 3).stream()
-        .filter(node -> node.consensus.leads())
+        .filter(node -> node.consensus.status().leads())
         .forEach(cluster.network::kill);
     cluster.network.heal();
     cluster.assertIntact(11);
     cluster.network.run(1_000);
-    assertEquals(11, deposed.consensus.state().look(onKey(Kind.SIZE, "")).number());
-    assertTrue(deposed.consensus.state().look(onKey(Kind.GET, "committed")).done());
+    assertEquals(11, deposed.consensus.status().state().look(onKey(Kind.SIZE, "")).number());
+    assertTrue(deposed.consensus.status().state().look(onKey(Kind.GET, "committed")).done());
   }
 
   @Test

@@ -4,8 +4,11 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.gossip.integration.cluster.raft.Operation.Kind;
 import io.gossip.integration.cluster.raft.SimulatedNodes.Node;
+import io.gossip.integration.cluster.raft.model.Operation;
+import io.gossip.integration.cluster.raft.model.Operation.Kind;
+import io.gossip.integration.cluster.raft.model.Outcome;
+import io.gossip.integration.cluster.raft.model.Settings;
 import io.gossip.member.Bytes;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -15,9 +18,9 @@ import java.util.concurrent.CompletionException;
 import java.util.stream.IntStream;
 
 /** Blocking calls and deployment steps on {@link SimulatedNodes}. Node names are never reused. */
-final class SimulatedCluster {
+public final class SimulatedCluster {
   static final long HANDOVER_MILLIS = 20_000;
-  static final Operation INCREMENT = Operation.of(Kind.ADD, "c", Bytes.EMPTY).with(1, 0);
+  public static final Operation INCREMENT = Operation.of(Kind.ADD, "c", Bytes.EMPTY).with(1, 0);
 
   final SimulatedNodes network;
   private int names;
@@ -46,8 +49,8 @@ final class SimulatedCluster {
     network.run(2_000);
     return nodes.stream()
         .sorted(
-            Comparator.comparing((Node node) -> !node.consensus.leads())
-                .thenComparing(node -> node.consensus.state() == null))
+            Comparator.comparing((Node node) -> !node.consensus.status().leads())
+                .thenComparing(node -> node.consensus.status().state() == null))
         .toList();
   }
 
@@ -97,7 +100,7 @@ final class SimulatedCluster {
   void assertIntact(long entries) {
     for (Node node : network.up()) {
       assertEquals(entries, size(node));
-      assertEquals(1, node.consensus.group().group().succession(), "the quorum was lost");
+      assertEquals(1, node.consensus.status().group().group().succession(), "the quorum was lost");
     }
   }
 }

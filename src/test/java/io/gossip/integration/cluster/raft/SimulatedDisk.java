@@ -1,5 +1,6 @@
 package io.gossip.integration.cluster.raft;
 
+import io.gossip.integration.cluster.raft.store.Disk;
 import io.gossip.member.Bytes;
 import java.util.ArrayList;
 import java.util.EnumMap;

@@ -2,6 +2,10 @@ package io.gossip.integration.cluster.raft;
 
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
+import io.gossip.integration.cluster.raft.model.Host;
+import io.gossip.integration.cluster.raft.model.Limits;
+import io.gossip.integration.cluster.raft.model.Settings;
+import io.gossip.integration.cluster.raft.store.Storage;
 import io.gossip.member.Bytes;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -20,7 +24,7 @@ import java.util.function.Consumer;
  * Nodes on a simulated network: time passes by events, and all chance comes from one seed. They
  * hear of each other's end as gossip would tell them: soon of a killed process, late of a silence.
  */
-final class SimulatedNodes {
+public final class SimulatedNodes {
   private static final long KILLED_MILLIS = 60;
   static final long SILENT_MILLIS = 4_000;
   private static final long SYNC_MILLIS = 500;
@@ -31,7 +35,7 @@ final class SimulatedNodes {
   /** A node that has more than this in transit has run out of memory. */
   private static final long MAX_IN_TRANSIT_BYTES = 24 << 20;
 
-  static final Limits LIMITS = new Limits(4 << 20, 128 << 20, 50_000, 64 << 20);
+  public static final Limits LIMITS = new Limits(4 << 20, 128 << 20, 50_000, 64 << 20);
 
   private record Told(long version, Bytes value) {}
 

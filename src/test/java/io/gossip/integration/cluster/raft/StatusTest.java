@@ -9,10 +9,15 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.gossip.integration.cluster.raft.Inventory.MapSize;
-import io.gossip.integration.cluster.raft.Operation.Kind;
-import io.gossip.integration.cluster.raft.ReplicaStatus.State;
 import io.gossip.integration.cluster.raft.SimulatedNodes.Node;
+import io.gossip.integration.cluster.raft.data.Inventory;
+import io.gossip.integration.cluster.raft.data.Inventory.MapSize;
+import io.gossip.integration.cluster.raft.leader.ReplicaStatus;
+import io.gossip.integration.cluster.raft.leader.ReplicaStatus.State;
+import io.gossip.integration.cluster.raft.model.Limits;
+import io.gossip.integration.cluster.raft.model.Operation;
+import io.gossip.integration.cluster.raft.model.Operation.Kind;
+import io.gossip.integration.cluster.raft.model.Settings;
 import io.gossip.member.Bytes;
 import java.util.List;
 import java.util.OptionalLong;
@@ -24,7 +29,7 @@ class StatusTest {
   private final SimulatedNodes network = cluster.network;
 
   private static ReplicaStatus status(Node reporter, Node replica) {
-    return reporter.consensus.replicas().stream()
+    return reporter.consensus.status().replicas().stream()
         .filter(each -> each.node().equals(replica.id))
         .findFirst()
         .orElseThrow();
@@ -35,19 +40,20 @@ class StatusTest {
     List<Node> nodes = cluster.settled(4, 1);
     Node leader = nodes.get(0);
     Node withoutCopy = nodes.get(3);
-    nodes.forEach(node -> assertEquals(leader.id, node.consensus.leader()));
+    nodes.forEach(node -> assertEquals(leader.id, node.consensus.status().leader()));
 
     nodes.subList(1, 3).forEach(follower -> follower.pause(SimulatedNodes.SILENT_MILLIS - 100));
-    assertTrue(network.runUntil(3_000, () -> !leader.consensus.leads()));
-    assertEquals("", leader.consensus.leader());
+    assertTrue(network.runUntil(3_000, () -> !leader.consensus.status().leads()));
+    assertEquals("", leader.consensus.status().leader());
     network.run(200);
-    assertNull(withoutCopy.consensus.problem(), "no voter has been declared failed");
-    assertEquals("", withoutCopy.consensus.leader());
-    assertEquals(0, withoutCopy.consensus.leaderSince());
+    assertNull(withoutCopy.consensus.status().problem(), "no voter has been declared failed");
+    assertEquals("", withoutCopy.consensus.status().leader());
+    assertEquals(0, withoutCopy.consensus.status().leaderSince());
 
     network.run(10_000);
-    Node next = nodes.stream().filter(node -> node.consensus.leads()).findFirst().orElseThrow();
-    nodes.forEach(node -> assertEquals(next.id, node.consensus.leader()));
+    Node next =
+        nodes.stream().filter(node -> node.consensus.status().leads()).findFirst().orElseThrow();
+    nodes.forEach(node -> assertEquals(next.id, node.consensus.status().leader()));
   }
 
   @Test
@@ -56,7 +62,7 @@ class StatusTest {
     Node leader = nodes.get(0);
     network.kill(leader);
     assertTrue(network.runUntil(1_000, () -> !nodes.get(4).nodes().contains(leader.id)));
-    network.up().forEach(node -> assertNotEquals(leader.id, node.consensus.leader()));
+    network.up().forEach(node -> assertNotEquals(leader.id, node.consensus.status().leader()));
   }
 
   @Test
@@ -98,7 +104,7 @@ class StatusTest {
     network.run(2_000);
 
     for (Node node : List.of(leader, successor)) {
-      Inventory inventory = node.consensus.inventory();
+      Inventory inventory = node.consensus.status().inventory();
       assertEquals(List.of(new MapSize("m", 1, 300)), inventory.maps().toList());
       assertEquals(300, inventory.bytes());
     }
@@ -111,8 +117,9 @@ class StatusTest {
         new SimulatedCluster(1, new Settings(1, 3, 10_000, Long.MAX_VALUE, small));
     Node node = full.settled(1, 0).get(0);
     full.failure(node.consensus.ask(put("large", 2_000), 10_000));
-    assertEquals(1, node.consensus.inventory().refusedWrites());
+    assertEquals(1, node.consensus.status().inventory().refusedWrites());
     assertEquals(
-        List.of(new Inventory.Counter("c", 1)), node.consensus.inventory().counters().toList());
+        List.of(new Inventory.Counter("c", 1)),
+        node.consensus.status().inventory().counters().toList());
   }
 }

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gossip.integration.cluster.raft.SimulatedNodes.Node;
+import io.gossip.integration.cluster.raft.model.Operation;
 import java.util.List;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
@@ -52,7 +53,8 @@ class SurvivingCopyTest {
       cluster.leave(old);
     }
     Node last = cluster.network.up().get(1);
-    assertEquals(1, last.consensus.group().group().succession(), "recovered on mere silence");
+    assertEquals(
+        1, last.consensus.status().group().group().succession(), "recovered on mere silence");
     cluster.await(last.consensus.recover(10_000));
     assertSizeEverywhere(1_000);
     assertEquals(2, cluster.ask(last, INCREMENT).number());
@@ -111,8 +113,8 @@ class SurvivingCopyTest {
     assertSizeEverywhere(101);
     assertEquals(2, cluster.ask(isolated, INCREMENT).number());
     assertTrue(fence(nodes.get(0), "l") > fence);
-    assertEquals(3, isolated.consensus.group().group().succession());
-    assertEquals(3, isolated.consensus.group().voters().size());
+    assertEquals(3, isolated.consensus.status().group().group().succession());
+    assertEquals(3, isolated.consensus.status().group().voters().size());
   }
 
   @ParameterizedTest
@@ -139,7 +141,7 @@ class SurvivingCopyTest {
     heal();
     assertSizeEverywhere(100);
     assertTrue(fence(old.get(0), "l") > fence);
-    assertEquals(2, old.get(0).consensus.group().group().succession());
+    assertEquals(2, old.get(0).consensus.status().group().group().succession());
   }
 
   @Test
@@ -159,7 +161,7 @@ class SurvivingCopyTest {
     cluster.settled(3, 0);
     heal();
     assertEquals(3, cluster.ask(old, INCREMENT).number());
-    assertEquals(2, old.consensus.group().group().succession());
+    assertEquals(2, old.consensus.status().group().group().succession());
   }
 
   @Test

@@ -1,0 +1,377 @@
+package io.gossip.integration.cluster.eventbus;
+
+import io.gossip.bus.Registrations;
+import io.gossip.bus.VertxNode;
+import io.gossip.member.Member;
+import io.gossip.member.MemberAddress;
+import io.gossip.member.MemberEvent;
+import io.gossip.member.MemberState;
+import io.gossip.member.Newest;
+import io.gossip.member.StateEntry;
+import io.vertx.core.spi.cluster.NodeInfo;
+import io.vertx.core.spi.cluster.NodeListener;
+import io.vertx.core.spi.cluster.RegistrationInfo;
+import io.vertx.core.spi.cluster.RegistrationListener;
+import io.vertx.core.spi.cluster.RegistrationUpdateEvent;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * All nodes of the cluster and what they consume, as their peers tell it. A node is shown while its
+ * member is present and has told where its event bus listens; what it consumes goes with it, in the
+ * same turn of the event loop. Nobody cleans up after others or writes anything again: whoever
+ * comes back after a partition still has its own registrations, and is shown with them.
+ *
+ * <p>Changed on the peer's context only; read from any thread.
+ */
+public final class ClusterNodes implements io.gossip.node.NodeListener {
+  private static final Logger LOG =
+      LoggerFactory.getLogger("io.gossip.integration.cluster.GossipClusterManager");
+
+  /** What a member has told, whether or not it is shown. */
+  private static final class Told {
+    final Map<String, Registrations> registrations = new HashMap<>();
+    int featureLevel;
+    boolean present;
+    @Nullable VertxNode node;
+
+    /** What is shown of it; {@code null} for nothing. */
+    @Nullable VertxNode shown() {
+      return present ? node : null;
+    }
+
+    boolean nothing() {
+      return !present && node == null && registrations.isEmpty();
+    }
+  }
+
+  /** Ids that are remembered of nodes that have left. */
+  private static final int MOST_LEFT = 1_000;
+
+  private static final int MAX_PROBEABLE = 10_000;
+
+  private final Map<String, Told> members = new HashMap<>();
+  private final Set<String> left = new LinkedHashSet<>();
+
+  /** The last id of each absent member. Its state may be gone before it is marked as left. */
+  private final Map<String, String> lastIds = Newest.added(MOST_LEFT);
+
+  /** The ids of the nodes that respond to probes. A node's state may be gone before it fails. */
+  private final Map<String, Boolean> probeable = Newest.added(MAX_PROBEABLE);
+
+  private final Map<String, NodeInfo> infos = new ConcurrentHashMap<>();
+  private final Consumers consumers = new Consumers();
+  private final RegistrationListener selector;
+  private String self = "";
+  private volatile boolean lost;
+  private volatile @Nullable NodeListener listener;
+  private volatile List<String> ids = List.of();
+  private volatile Avoidance avoidance = Avoidance.NONE;
+
+  public ClusterNodes(RegistrationListener selector) {
+    this.selector = selector;
+  }
+
+  public void listener(NodeListener nodes) {
+    listener = nodes;
+  }
+
+  /** The ids of all nodes that are shown, this one among them. */
+  public List<String> ids() {
+    return ids;
+  }
+
+  /** Whether a node can never come back: it has left, or runs anew under another id. */
+  public boolean ended(String id) {
+    String member = VertxNode.member(id);
+    return left.contains(id)
+        || ids.stream()
+            .anyMatch(other -> VertxNode.member(other).equals(member) && !other.equals(id));
+  }
+
+  /** The feature level of another node; on the peer's context only. */
+  public int featureLevel(String id) {
+    Told told = members.get(VertxNode.member(id));
+    return told == null ? 0 : told.featureLevel;
+  }
+
+  /** Where the event bus of a node listens; {@code null} if the node is not shown. */
+  public @Nullable NodeInfo info(String id) {
+    return infos.get(id);
+  }
+
+  /** One for each handler of an address, of all nodes that are shown. */
+  public List<RegistrationInfo> registrations(String address) {
+    if (BusProbe.isAddress(address)) {
+      String id = BusProbe.node(address);
+      return infos.containsKey(id) ? List.of(new RegistrationInfo(id, 0, false)) : List.of();
+    }
+    return consumers.of(address, avoidance);
+  }
+
+  public List<String> consumerNodes(String address) {
+    return consumers.nodes(address);
+  }
+
+  Set<String> avoidedNodes(String address) {
+    return avoidance.among(consumers.nodes(address));
+  }
+
+  /** The id of another member's node, if it has announced one; on the peer's context only. */
+  @Nullable String id(String member) {
+    Told told = members.get(member);
+    return told == null || told.node == null
+        ? lastIds.get(member)
+        : VertxNode.id(member, told.node.run());
+  }
+
+  /** Whether another node responds to a {@link BusProbe}; on the peer's context only. */
+  boolean respondsToProbes(String id) {
+    return probeable.containsKey(id);
+  }
+
+  /** Applies new weights to the addresses of all nodes that were or are now avoided. */
+  void avoid(Avoidance next) {
+    if (next.equals(avoidance)) {
+      return;
+    }
+    Set<String> affected = avoidance.nodes();
+    affected.addAll(next.nodes());
+    avoidance = next;
+    Set<String> addresses = new HashSet<>();
+    for (String id : affected) {
+      Told told = members.get(VertxNode.member(id));
+      if (told != null && infos.containsKey(id)) {
+        told.registrations
+            .values()
+            .forEach(each -> each.forEach((address, handlers) -> addresses.add(address)));
+      }
+    }
+    addresses.forEach(this::update);
+  }
+
+  /** Shows this node itself, whose own words are no news. */
+  public void joined(String member, String id) {
+    self = member;
+    appeared(id);
+  }
+
+  /** Says where the event bus of this node itself listens. */
+  public void own(String id, NodeInfo info) {
+    infos.put(id, info);
+  }
+
+  /** Says how many handlers of an address this node itself has, 0 for none. */
+  void own(String id, String address, int handlers) {
+    consumers.set(address, id, handlers);
+    update(address);
+  }
+
+  /**
+   * A suspect stays: to publish to fewer than there are would lose messages. Who is leaving has
+   * closed its event bus already.
+   */
+  @Override
+  public void changed(MemberEvent event) {
+    Member member = event.member();
+    if (!member.self()) {
+      MemberState state = member.state();
+      boolean present = state == MemberState.ALIVE || state == MemberState.SUSPECT;
+      if (state == MemberState.LEFT) {
+        left(member.name());
+      }
+      change(member.name(), told -> told.present = present);
+    }
+  }
+
+  private void left(String member) {
+    Told told = members.get(member);
+    VertxNode node = told == null ? null : told.node;
+    String id = node == null ? lastIds.get(member) : VertxNode.id(member, node.run());
+    if (id != null) {
+      left.add(id);
+      if (left.size() > MOST_LEFT) {
+        left.remove(left.iterator().next());
+      }
+    }
+  }
+
+  @Override
+  public void stateChanged(StateEntry entry) {
+    if (entry.peer().equals(self)) {
+      return;
+    }
+    try {
+      if (entry.key().equals(VertxNode.KEY)) {
+        VertxNode node = entry.gone() ? null : VertxNode.of(entry.value());
+        int level = entry.gone() ? 0 : FeatureLevel.of(entry.value());
+        if (node != null && BusProbe.supportedBy(entry.value())) {
+          probeable.put(VertxNode.id(entry.peer(), node.run()), true);
+        }
+        change(
+            entry.peer(),
+            told -> {
+              told.node = node;
+              told.featureLevel = level;
+            });
+      } else if (Registrations.isKey(entry.key())) {
+        registered(
+            entry.peer(),
+            entry.key(),
+            entry.gone() ? null : Registrations.decode(entry.value(), consumers::one));
+      }
+    } catch (RuntimeException e) {
+      LOG.warn(
+          "Ignoring the invalid state key {} of member {}: {}",
+          entry.key(),
+          entry.peer(),
+          e.toString());
+    }
+  }
+
+  /** This peer has stopped and hears of no change any more: messages must not go to the gone. */
+  @Override
+  public void nameLost(String name, MemberAddress own, MemberAddress rival) {
+    lost = true;
+    List.copyOf(members.keySet()).forEach(member -> change(member, told -> told.present = false));
+  }
+
+  /** Whether this node hears of the others no more, as its name is another's. */
+  public boolean lost() {
+    return lost;
+  }
+
+  /** Changes what a member has told of itself, and with it the node that is shown. */
+  private void change(String member, Consumer<Told> change) {
+    Told told = members.computeIfAbsent(member, first -> new Told());
+    VertxNode before = told.shown();
+    change.accept(told);
+    VertxNode after = told.shown();
+    boolean sameRun = before != null && after != null && before.run().equals(after.run());
+    if (before != null && !sameRun) {
+      hide(VertxNode.id(member, before.run()), told, before.run());
+    }
+    if (after != null) {
+      String id = VertxNode.id(member, after.run());
+      infos.put(id, new NodeInfo(after.host(), after.port(), after.metadata()));
+      if (!sameRun) {
+        show(id, told, after.run());
+      }
+    }
+    if (told.nothing()) {
+      members.remove(member);
+    }
+  }
+
+  private void hide(String id, Told told, String run) {
+    infos.remove(id);
+    lastIds.put(VertxNode.member(id), id);
+    List<String> touched = set(id, told, run, false);
+    touched.forEach(this::update);
+    disappeared(id);
+  }
+
+  private void show(String id, Told told, String run) {
+    left.remove(id);
+    appeared(id);
+    set(id, told, run, true).forEach(this::update);
+  }
+
+  /** All that a node consumes comes or goes; gives the addresses back. */
+  private List<String> set(String id, Told told, String run, boolean shown) {
+    List<String> touched = new ArrayList<>();
+    for (Registrations each : told.registrations.values()) {
+      if (each.run().equals(run)) {
+        each.forEach(
+            (address, handlers) -> {
+              consumers.set(address, id, shown ? handlers : 0);
+              touched.add(address);
+            });
+      }
+    }
+    return touched;
+  }
+
+  private void registered(String member, String key, @Nullable Registrations news) {
+    Told told = members.computeIfAbsent(member, first -> new Told());
+    Registrations old =
+        news == null ? told.registrations.remove(key) : told.registrations.put(key, news);
+    VertxNode node = told.shown();
+    if (node != null) {
+      String id = VertxNode.id(member, node.run());
+      Registrations before = of(node, old);
+      Registrations after = of(node, news);
+      before.forEach((address, handlers) -> replace(id, address, handlers, after));
+      after.forEach(
+          (address, handlers) -> {
+            if (before.handlers(address) == 0) {
+              consumers.set(address, id, handlers);
+              update(address);
+            }
+          });
+    }
+    if (told.nothing()) {
+      members.remove(member);
+    }
+  }
+
+  private void replace(String id, String address, int handlers, Registrations after) {
+    int left = after.handlers(address);
+    if (left != handlers) {
+      consumers.set(address, id, left);
+      update(address);
+    }
+  }
+
+  /** Only what is of the node's own run counts: the rest is from before it started. */
+  private static Registrations of(VertxNode node, @Nullable Registrations told) {
+    return told != null && told.run().equals(node.run()) ? told : Registrations.NONE;
+  }
+
+  /** Vert.x keeps a list of its own for each address that it has sent to. */
+  private void update(String address) {
+    if (selector.wantsUpdatesFor(address)) {
+      selector.registrationsUpdated(new RegistrationUpdateEvent(address, registrations(address)));
+    }
+  }
+
+  private void appeared(String id) {
+    TreeSet<String> all = new TreeSet<>(ids);
+    all.add(id);
+    ids = List.copyOf(all);
+    NodeListener heard = listener;
+    if (heard != null) {
+      isolated(() -> heard.nodeAdded(id));
+    }
+  }
+
+  private void disappeared(String id) {
+    TreeSet<String> all = new TreeSet<>(ids);
+    all.remove(id);
+    ids = List.copyOf(all);
+    NodeListener heard = listener;
+    if (heard != null) {
+      isolated(() -> heard.nodeLeft(id));
+    }
+  }
+
+  /** A node listener that throws must not keep registrations from reaching the event bus. */
+  private static void isolated(Runnable notification) {
+    try {
+      notification.run();
+    } catch (RuntimeException e) {
+      LOG.error("A node listener failed", e);
+    }
+  }
+}

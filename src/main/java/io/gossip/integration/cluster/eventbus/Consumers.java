@@ -1,0 +1,134 @@
+package io.gossip.integration.cluster.eventbus;
+
+import io.vertx.core.spi.cluster.RegistrationInfo;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collections;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentMap;
+
+/**
+ * Which nodes consume an address, and with how many handlers. Changed on one thread, read on any;
+ * whoever reads sees a change whole or not at all.
+ */
+final class Consumers {
+  /** Numbers of handlers only weigh nodes against each other; Vert.x wants a list of them all. */
+  private static final int MOST_HANDLERS = 1_000;
+
+  /** Keeps an avoided node's share small should Vert.x ever count the first registration too. */
+  private static final int MIN_TOTAL_WEIGHT = 64;
+
+  private final ConcurrentMap<String, Nodes> byAddress = new ConcurrentHashMap<>();
+
+  /** Arrays, since there may be millions of pairs of address and node. */
+  private static final class Nodes {
+    final String address;
+    final String[] ids;
+    final int[] handlers;
+
+    Nodes(String address, String[] ids, int[] handlers) {
+      this.address = address;
+      this.ids = ids;
+      this.handlers = handlers;
+    }
+
+    Nodes with(String id, int count) {
+      int at = Arrays.asList(ids).indexOf(id);
+      if (at < 0) {
+        String[] more = Arrays.copyOf(ids, ids.length + 1);
+        int[] counts = Arrays.copyOf(handlers, ids.length + 1);
+        more[ids.length] = id;
+        counts[ids.length] = count;
+        return new Nodes(address, more, counts);
+      }
+      int[] counts = handlers.clone();
+      counts[at] = count;
+      return new Nodes(address, ids, counts);
+    }
+
+    Nodes without(String id) {
+      int at = Arrays.asList(ids).indexOf(id);
+      if (at < 0) {
+        return this;
+      }
+      String[] rest = new String[ids.length - 1];
+      int[] counts = new int[rest.length];
+      System.arraycopy(ids, 0, rest, 0, at);
+      System.arraycopy(ids, at + 1, rest, at, rest.length - at);
+      System.arraycopy(handlers, 0, counts, 0, at);
+      System.arraycopy(handlers, at + 1, counts, at, rest.length - at);
+      return new Nodes(address, rest, counts);
+    }
+  }
+
+  /** Says how many handlers of an address a node has, 0 for none. */
+  void set(String address, String node, int handlers) {
+    Nodes known = byAddress.get(address);
+    if (handlers > 0) {
+      Nodes old = known == null ? new Nodes(address, new String[0], new int[0]) : known;
+      byAddress.put(old.address, old.with(node, Math.min(handlers, MOST_HANDLERS)));
+    } else if (known != null) {
+      Nodes left = known.without(node);
+      if (left.ids.length == 0) {
+        byAddress.remove(address);
+      } else {
+        byAddress.put(known.address, left);
+      }
+    }
+  }
+
+  /** As Vert.x wants it: one registration for each handler. */
+  List<RegistrationInfo> of(String address) {
+    Nodes nodes = byAddress.get(address);
+    if (nodes == null) {
+      return List.of();
+    }
+    List<RegistrationInfo> all = new ArrayList<>(nodes.ids.length);
+    for (int i = 0; i < nodes.ids.length; i++) {
+      for (int handler = 0; handler < nodes.handlers[i]; handler++) {
+        all.add(new RegistrationInfo(nodes.ids[i], handler, false));
+      }
+    }
+    return all;
+  }
+
+  /**
+   * The registrations with weights that steer {@code send} away from the avoided nodes.
+   *
+   * <p>Vert.x takes one list for both kinds of delivery. It publishes to every node in the list,
+   * and distributes other messages by the number of a node's registrations beyond the first. An
+   * avoided node is therefore listed once and the others several times.
+   */
+  List<RegistrationInfo> of(String address, Avoidance avoidance) {
+    Nodes nodes = byAddress.get(address);
+    Set<String> avoided = nodes == null ? Set.of() : avoidance.among(Arrays.asList(nodes.ids));
+    if (nodes == null || avoided.isEmpty()) {
+      return of(address);
+    }
+    int scale = Math.max(1, MIN_TOTAL_WEIGHT / Arrays.stream(nodes.handlers).sum());
+    List<RegistrationInfo> all = new ArrayList<>();
+    for (int i = 0; i < nodes.ids.length; i++) {
+      int weight = avoided.contains(nodes.ids[i]) ? 0 : scale * nodes.handlers[i];
+      all.addAll(Collections.nCopies(1 + weight, new RegistrationInfo(nodes.ids[i], 0, false)));
+    }
+    return all;
+  }
+
+  /** The ids of the nodes that consume an address. */
+  List<String> nodes(String address) {
+    Nodes nodes = byAddress.get(address);
+    return nodes == null ? List.of() : Arrays.asList(nodes.ids);
+  }
+
+  /** The same text for the same address. */
+  String one(String address) {
+    Nodes nodes = byAddress.get(address);
+    return nodes == null ? address : nodes.address;
+  }
+
+  int addresses() {
+    return byAddress.size();
+  }
+}

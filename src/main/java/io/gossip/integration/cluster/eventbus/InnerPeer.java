@@ -1,0 +1,190 @@
+package io.gossip.integration.cluster.eventbus;
+
+import io.gossip.bus.Addresses;
+import io.gossip.bus.Recovery;
+import io.gossip.bus.VertxNode;
+import io.gossip.integration.cluster.GossipClusterOptions;
+import io.gossip.member.Bytes;
+import io.gossip.node.GossipNode;
+import io.gossip.node.GossipOptions;
+import io.gossip.node.GossipVerticle;
+import io.gossip.node.NodeListener;
+import io.gossip.node.SharedDataAdmin;
+import io.gossip.storage.StorageOptions;
+import io.gossip.storage.StorageVerticle;
+import io.vertx.core.Context;
+import io.vertx.core.Deployable;
+import io.vertx.core.Future;
+import io.vertx.core.Promise;
+import io.vertx.core.Vertx;
+import io.vertx.core.VertxOptions;
+import io.vertx.core.file.FileSystemOptions;
+import io.vertx.core.json.JsonObject;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The peer of one node, in a small Vert.x of its own: that of the application closes its sockets
+ * before it lets a cluster manager leave, and its event loops may be blocked.
+ */
+public final class InnerPeer {
+  private static final Logger LOG =
+      LoggerFactory.getLogger("io.gossip.integration.cluster.GossipClusterManager");
+
+  /** For the store's queries and for names that the system looks up. */
+  private static final int WORKERS = 2;
+
+  private final GossipClusterOptions options;
+  private final Vertx vertx;
+  private final Context context;
+  private final GossipVerticle peer;
+  private @Nullable Future<Void> left;
+  private volatile boolean member;
+
+  public InnerPeer(GossipClusterOptions options, List<NodeListener> listeners) {
+    this.options = options;
+    this.vertx =
+        Vertx.vertx(
+            new VertxOptions()
+                .setEventLoopPoolSize(1)
+                .setWorkerPoolSize(WORKERS)
+                .setInternalBlockingPoolSize(WORKERS)
+                // Nothing is served from files, so no cache folder is needed.
+                .setFileSystemOptions(
+                    new FileSystemOptions()
+                        .setFileCachingEnabled(false)
+                        .setClassPathResolvingEnabled(false)));
+    this.context = vertx.getOrCreateContext();
+    GossipOptions gossip = new GossipOptions(options.getGossip());
+    if (gossip.getRejoinMinMillis() == null) {
+      gossip.setRejoinMinMillis(VertxNode.REJOIN_MIN_MILLIS);
+    }
+    this.peer = new GossipVerticle(gossip, listeners);
+  }
+
+  /** Starts the peer and waits until it knows what its group knows. */
+  public Future<Void> start(List<Deployable> before) {
+    StorageOptions storage = options.getStorage();
+    Future<String> deployed =
+        storage == null
+            ? Future.succeededFuture()
+            : vertx.deployVerticle(
+                new StorageVerticle(new StorageOptions(storage).setAddress(addresses().prefix())));
+    for (Deployable each : before) {
+      deployed = deployed.compose(done -> vertx.deployVerticle(each));
+    }
+    return deployed
+        .compose(done -> vertx.deployVerticle(peer))
+        .compose(done -> joined())
+        .onSuccess(done -> member = true);
+  }
+
+  private Future<Void> joined() {
+    return peer.node()
+        .inStep()
+        .timeout(options.getJoinMillis(), TimeUnit.MILLISECONDS)
+        .recover(
+            late -> {
+              String alone =
+                  "No seed responded within "
+                      + options.getJoinMillis()
+                      + " ms: "
+                      + options.getGossip().getSeeds();
+              if (!options.isStartAlone()) {
+                return Future.failedFuture(new IllegalStateException(alone));
+              }
+              LOG.warn(
+                  "{}. Starting as a single-node cluster and retrying the seeds in the background",
+                  alone);
+              return Future.succeededFuture();
+            });
+  }
+
+  /** Writes state keys as one change; done when all who are present hold them, or too late. */
+  public Future<Void> write(Map<String, Bytes> values) {
+    return peer.node()
+        .state()
+        .setAll(values)
+        .compose(change -> change.everywhere(options.getConfirmMillis()))
+        .onSuccess(
+            missing -> {
+              if (!missing.isEmpty()) {
+                LOG.debug(
+                    "Members {} have not confirmed the state keys {} within confirmMillis",
+                    missing,
+                    values.keySet());
+              }
+            })
+        .mapEmpty();
+  }
+
+  /** Tells the group, goes on answering for a moment and ends everything. */
+  public synchronized Future<Void> leave() {
+    member = false;
+    if (left == null) {
+      GossipNode node = peer.node();
+      Future<Void> said = node == null ? Future.succeededFuture() : node.leave();
+      left = said.transform(done -> vertx.close());
+    }
+    return left;
+  }
+
+  /** Whether it is one of its group. */
+  public boolean member() {
+    return member;
+  }
+
+  /** Does something on the peer's event loop, where all is that belongs to it. */
+  public <T> Future<T> call(Supplier<Future<T>> action) {
+    Promise<T> done = Promise.promise();
+    try {
+      context.runOnContext(
+          now -> Future.succeededFuture().compose(any -> action.get()).onComplete(done));
+    } catch (RejectedExecutionException closed) {
+      done.fail(new IllegalStateException("This node has left its cluster", closed));
+    }
+    return done.future();
+  }
+
+  /** Runs the handler on the peer's event loop for each {@code gossip.recover} request. */
+  public void recoveryHandler(Supplier<Future<Recovery>> handler) {
+    peer.recoveryHandler(() -> call(handler));
+  }
+
+  /** Runs the handler on the peer's event loop for each status request, with its filter. */
+  public void sharedDataHandler(Function<String, JsonObject> handler) {
+    peer.sharedDataHandler(filter -> call(() -> Future.succeededFuture(handler.apply(filter))));
+  }
+
+  public void sharedDataAdmin(SharedDataAdmin admin) {
+    peer.sharedDataAdmin(admin);
+  }
+
+  public GossipClusterOptions options() {
+    return options;
+  }
+
+  public GossipNode node() {
+    return peer.node();
+  }
+
+  public Vertx vertx() {
+    return vertx;
+  }
+
+  public Addresses addresses() {
+    return new Addresses(options.getGossip().getAddress());
+  }
+
+  /** The host that it listens on, as its options say. */
+  public String host() {
+    return options.getGossip().getHost();
+  }
+}

@@ -1,0 +1,97 @@
+package io.gossip.integration.cluster.raft.client;
+
+import io.gossip.integration.cluster.raft.message.ControlMessage;
+import io.gossip.integration.cluster.raft.message.Outbox;
+import io.gossip.integration.cluster.raft.message.TermWitness;
+import io.gossip.integration.cluster.raft.model.GroupView;
+import io.gossip.integration.cluster.raft.model.Host;
+import io.gossip.integration.cluster.raft.model.Operation;
+import io.gossip.integration.cluster.raft.model.Outcome;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+
+/** Sends this node's calls to the leader, and follows redirects. */
+public final class RequestRouter {
+  /** Conflicting redirects during an election must not multiply the traffic. */
+  private static final long RESEND_MILLIS = 200;
+
+  private final Host host;
+  private final CallerContext context;
+  private final Outbox outbox;
+  private final Requests requests;
+  private String leader = "";
+
+  private boolean resendDue;
+  private long resendAt = Long.MIN_VALUE;
+
+  public RequestRouter(Host host, CallerContext context, Outbox outbox, Requests requests) {
+    this.host = host;
+    this.context = context;
+    this.outbox = outbox;
+    this.requests = requests;
+  }
+
+  public CompletableFuture<Outcome> submit(Operation operation, long timeoutMillis) {
+    CompletableFuture<Outcome> outcome = requests.add(operation, host.now(), timeoutMillis);
+    requests.advance(host.now(), this::send);
+    return outcome;
+  }
+
+  public void answered(ControlMessage.Response response) {
+    requests.answered(host.now(), response.life(), response.number(), response.outcome());
+    requests.advance(host.now(), this::send);
+  }
+
+  public void redirected(String from, String hint) {
+    if (from.equals(leader)) {
+      leader = "";
+      if (!hint.equals(from)) {
+        follow(hint);
+      }
+    }
+  }
+
+  /** Switches to a new leader, if it is present. */
+  public void follow(String node) {
+    if (!node.equals(leader) && host.nodes().contains(node)) {
+      leader = node;
+      retry(true);
+    }
+  }
+
+  /** Resends overdue calls, and soon all unanswered ones if the leader has changed. */
+  public void retry(boolean leaderChanged) {
+    resendDue = (resendDue || leaderChanged) && !requests.isEmpty();
+    boolean all = resendDue && host.now() >= resendAt;
+    if (all) {
+      resendDue = false;
+      resendAt = host.now() + RESEND_MILLIS;
+    }
+
+    // Repeating large requests would only slow down those that are still in transit.
+    requests.retry(
+        host.now(),
+        all,
+        operation ->
+            (operation.size() < Outbox.LARGE_BYTES
+                    || outbox.backlog(leader) < Outbox.MAX_BACKLOG_BYTES / 2)
+                && send(operation));
+  }
+
+  private boolean send(Operation operation) {
+    GroupView view = context.group();
+    List<String> nodes = host.nodes();
+    if (context.leads()) {
+      leader = host.self();
+    } else if (view != null && !nodes.contains(leader)) {
+      List<String> voters = view.voterNodes().stream().filter(nodes::contains).toList();
+      leader = voters.isEmpty() ? "" : voters.get(host.random().nextInt(voters.size()));
+    }
+    if (leader.isEmpty()) {
+      return false;
+    }
+    TermWitness witness = operation.kind().reads() ? context.witness() : null;
+    outbox.send(leader, new ControlMessage.Request(operation, true, witness));
+    return true;
+  }
+}

@@ -1,0 +1,77 @@
+package io.gossip.integration.cluster.raft.engine;
+
+import io.gossip.integration.cluster.raft.model.Host;
+import java.time.Clock;
+import java.time.Instant;
+import java.time.ZoneId;
+import java.time.ZoneOffset;
+import java.util.concurrent.TimeUnit;
+
+/** MicroRaft's view of time. It affects only when elections happen, never safety. */
+final class RaftClock extends Clock {
+  // In MicroRaft's time
+  static final long ELECTION_MILLIS = 1_000;
+  static final long LEADER_TIMEOUT_SECONDS = 5;
+  private static final long OVERDUE_MILLIS = (LEADER_TIMEOUT_SECONDS + 1) * 1_000;
+
+  /** MicroRaft counts heartbeats in whole seconds. This makes them 200 ms. */
+  private static final int SPEED = 5;
+
+  /** A longer gap means that this node stalled, which is no evidence against the others. */
+  private static final long MAX_STEP_MILLIS = 300;
+
+  private static final int MAX_DOUBLINGS = 3;
+
+  private final Host host;
+  private long readAt;
+  private long millis = OVERDUE_MILLIS;
+
+  RaftClock(Host host) {
+    this.host = host;
+    this.readAt = host.now();
+  }
+
+  void skipLeaderTimeout() {
+    millis += OVERDUE_MILLIS;
+  }
+
+  /**
+   * Converts a delay to the host's time. MicroRaft's election timeout is nearly constant, so no
+   * candidate would win while votes take longer than that. It grows here with each failed term.
+   */
+  long hostDelay(long delay, TimeUnit unit, int termsWithoutLeader) {
+    advance();
+    long scaled = Math.max(1, unit.toMillis(delay) / SPEED);
+    boolean election = unit == TimeUnit.MILLISECONDS && delay >= ELECTION_MILLIS;
+    return election && termsWithoutLeader > 1
+        ? scaled + host.random().nextLong(scaled << Math.min(MAX_DOUBLINGS, termsWithoutLeader - 1))
+        : scaled;
+  }
+
+  private void advance() {
+    long now = host.now();
+    millis += SPEED * Math.min(MAX_STEP_MILLIS, now - readAt);
+    readAt = now;
+  }
+
+  @Override
+  public long millis() {
+    advance();
+    return millis;
+  }
+
+  @Override
+  public Instant instant() {
+    return Instant.ofEpochMilli(millis());
+  }
+
+  @Override
+  public ZoneId getZone() {
+    return ZoneOffset.UTC;
+  }
+
+  @Override
+  public Clock withZone(ZoneId zone) {
+    return this;
+  }
+}

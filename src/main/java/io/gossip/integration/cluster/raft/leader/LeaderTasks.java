@@ -1,0 +1,231 @@
+package io.gossip.integration.cluster.raft.leader;
+
+import static io.gossip.integration.cluster.raft.model.Later.ignore;
+import static io.gossip.integration.cluster.raft.model.Later.then;
+
+import io.gossip.integration.cluster.raft.data.Capacity;
+import io.gossip.integration.cluster.raft.data.DataStateMachine;
+import io.gossip.integration.cluster.raft.engine.Replica;
+import io.gossip.integration.cluster.raft.leader.Membership.Status;
+import io.gossip.integration.cluster.raft.message.ControlMessage;
+import io.gossip.integration.cluster.raft.message.Outbox;
+import io.gossip.integration.cluster.raft.message.RaftCodec;
+import io.gossip.integration.cluster.raft.model.Endpoint;
+import io.gossip.integration.cluster.raft.model.Group;
+import io.gossip.integration.cluster.raft.model.GroupView;
+import io.gossip.integration.cluster.raft.model.Held;
+import io.gossip.integration.cluster.raft.model.Host;
+import io.gossip.integration.cluster.raft.model.Operation;
+import io.gossip.integration.cluster.raft.model.Operation.Caller;
+import io.gossip.integration.cluster.raft.model.Operation.Kind;
+import io.gossip.integration.cluster.raft.model.Settings;
+import io.gossip.member.Bytes;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
+
+/**
+ * The leader's duties: serving requests, expiry, cleanup after failed nodes, membership changes.
+ */
+public final class LeaderTasks {
+  /** A caller that the leader has never seen may just have joined. */
+  private static final long UNSEEN_MILLIS = 5_000;
+
+  private static final long LOCK_CHECK_MILLIS = 2_000;
+
+  private final Host host;
+  private final Settings settings;
+  private final Outbox outbox;
+  private final Roster roster;
+  private final Runnable changed;
+  private final Set<Endpoint> goneReplicas = new HashSet<>();
+
+  /** The nodes that have asked for a standby, oldest first. */
+  private final List<String> newcomers = new ArrayList<>();
+
+  private CompletableFuture<?> change = CompletableFuture.completedFuture(null);
+  private long lockCheckAt = Long.MIN_VALUE;
+  private long probedLeaveAt = Long.MIN_VALUE;
+
+  public LeaderTasks(Host host, Settings settings, Outbox outbox, Roster roster, Runnable changed) {
+    this.host = host;
+    this.settings = settings;
+    this.outbox = outbox;
+    this.roster = roster;
+    this.changed = changed;
+  }
+
+  /** Forgets what belonged to this node's previous replica. */
+  public void reset() {
+    goneReplicas.clear();
+    change = CompletableFuture.completedFuture(null);
+  }
+
+  public void replicaGone(Endpoint replica) {
+    goneReplicas.add(replica);
+  }
+
+  /** Confirms once the node or a newer one holds a copy, so that all older nodes may stop. */
+  public void standbyWanted(Replica leader, String node) {
+    if (!newcomers.contains(node)) {
+      newcomers.add(node);
+    }
+    List<String> newer = newcomers.subList(newcomers.indexOf(node), newcomers.size());
+    GroupView view = leader.view();
+    if (Stream.of(view.voters(), view.learners())
+        .flatMap(each -> members(leader, each).stream())
+        .anyMatch(
+            each -> each.stays() && each.healthy() && newer.contains(each.endpoint().node()))) {
+      outbox.send(node, new ControlMessage.StandbyReady());
+    }
+  }
+
+  public void serve(Replica leader, String from, ControlMessage.Request request) {
+    Operation operation = request.operation();
+    Caller caller = operation.caller();
+    if (request.refusable()) {
+      long free = settings.limits().maxDataBytes() - leader.state().bytes() - leader.pendingBytes();
+      operation = Capacity.admit(operation, leader.state(), free);
+    }
+    then(
+        operation.kind().reads()
+            ? leader.read(operation, request.witness())
+            : leader.write(operation),
+        (outcome, problem) -> {
+          // Without a response the caller backs off and retries under the same number.
+          if (problem == null) {
+            outbox.respond(from, caller, outcome);
+          }
+        });
+  }
+
+  public void run(Replica leader) {
+    // After a leave is announced, an entry shows at once which replicas still respond.
+    if (leader.state().nextEnd() <= leader.time() || probedLeaveAt != roster.lastLeaveAt()) {
+      probedLeaveAt = roster.lastLeaveAt();
+      ignore(leader.write(RaftCodec.newTerm()));
+    }
+    Map<String, Long> lives = leader.state().callers();
+    lives.forEach(
+        (node, life) -> {
+          if (roster.runs().vanished(node) || roster.runs().absentFor(node, UNSEEN_MILLIS)) {
+            evict(leader, node, life);
+          }
+        });
+    GroupView view = leader.view();
+    if (view.group().succession() > 1 && host.now() >= lockCheckAt) {
+      lockCheckAt = host.now() + LOCK_CHECK_MILLIS;
+      checkLocks(leader, lives);
+    }
+    if (change.isDone()) {
+      List<String> candidates = roster.candidates();
+      newcomers.retainAll(Set.copyOf(candidates));
+      new Membership(
+              host.self(),
+              candidates,
+              members(leader, view.voters()),
+              members(leader, view.learners()),
+              settings.voters(),
+              newcomers.isEmpty() ? null : newcomers.get(newcomers.size() - 1))
+          .next()
+          .ifPresent(step -> apply(leader, step));
+    }
+  }
+
+  private static void evict(Replica leader, String node, long life) {
+    ignore(leader.write(Operation.of(Kind.GONE, node, Bytes.EMPTY).with(life, 0)));
+  }
+
+  /** A recovered copy may contain locks whose release was among the lost writes. */
+  private void checkLocks(Replica leader, Map<String, Long> lives) {
+    for (DataStateMachine.Waiting lock : leader.state().held()) {
+      Caller owner = lock.owner();
+      long life = lives.getOrDefault(owner.node(), 0L);
+      if (owner.life() < life) {
+        evict(leader, owner.node(), life);
+      } else {
+        outbox.send(
+            roster.nodeOf(owner.node()),
+            new ControlMessage.LockCheck(
+                new Held(lock.lock(), owner.life(), owner.number(), lock.fence())));
+      }
+    }
+  }
+
+  private List<Membership.Member> members(Replica leader, List<Endpoint> endpoints) {
+    List<Membership.Member> members = new ArrayList<>();
+    for (Endpoint each : endpoints) {
+      boolean self = each.equals(leader.self());
+      boolean healthy =
+          self || (present(each) && leader.followers().healthySince(each, roster.lastLeaveAt()));
+      members.add(
+          new Membership.Member(
+              each,
+              status(each, endpoints.size()),
+              healthy,
+              !self && leader.followers().silent(each)));
+    }
+    return members;
+  }
+
+  private boolean present(Endpoint member) {
+    return roster.able().contains(member.node()) && !goneReplicas.contains(member);
+  }
+
+  private Status status(Endpoint member, int seats) {
+    String node = member.node();
+    if (present(member)) {
+      if (!roster.leaving(node)) {
+        boolean displaced =
+            !host.durable(node) && roster.staying().stream().anyMatch(host::durable);
+        return displaced ? Status.LEAVING : Status.STAYING;
+      }
+      return roster.canWait(node) ? Status.LEAVING : Status.LEAVING_NOW;
+    }
+    if (goneReplicas.contains(member) || roster.leaving(node) || host.ended(node)) {
+      return Status.ENDED;
+    }
+    boolean overdue = roster.absentFor(node, settings.replaceMillis());
+    if (!host.durable(node)) {
+      return overdue ? Status.OVERDUE : Status.ABSENT;
+    }
+    // A present node has a failed disk, which it does not use again before a restart.
+    boolean replaceable =
+        (overdue || host.nodes().contains(node))
+            && roster.staying().stream().filter(host::durable).count()
+                >= Membership.odd(Math.min(settings.voters(), seats));
+    return replaceable ? Status.ABSENT : Status.STOPPED;
+  }
+
+  /** Passes the leadership to another voter that is up to date, if there is one. */
+  public CompletableFuture<?> stepDown(Replica leader) {
+    return members(leader, leader.view().voters()).stream()
+        .filter(each -> each.stays() && each.healthy() && !each.endpoint().equals(leader.self()))
+        .findFirst()
+        .<CompletableFuture<?>>map(each -> leader.transferLeadership(each.endpoint()))
+        .orElse(CompletableFuture.completedFuture(null));
+  }
+
+  /** Keeps fencing tokens above those of another group, which the cluster no longer uses. */
+  public void exceedFenceBase(Replica leader, long other) {
+    if (other > leader.state().fenceBase()) {
+      long base = Group.originAt(host, other + Group.FENCE_MARGIN);
+      ignore(leader.write(Operation.of(Kind.TIME, "fence", Bytes.EMPTY).with(base, 0)));
+    }
+  }
+
+  private void apply(Replica leader, Membership.Step step) {
+    change =
+        switch (step.action()) {
+          case ADD -> leader.add(step.member().node());
+          case PROMOTE -> leader.promote(step.member());
+          case REMOVE -> leader.remove(step.member());
+          case TRANSFER_LEADERSHIP -> leader.transferLeadership(step.member());
+        };
+    ignore(change.thenRun(changed));
+  }
+}

@@ -1,0 +1,78 @@
+package io.gossip.integration.cluster.raft.message;
+
+import io.gossip.integration.cluster.raft.model.ByteReader;
+import io.gossip.integration.cluster.raft.model.ByteWriter;
+import io.gossip.member.Bytes;
+import io.gossip.member.Newest;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Messages longer than a peer sends at once. One whose parts do not all come is forgotten when many
+ * have come after it: whoever sent it will send it again.
+ */
+public final class Fragments {
+  private static final int PART_BYTES = 512 * 1024;
+  private static final int MOST_OPEN = 32;
+  private static final int MOST_PARTS = 512;
+
+  private final Map<Long, Bytes[]> open = Newest.added(MOST_OPEN);
+
+  /**
+   * The parts to be sent.
+   *
+   * @param id random
+   */
+  public static List<Bytes> of(Bytes message, long id) {
+    int count = Math.max(1, (message.length() + PART_BYTES - 1) / PART_BYTES);
+    if (count > MOST_PARTS) {
+      throw new IllegalArgumentException("a message of " + message.length() + " bytes is too long");
+    }
+    List<Bytes> parts = new ArrayList<>(count);
+    for (int i = 0; i < count; i++) {
+      int start = i * PART_BYTES;
+      Bytes part = message.slice(start, Math.min(PART_BYTES, message.length() - start));
+      parts.add(new ByteWriter().number(id).number(i).number(count).bytes(part).done());
+    }
+    return parts;
+  }
+
+  /**
+   * The message if this was its last missing part.
+   *
+   * @throws IllegalArgumentException if it is none
+   */
+  public @Nullable Bytes received(Bytes part) {
+    ByteReader in = new ByteReader(part);
+    long id = in.number();
+    int index = in.small();
+    int count = in.small();
+    Bytes content = in.bytes();
+    if (count > MOST_PARTS || index >= count) {
+      throw new IllegalArgumentException("invalid message part " + index + " of " + count);
+    }
+    if (count == 1) {
+      return content;
+    }
+    Bytes[] all = open.computeIfAbsent(id, first -> new Bytes[count]);
+    if (all.length != count) {
+      throw new IllegalArgumentException(
+          "message part count is " + count + ", expected " + all.length);
+    }
+    all[index] = content;
+    if (Arrays.asList(all).contains(null)) {
+      return null;
+    }
+    open.remove(id);
+    byte[] whole = new byte[Arrays.stream(all).mapToInt(Bytes::length).sum()];
+    int at = 0;
+    for (Bytes each : all) {
+      each.copyTo(whole, at);
+      at += each.length();
+    }
+    return Bytes.wrap(whole);
+  }
+}

@@ -1,0 +1,79 @@
+package io.gossip.integration.cluster.raft.model;
+
+import io.gossip.member.Bytes;
+import java.util.List;
+import java.util.Random;
+
+/**
+ * What the replicas ask of the process that they live in. All of it, and all that calls them, is on
+ * one thread.
+ */
+public interface Host {
+  /** ID of this node. A durable node keeps it across restarts. */
+  String self();
+
+  /** The ID of a present node's current process, which identifies its calls and locks. */
+  default String run(String node) {
+    return node;
+  }
+
+  /** Whether the node has a disk. A node never seen before is assumed to be like this one. */
+  default boolean durable(String node) {
+    return false;
+  }
+
+  /** Whether a present or former node has the client role. */
+  default boolean client(String node) {
+    return false;
+  }
+
+  /** Whether an absent node was seen to leave by itself, as opposed to failing first. */
+  default boolean leftInOrder(String node) {
+    return false;
+  }
+
+  /** Whether a live member may be a node whose description has not arrived yet. */
+  default boolean awaitsDescription() {
+    return false;
+  }
+
+  /** Ids of all nodes that are present, this one included, sorted. */
+  List<String> nodes();
+
+  /** The feature level that a present node advertises; 0 if none. */
+  int featureLevel(String node);
+
+  /** Whether a node that is not present can never come back: it has left, or started anew. */
+  boolean ended(String node);
+
+  /** Milliseconds of a clock that only goes on. */
+  long now();
+
+  /** Milliseconds since 1970, as well as this host knows them. */
+  long time();
+
+  void after(long millis, Runnable task);
+
+  /** Runs the task after the input that has already arrived. */
+  default void soon(Runnable task) {
+    after(0, task);
+  }
+
+  /** Sends a message, which may get lost, come late or twice. */
+  void send(String node, Bytes message);
+
+  /** Tells all nodes, and those that come later, instead of what was told before. */
+  void announce(Bytes told);
+
+  /** A successor has replaced a group that lost its quorum. The latest writes may be lost. */
+  default void recovered(Group next) {}
+
+  /**
+   * This node has given up acknowledged writes, which every member should report.
+   *
+   * @param id the same on all nodes that give up this data
+   */
+  default void discarded(String id, String message) {}
+
+  Random random();
+}

@@ -1,0 +1,155 @@
+package io.gossip.integration.cluster.replicated;
+
+import io.gossip.integration.cluster.Agreement;
+import io.gossip.integration.cluster.FencedLock;
+import io.gossip.integration.cluster.eventbus.InnerPeer;
+import io.gossip.integration.cluster.raft.Consensus;
+import io.gossip.integration.cluster.raft.model.GroupView;
+import io.gossip.integration.cluster.raft.model.Held;
+import io.gossip.integration.cluster.raft.model.Operation;
+import io.gossip.integration.cluster.raft.model.Operation.Kind;
+import io.gossip.integration.cluster.raft.model.Outcome;
+import io.gossip.member.Bytes;
+import io.vertx.core.Future;
+import io.vertx.core.Promise;
+import io.vertx.core.Vertx;
+import io.vertx.core.internal.VertxInternal;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
+import io.vertx.core.shareddata.AsyncMap;
+import io.vertx.core.shareddata.Counter;
+import io.vertx.core.shareddata.Lock;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Function;
+
+/**
+ * Maps, locks and counters in the memory of some of the nodes, which agree by Raft. Where fewer
+ * than a majority of them is there, everything fails in time and nothing is ever wrong.
+ */
+public final class RaftAgreement implements Agreement {
+  /** After it a map or a counter gives up on an answer. */
+  private static final long TIMEOUT_MILLIS = 10_000;
+
+  /** After it nobody can tell whether a lock is still held. */
+  private static final long HELD_MILLIS = 2_000;
+
+  private final VertxInternal vertx;
+  private final InnerPeer peer;
+  private final RaftHost host;
+  private boolean ready;
+
+  public RaftAgreement(Vertx vertx, InnerPeer peer, RaftHost host) {
+    this.vertx = (VertxInternal) vertx;
+    this.peer = peer;
+    this.host = host;
+  }
+
+  @Override
+  public <K, V> Future<AsyncMap<K, V>> map(String name) {
+    return vertx.getOrCreateContext().succeededFuture(new RaftMap<>(this, name));
+  }
+
+  @Override
+  public Future<Counter> counter(String name) {
+    return vertx.getOrCreateContext().succeededFuture(new RaftCounter(this, name));
+  }
+
+  @Override
+  public Future<Lock> lock(String name, long timeoutMillis) {
+    return call(consensus -> consensus.lock(name, timeoutMillis)).map(this::lock);
+  }
+
+  private Lock lock(Held held) {
+    AtomicBoolean released = new AtomicBoolean();
+    return new FencedLock() {
+      @Override
+      public long fence() {
+        return held.fence();
+      }
+
+      @Override
+      public Future<Boolean> held() {
+        return call(consensus -> consensus.holds(held, HELD_MILLIS));
+      }
+
+      @Override
+      public void release() {
+        if (released.compareAndSet(false, true)) {
+          // Not on the caller's context, which may have been closed.
+          peer.call(() -> Future.fromCompletionStage(host.consensus().unlock(held)));
+        }
+      }
+    };
+  }
+
+  /** Something to do with what has this name. */
+  Future<Outcome> ask(Kind kind, String name) {
+    return ask(Operation.of(kind, name, Bytes.EMPTY));
+  }
+
+  Future<Outcome> ask(Operation operation) {
+    return call(consensus -> consensus.ask(operation, TIMEOUT_MILLIS));
+  }
+
+  /** The future ends on the caller's context: nothing of the application runs on the peer's. */
+  private <T> Future<T> call(Function<Consensus, CompletionStage<T>> action) {
+    Promise<T> done = vertx.promise();
+    peer.call(() -> Future.fromCompletionStage(action.apply(host.consensus())))
+        .onComplete(done::complete, cause -> done.fail(unwrap(cause)));
+    return done.future();
+  }
+
+  private static Throwable unwrap(Throwable failure) {
+    Throwable cause = failure.getCause();
+    return failure instanceof CompletionException && cause != null ? cause : failure;
+  }
+
+  /** A promise that completes on the caller's context. */
+  <T> Promise<T> promise() {
+    return vertx.promise();
+  }
+
+  /** See {@code GossipClusterManager#ready}. */
+  public Future<Boolean> ready() {
+    Promise<Boolean> done = vertx.promise();
+    peer.call(
+            () -> {
+              Consensus inUse = host.inUse();
+              ready = ready || (host.storageProblem() == null && (inUse == null || inUse.ready()));
+              return Future.succeededFuture(ready);
+            })
+        .onComplete(done);
+    return done.future();
+  }
+
+  /** See {@code GossipClusterManager#decommission}. */
+  public Future<Void> decommission() {
+    return call(consensus -> consensus.decommission(peer.options().getHandoverMillis()));
+  }
+
+  /** Adds who decides, and who has which lock, to the numbers of the peer. */
+  public Future<JsonObject> addTo(JsonObject stats) {
+    return peer.call(
+        () -> {
+          Consensus started = host.inUse();
+          GroupView group = started == null ? null : started.status().group();
+          if (started != null && group != null) {
+            Voting.add(stats, started, group, host);
+          }
+          String problem = host.storageProblem();
+          if (problem != null) {
+            stats.put(
+                "problems", stats.getJsonArray("problems", new JsonArray()).copy().add(problem));
+          }
+          return Future.succeededFuture(stats);
+        });
+  }
+
+  @Override
+  public Future<Void> leave() {
+    return peer.call(
+        () -> Future.fromCompletionStage(host.leave(peer.options().getHandoverMillis())));
+  }
+}

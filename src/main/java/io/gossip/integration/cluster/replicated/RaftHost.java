@@ -1,0 +1,401 @@
+package io.gossip.integration.cluster.replicated;
+
+import io.gossip.bus.ClusterMessage;
+import io.gossip.bus.JsonEnvelope;
+import io.gossip.bus.MessageHeard;
+import io.gossip.bus.VertxNode;
+import io.gossip.integration.cluster.eventbus.ClusterNodes;
+import io.gossip.integration.cluster.eventbus.FeatureLevel;
+import io.gossip.integration.cluster.eventbus.InnerPeer;
+import io.gossip.integration.cluster.raft.Consensus;
+import io.gossip.integration.cluster.raft.message.Fragments;
+import io.gossip.integration.cluster.raft.model.Group;
+import io.gossip.integration.cluster.raft.model.Host;
+import io.gossip.integration.cluster.raft.model.Settings;
+import io.gossip.integration.cluster.raft.store.Storage;
+import io.gossip.member.Bytes;
+import io.gossip.member.MemberEvent;
+import io.gossip.member.StateEntry;
+import io.gossip.node.NodeLinks;
+import io.gossip.node.NodeListener;
+import io.vertx.core.Context;
+import io.vertx.core.Future;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Random;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Runs this node's part in what all agree on, on the peer's event loop and over its messages and
+ * state. Until the first map, lock or counter it only remembers what others tell.
+ */
+public final class RaftHost implements Host, NodeListener {
+  private static final Logger LOG =
+      LoggerFactory.getLogger("io.gossip.integration.cluster.GossipClusterManager");
+  private static final String KEY = VertxNode.VOTERS_KEY;
+
+  /** Whether the optional dependency is there. */
+  public static final boolean ENGINE = engine();
+
+  /**
+   * How long a starting node waits for the previous user of its directory to be declared failed.
+   */
+  private static final long TAKEOVER_MILLIS = 15_000;
+
+  private static final long POLL_MILLIS = 100;
+
+  private final ClusterNodes nodes;
+  private final ReplicaIds ids;
+  private final Settings settings;
+  private final Fragments parts = new Fragments();
+  private final NodeLinks links = new NodeLinks();
+  private final Random random = new Random();
+  private final Map<String, Bytes> told = new HashMap<>();
+  private @Nullable InnerPeer peer;
+  private @Nullable Consensus consensus;
+  private @Nullable QuorumReporter reporter;
+  private boolean leaving;
+  private @Nullable DataDirectory directory;
+  private @Nullable String conflict;
+  private String self = "";
+
+  public RaftHost(ClusterNodes nodes, Settings settings) {
+    this.nodes = nodes;
+    this.ids = new ReplicaIds(nodes::ids, nodes::ended);
+    this.settings = settings;
+  }
+
+  private static boolean engine() {
+    try {
+      Class.forName("io.microraft.RaftNode", false, RaftHost.class.getClassLoader());
+      return true;
+    } catch (ClassNotFoundException e) {
+      return false;
+    }
+  }
+
+  /** Opens the data directory, before the peer starts. */
+  public Future<Void> open(InnerPeer starting) {
+    String path = starting.options().getDataDirectory();
+    if (path == null) {
+      return Future.succeededFuture();
+    }
+    return starting.call(
+        () -> {
+          Context loop = starting.vertx().getOrCreateContext();
+          return loop.executeBlocking(
+                  () -> DataDirectory.open(Path.of(path), task -> complete(loop, task)))
+              .onSuccess(opened -> directory = opened)
+              .mapEmpty();
+        });
+  }
+
+  private static void complete(Context loop, Runnable task) {
+    try {
+      loop.runOnContext(now -> task.run());
+    } catch (RejectedExecutionException closed) {
+      LOG.debug("A write completed after the node had closed");
+    }
+  }
+
+  /** The peer has joined. Starts a stored replica, unless another node runs a copy of it. */
+  public Future<Void> joined(InnerPeer joined, String id) {
+    String stored = directory == null ? null : directory.storage().contents().id();
+    self = stored == null ? id : stored;
+    ids.joined(id, self, directory != null, time());
+    return start(joined, now() + TAKEOVER_MILLIS);
+  }
+
+  private Future<Void> start(InnerPeer joined, long deadline) {
+    String copied = copiedDirectory();
+    if (copied != null) {
+      return now() >= deadline
+          ? Future.failedFuture(new IllegalStateException(copied))
+          : joined.vertx().timer(POLL_MILLIS).compose(due -> start(joined, deadline));
+    }
+    peer = joined;
+    links.attach(joined.node(), this::received);
+    if (ENGINE) {
+      reporter = new QuorumReporter(joined, this);
+      reporter.start();
+    }
+    if (directory != null && directory.storage().contents().hasGroup()) {
+      consensus();
+    }
+    return Future.succeededFuture();
+  }
+
+  private @Nullable String copiedDirectory() {
+    String original = directory == null ? null : ids.original();
+    return directory == null || original == null
+        ? null
+        : DataDirectory.refusal(
+            directory.path(),
+            "it is a copy of the directory that the running node "
+                + VertxNode.member(original)
+                + " uses. Start this node with an empty directory");
+  }
+
+  /** Adds this node's feature level and replica ID to its description. */
+  public Bytes describe(Bytes description) {
+    return ids.addTo(FeatureLevel.addTo(description));
+  }
+
+  /** Why the data directory is not in use; {@code null} if nothing is wrong. */
+  public @Nullable String storageProblem() {
+    String problem = consensus == null ? null : consensus.status().storageProblem();
+    return problem == null || directory == null
+        ? conflict
+        : DataDirectory.refusal(directory.path(), problem);
+  }
+
+  /** Stops the replica, and releases the data directory. */
+  public Future<Void> close() {
+    leaving = true;
+    if (consensus != null) {
+      consensus.close();
+    }
+    DataDirectory open = directory;
+    directory = null;
+    return open == null ? Future.succeededFuture() : open.close();
+  }
+
+  /** Starts it with the first use; on the peer's event loop. */
+  Consensus consensus() {
+    if (conflict != null) {
+      throw new IllegalStateException(conflict);
+    }
+    if (leaving && consensus == null) {
+      throw new IllegalStateException("This node has left its cluster");
+    }
+    Consensus started = consensus;
+    if (started == null) {
+      Storage storage = directory == null ? null : directory.storage();
+      started = new Consensus(this, settings, storage);
+      consensus = started;
+      if (storage != null) {
+        started.restore(storage.contents());
+      }
+      told.values().forEach(this::learn);
+    }
+    return started;
+  }
+
+  /** Returns {@code null} if no node is known to have used shared data. */
+  public @Nullable Consensus inUse() {
+    return told.isEmpty() || leaving || conflict != null ? consensus : consensus();
+  }
+
+  public long maxDataBytes() {
+    return settings.limits().maxDataBytes();
+  }
+
+  /** Hands over this node's replica, and accepts no new one afterwards. */
+  CompletableFuture<Void> leave(long limitMillis) {
+    leaving = true;
+    return consensus == null
+        ? CompletableFuture.completedFuture(null)
+        : consensus.leave(limitMillis);
+  }
+
+  private void learn(Bytes group) {
+    try {
+      consensus().announced(group);
+    } catch (IllegalArgumentException e) {
+      LOG.warn("Ignoring an invalid announcement of the Raft voters: {}", e.getMessage());
+    }
+  }
+
+  // What comes from the peer
+
+  @Override
+  public void changed(MemberEvent event) {
+    links.changed(event);
+    nodesChanged();
+  }
+
+  private void described(StateEntry entry) {
+    try {
+      ids.described(entry.peer(), entry.gone() ? null : entry.value());
+    } catch (RuntimeException e) {
+      LOG.debug("Ignoring the invalid description of {}: {}", entry.peer(), e.toString());
+    }
+    nodesChanged();
+  }
+
+  private void nodesChanged() {
+    if (peer != null && conflict == null) {
+      conflict = copiedDirectory();
+      if (conflict != null) {
+        LOG.error(conflict);
+        if (consensus != null) {
+          consensus.close();
+          consensus = null;
+        }
+      }
+    }
+    if (consensus != null) {
+      consensus.nodesChanged();
+    }
+  }
+
+  @Override
+  public void stateChanged(StateEntry entry) {
+    if (entry.key().equals(VertxNode.KEY)) {
+      described(entry);
+    }
+    if (entry.key().equals(KEY) && peer != null && entry.peer().equals(peer.node().name())) {
+      return;
+    }
+    if (entry.key().equals(KEY) && !entry.gone()) {
+      told.put(entry.peer(), entry.value());
+      if (consensus != null) {
+        learn(entry.value());
+      }
+    } else if (entry.key().equals(KEY)) {
+      told.remove(entry.peer());
+    }
+  }
+
+  @Override
+  public void delivered(MessageHeard message) {
+    if (peer != null
+        && ClusterMessage.is(message.payload())
+        && !JsonEnvelope.isAny(message.payload())) {
+      received(message.from(), ClusterMessage.content(message.payload()));
+    }
+  }
+
+  private void received(String member, Bytes part) {
+    if ((leaving && consensus == null) || conflict != null) {
+      return;
+    }
+    if (!ENGINE) {
+      send(member, Consensus.unable(self));
+      return;
+    }
+    try {
+      Bytes whole = parts.received(part);
+      if (whole != null) {
+        consensus().received(whole);
+      }
+    } catch (IllegalArgumentException e) {
+      LOG.debug("Ignoring an invalid Raft control message from {}: {}", member, e.getMessage());
+    }
+  }
+
+  // What it asks of the peer
+
+  @Override
+  public String self() {
+    return self;
+  }
+
+  @Override
+  public List<String> nodes() {
+    return ids.ids();
+  }
+
+  @Override
+  public int featureLevel(String node) {
+    return node.equals(self) ? Consensus.FEATURE_LEVEL : nodes.featureLevel(ids.node(node));
+  }
+
+  @Override
+  public boolean ended(String node) {
+    return ids.ended(node);
+  }
+
+  @Override
+  public String run(String node) {
+    return ids.node(node);
+  }
+
+  @Override
+  public boolean durable(String node) {
+    return ids.durable(node);
+  }
+
+  /** The name of the member behind a Raft ID. */
+  public String member(String node) {
+    return VertxNode.member(ids.node(node));
+  }
+
+  @Override
+  public long now() {
+    return System.nanoTime() / 1_000_000;
+  }
+
+  @Override
+  public long time() {
+    return System.currentTimeMillis();
+  }
+
+  @Override
+  public void after(long millis, Runnable task) {
+    peer().vertx().timer(Math.max(1, millis), TimeUnit.MILLISECONDS).onSuccess(due -> task.run());
+  }
+
+  @Override
+  public void soon(Runnable task) {
+    peer().vertx().runOnContext(now -> task.run());
+  }
+
+  @Override
+  public void send(String node, Bytes message) {
+    String member = member(node);
+    boolean acceptsLinks = featureLevel(node) > 0;
+    for (Bytes part : Fragments.of(message, random.nextLong())) {
+      if (acceptsLinks && links.send(member, part)) {
+        continue;
+      }
+      peer()
+          .node()
+          .commands()
+          .message(ClusterMessage.payload(part), member)
+          .onFailure(cause -> sendFailed(node, cause));
+    }
+  }
+
+  private void sendFailed(String node, Throwable cause) {
+    LOG.debug("Cannot send to {}: {}", node, cause.getMessage());
+    if (leaving && consensus != null && cause instanceof IllegalStateException) {
+      // The peer has already stopped or left, so a handover could only time out.
+      consensus.close();
+    }
+  }
+
+  @Override
+  public void announce(Bytes group) {
+    peer()
+        .write(Map.of(KEY, group))
+        .onFailure(
+            problem -> LOG.debug("Cannot announce the Raft voters: {}", problem.getMessage()));
+  }
+
+  @Override
+  public void recovered(Group next) {
+    Objects.requireNonNull(reporter).recovered(next);
+  }
+
+  @Override
+  public Random random() {
+    return random;
+  }
+
+  private InnerPeer peer() {
+    InnerPeer joined = peer;
+    if (joined == null) {
+      throw new IllegalStateException("This node has not joined its cluster yet");
+    }
+    return joined;
+  }
+}

@@ -1,0 +1,134 @@
+package io.gossip.integration.cluster.replicated;
+
+import io.gossip.bus.VertxNode;
+import io.gossip.member.Bytes;
+import io.gossip.member.Newest;
+import io.vertx.core.json.JsonObject;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Maps the IDs that Raft uses to running nodes. A durable node keeps the node ID of the process
+ * that first used its data directory, and advertises it in its description. Any other node uses its
+ * current ID. Used on the peer's event loop only.
+ */
+final class ReplicaIds {
+  private static final String FIELD = "replica";
+  private static final int MAX_REMEMBERED = 10_000;
+
+  /** Of two nodes with copies of one directory, the one that started first holds the replica. */
+  private static final Comparator<Claim> SENIORITY =
+      Comparator.comparingLong(Claim::since).thenComparing(Claim::node);
+
+  private record Claim(String node, String id, boolean durable, long since) {}
+
+  private final Supplier<List<String>> nodes;
+  private final Predicate<String> nodeEnded;
+  private final Map<String, Claim> byMember = new HashMap<>();
+  private final Map<String, Claim> lastHolders = Newest.added(MAX_REMEMBERED);
+  private Claim own = new Claim("", "", false, 0);
+  private Map<String, Claim> holders = Map.of();
+  private List<String> ids = List.of();
+  private @Nullable List<String> mappedNodes;
+
+  ReplicaIds(Supplier<List<String>> nodes, Predicate<String> nodeEnded) {
+    this.nodes = nodes;
+    this.nodeEnded = nodeEnded;
+  }
+
+  void joined(String node, String id, boolean durable, long time) {
+    own = new Claim(node, id, durable, time);
+    mappedNodes = null;
+  }
+
+  String self() {
+    return own.id;
+  }
+
+  /** Adds this node's claim to its description. */
+  Bytes addTo(Bytes description) {
+    if (!own.durable) {
+      return description;
+    }
+    JsonObject claim = new JsonObject().put("id", own.id).put("since", own.since);
+    return Bytes.ofText(new JsonObject(description.text()).put(FIELD, claim).encode());
+  }
+
+  /** Notes the description of another member; {@code null} if it has been removed. */
+  void described(String member, @Nullable Bytes description) {
+    mappedNodes = null;
+    byMember.remove(member);
+    if (description != null) {
+      JsonObject json = new JsonObject(description.text());
+      JsonObject claim = json.getJsonObject(FIELD);
+      if (claim != null && claim.getValue("id") instanceof String id) {
+        String node = VertxNode.id(member, json.getString("run"));
+        byMember.put(member, new Claim(node, id, true, claim.getLong("since", 0L)));
+      }
+    }
+  }
+
+  private Claim claim(String node) {
+    Claim claim = node.equals(own.node) ? own : byMember.get(VertxNode.member(node));
+    return claim != null && claim.node.equals(node) ? claim : new Claim(node, node, false, 0);
+  }
+
+  private Map<String, Claim> holders() {
+    List<String> present = nodes.get();
+    if (!present.equals(mappedNodes)) {
+      mappedNodes = present;
+      holders = new TreeMap<>();
+      for (String node : present) {
+        Claim claim = claim(node);
+        holders.merge(claim.id, claim, (a, b) -> SENIORITY.compare(a, b) <= 0 ? a : b);
+      }
+      lastHolders.putAll(holders);
+      ids = List.copyOf(holders.keySet());
+    }
+    return holders;
+  }
+
+  /** The IDs of the present nodes, sorted. */
+  List<String> ids() {
+    holders();
+    return ids;
+  }
+
+  private @Nullable Claim holder(String id) {
+    Claim present = holders().get(id);
+    return present == null ? lastHolders.get(id) : present;
+  }
+
+  /** The current or latest node ID behind a Raft ID. */
+  String node(String id) {
+    Claim holder = id.equals(own.id) ? own : holder(id);
+    return holder == null ? id : holder.node;
+  }
+
+  boolean durable(String id) {
+    Claim holder = holder(id);
+    return holder == null ? own.durable : holder.durable;
+  }
+
+  /** A durable replica outlives its process. It ends when its name runs with other data. */
+  boolean ended(String id) {
+    if (!durable(id)) {
+      return nodeEnded.test(id);
+    }
+    String member = VertxNode.member(node(id));
+    return !holders().containsKey(id)
+        && nodes.get().stream().anyMatch(node -> VertxNode.member(node).equals(member));
+  }
+
+  /** Another present node that claims this node's ID and started earlier, or {@code null}. */
+  @Nullable String original() {
+    Claim holder = holders().get(own.id);
+    return holder == null || holder.node.equals(own.node) ? null : holder.node;
+  }
+}

@@ -1,0 +1,79 @@
+package io.gossip.integration.cluster.replicated;
+
+import io.gossip.bus.QuorumLoss;
+import io.gossip.bus.VertxNode;
+import io.gossip.integration.cluster.raft.Consensus;
+import io.gossip.integration.cluster.raft.model.GroupView;
+import io.gossip.integration.cluster.raft.model.RoleTimes;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** Who decides about maps, locks and counters, as {@code gossip.stats} and metrics tell it. */
+final class Voting {
+  private Voting() {}
+
+  static void add(JsonObject stats, Consensus consensus, GroupView group, RaftHost host) {
+    JsonArray locks = new JsonArray();
+    for (Consensus.Taken each : consensus.status().taken()) {
+      locks.add(
+          new JsonObject()
+              .put("name", each.name())
+              .put("member", VertxNode.member(each.node()))
+              .put("fence", each.fence())
+              .put("since", each.since()));
+    }
+    List<String> missing = missing(group, host);
+    QuorumLoss loss = loss(consensus, host);
+    RoleTimes roleTimes = consensus.status().roleTimes();
+    JsonObject voting =
+        new JsonObject()
+            .put("leader", host.member(consensus.status().leader()))
+            .put("leaderSince", consensus.status().leaderSince())
+            .put("term", group.term())
+            .put("voters", new JsonArray(members(group.voterNodes(), host)))
+            .put("votersSince", new JsonArray(List.copyOf(roleTimes.votes().values())))
+            .put("durable", consensus.status().durable())
+            .put("missing", new JsonArray(missing))
+            .put("locks", locks);
+    if (consensus.status().snapshotAt() > 0) {
+      voting.put("snapshotAt", consensus.status().snapshotAt());
+    }
+    stats.put("voting", voting);
+    if (loss != null && !stats.containsKey(QuorumLoss.FIELD)) {
+      loss.addTo(stats);
+    }
+    stats
+        .getJsonObject("gauges")
+        .put("voting.voters", group.voters().size())
+        .put("voting.missing", missing.size())
+        .put("voting.quorum", loss == null ? 1 : 0)
+        .put("voting.recoveries", group.group().succession() - 1)
+        .put("voting.durable", consensus.status().durable() ? 1 : 0)
+        .put("voting.term", group.term())
+        .put("voting.locks", locks.size());
+  }
+
+  /** Returns {@code null} unless this node has lost the quorum. */
+  static @Nullable QuorumLoss loss(Consensus consensus, RaftHost host) {
+    GroupView view = consensus.status().effectiveView();
+    String problem = consensus.status().problem();
+    return view == null || problem == null
+        ? null
+        : new QuorumLoss(
+            host.member(host.self()),
+            members(view.voterNodes(), host),
+            missing(view, host),
+            problem);
+  }
+
+  private static List<String> missing(GroupView view, RaftHost host) {
+    return members(
+        view.voterNodes().stream().filter(node -> !host.nodes().contains(node)).toList(), host);
+  }
+
+  private static List<String> members(List<String> nodes, RaftHost host) {
+    return nodes.stream().map(host::member).toList();
+  }
+}

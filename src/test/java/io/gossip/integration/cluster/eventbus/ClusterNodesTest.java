@@ -1,0 +1,198 @@
+package io.gossip.integration.cluster.eventbus;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNull;
+
+import io.gossip.bus.Registrations;
+import io.gossip.bus.SampleMembers;
+import io.gossip.bus.VertxNode;
+import io.gossip.member.Bytes;
+import io.gossip.member.Member;
+import io.gossip.member.MemberEventType;
+import io.gossip.member.MemberState;
+import io.gossip.member.StateEntry;
+import io.gossip.member.StateVersion;
+import io.vertx.core.spi.cluster.NodeInfo;
+import io.vertx.core.spi.cluster.NodeListener;
+import io.vertx.core.spi.cluster.RegistrationInfo;
+import io.vertx.core.spi.cluster.RegistrationListener;
+import io.vertx.core.spi.cluster.RegistrationUpdateEvent;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** What is shown of others, whatever the order in which their words come. */
+class ClusterNodesTest {
+  private final List<String> updates = new ArrayList<>();
+  private final Set<String> wanted = new TreeSet<>(Set.of("a", "b", "c"));
+  private final ClusterNodes nodes =
+      new ClusterNodes(
+          new RegistrationListener() {
+            @Override
+            public void registrationsUpdated(RegistrationUpdateEvent event) {
+              updates.add(event.address() + ids(event.registrations()));
+            }
+
+            @Override
+            public boolean wantsUpdatesFor(String address) {
+              return wanted.contains(address);
+            }
+          });
+
+  @BeforeEach
+  void listen() {
+    nodes.joined("self", "self@0");
+    nodes.listener(
+        new NodeListener() {
+          @Override
+          public void nodeAdded(String id) {
+            updates.add("+" + id);
+          }
+
+          @Override
+          public void nodeLeft(String id) {
+            updates.add("-" + id);
+          }
+        });
+  }
+
+  private static List<String> ids(List<RegistrationInfo> registrations) {
+    return registrations.stream().map(RegistrationInfo::nodeId).toList();
+  }
+
+  private List<String> consumers(String address) {
+    return ids(nodes.registrations(address));
+  }
+
+  private List<String> news() {
+    List<String> all = List.copyOf(updates);
+    updates.clear();
+    return all;
+  }
+
+  private void member(String name, MemberState state) {
+    Member member = SampleMembers.plain(name, state, 1);
+    nodes.changed(SampleMembers.event("r", 1, MemberEventType.UPDATE, member));
+  }
+
+  private void state(String peer, String key, Bytes value) {
+    nodes.stateChanged(
+        new StateEntry(peer, key, value, StateVersion.ZERO, 0, OptionalLong.empty(), "", false));
+  }
+
+  private void node(String peer, String run, int port) {
+    state(peer, VertxNode.KEY, new VertxNode(run, "127.0.0.1", port, null).toBytes());
+  }
+
+  private void consumes(String peer, String run, Map<String, Integer> handlers) {
+    state(
+        peer, Registrations.KEY_PREFIX + "00", Registrations.encode(run, new TreeMap<>(handlers)));
+  }
+
+  @Test
+  void aNodeIsShownOnceAllThatItNeedsHasComeInWhateverOrder() {
+    consumes("x", "1", Map.of("a", 2));
+    node("x", "1", 5);
+    assertEquals(List.of("self@0"), nodes.ids());
+    assertNull(nodes.info("x@1"));
+    member("x", MemberState.ALIVE);
+    assertEquals(List.of("+x@1", "a[x@1, x@1]"), news());
+    assertEquals(new NodeInfo("127.0.0.1", 5, null), nodes.info("x@1"));
+    member("y", MemberState.ALIVE);
+    node("y", "2", 6);
+    assertEquals(List.of("+y@2"), news());
+    consumes("y", "2", Map.of("a", 1, "unwanted", 1));
+    assertEquals(List.of("a[x@1, x@1, y@2]"), news());
+    assertEquals(List.of("y@2"), consumers("unwanted"));
+    assertEquals(List.of("self@0", "x@1", "y@2"), nodes.ids());
+  }
+
+  @Test
+  void nodeListenerThatThrowsDoesNotAffectRegistrations() {
+    nodes.listener(
+        new NodeListener() {
+          @Override
+          public void nodeAdded(String id) {
+            throw new IllegalStateException("added");
+          }
+
+          @Override
+          public void nodeLeft(String id) {
+            throw new IllegalStateException("left");
+          }
+        });
+    consumes("x", "1", Map.of("a", 1));
+    node("x", "1", 5);
+    member("x", MemberState.ALIVE);
+    assertEquals(List.of("a[x@1]"), news());
+    member("x", MemberState.DEAD);
+    assertEquals(List.of("a[]"), news());
+  }
+
+  @Test
+  void onlyWhatHasChangedIsUpdated() {
+    node("x", "1", 5);
+    member("x", MemberState.ALIVE);
+    consumes("x", "1", Map.of("a", 1, "b", 1));
+    news();
+    consumes("x", "1", Map.of("a", 1, "b", 2, "c", 1));
+    assertEquals(List.of("b[x@1, x@1]", "c[x@1]"), news());
+    consumes("x", "1", Map.of("a", 1));
+    assertEquals(List.of("b[]", "c[]"), news());
+    member("x", MemberState.SUSPECT);
+    node("x", "1", 7);
+    assertEquals(List.of(), news());
+    assertEquals(7, nodes.info("x@1").port());
+  }
+
+  @Test
+  void allGoesWithTheNodeAndComesBackWithIt() {
+    node("x", "1", 5);
+    member("x", MemberState.ALIVE);
+    consumes("x", "1", Map.of("a", 1, "unwanted", 1));
+    for (MemberState gone : List.of(MemberState.DEAD, MemberState.LEAVING, MemberState.LEFT)) {
+      news();
+      member("x", gone);
+      assertEquals(List.of("a[]", "-x@1"), news());
+      assertNull(nodes.info("x@1"));
+      assertEquals(List.of(), consumers("unwanted"));
+      member("x", MemberState.ALIVE);
+      assertEquals(List.of("+x@1", "a[x@1]"), news());
+      assertEquals(List.of("x@1"), consumers("unwanted"));
+    }
+  }
+
+  @Test
+  void aPeerThatStartsAgainUnderItsNameIsAnotherNode() {
+    node("x", "1", 5);
+    member("x", MemberState.ALIVE);
+    consumes("x", "1", Map.of("a", 1));
+    news();
+    node("x", "2", 6);
+    assertEquals(List.of("a[]", "-x@1", "+x@2"), news());
+    assertNull(nodes.info("x@1"));
+    consumes("x", "2", Map.of("a", 1));
+    assertEquals(List.of("a[x@2]"), news());
+    assertEquals(List.of("self@0", "x@2"), nodes.ids());
+  }
+
+  @Test
+  void deletedKeysAndThoseThatCannotBeReadShowNothing() {
+    node("x", "1", 5);
+    member("x", MemberState.ALIVE);
+    consumes("x", "1", Map.of("a", 1));
+    state("x", Registrations.KEY_PREFIX + "01", Bytes.ofText("nonsense"));
+    state("x", VertxNode.KEY, Bytes.ofText("{}"));
+    assertEquals(List.of("x@1"), consumers("a"));
+    state("x", Registrations.KEY_PREFIX + "00", Bytes.EMPTY);
+    assertEquals(List.of(), consumers("a"));
+    state("x", VertxNode.KEY, Bytes.EMPTY);
+    assertEquals(List.of("self@0"), nodes.ids());
+  }
+}
