@@ -26,7 +26,7 @@ public record DataDirectory(Path path, SqliteDisk disk, Storage storage) {
         return new DataDirectory(path, disk, Storage.read(disk));
       } catch (IllegalArgumentException e) {
         disk.close().join();
-        throw SqliteDisk.damaged(disk.file(), String.valueOf(e.getMessage()));
+        throw new StorageErrors.Damage(disk.file(), String.valueOf(e.getMessage()));
       }
     } catch (IOException e) {
       throw new IllegalStateException(refusal(path, describe(e)), e);

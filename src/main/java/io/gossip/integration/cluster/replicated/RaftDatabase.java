@@ -1,0 +1,215 @@
+package io.gossip.integration.cluster.replicated;
+
+import io.gossip.integration.cluster.raft.store.Disk.Change;
+import io.gossip.integration.cluster.raft.store.Disk.Delete;
+import io.gossip.integration.cluster.raft.store.Disk.Put;
+import io.gossip.integration.cluster.raft.store.Disk.Table;
+import io.gossip.integration.cluster.replicated.StorageErrors.Damage;
+import io.gossip.member.Bytes;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.PreparedStatement;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.function.BiConsumer;
+import java.util.zip.CRC32C;
+import org.sqlite.SQLiteConfig;
+
+/**
+ * A connection to {@code raft.db}, and the SQL of its format. SQLite does not detect damaged
+ * values, so each row has a checksum.
+ */
+final class RaftDatabase implements AutoCloseable {
+  private static final int APPLICATION_ID = 0x72616674; // "raft"
+  private static final int FORMAT = 1;
+  private static final int WAL_LIMIT_BYTES = 16 << 20;
+
+  private final Path file;
+  private final Connection connection;
+  private final Map<String, PreparedStatement> statements = new HashMap<>();
+
+  private RaftDatabase(Path file, Connection connection) {
+    this.file = file;
+    this.connection = connection;
+  }
+
+  static Path logOf(Path file) {
+    return file.resolveSibling(file.getFileName() + "-wal");
+  }
+
+  /** The file appears complete or not at all, so that an incomplete one is always damaged. */
+  static void create(Path file, List<Change> contents) throws IOException, SQLException {
+    Path draft = Files.createTempFile(file.getParent(), file.getFileName() + ".", ".new");
+    try {
+      try (RaftDatabase database = open(draft)) {
+        database.execute("PRAGMA application_id = " + APPLICATION_ID);
+        database.execute("PRAGMA user_version = " + FORMAT);
+        for (Table table : Table.values()) {
+          database.execute(
+              "CREATE TABLE "
+                  + name(table)
+                  + " (key INTEGER PRIMARY KEY, checksum INTEGER NOT NULL, value BLOB NOT NULL)");
+        }
+        database.commit(contents);
+        database.execute("PRAGMA journal_mode = WAL");
+      }
+      Files.move(draft, file);
+      SqliteDisk.flushEntry(file);
+    } finally {
+      Files.deleteIfExists(draft);
+    }
+  }
+
+  /** Opens the file for writing, and locks it until {@link #close}. */
+  static RaftDatabase open(Path file) throws SQLException {
+    return connect(
+        file,
+        "",
+        new SQLiteConfig(),
+        "PRAGMA synchronous = FULL",
+        "PRAGMA fullfsync = ON",
+        "PRAGMA journal_size_limit = " + WAL_LIMIT_BYTES,
+        "BEGIN EXCLUSIVE",
+        "COMMIT");
+  }
+
+  private static RaftDatabase connect(
+      Path file, String parameters, SQLiteConfig config, String... setup) throws SQLException {
+    config.setBusyTimeout(0);
+    config.setGetGeneratedKeys(false);
+    RaftDatabase database =
+        new RaftDatabase(file, config.createConnection("jdbc:sqlite:" + file.toUri() + parameters));
+    try {
+      // The locking mode must precede any access, and the driver applies its settings in any order.
+      database.execute("PRAGMA locking_mode = EXCLUSIVE");
+      for (String sql : setup) {
+        database.execute(sql);
+      }
+      return database;
+    } catch (SQLException e) {
+      database.close();
+      throw e;
+    }
+  }
+
+  void verifyFormat() throws IOException, SQLException {
+    if (!query("PRAGMA application_id").equals(Integer.toString(APPLICATION_ID))) {
+      throw new IOException(file + " was not created by the cluster manager");
+    }
+    String format = query("PRAGMA user_version");
+    if (!format.equals(Integer.toString(FORMAT))) {
+      throw new IOException(
+          file
+              + " has format "
+              + format
+              + ", but this version reads format "
+              + FORMAT
+              + ". Run the version that wrote it");
+    }
+  }
+
+  void verifyStructure() throws Damage, SQLException {
+    String integrity = query("PRAGMA quick_check(1)");
+    if (!integrity.equals("ok")) {
+      throw new Damage(file, integrity.replace('\n', ' '));
+    }
+  }
+
+  private void execute(String text) throws SQLException {
+    try (Statement sql = connection.createStatement()) {
+      sql.execute(text);
+    }
+  }
+
+  private String query(String text) throws SQLException {
+    try (Statement sql = connection.createStatement();
+        ResultSet result = sql.executeQuery(text)) {
+      return result.next() ? result.getString(1) : "";
+    }
+  }
+
+  private static String name(Table table) {
+    return table.name().toLowerCase(Locale.ROOT);
+  }
+
+  private static long checksum(long key, byte[] value) {
+    CRC32C checksum = new CRC32C();
+    checksum.update(ByteBuffer.allocate(Long.BYTES).putLong(0, key));
+    checksum.update(value);
+    return checksum.getValue();
+  }
+
+  /** Throws an {@link IllegalArgumentException} at the first row that cannot be read. */
+  void read(Table table, long first, long last, BiConsumer<Long, Bytes> rows) {
+    String query =
+        "SELECT key, checksum, value FROM "
+            + name(table)
+            + " WHERE key BETWEEN ? AND ? ORDER BY key";
+    try (PreparedStatement select = connection.prepareStatement(query)) {
+      select.setLong(1, first);
+      select.setLong(2, last);
+      try (ResultSet row = select.executeQuery()) {
+        while (row.next()) {
+          long key = row.getLong(1);
+          byte[] value = row.getBytes(3);
+          if (value == null || checksum(key, value) != row.getLong(2)) {
+            throw new IllegalArgumentException(
+                "wrong checksum in row " + key + " of table " + name(table));
+          }
+          rows.accept(key, Bytes.wrap(value));
+        }
+      }
+    } catch (SQLException e) {
+      throw new IllegalArgumentException(e.getMessage(), e);
+    }
+  }
+
+  /** After an error nothing more may be written, and closing rolls the transaction back. */
+  void commit(List<Change> changes) throws SQLException {
+    statement("BEGIN").execute();
+    for (Change change : changes) {
+      apply(change);
+    }
+    statement("COMMIT").execute();
+  }
+
+  private void apply(Change change) throws SQLException {
+    if (change instanceof Put put) {
+      byte[] value = put.value().toArray();
+      PreparedStatement sql = statement("REPLACE INTO " + name(put.table()) + " VALUES (?, ?, ?)");
+      sql.setLong(1, put.key());
+      sql.setLong(2, checksum(put.key(), value));
+      sql.setBytes(3, value);
+      sql.executeUpdate();
+    } else if (change instanceof Delete delete) {
+      PreparedStatement sql =
+          statement("DELETE FROM " + name(delete.table()) + " WHERE key BETWEEN ? AND ?");
+      sql.setLong(1, delete.first());
+      sql.setLong(2, delete.last());
+      sql.executeUpdate();
+    }
+  }
+
+  private PreparedStatement statement(String text) throws SQLException {
+    PreparedStatement prepared = statements.get(text);
+    if (prepared == null) {
+      prepared = connection.prepareStatement(text);
+      statements.put(text, prepared);
+    }
+    return prepared;
+  }
+
+  /** Moves the write-ahead log into the file and deletes it, unless that fails. */
+  @Override
+  public void close() throws SQLException {
+    connection.close();
+  }
+}
