@@ -527,6 +527,11 @@ public final class GossipNode {
         });
   }
 
+  /** Whether a member is known to be a vertx-gossip peer; on the node's context only. */
+  boolean extended(String member) {
+    return stage == Stage.RUNNING && peer.extended(member);
+  }
+
   /** Feeds a datagram as if it had come in; on the node's context only. */
   PacketDoor packets() {
     return parts.packets();

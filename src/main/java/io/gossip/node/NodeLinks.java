@@ -20,6 +20,7 @@ import org.jspecify.annotations.Nullable;
 public final class NodeLinks implements NodeListener {
   private final Map<String, MemberAddress> addresses = new HashMap<>();
   private @Nullable OutboundLinks outbound;
+  private @Nullable GossipNode node;
   private boolean left;
 
   /**
@@ -28,6 +29,7 @@ public final class NodeLinks implements NodeListener {
    * @param receiver gets each message with the name that its sender has given
    */
   public void attach(GossipNode node, BiConsumer<String, Bytes> receiver) {
+    this.node = node;
     node.openLinks(receiver).onSuccess(opened -> outbound = opened);
   }
 
@@ -39,6 +41,11 @@ public final class NodeLinks implements NodeListener {
   public boolean send(String member, Bytes message) {
     MemberAddress address = addresses.get(member);
     return !left && outbound != null && address != null && outbound.send(member, address, message);
+  }
+
+  /** Whether a member is known to be a vertx-gossip peer, as opposed to Serf or memberlist. */
+  public boolean extended(String member) {
+    return node != null && node.extended(member);
   }
 
   @Override

@@ -303,6 +303,10 @@ final class RunningPeer {
     return parts.quorum().addTo(stats);
   }
 
+  boolean extended(String member) {
+    return peer.ours(member);
+  }
+
   Optional<QuorumLoss> quorumLoss() {
     return parts.quorum().loss();
   }

@@ -44,6 +44,8 @@ public final class GossipClusterOptions {
   private @Nullable StorageOptions storage;
   private @Nullable WebOptions web;
   private @Nullable String dataDirectory;
+  private boolean client;
+  private long dataId;
   private int joinMillis = DEFAULT_JOIN_MILLIS;
   private boolean startAlone = DEFAULT_START_ALONE;
   private int confirmMillis = DEFAULT_CONFIRM_MILLIS;
@@ -68,6 +70,8 @@ public final class GossipClusterOptions {
     setStorage(other.storage);
     setWeb(other.web);
     dataDirectory = other.dataDirectory;
+    client = other.client;
+    dataId = other.dataId;
     joinMillis = other.joinMillis;
     startAlone = other.startAlone;
     confirmMillis = other.confirmMillis;
@@ -221,9 +225,37 @@ public final class GossipClusterOptions {
   }
 
   /**
-   * The number of nodes required to bootstrap the Raft group for maps, locks and counters, 1 to
-   * 1,000. Set it to more than half of the planned nodes to prevent a split brain when the cluster
-   * starts during a network partition.
+   * Whether this node only uses the maps, locks and counters of other nodes. A client never votes,
+   * holds no copy and never creates a Raft group. Enable this on short-lived nodes, such as batch
+   * jobs. It must be false with a {@code dataDirectory}.
+   */
+  public GossipClusterOptions setClient(boolean value) {
+    client = value;
+    return this;
+  }
+
+  public boolean isClient() {
+    return client;
+  }
+
+  /**
+   * The ID of the only maps, locks and counters that this node uses; 0 for any. With an ID, the
+   * node never starts with empty data, and is not ready until it has found this data. The ID is
+   * {@code voting.dataId} in the statistics, and appears on the dashboard's Cluster page.
+   */
+  public GossipClusterOptions setDataId(long value) {
+    dataId = notNegative("dataId", value);
+    return this;
+  }
+
+  public long getDataId() {
+    return dataId;
+  }
+
+  /**
+   * The number of nodes required to bootstrap the Raft group for maps, locks and counters, and for
+   * a node to become ready, 1 to 1,000. Clients do not count. Set it to more than half of the
+   * planned nodes to prevent a split brain when the cluster starts during a network partition.
    */
   public GossipClusterOptions setExpectNodes(int value) {
     expectNodes = OptionRule.range("expectNodes", value, 1, 1_000);
@@ -359,6 +391,9 @@ public final class GossipClusterOptions {
     if (dataDirectory != null && restartMillis != 0) {
       throw OptionRule.broken("restartMillis", "be 0 if dataDirectory is set", restartMillis);
     }
+    if (dataDirectory != null && client) {
+      throw OptionRule.broken("client", "be false if dataDirectory is set", client);
+    }
     long heap = Runtime.getRuntime().maxMemory();
     Limits limits =
         new Limits(
@@ -371,6 +406,8 @@ public final class GossipClusterOptions {
         voters,
         replaceMillis,
         restartMillis == 0 ? Long.MAX_VALUE : restartMillis,
-        limits);
+        limits,
+        client,
+        dataId);
   }
 }

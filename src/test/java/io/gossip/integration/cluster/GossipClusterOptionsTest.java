@@ -30,6 +30,8 @@ class GossipClusterOptionsTest {
             .setMaxDataBytes(1_000_000)
             .setMaxQueuedCalls(7)
             .setMaxQueuedBytes(4_096)
+            .setClient(true)
+            .setDataId(1_800_000_000_000_001L)
             .setVoters(5)
             .setReplaceMillis(100)
             .setRestartMillis(1_000);
@@ -43,12 +45,22 @@ class GossipClusterOptionsTest {
   }
 
   @Test
+  void aClientHasNoDataDirectory() {
+    GossipClusterOptions options = new GossipClusterOptions().setClient(true).setDataDirectory("d");
+    assertEquals(
+        "client must be false if dataDirectory is set, was true",
+        assertThrows(IllegalArgumentException.class, options::toSettings).getMessage());
+  }
+
+  @Test
   void aWrongValueIsNamedWithItsRule() {
     Map.of(
             "{\"joinMillis\":0}",
             "joinMillis must be between 1 and 600000, was 0",
             "{\"confirmMillis\":60001}",
             "confirmMillis must be between 1 and 60000, was 60001",
+            "{\"dataId\":-1}",
+            "dataId must be 0 or more, was -1",
             "{\"voters\":2}",
             "voters must be 1, 3 or 5, was 2",
             "{\"restartMillis\":9}",

@@ -2,9 +2,11 @@ package io.gossip.integration.cluster.eventbus;
 
 import io.gossip.bus.Registrations;
 import io.gossip.bus.VertxNode;
+import io.gossip.member.EventReasons;
 import io.gossip.member.Member;
 import io.gossip.member.MemberAddress;
 import io.gossip.member.MemberEvent;
+import io.gossip.member.MemberEventType;
 import io.gossip.member.MemberState;
 import io.gossip.member.Newest;
 import io.gossip.member.StateEntry;
@@ -64,6 +66,9 @@ public final class ClusterNodes implements io.gossip.node.NodeListener {
   private final Map<String, Told> members = new HashMap<>();
   private final Set<String> left = new LinkedHashSet<>();
 
+  /** The ids of absent nodes that are known or presumed to have left by themselves. */
+  private final Map<String, Boolean> orderly = Newest.added(MOST_LEFT);
+
   /** The last id of each absent member. Its state may be gone before it is marked as left. */
   private final Map<String, String> lastIds = Newest.added(MOST_LEFT);
 
@@ -98,6 +103,14 @@ public final class ClusterNodes implements io.gossip.node.NodeListener {
     return left.contains(id)
         || ids.stream()
             .anyMatch(other -> VertxNode.member(other).equals(member) && !other.equals(id));
+  }
+
+  /**
+   * Whether an absent node left by itself; on the peer's context only. A leave that this node
+   * learns from another member's list counts too, because the list does not say who caused it.
+   */
+  public boolean leftInOrder(String id) {
+    return orderly.containsKey(id);
   }
 
   /** The feature level of another node; on the peer's context only. */
@@ -191,7 +204,21 @@ public final class ClusterNodes implements io.gossip.node.NodeListener {
       if (state == MemberState.LEFT) {
         left(member.name());
       }
+      noteDeparture(event);
       change(member.name(), told -> told.present = present);
+    }
+  }
+
+  private void noteDeparture(MemberEvent event) {
+    String id = id(event.member().name());
+    if (id == null) {
+      return;
+    }
+    if (event.reason().equals(EventReasons.FORCE_LEAVE)) {
+      orderly.remove(id);
+    } else if (event.type() == MemberEventType.LEAVE
+        || event.member().state() == MemberState.LEAVING) {
+      orderly.put(id, true);
     }
   }
 
@@ -284,6 +311,7 @@ public final class ClusterNodes implements io.gossip.node.NodeListener {
 
   private void show(String id, Told told, String run) {
     left.remove(id);
+    orderly.remove(id);
     appeared(id);
     set(id, told, run, true).forEach(this::update);
   }

@@ -116,8 +116,7 @@ public final class RaftAgreement implements Agreement {
     Promise<Boolean> done = vertx.promise();
     peer.call(
             () -> {
-              Consensus inUse = host.inUse();
-              ready = ready || (host.storageProblem() == null && (inUse == null || inUse.ready()));
+              ready = ready || host.ready();
               return Future.succeededFuture(ready);
             })
         .onComplete(done);

@@ -57,6 +57,7 @@ public final class RaftHost implements Host, NodeListener {
   private final Settings settings;
   private final Fragments parts = new Fragments();
   private final NodeLinks links = new NodeLinks();
+  private final PendingDescriptions pending = new PendingDescriptions(this::now, links::extended);
   private final Random random = new Random();
   private final Map<String, Bytes> told = new HashMap<>();
   private @Nullable InnerPeer peer;
@@ -69,7 +70,7 @@ public final class RaftHost implements Host, NodeListener {
 
   public RaftHost(ClusterNodes nodes, Settings settings) {
     this.nodes = nodes;
-    this.ids = new ReplicaIds(nodes::ids, nodes::ended);
+    this.ids = new ReplicaIds(nodes::ids, nodes::ended, settings.client());
     this.settings = settings;
   }
 
@@ -141,10 +142,10 @@ public final class RaftHost implements Host, NodeListener {
             directory.path(),
             "it is a copy of the directory that the running node "
                 + VertxNode.member(original)
-                + " uses. Start this node with an empty directory");
+                + " uses. Keep this copy, and give this node its own dataDirectory");
   }
 
-  /** Adds this node's feature level and replica ID to its description. */
+  /** Adds this node's feature level, replica ID and role to its description. */
   public Bytes describe(Bytes description) {
     return ids.addTo(FeatureLevel.addTo(description));
   }
@@ -194,6 +195,16 @@ public final class RaftHost implements Host, NodeListener {
     return told.isEmpty() || leaving || conflict != null ? consensus : consensus();
   }
 
+  /** See {@code GossipClusterManager#ready}. */
+  boolean ready() {
+    long eligible = nodes().stream().filter(node -> !client(node)).count();
+    if (leaving || storageProblem() != null || eligible < settings.expectNodes()) {
+      return false;
+    }
+    Consensus used = settings.dataId() == 0 ? inUse() : consensus();
+    return used == null || used.ready();
+  }
+
   public long maxDataBytes() {
     return settings.limits().maxDataBytes();
   }
@@ -219,6 +230,7 @@ public final class RaftHost implements Host, NodeListener {
   @Override
   public void changed(MemberEvent event) {
     links.changed(event);
+    pending.changed(event);
     nodesChanged();
   }
 
@@ -249,6 +261,7 @@ public final class RaftHost implements Host, NodeListener {
 
   @Override
   public void stateChanged(StateEntry entry) {
+    pending.stateChanged(entry);
     if (entry.key().equals(VertxNode.KEY)) {
       described(entry);
     }
@@ -322,6 +335,21 @@ public final class RaftHost implements Host, NodeListener {
   @Override
   public boolean durable(String node) {
     return ids.durable(node);
+  }
+
+  @Override
+  public boolean client(String node) {
+    return ids.client(node);
+  }
+
+  @Override
+  public boolean leftInOrder(String node) {
+    return nodes.leftInOrder(ids.node(node));
+  }
+
+  @Override
+  public boolean awaitsDescription() {
+    return pending.any();
   }
 
   /** The name of the member behind a Raft ID. */

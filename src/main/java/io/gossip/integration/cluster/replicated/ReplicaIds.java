@@ -16,10 +16,11 @@ import org.jspecify.annotations.Nullable;
 /**
  * Maps the IDs that Raft uses to running nodes. A durable node keeps the node ID of the process
  * that first used its data directory, and advertises it in its description. Any other node uses its
- * current ID. Used on the peer's event loop only.
+ * current ID. A client advertises its role there too. Used on the peer's event loop only.
  */
 final class ReplicaIds {
   private static final String FIELD = "replica";
+  private static final String CLIENT = "client";
   private static final int MAX_REMEMBERED = 10_000;
 
   /** Of two nodes with copies of one directory, the one that started first holds the replica. */
@@ -32,12 +33,15 @@ final class ReplicaIds {
   private final Predicate<String> nodeEnded;
   private final Map<String, Claim> byMember = new HashMap<>();
   private final Map<String, Claim> lastHolders = Newest.added(MAX_REMEMBERED);
+  private final Map<String, Boolean> clients = Newest.added(MAX_REMEMBERED);
+  private final boolean client;
   private Claim own = new Claim("", "", false, 0);
   private Map<String, Claim> holders = Map.of();
   private List<String> ids = List.of();
   private @Nullable List<String> mappedNodes;
 
-  ReplicaIds(Supplier<List<String>> nodes, Predicate<String> nodeEnded) {
+  ReplicaIds(Supplier<List<String>> nodes, Predicate<String> nodeEnded, boolean client) {
+    this.client = client;
     this.nodes = nodes;
     this.nodeEnded = nodeEnded;
   }
@@ -51,8 +55,11 @@ final class ReplicaIds {
     return own.id;
   }
 
-  /** Adds this node's claim to its description. */
+  /** Adds this node's claim or client role to its description. */
   Bytes addTo(Bytes description) {
+    if (client) {
+      return Bytes.ofText(new JsonObject(description.text()).put(CLIENT, true).encode());
+    }
     if (!own.durable) {
       return description;
     }
@@ -67,8 +74,10 @@ final class ReplicaIds {
     if (description != null) {
       JsonObject json = new JsonObject(description.text());
       JsonObject claim = json.getJsonObject(FIELD);
-      if (claim != null && claim.getValue("id") instanceof String id) {
-        String node = VertxNode.id(member, json.getString("run"));
+      String node = VertxNode.id(member, json.getString("run"));
+      if (Boolean.TRUE.equals(json.getValue(CLIENT))) {
+        clients.put(node, true);
+      } else if (claim != null && claim.getValue("id") instanceof String id) {
         byMember.put(member, new Claim(node, id, true, claim.getLong("since", 0L)));
       }
     }
@@ -109,6 +118,11 @@ final class ReplicaIds {
   String node(String id) {
     Claim holder = id.equals(own.id) ? own : holder(id);
     return holder == null ? id : holder.node;
+  }
+
+  /** Whether a present or former node has the client role. */
+  boolean client(String id) {
+    return id.equals(own.id) ? client : clients.containsKey(id);
   }
 
   boolean durable(String id) {

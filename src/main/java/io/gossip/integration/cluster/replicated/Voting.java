@@ -29,6 +29,7 @@ final class Voting {
     RoleTimes roleTimes = consensus.status().roleTimes();
     JsonObject voting =
         new JsonObject()
+            .put("dataId", group.group().lineage())
             .put("leader", host.member(consensus.status().leader()))
             .put("leaderSince", consensus.status().leaderSince())
             .put("term", group.term())

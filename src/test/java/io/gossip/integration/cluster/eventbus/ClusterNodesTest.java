@@ -1,13 +1,18 @@
 package io.gossip.integration.cluster.eventbus;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gossip.bus.Registrations;
 import io.gossip.bus.SampleMembers;
 import io.gossip.bus.VertxNode;
 import io.gossip.member.Bytes;
+import io.gossip.member.EventReasons;
 import io.gossip.member.Member;
+import io.gossip.member.MemberCounts;
+import io.gossip.member.MemberEvent;
 import io.gossip.member.MemberEventType;
 import io.gossip.member.MemberState;
 import io.gossip.member.StateEntry;
@@ -93,6 +98,38 @@ class ClusterNodesTest {
   private void consumes(String peer, String run, Map<String, Integer> handlers) {
     state(
         peer, Registrations.KEY_PREFIX + "00", Registrations.encode(run, new TreeMap<>(handlers)));
+  }
+
+  @Test
+  void onlyAForceLeaveOfAFailedMemberIsNoOrderlyLeave() {
+    Map<String, String> reasons =
+        Map.of(
+            "own", "left", "late", EventReasons.REPORTED_LEFT, "forced", EventReasons.FORCE_LEAVE);
+    reasons.forEach(
+        (name, reason) -> {
+          member(name, MemberState.ALIVE);
+          state(name, VertxNode.KEY, new VertxNode("1", "127.0.0.1", 1, null).toBytes());
+          member(name, MemberState.DEAD);
+          state(name, VertxNode.KEY, Bytes.EMPTY);
+          assertFalse(nodes.leftInOrder(name + "@1"));
+          Member left = SampleMembers.plain(name, MemberState.LEFT, 1);
+          MemberCounts counts = MemberCounts.of(List.of(left));
+          nodes.changed(new MemberEvent("r", 1, 0, MemberEventType.LEAVE, left, counts, reason));
+          nodes.changed(new MemberEvent("r", 2, 0, MemberEventType.REAP, left, counts, ""));
+          assertTrue(nodes.ended(name + "@1"));
+          assertEquals(!name.equals("forced"), nodes.leftInOrder(name + "@1"), name);
+        });
+  }
+
+  @Test
+  void aCanceledLeaveIsForgotten() {
+    member("x", MemberState.ALIVE);
+    state("x", VertxNode.KEY, new VertxNode("1", "127.0.0.1", 1, null).toBytes());
+    member("x", MemberState.LEAVING);
+    assertTrue(nodes.leftInOrder("x@1"));
+    member("x", MemberState.ALIVE);
+    member("x", MemberState.DEAD);
+    assertFalse(nodes.leftInOrder("x@1"));
   }
 
   @Test

@@ -14,13 +14,28 @@ class ReplicaIdsTest {
   private List<String> present = List.of();
 
   private ReplicaIds node(String node, String id, boolean durable, long startedAt) {
-    ReplicaIds ids = new ReplicaIds(() -> present, absent -> true);
+    ReplicaIds ids = new ReplicaIds(() -> present, absent -> true, false);
     ids.joined(node, id, durable, startedAt);
     return ids;
   }
 
   private static Bytes description(ReplicaIds of, String run) {
     return of.addTo(new VertxNode(run, "127.0.0.1", 1, null).toBytes());
+  }
+
+  @Test
+  void aClientIsRememberedAfterItHasGone() {
+    ReplicaIds client = new ReplicaIds(() -> present, absent -> true, true);
+    client.joined("c@4", "c@4", false, 0);
+    ReplicaIds other = node("a@2", "a@2", false, 0);
+    other.described("c", description(client, "4"));
+    other.described("c", null);
+    other.described("c", description(node("c@5", "c@5", false, 0), "5"));
+
+    assertTrue(client.client("c@4"));
+    assertTrue(other.client("c@4"));
+    assertFalse(other.client("c@5"));
+    assertFalse(other.client("a@2"));
   }
 
   @Test

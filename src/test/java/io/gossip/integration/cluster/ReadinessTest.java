@@ -1,0 +1,54 @@
+package io.gossip.integration.cluster;
+
+import static org.junit.jupiter.api.Assertions.assertFalse;
+
+import io.gossip.node.Waiting;
+import io.vertx.core.Future;
+import io.vertx.core.Vertx;
+import io.vertx.core.VertxOptions;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+/** When a node that has not used shared data becomes ready. */
+@Timeout(120)
+class ReadinessTest {
+  private final Managers managers = new Managers();
+  private final List<Vertx> started = new ArrayList<>();
+
+  @AfterEach
+  void stopAll() throws Exception {
+    await(Future.join(started.stream().map(Vertx::close).toList()));
+  }
+
+  private static <T> T await(Future<T> future) throws Exception {
+    return future.await(60, TimeUnit.SECONDS);
+  }
+
+  private GossipClusterManager start(GossipClusterOptions options) throws Exception {
+    GossipClusterManager manager = new GossipClusterManager(options);
+    started.add(await(Managers.start(manager, new VertxOptions())));
+    return manager;
+  }
+
+  private void awaitReady(GossipClusterManager manager) throws Exception {
+    Waiting.until(started.get(0), 30, manager::ready, ready -> ready);
+  }
+
+  @Test
+  void clientsDoNotCountTowardsExpectNodes() throws Exception {
+    GossipClusterManager first = start(managers.options().setExpectNodes(2));
+    GossipClusterManager client = start(managers.options().setExpectNodes(2).setClient(true));
+    Waiting.until(
+        started.get(0), 30, () -> Future.succeededFuture(first.getNodes()), ids -> ids.size() == 2);
+    assertFalse(await(first.ready()));
+    assertFalse(await(client.ready()));
+
+    start(managers.options().setExpectNodes(2));
+    awaitReady(first);
+    awaitReady(client);
+  }
+}
