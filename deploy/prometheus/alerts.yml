@@ -12,7 +12,7 @@ groups:
         annotations:
           summary: "Failed members: {{ $value }}. Run gossip why NAME, or gossip force-leave NAME for a decommissioned member"
       - alert: GossipClusterCritical
-        expr: max by (job, code) (gossip_cluster_findings{severity="critical", code!~"failed|quorum"}) > 0
+        expr: max by (job, code) (gossip_cluster_findings{severity="critical", code!~"failed|quorum|data-conflict"}) > 0
         for: 2m
         annotations:
           summary: "Critical health finding: {{ $labels.code }}. See /api/v1/health or gossip top"
@@ -25,7 +25,16 @@ groups:
         # A new node's counter may already be 1 at its first scrape.
         expr: count by (job) (increase(gossip_recoveries_total[1h]) > 0 or (gossip_recoveries_total unless gossip_recoveries_total offset 1h) > 0)
         annotations:
-          summary: "Maps, locks and counters were recovered after a quorum loss. The latest writes may be lost"
+          summary: "Maps, locks and counters were recovered after a quorum loss or a data conflict. Writes may be lost"
+      - alert: GossipDataConflict
+        expr: max by (job) (gossip_voting_conflict) == 1
+        for: 30s
+        annotations:
+          summary: "Nodes use different maps, locks and counters. See /api/v1/health for the data IDs, then gossip recover --keep ID"
+      - alert: GossipDataDiscarded
+        expr: count by (job) (increase(gossip_discards_total[1h]) > 0 or (gossip_discards_total unless gossip_discards_total offset 1h) > 0)
+        annotations:
+          summary: "Nodes gave up their maps, locks and counters in favor of other data. See the History page or the log"
       - alert: GossipViewsDiffer
         expr: gossip_agreement_differing > 0
         for: 5m

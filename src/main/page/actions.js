@@ -207,7 +207,7 @@ export const Recover = {
   effect: ({ missing }) => [
     P("Maps, locks and counters continue from the most advanced reachable copy, or start empty if there is none."),
     P(h("strong", "The latest writes may be lost"), ", even if they were acknowledged. This cannot be undone."),
-    P("Make sure that these voters are stopped: ", ...missing.flatMap((name, i) => [i ? ", " : "", Name(name)]),
+    !missing.length ? null : P("Make sure that these voters are stopped: ", ...missing.flatMap((name, i) => [i ? ", " : "", Name(name)]),
       ". If they are running behind a network partition, recovery causes a ", h("strong", "split brain"), ": both sides accept writes and grant the same locks."),
   ],
   verb: "Recover",

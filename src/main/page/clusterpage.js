@@ -5,7 +5,8 @@ import { LANGUAGE } from "./language.js";
 import { About, MemberLink, Names } from "./links.js";
 import { NotKept } from "./machine.js";
 import { Mark } from "./marks.js";
-import { Ago, clock, Dash, shortTime, timeOfDay } from "./time.js";
+import { signals } from "./signals.js";
+import { Ago, clock, Dash, exact, shortTime, timeOfDay } from "./time.js";
 import { quorumLoss } from "./voting.js";
 
 const REFRESH_MILLIS = 2000;
@@ -60,8 +61,24 @@ function Figures({ raft, data }) {
   ]);
 }
 
-const QuorumLost = (missing) => Notice("lost", "Quorum lost", "Maps, locks and counters are unavailable until a majority of the voters is reachable. Unreachable: ",
-  h(Names, { names: missing }), ". If they are permanently down, use Recover on the Overview page or run ", Code("gossip recover"), ".");
+const QuorumLost = (missing) => Notice("lost", "Quorum lost", "Maps, locks and counters are unavailable until a majority of the voters is reachable and has the data. ",
+  missing.length ? ["Unreachable: ", h(Names, { names: missing }), ". "] : "",
+  signals.dataConflict ? "Resolve the data conflict first."
+    : [missing.length ? "If they are permanently down" : "If the quorum does not return", ", use Recover on the Overview page or run ", Code("gossip recover"), "."]);
+
+const DataConflict = ({ data }) => [
+  Notice("lost", "Data conflict", "Nodes use different maps, locks and counters. Each set is intact. Back up each with ", Code("gossip snapshot save"),
+    " on one of its nodes, then choose one with ", Code("gossip recover --keep ID"), "."),
+  h("div", { class: "cluster-parts is-wide" }, Part("sets", "Conflicting data", { total: data.length, items: data }, [
+    ["Data ID", ({ id }) => Code(id)],
+    ["Nodes", ({ nodes }) => h(Names, { names: nodes })],
+    ["Durability", ({ durable }) => durable ? "On disk" : "In memory"],
+    ["Status", ({ serving }) => serving ? "Serving" : "No quorum"],
+    ["Entries and counters", (set) => set.size < 0 ? h(Dash) : number(set.size), true],
+    ["Size", (set) => set.size < 0 ? h(Dash) : size(set.bytes), true],
+    ["Last write", ({ lastWriteAt }) => lastWriteAt ? h("span", { title: exact(lastWriteAt) }, shortTime(lastWriteAt)) : h(Dash), true],
+  ])),
+];
 
 function RaftNotices({ raft, data }) {
   const leaving = namesIn(raft.replicas, "leaving");
@@ -98,7 +115,7 @@ function BackendNotice(sharedData) {
 }
 
 /** A titled table of `{ total, matching, items }`. Each column is `[heading, cell, isNumber]`; the first one names the row. */
-function Part(key, title, { total, matching = total, items }, columns, empty, stale) {
+function Part(key, title, { total, matching = total, items }, columns, empty, stale, note) {
   const shown = items.length < matching ? `first ${number(items.length)} of ${number(matching)}` : number(matching);
   const cells = (item) => columns.map(([heading, cell, isNumber], i) => h(i ? "td" : "th", { scope: i ? null : "row", "data-label": heading, class: { number: isNumber } }, [cell(item)]));
   return h("div", { class: ["panel", `is-${key}`], key }, [
@@ -106,6 +123,7 @@ function Part(key, title, { total, matching = total, items }, columns, empty, st
       h("h3", title),
       h("span", { class: "found" }, matching < total ? `${shown} matching, ${number(total)} in total` : shown),
       stale ? h("span", { class: "badge stale" }, "stale") : null,
+      note,
     ]),
     items.length ? h("div", { class: "scroll", tabindex: 0, role: "region", "aria-label": title }, h("table", { class: "plain-table" }, [
       h("thead", h("tr", columns.map(([heading, , isNumber]) => h("th", { scope: "col", class: { number: isNumber } }, heading)))),
@@ -121,12 +139,12 @@ function ReplicaState({ state }) {
   return h("span", { class: ["state", `tone-${tone}`] }, [h(Mark, { shape: tone }), label]);
 }
 
-const Replicas = ({ replicas, leader }) => Part("replicas", "Raft group", { total: replicas.length, items: replicas }, [
+const Replicas = ({ replicas, leader, dataId }) => Part("replicas", "Raft group", { total: replicas.length, items: replicas }, [
   ["Node", ({ name }) => Member(name)],
   ["Role", ({ name, voter, state }) => name === leader && state !== "unreachable" ? "Leader" : voter ? "Voter" : "Learner"],
   ["Status", ReplicaState],
   ["Lag (entries)", ({ lag }) => lag == null ? h(Dash) : number(lag), true],
-]);
+], "", false, dataId ? h("span", { class: "data-id" }, ["Data ID ", Code(String(dataId))]) : null);
 
 const Data = ({ maps, counters, locks, maxBytes, stale }) => [
   Part("maps", "Maps", maps, [
@@ -169,6 +187,7 @@ function Status({ nodes, addresses, sharedData }) {
   }
   const { raft, data } = sharedData ?? {};
   return [
+    signals.dataConflict ? DataConflict(signals.dataConflict) : null,
     raft ? [RaftNotices(sharedData), Figures(sharedData)] : BackendNotice(sharedData),
     h("div", { class: "cluster-parts" }, [raft ? Replicas(raft) : null, Nodes(nodes), data ? Data(data) : null, Addresses(addresses)]),
   ];

@@ -38,7 +38,8 @@ const Since = (at) => h("span", { class: "since", title: exact(at) }, ["since ",
 
 /** What the page offers next to the advice, by the code of the finding. */
 const CONTROLS = {
-  quorum: () => Act("Recover…", Recover),
+  quorum: () => signals.dataConflict ? null : Act("Recover…", Recover),
+  "data-conflict": () => h("a", { href: "?page=cluster", onClick: (event) => turn(event, "cluster") }, "Compare the data"),
   alone: () => Act("Join a cluster…", Join),
   agreement: () => h("a", { href: "?page=views", onClick: (event) => turn(event, "views") }, "Compare views"),
 };

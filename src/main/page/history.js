@@ -22,7 +22,7 @@ const LOOKS = {
   failed: ["failed", "failed"], "found-failed": ["failed", "failed"], back: ["alive", "alive"], leaving: ["leaving", "leaving"], left: ["left", "left"], "found-left": ["left", "left"],
   "force-left": ["left", "failed"], removed: ["reap", "left"], changed: ["update", "leaving"], maintenance: ["update", "leaving"], differed: ["suspect", "suspect"],
   partition: ["failed", "failed"], "partition-ended": ["alive", "alive"], "user-event": ["said", "said"], conflict: ["failed", "failed"], recovery: ["restart", "suspect"],
-  action: ["said", "said"], "no-action": ["said", "suspect"],
+  "data-conflict": ["failed", "failed"], "data-discarded": ["restart", "suspect"], action: ["said", "said"], "no-action": ["said", "suspect"],
 };
 
 const length = ref(USUAL);

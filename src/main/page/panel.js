@@ -9,7 +9,7 @@ import { lostTogether } from "./outage.js";
 import { Query } from "./query.js";
 import { SetKey } from "./shared.js";
 import { askSession, refusalOf, session } from "./session.js";
-import { quorumLoss } from "./voting.js";
+import { recoverable } from "./voting.js";
 
 function Do(action, close) {
   // That nobody may do anything is said once, above.
@@ -49,7 +49,7 @@ export const Actions = () => h(Menu, { kind: "actions", opens: askSession }, {
     Permit(close),
     h("div", { class: "groups" }, [
       Group(self.value ? `This peer (${self.value.name})` : "This peer", [Join, Leave, Rejoin, Away, Tags, SetKey], close),
-      Group("Cluster", [UserEvent, Query, Keys, ...quorumLoss() ? [Recover] : []], close),
+      Group("Cluster", [UserEvent, Query, Keys, ...recoverable() ? [Recover] : []], close),
       Group("Failed or departed members", [ForceLeave, Prune], close),
     ]),
   ]),

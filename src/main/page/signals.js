@@ -5,7 +5,7 @@ import { computed, reactive } from "./lib/vue.js";
 export const signals = reactive(nothing());
 
 function nothing() {
-  return { known: false, agreement: null, problems: [], notReady: "", health: null, healthProblem: "", voting: null, quorumLoss: null };
+  return { known: false, agreement: null, problems: [], notReady: "", health: null, healthProblem: "", voting: null, quorumLoss: null, dataConflict: null };
 }
 
 /** The same set as long as it holds the same names. */
@@ -22,6 +22,7 @@ export function measured(stats) {
   signals.notReady = stats.notReady ?? "";
   signals.voting = stats.voting ?? null;
   signals.quorumLoss = stats.quorumLoss ?? null;
+  signals.dataConflict = stats.dataConflict ?? null;
 }
 
 /** What is known of the present, which the past knows nothing of; to be put back. */

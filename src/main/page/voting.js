@@ -11,6 +11,9 @@ export const undecided = ({ voters, missing }) => voters.length > 0 && 2 * missi
 /** `{ voters, missing }` while this node or another one has no quorum; otherwise null. */
 export const quorumLoss = () => signals.quorumLoss ?? (signals.voting && undecided(signals.voting) ? signals.voting : null);
 
+/** Whether a recovery that names no data is possible. */
+export const recoverable = () => Boolean(quorumLoss()) && !signals.dataConflict;
+
 const Lock = ({ name, member, fence, since }) => h("tr", { key: name }, [
   h("th", { scope: "row" }, h("bdi", name)),
   h("td", h(MemberLink, { name: member })),

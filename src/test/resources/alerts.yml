@@ -77,10 +77,30 @@ tests:
         eval_time: 102m
         exp_alerts:
           - exp_labels: {job: shop}
-            exp_annotations: {summary: "Maps, locks and counters were recovered after a quorum loss. The latest writes may be lost"}
+            exp_annotations: {summary: "Maps, locks and counters were recovered after a quorum loss or a data conflict. Writes may be lost"}
           - exp_labels: {job: new}
-            exp_annotations: {summary: "Maps, locks and counters were recovered after a quorum loss. The latest writes may be lost"}
+            exp_annotations: {summary: "Maps, locks and counters were recovered after a quorum loss or a data conflict. Writes may be lost"}
       - {alertname: GossipQuorumRecovered, eval_time: 3h}
+  - interval: 1m
+    input_series:
+      - {series: 'gossip_voting_conflict{instance="a",job="shop"}', values: "0x89 1x9 0x100"}
+      - {series: 'gossip_voting_conflict{instance="b",job="shop"}', values: "0x89 1x9 0x100"}
+      - {series: 'gossip_discards_total{instance="a",job="shop"}', values: "0x99 1x100"}
+    alert_rule_test:
+      - {alertname: GossipDataConflict, eval_time: 2m}
+      - alertname: GossipDataConflict
+        eval_time: 92m
+        exp_alerts:
+          - exp_labels: {job: shop}
+            exp_annotations: {summary: "Nodes use different maps, locks and counters. See /api/v1/health for the data IDs, then gossip recover --keep ID"}
+      - {alertname: GossipDataConflict, eval_time: 102m}
+      - {alertname: GossipDataDiscarded, eval_time: 92m}
+      - alertname: GossipDataDiscarded
+        eval_time: 102m
+        exp_alerts:
+          - exp_labels: {job: shop}
+            exp_annotations: {summary: "Nodes gave up their maps, locks and counters in favor of other data. See the History page or the log"}
+      - {alertname: GossipDataDiscarded, eval_time: 3h}
   - interval: 1m
     input_series:
       - series: 'gossip_cluster_findings{job="gossip", instance="a", code="partition", severity="critical"}'

@@ -229,7 +229,7 @@ public record Addresses(String prefix) {
     return Operation.FORCE_LEAVE.address(prefix);
   }
 
-  /** Request: recover maps, locks and counters after the Raft quorum was lost. */
+  /** Request: recover maps, locks and counters after a quorum loss or a data conflict. */
   public String recover() {
     return Operation.RECOVER.address(prefix);
   }
@@ -242,6 +242,11 @@ public record Addresses(String prefix) {
   /** Request: remove this node from the Raft group. */
   public String decommission() {
     return Operation.DECOMMISSION.address(prefix);
+  }
+
+  /** Published: conflicting maps, locks and counters were found, or some were discarded. */
+  public String sharedData() {
+    return prefix + ".shared-data";
   }
 
   /** Published: a manual or automatic recovery from a lost Raft quorum. */

@@ -21,6 +21,9 @@ public record HistoryNote(long at, String type, List<String> names, String text)
   public static final String USER_EVENT = "user-event";
   public static final String CONFLICT = "conflict";
   public static final String RECOVERY = "recovery";
+  public static final String DATA_KEPT = "data-kept";
+  public static final String DATA_CONFLICT = SharedDataEvent.CONFLICT;
+  public static final String DATA_DISCARDED = SharedDataEvent.DISCARDED;
   public static final String PARTITION = "partition";
   public static final String PARTITION_ENDED = "partition-ended";
 
@@ -41,6 +44,7 @@ public record HistoryNote(long at, String type, List<String> names, String text)
         bus.listen(addresses.events(), json -> notes.accept(ofEvent(clock.getAsLong(), json))),
         bus.listen(addresses.conflict(), json -> notes.accept(ofConflict(clock.getAsLong(), json))),
         bus.listen(addresses.recovery(), json -> notes.accept(of(Recovery.ofJson(json)))),
+        bus.listen(addresses.sharedData(), json -> notes.accept(of(SharedDataEvent.ofJson(json)))),
         bus.listen(addresses.partition(), json -> notes.accept(of(PartitionJson.decode(json)))));
   }
 
@@ -50,7 +54,12 @@ public record HistoryNote(long at, String type, List<String> names, String text)
   }
 
   private static HistoryNote of(Recovery recovery) {
-    return new HistoryNote(recovery.at(), RECOVERY, List.of(recovery.member()), recovery.message());
+    String type = recovery.kept().isEmpty() ? RECOVERY : DATA_KEPT;
+    return new HistoryNote(recovery.at(), type, List.of(recovery.member()), recovery.message());
+  }
+
+  private static HistoryNote of(SharedDataEvent event) {
+    return new HistoryNote(event.at(), event.type(), List.of(), event.message());
   }
 
   private static HistoryNote ofEvent(long now, JsonObject json) {

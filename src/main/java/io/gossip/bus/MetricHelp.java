@@ -82,7 +82,11 @@ final class MetricHelp {
     say("voting.durable", "Whether every Raft voter has a data directory: 1 or 0");
     say("voting.voters", "Raft voters");
     say("voting.missing", "Raft voters that are unreachable");
-    say("recoveries", "Recoveries from a lost Raft quorum; each may have lost the latest writes");
+    say("voting.conflict", "Whether the cluster contains conflicting shared data: 1 or 0");
+    say(
+        "recoveries",
+        "Recoveries from a lost Raft quorum or a data conflict; each may have lost writes");
+    say("discards", "Times that nodes gave up their shared data in favor of other data");
     // The store
     say("storage.queued", "Changes waiting to be written");
     say("storage.received", "Changes received by the store");

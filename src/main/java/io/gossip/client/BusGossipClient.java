@@ -18,6 +18,7 @@ import io.gossip.bus.PartitionJson;
 import io.gossip.bus.QueryAnswers;
 import io.gossip.bus.QueryHeard;
 import io.gossip.bus.QueryRequest;
+import io.gossip.bus.RecoverRequest;
 import io.gossip.bus.Recovery;
 import io.gossip.bus.Requests;
 import io.gossip.bus.WatchesAnswer;
@@ -36,6 +37,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.function.Function;
@@ -194,6 +196,12 @@ final class BusGossipClient implements GossipClient {
   @Override
   public Future<Recovery> recover() {
     return bus.request(addresses.recover(), new JsonObject()).map(Recovery::ofJson);
+  }
+
+  @Override
+  public Future<Recovery> recover(String keep) {
+    RecoverRequest request = new RecoverRequest(Optional.of(given("keep", keep)));
+    return bus.request(addresses.recover(), request.toJson()).map(Recovery::ofJson);
   }
 
   @Override

@@ -251,15 +251,29 @@ public interface GossipClient {
    * <p>Call this only if the unreachable voters are permanently down. If they are running behind a
    * network partition, both sides accept writes and grant the same locks.
    *
-   * @return fails with CONFLICT while a quorum exists or Raft is not in use, and with NO_ANSWER if
-   *     the recovery does not complete in time
+   * @return fails with CONFLICT while a quorum or a data conflict exists or Raft is not in use, and
+   *     with NO_ANSWER if the recovery does not complete in time
    */
   default Future<Recovery> recover() {
     return Future.failedFuture(
         new UnsupportedOperationException("This client does not support recovery"));
   }
 
-  /** Registers a handler for every manual or automatic recovery from a lost Raft quorum. */
+  /**
+   * Resolves a data conflict, or lets a lone survivor recover despite {@code expectNodes}. All
+   * nodes continue with the named maps, locks and counters, and give up any others. Works on any
+   * member.
+   *
+   * @param keep an ID from {@code dataConflict} or {@code voting.dataId} in the {@link #stats}
+   * @return fails with BAD_REQUEST if no node has this data, with CONFLICT if there is nothing to
+   *     recover, and with NO_ANSWER if the recovery does not complete in time
+   */
+  default Future<Recovery> recover(String keep) {
+    return Future.failedFuture(
+        new UnsupportedOperationException("This client does not support recovery"));
+  }
+
+  /** Registers a handler for every manual or automatic recovery. */
   default Registration onRecovery(Handler<Recovery> handler) {
     throw new UnsupportedOperationException("This client does not support recovery");
   }

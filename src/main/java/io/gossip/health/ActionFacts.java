@@ -36,8 +36,16 @@ final class ActionFacts {
           entry("event", new Phrase("sent", "send", " an event", " the event ")),
           entry("query", new Phrase("sent", "send", " a query", " the query ")),
           entry("force-leave", new Phrase("ran", "run", " force-leave", " force-leave on ")),
-          entry("recover", new Phrase("requested", "request", " a recovery from quorum loss")),
-          entry("raft.recover", new Phrase("started", "start", " a recovery")),
+          entry(
+              "recover",
+              new Phrase(
+                  "requested",
+                  "request",
+                  " a recovery from quorum loss",
+                  " a recovery with data ")),
+          entry(
+              "raft.recover",
+              new Phrase("started", "start", " a recovery", " a recovery with data ")),
           entry("snapshot", new Phrase("saved", "save", " a snapshot of the shared data")),
           entry("decommission", new Phrase("decommissioned", "decommission", " this node")),
           entry("state/set", new Phrase("set", "set", " a state key", " the state key ")),

@@ -31,9 +31,11 @@ public record Health(
     List<Finding> findings = new ArrayList<>(peer.left());
     if (findings.isEmpty()) {
       // Among findings of equal severity, likely causes come before their effects.
-      findings.addAll(peer.quorum());
+      SharedDataFindings sharedData = new SharedDataFindings(seen);
+      findings.addAll(sharedData.current());
       findings.addAll(peer.problems());
       findings.addAll(members.findings());
+      findings.addAll(sharedData.recent());
       findings.addAll(peer.others());
     }
     findings.addAll(seen.serverFindings());

@@ -66,10 +66,12 @@ public record History(
           Sentence.about(earlier)
               .words(" had failed before this period and had not come back by its end."));
     }
-    steps.stream()
-        .filter(step -> step.kind() == Kind.RECOVERY)
-        .reduce((first, second) -> second)
-        .ifPresent(step -> summary.add(step.sentence()));
+    for (Kind kind : List.of(Kind.DATA_DISCARDED, Kind.RECOVERY)) {
+      steps.stream()
+          .filter(step -> step.kind() == kind)
+          .reduce((first, second) -> second)
+          .ifPresent(step -> summary.add(step.sentence()));
+    }
     return new History(film.from(), film.until(), film.truncated(), summary, incidents, steps);
   }
 
@@ -140,7 +142,11 @@ public record History(
               Sentence.of("The name ").members(note.names()).words(" was " + note.text());
           facts.add(Fact.of(Kind.CONFLICT, note.at(), sentence));
         }
-        case HistoryNote.RECOVERY ->
+        case HistoryNote.DATA_CONFLICT ->
+            facts.add(Fact.of(Kind.DATA_CONFLICT, note.at(), Sentence.of(note.text())));
+        case HistoryNote.DATA_DISCARDED ->
+            facts.add(Fact.of(Kind.DATA_DISCARDED, note.at(), Sentence.of(note.text())));
+        case HistoryNote.RECOVERY, HistoryNote.DATA_KEPT ->
             facts.add(Fact.of(Kind.RECOVERY, note.at(), Sentence.of(note.text())));
         default -> {} // written by a later release
       }

@@ -2,7 +2,6 @@ package io.gossip.health;
 
 import io.gossip.bus.ConditionJson;
 import io.gossip.bus.HistoryNote;
-import io.gossip.bus.QuorumLoss;
 import io.gossip.member.Condition;
 import io.gossip.member.Member;
 import io.gossip.member.MemberState;
@@ -21,7 +20,7 @@ import java.util.stream.Stream;
 
 /** The rules for what a peer reports about itself and about the cluster as a whole. */
 final class PeerFindings {
-  /** How long a name conflict or a recovery is reported. */
+  /** How long a name conflict, a recovery or a discard is reported. */
   static final long RECENT_MILLIS = 600_000;
 
   /** Views differ briefly after every change. */
@@ -61,39 +60,15 @@ final class PeerFindings {
         .toList();
   }
 
-  List<Finding> quorum() {
-    JsonObject report = stats.getJsonObject(QuorumLoss.FIELD, object(stats, "voting"));
-    List<String> missing = texts(report, "missing");
-    int voters = texts(report, "voters").size();
-    if (!stats.containsKey(QuorumLoss.FIELD) && (voters == 0 || 2 * missing.size() < voters)) {
-      return List.of();
-    }
-    return List.of(
-        new Finding(
-            "quorum",
-            Severity.CRITICAL,
-            "Quorum lost: maps, locks and counters are unavailable",
-            missing.size()
-                + " of "
-                + voters
-                + " Raft voters "
-                + Words.choose(missing.size(), "is", "are")
-                + " unreachable.",
-            "If they are still running, restore the network: no data is lost. Keep the remaining nodes running, because they may hold the last copy. If the voters are permanently down, run 'gossip recover'. Restarting them under the same names or marking them as left also starts a recovery. The latest writes may be lost.",
-            missing,
-            0));
-  }
-
   /** One finding per problem. A problem without a code, as from an earlier release, is kept too. */
   List<Finding> problems() {
     Map<String, String> codes = new HashMap<>();
     ConditionJson.of(stats).forEach(condition -> codes.put(condition.text(), condition.code()));
-    String quorumReason = object(stats, QuorumLoss.FIELD).getString("reason", "");
+    SharedDataFindings sharedData = new SharedDataFindings(seen);
     List<Finding> findings = new ArrayList<>();
     for (String problem : texts(stats, "problems")) {
       String code = codes.getOrDefault(problem, isStorage(problem) ? "storage" : "problem");
-      boolean ofQuorum = !quorumReason.isEmpty() && problem.endsWith(quorumReason);
-      if (!ofQuorum && !code.equals(Condition.PARTITION)) {
+      if (!sharedData.covers(problem) && !code.equals(Condition.PARTITION)) {
         findings.add(problem(code, problem));
       }
     }
@@ -134,30 +109,16 @@ final class PeerFindings {
   }
 
   List<Finding> others() {
-    return Stream.of(recovery(), conflict(), disagreement(), drift(), foreign())
+    return Stream.of(conflict(), disagreement(), drift(), foreign())
         .flatMap(Optional::stream)
         .toList();
-  }
-
-  private Optional<Finding> recovery() {
-    return recent(HistoryNote.RECOVERY)
-        .map(
-            note ->
-                new Finding(
-                    "recovery",
-                    Severity.WARNING,
-                    "Recovered from quorum loss",
-                    Words.sentence(note.text()),
-                    "Check the data that your application wrote shortly before the outage.",
-                    List.of(),
-                    note.at()));
   }
 
   private Optional<Finding> conflict() {
     if (ConditionJson.of(stats).stream().anyMatch(each -> each.code().equals(Condition.CONFLICT))) {
       return Optional.empty();
     }
-    return recent(HistoryNote.CONFLICT)
+    return recent(seen, HistoryNote.CONFLICT)
         .map(
             note ->
                 new Finding(
@@ -170,7 +131,7 @@ final class PeerFindings {
                     note.at()));
   }
 
-  private Optional<HistoryNote> recent(String type) {
+  static Optional<HistoryNote> recent(Observation seen, String type) {
     return seen.notes().stream()
         .filter(note -> note.type().equals(type) && seen.now() - note.at() < RECENT_MILLIS)
         .reduce((earlier, later) -> later);
@@ -275,11 +236,11 @@ final class PeerFindings {
     return seen.members().stream().filter(Member::self).findFirst();
   }
 
-  private static JsonObject object(JsonObject parent, String field) {
+  static JsonObject object(JsonObject parent, String field) {
     return parent.getJsonObject(field, new JsonObject());
   }
 
-  private static List<String> texts(JsonObject parent, String field) {
+  static List<String> texts(JsonObject parent, String field) {
     return Words.texts(parent.getJsonArray(field, new JsonArray()));
   }
 

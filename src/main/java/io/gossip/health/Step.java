@@ -43,6 +43,8 @@ public record Step(
     USER_EVENT,
     CONFLICT,
     RECOVERY,
+    DATA_CONFLICT,
+    DATA_DISCARDED,
     ACTION,
     /** An action that was refused, failed or has an unknown outcome. */
     NO_ACTION;

@@ -7,5 +7,7 @@ public enum QuorumStatus {
   /** Raft is in use, and no reachable node reports a lost quorum. */
   AVAILABLE,
   /** A reachable node reports a lost quorum. */
-  LOST
+  LOST,
+  /** A reachable node reports conflicting data, with or without a quorum. */
+  CONFLICT
 }

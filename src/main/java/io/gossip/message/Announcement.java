@@ -187,8 +187,15 @@ public record Announcement(int version, long capabilities, List<Field> fields) {
    */
   public record Called(long clock, boolean reached) implements Field {}
 
-  /** Accompanies {@link Called} if the cluster uses Raft: whether its quorum is available. */
-  public record Quorum(boolean available) implements Field {}
+  /**
+   * Accompanies {@link Called} if the cluster uses Raft: whether its quorum is available, or its
+   * data in conflict.
+   */
+  public record Quorum(boolean available, boolean conflict) implements Field {
+    public Quorum(boolean available) {
+      this(available, false);
+    }
+  }
 
   /** With a ping: say who you are, signed; it is not known here by which key. */
   public record SignatureAsked() implements Field {}

@@ -12,6 +12,7 @@ import io.gossip.bus.NameConflict;
 import io.gossip.bus.PartitionJson;
 import io.gossip.bus.QueryHeard;
 import io.gossip.bus.Recovery;
+import io.gossip.bus.SharedDataEvent;
 import io.gossip.bus.StateJson;
 import io.gossip.member.MemberAddress;
 import io.gossip.member.MemberEvent;
@@ -142,6 +143,11 @@ final class BusListener implements NodeListener {
   @Override
   public void foreign(ForeignTraffic traffic) {
     bus.publish(addresses.foreign(), traffic.toJson());
+  }
+
+  @Override
+  public void sharedData(SharedDataEvent event) {
+    bus.publish(addresses.sharedData(), event.toJson());
   }
 
   @Override

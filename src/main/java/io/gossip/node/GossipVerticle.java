@@ -1,7 +1,9 @@
 package io.gossip.node;
 
 import io.gossip.bus.Addresses;
+import io.gossip.bus.FailureCode;
 import io.gossip.bus.LocalBus;
+import io.gossip.bus.RecoverRequest;
 import io.gossip.bus.Recovery;
 import io.gossip.node.stats.MonotonicClock;
 import io.gossip.node.transport.NodeResources;
@@ -122,6 +124,17 @@ public final class GossipVerticle extends VerticleBase {
    * this after deployment; applications use {@code GossipClient.recover()}.
    */
   public void recoveryHandler(Supplier<Future<Recovery>> handler) {
+    recoverRequestHandler(
+        request ->
+            request.keep().isEmpty()
+                ? handler.get()
+                : Future.failedFuture(
+                    FailureCode.CONFLICT.failure(
+                        "Recovery refused: this member does not support keep")));
+  }
+
+  /** Like {@link #recoveryHandler}, for code that can also keep the data that a request names. */
+  public void recoverRequestHandler(Function<RecoverRequest, Future<Recovery>> handler) {
     recovery.handler(handler);
   }
 

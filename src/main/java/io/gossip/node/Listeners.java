@@ -4,6 +4,7 @@ import io.gossip.bus.EventHeard;
 import io.gossip.bus.ForeignTraffic;
 import io.gossip.bus.MessageHeard;
 import io.gossip.bus.Recovery;
+import io.gossip.bus.SharedDataEvent;
 import io.gossip.member.MemberAddress;
 import io.gossip.member.MemberEvent;
 import io.gossip.member.PartitionNews;
@@ -78,6 +79,11 @@ final class Listeners implements NodeListener {
   @Override
   public void delivered(MessageHeard message) {
     each(listener -> listener.delivered(message));
+  }
+
+  @Override
+  public void sharedData(SharedDataEvent event) {
+    each(listener -> listener.sharedData(event));
   }
 
   @Override

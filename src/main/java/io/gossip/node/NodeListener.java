@@ -4,6 +4,7 @@ import io.gossip.bus.EventHeard;
 import io.gossip.bus.ForeignTraffic;
 import io.gossip.bus.MessageHeard;
 import io.gossip.bus.Recovery;
+import io.gossip.bus.SharedDataEvent;
 import io.gossip.member.MemberAddress;
 import io.gossip.member.MemberEvent;
 import io.gossip.member.PartitionNews;
@@ -47,6 +48,9 @@ public interface NodeListener {
   /** Called for each incoming user message. */
   default void delivered(MessageHeard message) {}
 
-  /** Called after maps, locks and counters were recovered from a lost Raft quorum. */
+  /** Called after maps, locks and counters were recovered from a quorum loss or a conflict. */
   default void recovered(Recovery recovery) {}
+
+  /** Called when conflicting maps, locks and counters are found, or some are discarded. */
+  default void sharedData(SharedDataEvent event) {}
 }

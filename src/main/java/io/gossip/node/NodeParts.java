@@ -65,7 +65,7 @@ record NodeParts(
     Counters counters = new Counters();
     Faults faults = new Faults(counters);
     NodeListener application = new Listeners(listeners, faults);
-    QuorumReports quorum = new QuorumReports(clock.now(), application);
+    QuorumReports quorum = new QuorumReports(clock::now, application);
     NodeListener listener = new Listeners(List.of(quorum, application), faults);
     PeerInputs inputs = new PeerInputs(clock, faults, counters);
     WireOptions wire = keys.wire(options);

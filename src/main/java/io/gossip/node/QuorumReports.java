@@ -2,6 +2,8 @@ package io.gossip.node;
 
 import io.gossip.bus.QuorumLoss;
 import io.gossip.bus.Recovery;
+import io.gossip.bus.SharedDataConflict;
+import io.gossip.bus.SharedDataEvent;
 import io.gossip.bus.VertxNode;
 import io.gossip.member.MemberEvent;
 import io.gossip.member.MemberEventType;
@@ -12,40 +14,51 @@ import io.gossip.member.StateEntry;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.eventbus.ReplyException;
 import io.vertx.core.json.DecodeException;
+import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Follows what clustered nodes report about their Raft quorum, so that members without a cluster
- * manager know it too. Used on the node's context only.
+ * Follows what clustered nodes report about their Raft quorum and data, so that members without a
+ * cluster manager know it too. Used on the node's context only.
  */
 final class QuorumReports implements NodeListener {
   private static final Logger LOG = LoggerFactory.getLogger(GossipNode.class);
-  private static final int REMEMBERED_RECOVERIES = 100;
+  private static final int REMEMBERED_EVENTS = 100;
 
+  private final LongSupplier clock;
   private final long startedAt;
   private final NodeListener listener;
   private final Set<String> present = new HashSet<>();
   private final Set<String> announcers = new HashSet<>();
   private final Map<String, QuorumLoss> losses = new TreeMap<>();
-  private final Map<String, Recovery> seen = Newest.added(REMEMBERED_RECOVERIES);
+  private final Map<String, Recovery> seen = Newest.added(REMEMBERED_EVENTS);
+  private final Map<String, SharedDataConflict> conflicts = new TreeMap<>();
+  private final Map<String, SharedDataEvent> seenDiscards = Newest.added(REMEMBERED_EVENTS);
+
+  /** The data IDs that have been reported since the cluster was last free of conflicts. */
+  private final Set<String> reportedIds = new HashSet<>();
+
   private String self = "";
   private long recoveries;
+  private long discards;
 
   /**
    * Creates an empty set of reports.
    *
-   * @param startedAt epoch milliseconds; earlier recoveries are not reported again
-   * @param listener receives each recovery once
+   * @param clock epoch milliseconds; events from before this call are not reported again
+   * @param listener receives each recovery, conflict and discard once
    */
-  QuorumReports(long startedAt, NodeListener listener) {
-    this.startedAt = startedAt;
+  QuorumReports(LongSupplier clock, NodeListener listener) {
+    this.clock = clock;
+    this.startedAt = clock.getAsLong();
     this.listener = listener;
   }
 
@@ -60,6 +73,7 @@ final class QuorumReports implements NodeListener {
     } else {
       present.remove(name);
     }
+    reportConflict();
   }
 
   @Override
@@ -70,7 +84,7 @@ final class QuorumReports implements NodeListener {
       } else {
         written(entry);
       }
-    } catch (DecodeException | ReplyException e) {
+    } catch (DecodeException | ReplyException | ClassCastException e) {
       LOG.warn(
           "Ignoring the invalid key {} of {}",
           Printable.of(entry.key()),
@@ -82,6 +96,10 @@ final class QuorumReports implements NodeListener {
     switch (entry.key()) {
       case VertxNode.VOTERS_KEY -> announcers.remove(entry.peer());
       case QuorumLoss.KEY -> losses.remove(entry.peer());
+      case SharedDataConflict.KEY -> {
+        conflicts.remove(entry.peer());
+        reportConflict();
+      }
       default -> {}
     }
   }
@@ -90,6 +108,15 @@ final class QuorumReports implements NodeListener {
     switch (entry.key()) {
       case VertxNode.VOTERS_KEY -> announcers.add(entry.peer());
       case QuorumLoss.KEY -> losses.put(entry.peer(), QuorumLoss.ofJson(json(entry)));
+      case SharedDataConflict.KEY -> {
+        conflicts.put(entry.peer(), SharedDataConflict.ofJson(json(entry)));
+        reportConflict();
+      }
+      case SharedDataEvent.DISCARDS_KEY -> {
+        for (Object discard : json(entry).getJsonArray("discards", new JsonArray())) {
+          report(SharedDataEvent.ofJson((JsonObject) discard));
+        }
+      }
       case Recovery.KEY -> report(Recovery.ofJson(json(entry)));
       default -> {}
     }
@@ -107,13 +134,51 @@ final class QuorumReports implements NodeListener {
     }
   }
 
-  /** This member's own report, or else that of a reachable member. */
+  private void report(SharedDataEvent discard) {
+    if (discard.at() >= startedAt && seenDiscards.putIfAbsent(discard.id(), discard) == null) {
+      discards++;
+      LOG.warn("{}", Printable.of(discard.message()));
+      listener.sharedData(discard);
+    }
+  }
+
+  private void reportConflict() {
+    Optional<SharedDataConflict> conflict = conflict();
+    if (conflict.isEmpty()) {
+      reportedIds.clear();
+    } else if (reportedIds.addAll(conflict.get().ids())) {
+      LOG.error("{}", Printable.of(conflict.get().message()));
+      listener.sharedData(SharedDataEvent.of(conflict.get(), clock.getAsLong()));
+    }
+  }
+
   Optional<QuorumLoss> loss() {
-    return Optional.ofNullable(losses.get(self))
-        .or(() -> losses.keySet().stream().filter(present::contains).findFirst().map(losses::get));
+    return current(losses);
+  }
+
+  Optional<SharedDataConflict> conflict() {
+    return current(conflicts);
+  }
+
+  /** This member's own report, or else that of a reachable member. */
+  private <T> Optional<T> current(Map<String, T> reports) {
+    return Optional.ofNullable(reports.get(self))
+        .or(
+            () ->
+                reports.keySet().stream().filter(present::contains).findFirst().map(reports::get));
+  }
+
+  /** The member that can execute a recovery request. */
+  Optional<String> recoveryTarget() {
+    return conflict()
+        .map(SharedDataConflict::reportedBy)
+        .or(() -> loss().map(QuorumLoss::reportedBy));
   }
 
   QuorumStatus status() {
+    if (conflict().isPresent()) {
+      return QuorumStatus.CONFLICT;
+    }
     if (loss().isPresent()) {
       return QuorumStatus.LOST;
     }
@@ -124,13 +189,14 @@ final class QuorumReports implements NodeListener {
 
   /** Adds nothing in a cluster that does not use Raft. */
   JsonObject addTo(JsonObject stats) {
-    QuorumStatus status = status();
-    if (status == QuorumStatus.AVAILABLE) {
-      stats.getJsonObject("gauges").put("voting.quorum", 1);
+    boolean known = status() != QuorumStatus.UNKNOWN;
+    if (known) {
+      stats.getJsonObject("gauges").put("voting.quorum", 1).put(SharedDataConflict.GAUGE, 0);
     }
+    conflict().ifPresent(conflict -> conflict.addTo(stats));
     loss().ifPresent(loss -> loss.addTo(stats));
-    if (status != QuorumStatus.UNKNOWN || recoveries > 0) {
-      stats.getJsonObject("counters").put("recoveries", recoveries);
+    if (known || recoveries + discards > 0) {
+      stats.getJsonObject("counters").put("recoveries", recoveries).put("discards", discards);
     }
     return stats;
   }

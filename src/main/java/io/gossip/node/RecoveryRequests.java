@@ -6,9 +6,8 @@ import io.gossip.bus.FailureCode;
 import io.gossip.bus.JsonEnvelope;
 import io.gossip.bus.LocalBus;
 import io.gossip.bus.MessageHeard;
-import io.gossip.bus.QuorumLoss;
+import io.gossip.bus.RecoverRequest;
 import io.gossip.bus.Recovery;
-import io.gossip.bus.Requests;
 import io.gossip.member.MemberEvent;
 import io.vertx.core.AsyncResult;
 import io.vertx.core.Context;
@@ -22,6 +21,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -29,12 +29,15 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Serves and audits {@code gossip.recover}. A member without Raft forwards the request to a node
- * that reports the quorum loss. Used on the node's context only.
+ * that reports the data conflict or quorum loss. Used on the node's context only.
  */
 final class RecoveryRequests implements NodeListener {
   private static final Logger LOG = LoggerFactory.getLogger(GossipNode.class);
   private static final Logger AUDIT = LoggerFactory.getLogger("gossip.audit");
   private static final String ACTION = "raft.recover";
+
+  /** Replaces {@code request} if data is named: an older node would ignore the name. */
+  private static final String KEEP_REQUEST = "keepRequest";
 
   /** Longer than a node tries to recover, and shorter than the event bus timeout. */
   private static final long REPLY_MILLIS = 25_000;
@@ -44,7 +47,7 @@ final class RecoveryRequests implements NodeListener {
   private final Addresses addresses;
   private final GossipNode node;
   private final Map<String, Promise<JsonObject>> pending = new HashMap<>();
-  private volatile @Nullable Supplier<Future<Recovery>> handler;
+  private volatile @Nullable Function<RecoverRequest, Future<Recovery>> handler;
 
   RecoveryRequests(Context context, Addresses addresses, GossipNode node) {
     this.context = context;
@@ -53,28 +56,32 @@ final class RecoveryRequests implements NodeListener {
     this.node = node;
   }
 
-  void handler(Supplier<Future<Recovery>> handler) {
+  void handler(Function<RecoverRequest, Future<Recovery>> handler) {
     this.handler = handler;
   }
 
   Future<JsonObject> serve(Object body) {
-    Requests.empty(body);
+    RecoverRequest request = RecoverRequest.of(body);
     return node.call(
-            peer -> audited(node.name(), () -> handler == null ? forward(peer) : runLocally()))
+            peer ->
+                audited(
+                    node.name(),
+                    request,
+                    () -> handler == null ? forward(peer, request) : runLocally(request)))
         .map(Recovery::toJson);
   }
 
-  private Future<Recovery> runLocally() {
-    Supplier<Future<Recovery>> local = handler;
-    return local == null ? Future.failedFuture(Recovery.notNeeded()) : local.get();
+  private Future<Recovery> runLocally(RecoverRequest request) {
+    Function<RecoverRequest, Future<Recovery>> local = handler;
+    return local == null ? Future.failedFuture(Recovery.notNeeded()) : local.apply(request);
   }
 
-  private Future<Recovery> forward(RunningPeer peer) {
-    Optional<QuorumLoss> loss = peer.quorumLoss();
-    if (loss.isEmpty()) {
+  private Future<Recovery> forward(RunningPeer peer, RecoverRequest request) {
+    Optional<String> reporter = peer.recoveryTarget();
+    if (reporter.isEmpty()) {
       return Future.failedFuture(Recovery.notNeeded());
     }
-    String target = loss.get().reportedBy();
+    String target = reporter.get();
     String id = UUID.randomUUID().toString();
     Promise<JsonObject> reply = Promise.promise();
     pending.put(id, reply);
@@ -88,7 +95,8 @@ final class RecoveryRequests implements NodeListener {
                   FailureCode.NO_ANSWER.failure(
                       target + " did not reply; the outcome of the recovery is unknown"));
             });
-    send(target, new JsonObject().put("request", id)).onFailure(reply::tryFail);
+    send(target, request.toJson().put(request.keep().isEmpty() ? "request" : KEEP_REQUEST, id))
+        .onFailure(reply::tryFail);
     return reply.future().map(RecoveryRequests::decodeResult);
   }
 
@@ -111,14 +119,22 @@ final class RecoveryRequests implements NodeListener {
 
   private void received(String from, JsonObject body) {
     if (body.getValue("request") instanceof String id) {
-      audited(from, this::runLocally)
-          .onComplete(result -> send(from, encodeResult(result).put("reply", id)));
+      execute(from, id, new JsonObject());
+    } else if (body.remove(KEEP_REQUEST) instanceof String id && body.containsKey("keep")) {
+      execute(from, id, body);
     } else if (body.getValue("reply") instanceof String id) {
       Promise<JsonObject> reply = pending.remove(id);
       if (reply != null) {
         reply.tryComplete(body);
       }
     }
+  }
+
+  private void execute(String from, String id, JsonObject body) {
+    Future.succeededFuture(body)
+        .map(RecoverRequest::of)
+        .compose(request -> audited(from, request, () -> runLocally(request)))
+        .onComplete(result -> send(from, encodeResult(result).put("reply", id)));
   }
 
   private Future<?> send(String member, JsonObject body) {
@@ -141,7 +157,8 @@ final class RecoveryRequests implements NodeListener {
         ReplyFailure.RECIPIENT_FAILURE, reply.getInteger("code"), reply.getString("error"));
   }
 
-  private Future<Recovery> audited(String from, Supplier<Future<Recovery>> action) {
+  private Future<Recovery> audited(
+      String from, RecoverRequest request, Supplier<Future<Recovery>> action) {
     long at = System.currentTimeMillis();
     return action
         .get()
@@ -156,14 +173,17 @@ final class RecoveryRequests implements NodeListener {
                   };
               // A member name must not be able to imitate another field or line.
               AUDIT.info(
-                  "user=- from={} action={} about=- outcome={} status={}",
+                  "user=- from={} action={} about={} outcome={} status={}",
                   from.replaceAll("[\\p{C}\\p{Z}\"=]", "?"),
                   ACTION,
+                  request.keep().orElse("-"),
                   outcome,
                   status);
               bus.send(
                   addresses.audit(),
-                  new AuditEntry(at, "", from, "", ACTION, "", outcome, status).toJson());
+                  new AuditEntry(
+                          at, "", from, "", ACTION, request.keep().orElse(""), outcome, status)
+                      .toJson());
             });
   }
 }

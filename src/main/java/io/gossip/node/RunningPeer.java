@@ -2,7 +2,6 @@ package io.gossip.node;
 
 import io.gossip.bus.ConditionJson;
 import io.gossip.bus.OthersAnswer;
-import io.gossip.bus.QuorumLoss;
 import io.gossip.bus.WatchesAnswer;
 import io.gossip.member.Bytes;
 import io.gossip.member.HostAndPort;
@@ -307,8 +306,8 @@ final class RunningPeer {
     return peer.ours(member);
   }
 
-  Optional<QuorumLoss> quorumLoss() {
-    return parts.quorum().loss();
+  Optional<String> recoveryTarget() {
+    return parts.quorum().recoveryTarget();
   }
 
   /** As {@code schema/agreement.json} describes it. */

@@ -137,6 +137,9 @@ final class SocketPeerProbe implements PeerProbe {
     if (quorum == null) {
       return QuorumStatus.UNKNOWN;
     }
+    if (quorum.conflict()) {
+      return QuorumStatus.CONFLICT;
+    }
     return quorum.available() ? QuorumStatus.AVAILABLE : QuorumStatus.LOST;
   }
 

@@ -6,6 +6,7 @@ import io.gossip.bus.MessageHeard;
 import io.gossip.bus.QueryHeard;
 import io.gossip.bus.QuorumLoss;
 import io.gossip.bus.Recovery;
+import io.gossip.bus.SharedDataConflict;
 import io.gossip.bus.StateJson;
 import io.gossip.member.Bytes;
 import io.gossip.member.Member;
@@ -146,12 +147,22 @@ public final class FakeGossip {
    * @param missing the unreachable voters, at least one
    */
   public QuorumLoss loseQuorum(String... missing) {
-    return peer.locked(() -> peer.loseQuorum(List.of(missing)));
+    return peer.locked(() -> peer.raft().loseQuorum(List.of(missing)));
+  }
+
+  /**
+   * Reports conflicting shared data in the statistics until the application chooses one of the IDs
+   * with {@code GossipClient.recover(String)}. Vert.x shared data is not affected.
+   *
+   * @param dataIds at least two different IDs
+   */
+  public SharedDataConflict conflictData(long... dataIds) {
+    return peer.locked(() -> peer.raft().conflict(dataIds));
   }
 
   /** Simulates an automatic recovery from a lost Raft quorum. */
   public Recovery recover() {
-    return peer.locked(peer::recover);
+    return peer.locked(() -> peer.raft().recover(""));
   }
 
   /** Simulates a user event from another member. */

@@ -18,8 +18,7 @@ import io.gossip.bus.OthersAnswer;
 import io.gossip.bus.QueryAnswers;
 import io.gossip.bus.QueryHeard;
 import io.gossip.bus.QueryRequest;
-import io.gossip.bus.QuorumLoss;
-import io.gossip.bus.Recovery;
+import io.gossip.bus.RecoverRequest;
 import io.gossip.bus.RequestHandlers;
 import io.gossip.bus.Requests;
 import io.gossip.bus.RoutingRequest;
@@ -52,7 +51,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.UUID;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
@@ -90,6 +88,7 @@ final class FakePeer {
   private final String self;
   private final FakeMembers members;
   private final FakeState state;
+  private final FakeRaft raft;
   private final List<MessageConsumer<?>> served = new ArrayList<>();
   private final List<FakeGossip.SentMessage> sent = new ArrayList<>();
 
@@ -98,7 +97,6 @@ final class FakePeer {
       new LinkedHashMap<>();
 
   private long lamport;
-  private Optional<QuorumLoss> quorumLoss = Optional.empty();
 
   FakePeer(Vertx vertx, Addresses addresses, String self) {
     this.vertx = vertx;
@@ -107,6 +105,7 @@ final class FakePeer {
     this.self = self;
     this.members = new FakeMembers(self, event -> bus.publish(addresses.members(), event));
     this.state = new FakeState(entry -> bus.publish(addresses.state(), entry));
+    this.raft = new FakeRaft(self, bus, addresses);
     for (Operation operation : Operation.values()) {
       Function<Object, Future<JsonObject>> handler = handler(operation);
       if (handler != null) {
@@ -145,7 +144,7 @@ final class FakePeer {
       case CONSUMERS ->
           atomic(body -> ConsumersAnswer.of(StateRequests.consumers(body), List.of(), List.of()));
       case CLUSTER -> atomic(FakePeer::cluster);
-      case RECOVER -> atomic(body -> nothing(body, this::recoverOnRequest));
+      case RECOVER -> atomic(body -> raft.serve(RecoverRequest.of(body)).toJson());
       case SNAPSHOT -> atomic(FakePeer::snapshot);
       case DECOMMISSION ->
           atomic(body -> nothing(body, () -> withoutRaft("decommission this node")));
@@ -324,35 +323,12 @@ final class FakePeer {
             .put("gauges", new JsonObject().put("members.alive", members.present().size()))
             .put("histograms", new JsonObject())
             .put("agreement", agreement());
-    quorumLoss.ifPresent(loss -> loss.addTo(stats));
+    raft.addTo(stats);
     return stats;
   }
 
-  QuorumLoss loseQuorum(List<String> missing) {
-    if (missing.isEmpty()) {
-      throw new IllegalArgumentException("missing must name at least one voter, was empty");
-    }
-    List<String> voters = new ArrayList<>(missing);
-    voters.add(self);
-    QuorumLoss loss =
-        new QuorumLoss(self, voters, missing, "no majority of the voters is reachable");
-    quorumLoss = Optional.of(loss);
-    return loss;
-  }
-
-  Recovery recover() {
-    quorumLoss = Optional.empty();
-    Recovery recovery =
-        new Recovery(UUID.randomUUID().toString(), System.currentTimeMillis(), self);
-    bus.publish(addresses.recovery(), recovery.toJson());
-    return recovery;
-  }
-
-  private JsonObject recoverOnRequest() {
-    if (quorumLoss.isEmpty()) {
-      throw Recovery.notNeeded();
-    }
-    return recover().toJson();
+  FakeRaft raft() {
+    return raft;
   }
 
   private static JsonObject agreement() {

@@ -116,7 +116,7 @@ final class AnnouncementCodec {
       return CALLED;
     }
     if (field instanceof Announcement.Quorum quorum) {
-      out.octet(quorum.available() ? 1 : 0);
+      out.octet(quorum.conflict() ? 2 : quorum.available() ? 1 : 0);
       return QUORUM;
     }
     if (field instanceof Signature signature) {

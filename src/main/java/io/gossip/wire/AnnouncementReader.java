@@ -99,7 +99,10 @@ final class AnnouncementReader {
       case AnnouncementCodec.SEEN_AT -> new SeenAt(address());
       case AnnouncementCodec.CALL_ASKED -> new CallAsked((int) in.number(0xffff));
       case AnnouncementCodec.CALLED -> new Called(in.number(Long.MAX_VALUE), in.octet() == 1);
-      case AnnouncementCodec.QUORUM -> new Announcement.Quorum(in.octet() == 1);
+      case AnnouncementCodec.QUORUM -> {
+        int status = in.octet();
+        yield new Announcement.Quorum(status == 1, status == 2);
+      }
       case AnnouncementCodec.REFUSAL_ASKED -> new RefusalAsked(text(), in.number(U32));
       case AnnouncementCodec.REFUSAL_SEEN -> refusal();
       case AnnouncementCodec.SIGNATURE -> signature(type);

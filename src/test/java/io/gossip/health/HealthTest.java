@@ -7,6 +7,7 @@ import io.gossip.bus.HistoryNote;
 import io.gossip.bus.QuorumLoss;
 import io.gossip.bus.SampleMembers;
 import io.gossip.bus.Schemas;
+import io.gossip.bus.SharedDataConflict;
 import io.gossip.member.Condition;
 import io.gossip.member.Member;
 import io.gossip.member.MemberDetails;
@@ -107,6 +108,41 @@ class HealthTest {
     assertEquals(
         List.of("critical quorum", "critical failed", "warning storage", "warning problem"),
         findings());
+  }
+
+  @Test
+  void aDataConflictDescribesEachSetAndReplacesTheAdviceToRecover() {
+    new QuorumLoss("b", List.of("b", "c"), List.of("c"), "too few voters").addTo(stats);
+    new SharedDataConflict(
+            "b",
+            List.of(
+                new SharedDataConflict.Data("1", List.of("b", "c"), true, false, -1, 0, 0),
+                new SharedDataConflict.Data("2", List.of("d"), false, true, 1_200, 9_000, CHANGED)))
+        .addTo(stats);
+    assertEquals(List.of("critical data-conflict", "critical quorum"), findings());
+    assertEquals(
+        "Data 1 on b, c: durable, no quorum, size unknown, last write unknown."
+            + " Data 2 on d: in memory, serving, 1,200 entries and counters (9,000 bytes), last write 2023-11-14T22:13:20Z."
+            + " Both are intact.",
+        health().findings().get(0).text());
+    assertEquals("Resolve the data conflict first.", health().findings().get(1).advice());
+  }
+
+  @Test
+  void votersWithoutTheirDataAreNotCalledUnreachable() {
+    new QuorumLoss("b", List.of("a", "b", "c"), List.of(), "too few replicas").addTo(stats);
+    assertEquals(
+        "Too few of the reachable voters have their copy of the data.",
+        health().findings().get(0).text());
+  }
+
+  @Test
+  void aDiscardIsAWarningForTenMinutes() {
+    notes = List.of(new HistoryNote(now, HistoryNote.DATA_DISCARDED, List.of(), "Data 1 is gone"));
+    now += 599_999;
+    assertEquals(List.of("warning data-discarded"), findings());
+    now++;
+    assertEquals(List.of(), findings());
   }
 
   @Test

@@ -93,6 +93,28 @@ class FakeGossipTest {
     assertEquals(fake.recover(), events.poll(20, TimeUnit.SECONDS));
   }
 
+  @Test
+  void simulatesADataConflict() throws Exception {
+    FakeGossip fake = FakeGossip.create(vertx);
+    assertThrows(IllegalArgumentException.class, () -> fake.conflictData(1, 1));
+    fake.conflictData(1, 2);
+    JsonObject stats = await(client.stats());
+    Schemas.assertValid("stats", stats);
+    assertEquals(1, stats.getJsonArray("problems").size());
+
+    assertEquals(
+        409, assertThrows(ReplyException.class, () -> await(client.recover())).failureCode());
+    for (String wrong : List.of("3", "", "1 about=2")) {
+      assertEquals(
+          400,
+          assertThrows(ReplyException.class, () -> await(client.recover(wrong))).failureCode());
+    }
+    Recovery recovery = await(client.recover("2"));
+    Schemas.assertValid("recovery", recovery.toJson());
+    assertEquals("2", recovery.kept());
+    assertFalse(await(client.stats()).containsKey("problems"));
+  }
+
   /** It is no join: whoever waits for that alone misses the member for ever. */
   @Test
   void whoIsBackAfterACrashIsToldOfAsByARealPeer() throws Exception {

@@ -68,6 +68,7 @@ class AnnouncementTest {
               new CallAsked(65_535),
               new Called(1_700_000_000_000L, true),
               new Announcement.Quorum(true),
+              new Announcement.Quorum(false, true),
               new RefusalAsked("peer-ä", 0xffff_ffffL),
               new RefusalSeen(true, false),
               new RefusalSeen(false, true),

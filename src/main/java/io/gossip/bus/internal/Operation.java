@@ -50,7 +50,7 @@ public enum Operation {
   // Clustered Vert.x
   CONSUMERS("consumers", read("consumers", "address")),
   CLUSTER("cluster", read("cluster", "filter").coalescing()),
-  RECOVER("recover", adminAction("recover")),
+  RECOVER("recover", adminAction("recover").auditing("keep")),
   SNAPSHOT("snapshot", adminAction("snapshot")),
   DECOMMISSION("decommission", adminAction("decommission").withLongTimeout()),
   // end::example[]

@@ -1,5 +1,6 @@
 package io.gossip.cli.doctor;
 
+import io.gossip.bus.SharedDataConflict;
 import io.gossip.member.MemberAddress;
 import io.gossip.member.QuorumStatus;
 import io.gossip.remote.CalledBack;
@@ -62,6 +63,11 @@ final class CallBackCheck {
           QUORUM,
           "the Raft quorum is lost: maps, locks and counters are unavailable",
           "Reconnect the unreachable voters; 'gossip top' lists them. If they are permanently down, run 'gossip recover'. The latest writes may be lost.");
+    } else if (status == QuorumStatus.CONFLICT) {
+      findings.failed(
+          QUORUM,
+          "the cluster contains conflicting maps, locks and counters; each set is intact",
+          "'gossip top' shows their IDs. " + SharedDataConflict.ADVICE + ".");
     }
   }
 

@@ -58,6 +58,7 @@ final class GossipRelay extends VerticleBase {
         of.partition(),
         of.foreign(),
         of.recovery(),
+        of.sharedData(),
         of.events(),
         of.messages(),
         of.state());

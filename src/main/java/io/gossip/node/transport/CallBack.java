@@ -69,6 +69,9 @@ final class CallBack {
     QuorumStatus status = quorum.get();
     return status == QuorumStatus.UNKNOWN
         ? Announcement.of(answer)
-        : Announcement.of(answer, new Announcement.Quorum(status == QuorumStatus.AVAILABLE));
+        : Announcement.of(
+            answer,
+            new Announcement.Quorum(
+                status == QuorumStatus.AVAILABLE, status == QuorumStatus.CONFLICT));
   }
 }

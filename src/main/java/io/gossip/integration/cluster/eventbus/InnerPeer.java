@@ -1,6 +1,7 @@
 package io.gossip.integration.cluster.eventbus;
 
 import io.gossip.bus.Addresses;
+import io.gossip.bus.RecoverRequest;
 import io.gossip.bus.Recovery;
 import io.gossip.bus.VertxNode;
 import io.gossip.integration.cluster.GossipClusterOptions;
@@ -154,8 +155,8 @@ public final class InnerPeer {
   }
 
   /** Runs the handler on the peer's event loop for each {@code gossip.recover} request. */
-  public void recoveryHandler(Supplier<Future<Recovery>> handler) {
-    peer.recoveryHandler(() -> call(handler));
+  public void recoveryHandler(Function<RecoverRequest, Future<Recovery>> handler) {
+    peer.recoverRequestHandler(request -> call(() -> handler.apply(request)));
   }
 
   /** Runs the handler on the peer's event loop for each status request, with its filter. */

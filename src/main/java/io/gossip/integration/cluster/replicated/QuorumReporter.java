@@ -2,39 +2,54 @@ package io.gossip.integration.cluster.replicated;
 
 import io.gossip.bus.FailureCode;
 import io.gossip.bus.QuorumLoss;
+import io.gossip.bus.RecoverRequest;
 import io.gossip.bus.Recovery;
+import io.gossip.bus.SharedDataConflict;
+import io.gossip.bus.SharedDataEvent;
 import io.gossip.bus.StateJson;
 import io.gossip.integration.cluster.eventbus.InnerPeer;
 import io.gossip.integration.cluster.raft.Consensus;
+import io.gossip.integration.cluster.raft.model.DataConflict;
 import io.gossip.integration.cluster.raft.model.Group;
+import io.gossip.member.Newest;
 import io.vertx.core.Future;
+import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Publishes this node's quorum losses and recoveries to all members, and executes recovery
- * requests. Used on the peer's event loop only.
+ * Publishes this node's quorum losses, data conflicts, discards and recoveries to all members, and
+ * executes recovery requests. Used on the peer's event loop only.
  */
 final class QuorumReporter {
   private static final Logger LOG =
       LoggerFactory.getLogger("io.gossip.integration.cluster.GossipClusterManager");
   private static final long CHECK_MILLIS = 500;
   private static final long RECOVERY_MILLIS = 15_000;
+  private static final long FIGURES_MILLIS = 10_000;
+  private static final int LISTED_DISCARDS = 8;
 
   private final InnerPeer peer;
   private final RaftHost host;
-  private @Nullable QuorumLoss published;
+  private final PublishedReport lossReport;
+  private final PublishedReport conflictReport;
+  private final Map<String, JsonObject> discards = Newest.added(LISTED_DISCARDS);
+  private @Nullable SharedDataConflict conflict;
+  private long conflictAt;
   private @Nullable Recovery latest;
-  private boolean lostAtLastCheck;
 
   QuorumReporter(InnerPeer peer, RaftHost host) {
     this.peer = peer;
     this.host = host;
+    lossReport = new PublishedReport(peer.node().state(), QuorumLoss.KEY);
+    conflictReport = new PublishedReport(peer.node().state(), SharedDataConflict.KEY);
   }
 
   /** The timer ends with the peer's Vert.x instance. */
@@ -45,39 +60,78 @@ final class QuorumReporter {
 
   private void check() {
     Consensus consensus = host.inUse();
-    QuorumLoss current = consensus == null || !peer.member() ? null : Voting.loss(consensus, host);
-    // The list of voters lags behind membership, so a single observation is not reported.
-    QuorumLoss loss = lostAtLastCheck ? current : null;
-    lostAtLastCheck = current != null;
-    if (!Objects.equals(loss, published)) {
-      Future<?> written =
-          loss == null
-              ? peer.node().state().delete(QuorumLoss.KEY)
-              : write(QuorumLoss.KEY, loss.toJson());
-      written
-          .onSuccess(done -> published = loss)
-          .onFailure(
-              cause -> LOG.debug("Cannot publish the quorum status: {}", cause.getMessage()));
+    if (consensus == null || !peer.member()) {
+      lossReport.observe(null);
+      conflictReport.observe(null);
+      return;
     }
+    DataConflict found = consensus.status().conflict();
+    // While other data is being served, the loss concerns this node and not the cluster.
+    boolean servedElsewhere =
+        found != null
+            && found.bodies().stream().anyMatch(body -> body.serving() && !body.followed());
+    QuorumLoss loss = servedElsewhere ? null : Voting.loss(consensus, host);
+    lossReport.observe(loss == null ? null : loss.toJson());
+    conflict = found == null ? null : throttled(Voting.conflict(found, host));
+    conflictReport.observe(conflict == null ? null : conflict.toJson());
+  }
+
+  /** Sizes and write times change with every write, and each report goes to all members. */
+  private SharedDataConflict throttled(SharedDataConflict current) {
+    if (conflict != null
+        && outline(conflict).equals(outline(current))
+        && host.now() - conflictAt < FIGURES_MILLIS) {
+      return conflict;
+    }
+    conflictAt = host.now();
+    return current;
+  }
+
+  private static List<?> outline(SharedDataConflict conflict) {
+    return conflict.data().stream()
+        .map(data -> List.of(data.id(), data.nodes(), data.serving(), data.size() < 0))
+        .toList();
+  }
+
+  void discarded(String id, String message) {
+    discards.putIfAbsent(
+        id, new SharedDataEvent(SharedDataEvent.DISCARDED, id, host.time(), message).toJson());
+    JsonArray latestDiscards = new JsonArray(List.copyOf(discards.values()));
+    write(SharedDataEvent.DISCARDS_KEY, new JsonObject().put("discards", latestDiscards))
+        .onFailure(cause -> LOG.warn("{}. Cannot publish this: {}", message, cause.getMessage()));
   }
 
   /** Only the nodes that create the group report it: others may learn of it much later. */
   void recovered(Group next) {
     Recovery recovery = describe(next);
     if (next.founder().equals(host.self()) || next.first().contains(host.self())) {
-      write(Recovery.KEY, recovery.toJson())
-          .onFailure(cause -> LOG.warn("Cannot publish the recovery: {}", cause.getMessage()));
+      publish(recovery);
     }
   }
 
-  private Future<Recovery> recover() {
+  private void publish(Recovery recovery) {
+    write(Recovery.KEY, recovery.toJson())
+        .onFailure(cause -> LOG.warn("Cannot publish the recovery: {}", cause.getMessage()));
+  }
+
+  private Future<Recovery> recover(RecoverRequest request) {
     Consensus consensus = host.inUse();
     if (consensus == null) {
       return Future.failedFuture(Recovery.notNeeded());
     }
-    return Future.fromCompletionStage(consensus.recover(RECOVERY_MILLIS))
-        .map(this::describe)
+    String keep = request.keep().orElse(null);
+    return Future.fromCompletionStage(consensus.recover(keep, RECOVERY_MILLIS))
+        .map(group -> keep == null ? describe(group) : kept(keep, group))
         .recover(cause -> Future.failedFuture(withCode(cause)));
+  }
+
+  /** Only the node that executes the request knows which data was named. */
+  private Recovery kept(String keep, Group group) {
+    long at = host.time();
+    Recovery recovery =
+        new Recovery(host.self() + "/keep/" + at, at, host.member(group.first().get(0)), keep);
+    publish(recovery);
+    return recovery;
   }
 
   private Recovery describe(Group group) {
@@ -88,10 +142,17 @@ final class QuorumReporter {
     return latest;
   }
 
-  private static Throwable withCode(Throwable cause) {
+  private static Throwable withCode(Throwable failure) {
+    Throwable cause =
+        failure instanceof CompletionException
+            ? Objects.requireNonNullElse(failure.getCause(), failure)
+            : failure;
     String message = Objects.requireNonNullElse(cause.getMessage(), cause.toString());
     if (cause instanceof TimeoutException) {
       return FailureCode.NO_ANSWER.failure(message);
+    }
+    if (cause instanceof IllegalArgumentException) {
+      return FailureCode.BAD_REQUEST.failure(message);
     }
     return cause instanceof IllegalStateException ? FailureCode.CONFLICT.failure(message) : cause;
   }

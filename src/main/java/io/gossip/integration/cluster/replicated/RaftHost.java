@@ -415,6 +415,11 @@ public final class RaftHost implements Host, NodeListener {
   }
 
   @Override
+  public void discarded(String id, String message) {
+    Objects.requireNonNull(reporter).discarded(id, message);
+  }
+
+  @Override
   public Random random() {
     return random;
   }

@@ -1,8 +1,10 @@
 package io.gossip.integration.cluster.replicated;
 
 import io.gossip.bus.QuorumLoss;
+import io.gossip.bus.SharedDataConflict;
 import io.gossip.bus.VertxNode;
 import io.gossip.integration.cluster.raft.Consensus;
+import io.gossip.integration.cluster.raft.model.DataConflict;
 import io.gossip.integration.cluster.raft.model.GroupView;
 import io.gossip.integration.cluster.raft.model.RoleTimes;
 import io.vertx.core.json.JsonArray;
@@ -67,6 +69,23 @@ final class Voting {
             members(view.voterNodes(), host),
             missing(view, host),
             problem);
+  }
+
+  static SharedDataConflict conflict(DataConflict conflict, RaftHost host) {
+    return new SharedDataConflict(
+        host.member(host.self()),
+        conflict.bodies().stream()
+            .map(
+                body ->
+                    new SharedDataConflict.Data(
+                        body.id(),
+                        members(body.nodes(), host).stream().sorted().distinct().toList(),
+                        body.durable(),
+                        body.serving(),
+                        body.size(),
+                        body.bytes(),
+                        body.lastWriteAt()))
+            .toList());
   }
 
   private static List<String> missing(GroupView view, RaftHost host) {

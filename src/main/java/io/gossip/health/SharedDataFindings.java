@@ -1,0 +1,128 @@
+package io.gossip.health;
+
+import static io.gossip.health.PeerFindings.object;
+import static io.gossip.health.PeerFindings.texts;
+
+import io.gossip.bus.HistoryNote;
+import io.gossip.bus.QuorumLoss;
+import io.gossip.bus.SharedDataConflict;
+import io.vertx.core.json.JsonObject;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** The rules for the maps, locks and counters of clustered Vert.x nodes. */
+final class SharedDataFindings {
+  private static final String KEEP_RUNNING =
+      "Keep the remaining nodes running, because they may hold the last copy.";
+
+  private final Observation seen;
+  private final JsonObject stats;
+  private final Optional<SharedDataConflict> conflict;
+
+  SharedDataFindings(Observation seen) {
+    this.seen = seen;
+    stats = seen.stats();
+    conflict =
+        Optional.ofNullable(stats.getJsonObject(SharedDataConflict.FIELD))
+            .map(SharedDataConflict::ofJson);
+  }
+
+  /** Whether a line of {@code problems} is one of the {@link #current} findings. */
+  boolean covers(String problem) {
+    String reason = object(stats, QuorumLoss.FIELD).getString("reason", "");
+    return (!reason.isEmpty() && problem.endsWith(reason))
+        || (conflict.isPresent() && problem.endsWith(SharedDataConflict.ADVICE));
+  }
+
+  List<Finding> current() {
+    return Stream.of(conflict.map(SharedDataFindings::conflict), quorum())
+        .flatMap(Optional::stream)
+        .toList();
+  }
+
+  private static Finding conflict(SharedDataConflict conflict) {
+    return new Finding(
+        "data-conflict",
+        Severity.CRITICAL,
+        "Data conflict: nodes use different maps, locks and counters",
+        Words.sentence(conflict.description()),
+        Words.sentence(SharedDataConflict.ADVICE),
+        conflict.data().stream().flatMap(data -> data.nodes().stream()).distinct().toList(),
+        0);
+  }
+
+  private Optional<Finding> quorum() {
+    JsonObject report = stats.getJsonObject(QuorumLoss.FIELD, object(stats, "voting"));
+    List<String> missing = texts(report, "missing");
+    int voters = texts(report, "voters").size();
+    boolean unreachable = voters > 0 && 2 * missing.size() >= voters;
+    if (!stats.containsKey(QuorumLoss.FIELD) && !unreachable) {
+      return Optional.empty();
+    }
+    String count =
+        missing.size()
+            + " of "
+            + voters
+            + " Raft voters "
+            + Words.choose(missing.size(), "is", "are");
+    return Optional.of(
+        new Finding(
+            "quorum",
+            Severity.CRITICAL,
+            "Quorum lost: maps, locks and counters are unavailable",
+            unreachable
+                ? count + " unreachable."
+                : (missing.isEmpty() ? "" : count + " unreachable. ")
+                    + "Too few of the reachable voters have their copy of the data.",
+            quorumAdvice(unreachable),
+            missing,
+            0));
+  }
+
+  private String quorumAdvice(boolean unreachable) {
+    if (conflict.isPresent()) {
+      return "Resolve the data conflict first.";
+    }
+    if (!unreachable) {
+      return KEEP_RUNNING
+          + " If the quorum does not return, run 'gossip recover'. The latest writes may be lost.";
+    }
+    return "If they are still running, restore the network, and if they have data directories, restart them: no data is lost. "
+        + KEEP_RUNNING
+        + " If the voters are permanently down, run 'gossip recover'. Without data directories, restarting them under the same names or marking them as left also starts a recovery. The latest writes may be lost.";
+  }
+
+  /** Warnings about events that may have lost writes. */
+  List<Finding> recent() {
+    return Stream.of(
+            recent(
+                HistoryNote.RECOVERY,
+                "Recovered from quorum loss",
+                "Check the data that your application wrote shortly before the outage."),
+            recent(
+                HistoryNote.DATA_KEPT,
+                "An operator chose the shared data to keep",
+                "Check whether your application needs writes that were not kept."),
+            recent(
+                HistoryNote.DATA_DISCARDED,
+                "Shared data was discarded",
+                "Check the data that your application wrote on the nodes concerned."))
+        .flatMap(Optional::stream)
+        .toList();
+  }
+
+  private Optional<Finding> recent(String type, String title, String advice) {
+    return PeerFindings.recent(seen, type)
+        .map(
+            note ->
+                new Finding(
+                    type,
+                    Severity.WARNING,
+                    title,
+                    Words.sentence(note.text()),
+                    advice,
+                    List.of(),
+                    note.at()));
+  }
+}
