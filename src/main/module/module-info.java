@@ -53,7 +53,6 @@ open module io.gossip {
   exports io.gossip.health;
   exports io.gossip.integration;
   exports io.gossip.integration.cluster;
-  exports io.gossip.integration.cluster.raft;
   exports io.gossip.integration.config;
   exports io.gossip.integration.discovery;
   exports io.gossip.integration.health;

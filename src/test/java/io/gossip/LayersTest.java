@@ -31,6 +31,8 @@ class LayersTest {
   /** The one integration that runs a peer itself. */
   private static final String CLUSTER = "integration.cluster";
 
+  private static final String RAFT = CLUSTER + ".raft";
+
   private static final Map<String, Set<String>> MAY_IMPORT =
       Map.ofEntries(
           entry("member", Set.of()),
@@ -90,6 +92,19 @@ class LayersTest {
           entry("bus", new Subpackages(allExcept(), List.of("internal"))),
           // Sockets and statistics
           entry("node", new Subpackages(allExcept(), List.of("transport", "stats"))),
+          // The backends and the event bus. The Raft package is below all of it.
+          entry(
+              CLUSTER,
+              new Subpackages(
+                  allExcept("Agreement", "FencedLock", "GossipClusterOptions"),
+                  List.of("replicated", "postgres", "eventbus", "encoding"))),
+          // Consensus
+          entry(
+              RAFT,
+              new Subpackages(
+                  allExcept(),
+                  List.of(
+                      "rules", "client", "leader", "engine", "store", "message", "data", "model"))),
           // The HTTP server
           entry("web", new Subpackages(allExcept(), List.of("metrics", "api", "http"))));
 
@@ -110,7 +125,6 @@ class LayersTest {
           "health",
           "integration",
           "integration.cluster",
-          "integration.cluster.raft",
           "integration.config",
           "integration.discovery",
           "integration.health",
@@ -178,10 +192,39 @@ class LayersTest {
   @Test
   void integrationsDoNotKnowEachOther() throws IOException {
     for (Path file : javaFiles()) {
-      String own = ROOT.relativize(file.getParent()).toString().replace('/', '.');
+      String own = roomOf(file).equals(CLUSTER) ? CLUSTER : packageOf(typeOf(file));
       for (String imported : imports(file)) {
         if (own.startsWith("integration") && imported.startsWith("io.gossip.integration.")) {
           assertTrue(imported.startsWith("io.gossip." + own + "."), file + " imports " + imported);
+        }
+      }
+    }
+  }
+
+  @Test
+  void raftImportsOnlyItselfAndValueTypes() throws IOException {
+    assertImportsOnly(RAFT, RAFT, "member");
+  }
+
+  /** The decisions about groups stay a function of values. */
+  @Test
+  void raftRulesImportOnlyValues() throws IOException {
+    assertImportsOnly(
+        RAFT + ".rules",
+        RAFT + ".rules",
+        RAFT + ".message",
+        RAFT + ".data",
+        RAFT + ".model",
+        "member");
+  }
+
+  private static void assertImportsOnly(String name, String... allowed) throws IOException {
+    for (Path file : javaFiles()) {
+      if (typeOf(file).startsWith(name + ".")) {
+        for (String used : typesUsedBy(file)) {
+          assertTrue(
+              Stream.of(allowed).anyMatch(each -> used.startsWith(each + ".")),
+              file + " must not use " + used);
         }
       }
     }
@@ -245,7 +288,7 @@ class LayersTest {
   @Test
   void subpackagesImportOnlyTheLayersBelowThem() throws IOException {
     for (Path file : javaFiles()) {
-      String parent = roomOf(file);
+      String parent = typeOf(file).startsWith(RAFT + ".") ? RAFT : roomOf(file);
       if (SUBPACKAGES.containsKey(parent)) {
         List<String> layers = new ArrayList<>(List.of(parent + TOP_LAYER));
         SUBPACKAGES.get(parent).order().forEach(name -> layers.add(parent + "." + name));
@@ -271,12 +314,16 @@ class LayersTest {
   @Test
   void everyPackageIsEitherExportedOrAListedSubpackage() throws IOException {
     Set<String> listed = new TreeSet<>(EXPORTED);
+    assertTrue(listed.add(RAFT), RAFT + " must not be exported");
     SUBPACKAGES.forEach(
         (parent, subpackages) -> {
           for (String name : subpackages.order()) {
             assertTrue(listed.add(parent + "." + name), name + " must not be exported");
           }
         });
+    if (!packages().contains(RAFT + ".rules")) {
+      listed.remove(RAFT + ".rules");
+    }
     assertEquals(listed, packages());
   }
 

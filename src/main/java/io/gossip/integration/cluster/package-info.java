@@ -4,7 +4,8 @@
  *
  * <p>May import {@code node}, {@code storage}, {@code web}, {@code bus}, {@code member} and
  * vertx-core; never another integration; the SQL client's API for {@code PostgresAgreement}. {@code
- * raft} below it knows none of this.
+ * raft} below it knows none of this. The other subpackages may use {@code raft}, {@code Agreement},
+ * {@code FencedLock} and {@code GossipClusterOptions}, but no other class of this package.
  */
 @ModuleGen(name = "vertx-gossip-cluster", groupPackage = "io.gossip")
 package io.gossip.integration.cluster;
