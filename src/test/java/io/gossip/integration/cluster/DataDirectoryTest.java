@@ -141,7 +141,7 @@ class DataDirectoryTest {
     assertEquals("rwx------", mode(folder.resolve("a")));
     try (Stream<Path> files = Files.list(folder.resolve("a"))) {
       assertEquals(
-          List.of("raft.db rw-------", "raft.db-wal rw-------"),
+          List.of("raft.db rw-------", "raft.db-position rw-------", "raft.db-wal rw-------"),
           files.sorted().map(file -> file.getFileName() + " " + mode(file)).toList());
     }
   }

@@ -202,7 +202,7 @@ class SnapshotTest {
     fails("no such file", "snapshot", "inspect", path("absent"));
 
     fails("is not empty", "snapshot", "restore", path("good"), "--data-dir", path("live"));
-    assertEquals(List.of("raft.db", "raft.db-wal"), list("live"));
+    assertEquals(List.of("raft.db", "raft.db-position", "raft.db-wal"), list("live"));
     fails("is in the way", "snapshot", "restore", path("good"), "--data-dir", path("good"));
     assertArrayEquals(good, Files.readAllBytes(folder.resolve("good")));
     Files.createDirectories(folder.resolve("volume/lost+found"));

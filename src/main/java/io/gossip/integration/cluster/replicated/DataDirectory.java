@@ -22,12 +22,7 @@ public record DataDirectory(Path path, SqliteDisk disk, Storage storage) {
         throw new IOException("it requires the dependency io.microraft:microraft");
       }
       SqliteDisk disk = SqliteDisk.open(path, completions);
-      try {
-        return new DataDirectory(path, disk, Storage.read(disk));
-      } catch (IllegalArgumentException e) {
-        disk.close().join();
-        throw new StorageErrors.Damage(disk.file(), String.valueOf(e.getMessage()));
-      }
+      return new DataDirectory(path, disk, new Storage(disk, disk.contents()));
     } catch (IOException e) {
       throw new IllegalStateException(refusal(path, describe(e)), e);
     }

@@ -6,6 +6,7 @@ import io.gossip.integration.cluster.raft.store.Disk.Put;
 import io.gossip.integration.cluster.raft.store.Disk.Table;
 import io.gossip.integration.cluster.replicated.StorageErrors.Damage;
 import io.gossip.member.Bytes;
+import java.io.File;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
@@ -16,16 +17,20 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.HashMap;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.function.BiConsumer;
 import java.util.zip.CRC32C;
+import org.jspecify.annotations.Nullable;
 import org.sqlite.SQLiteConfig;
 
 /**
  * A connection to {@code raft.db}, and the SQL of its format. SQLite does not detect damaged
- * values, so each row has a checksum.
+ * values, so each row has a checksum. The table {@code position} has the {@link Position} as its
+ * only row, which is therefore at the end of the table's only page. The first transaction of this
+ * class adds that table.
  */
 final class RaftDatabase implements AutoCloseable {
   private static final int APPLICATION_ID = 0x72616674; // "raft"
@@ -35,6 +40,7 @@ final class RaftDatabase implements AutoCloseable {
   private final Path file;
   private final Connection connection;
   private final Map<String, PreparedStatement> statements = new HashMap<>();
+  private @Nullable Position written;
 
   private RaftDatabase(Path file, Connection connection) {
     this.file = file;
@@ -58,7 +64,7 @@ final class RaftDatabase implements AutoCloseable {
                   + name(table)
                   + " (key INTEGER PRIMARY KEY, checksum INTEGER NOT NULL, value BLOB NOT NULL)");
         }
-        database.commit(contents);
+        database.transact(contents, false);
         database.execute("PRAGMA journal_mode = WAL");
       }
       Files.move(draft, file);
@@ -81,6 +87,19 @@ final class RaftDatabase implements AutoCloseable {
         "COMMIT");
   }
 
+  /**
+   * Opens the file without locking it, and without changing or creating any file.
+   *
+   * @param withLog must be false if the log has no transaction, because SQLite would delete it
+   */
+  static RaftDatabase openReadOnly(Path file, boolean withLog) throws SQLException {
+    SQLiteConfig config = new SQLiteConfig();
+    config.setReadOnly(true);
+    // A log needs either a shared memory file or an exclusive lock, which a reader cannot take.
+    String withoutLocks = File.separatorChar == '/' ? "?vfs=unix-none" : "?vfs=win32-none";
+    return connect(file, withLog ? withoutLocks : "?immutable=1", config);
+  }
+
   private static RaftDatabase connect(
       Path file, String parameters, SQLiteConfig config, String... setup) throws SQLException {
     config.setBusyTimeout(0);
@@ -95,7 +114,7 @@ final class RaftDatabase implements AutoCloseable {
       }
       return database;
     } catch (SQLException e) {
-      database.close();
+      database.connection.close();
       throw e;
     }
   }
@@ -121,6 +140,34 @@ final class RaftDatabase implements AutoCloseable {
     if (!integrity.equals("ok")) {
       throw new Damage(file, integrity.replace('\n', ' '));
     }
+  }
+
+  /** Lets queries read the remaining pages of a truncated file. */
+  void tolerateTruncation() throws SQLException {
+    execute("PRAGMA writable_schema = ON");
+  }
+
+  long pageBytes() throws SQLException {
+    return Long.parseLong(query("PRAGMA page_size"));
+  }
+
+  /** The number of the page that holds the position, counted from 1; 0 if there is none. */
+  long positionPage() throws SQLException {
+    return Long.parseLong(
+        query("SELECT ifnull(max(rootpage), 0) FROM sqlite_master WHERE name = 'position'"));
+  }
+
+  /** Returns {@code null} if the database does not count its transactions yet. */
+  @Nullable Position position() throws Damage, SQLException {
+    if (positionPage() == 0) {
+      return null;
+    }
+    Position stored =
+        Position.decode(HexFormat.of().parseHex(query("SELECT hex(value) FROM position")));
+    if (stored == null) {
+      throw new Damage(file, "wrong checksum in table position");
+    }
+    return stored;
   }
 
   private void execute(String text) throws SQLException {
@@ -172,13 +219,46 @@ final class RaftDatabase implements AutoCloseable {
     }
   }
 
-  /** After an error nothing more may be written, and closing rolls the transaction back. */
-  void commit(List<Change> changes) throws SQLException {
+  /** Flushes the changes as one transaction. After an error, only closing is allowed. */
+  Position commit(List<Change> changes) throws Damage, SQLException {
+    boolean first = written == null;
+    Position position = transact(changes, true);
+    if (first) {
+      // From now on, the file itself shows that it is incomplete without its log.
+      execute("PRAGMA wal_checkpoint(FULL)");
+    }
+    return position;
+  }
+
+  /** Records that the file needs no log. Only closing may follow. */
+  void seal() throws Damage, SQLException {
+    // A failed write can leave unusable statements, and its transaction open.
+    statements.clear();
+    execute("SAVEPOINT pending");
+    execute("ROLLBACK");
+    Position last = position();
+    if (last != null && last.open()) {
+      transact(List.of(), false);
+    }
+  }
+
+  private Position transact(List<Change> changes, boolean open) throws Damage, SQLException {
+    Position last = written == null ? position() : written;
+    Position next = Position.after(last, open);
     statement("BEGIN").execute();
+    if (last == null) {
+      execute("CREATE TABLE position (value BLOB NOT NULL)");
+      execute("INSERT INTO position VALUES (zeroblob(" + Position.BYTES + "))");
+    }
     for (Change change : changes) {
       apply(change);
     }
+    PreparedStatement update = statement("UPDATE position SET value = ?");
+    update.setBytes(1, next.encode());
+    update.executeUpdate();
     statement("COMMIT").execute();
+    written = next;
+    return next;
   }
 
   private void apply(Change change) throws SQLException {

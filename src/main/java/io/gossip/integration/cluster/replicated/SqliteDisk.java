@@ -2,17 +2,19 @@ package io.gossip.integration.cluster.replicated;
 
 import io.gossip.bus.SecretFile;
 import io.gossip.integration.cluster.raft.store.Disk;
-import io.gossip.integration.cluster.replicated.StorageErrors.Damage;
+import io.gossip.integration.cluster.raft.store.StoredState;
 import io.gossip.member.Bytes;
 import io.gossip.storage.SqliteLibrary;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.sql.SQLException;
 import java.time.Instant;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
@@ -31,6 +33,9 @@ public final class SqliteDisk implements Disk {
       LoggerFactory.getLogger("io.gossip.integration.cluster.GossipClusterManager");
 
   private final Path file;
+  private final DirectoryClaim claim;
+  private final PositionFile acknowledged;
+  private final StoredState contents;
   private final Executor completions;
   private final ExecutorService writer =
       Executors.newSingleThreadExecutor(
@@ -41,45 +46,85 @@ public final class SqliteDisk implements Disk {
           });
   private RaftDatabase database;
 
-  private SqliteDisk(Path file, RaftDatabase database, Executor completions) {
+  private SqliteDisk(Path file, DirectoryClaim claim, Executor completions)
+      throws IOException, SQLException {
     this.file = file;
-    this.database = database;
+    this.claim = claim;
     this.completions = completions;
+    Position recorded = PositionFile.read(file);
+    if (recorded == null && !Files.exists(file) && !Files.exists(RaftDatabase.logOf(file))) {
+      create(file);
+    }
+    Position verified;
+    try (ReadOnlyDisk stored = ReadOnlyDisk.open(file)) {
+      contents = stored.readVerified(recorded);
+      verified = stored.database().position();
+    }
+    acknowledged = PositionFile.lock(file);
+    try {
+      database = openForWriting(file, verified);
+    } catch (IOException | SQLException e) {
+      acknowledged.close();
+      throw e;
+    }
   }
 
   /**
-   * Opens or creates the file. Blocks.
+   * Opens or creates the file, and reads it. Blocks.
    *
    * @param completions runs the callbacks of {@link #write}
-   * @throws IOException with a message for the operator
+   * @throws IOException with a message for the operator; damaged files are left unchanged
    */
   public static SqliteDisk open(Path directory, Executor completions) throws IOException {
     Path file = directory.toAbsolutePath().resolve(FILE);
-    Path log = RaftDatabase.logOf(file);
     createDirectory(directory.toAbsolutePath());
     SqliteLibrary.load(directory.toAbsolutePath());
+    DirectoryClaim claim = new DirectoryClaim(file);
+    SqliteDisk disk = null;
     try {
-      // SQLite would treat both cases as a new database, and delete the write-ahead log.
-      if (Files.exists(file) ? Files.size(file) == 0 : Files.exists(log)) {
-        throw new Damage(file, "it is empty or missing");
+      disk = new SqliteDisk(file, claim, completions);
+      return disk;
+    } catch (SQLException e) {
+      throw StorageErrors.explain(file, e);
+    } finally {
+      if (disk == null) {
+        claim.close();
       }
+    }
+  }
+
+  private static void create(Path file) throws IOException, SQLException {
+    PositionFile lock = PositionFile.lock(file);
+    try (lock) {
       Replacement.resume(file);
       if (!Files.exists(file)) {
         RaftDatabase.create(file, List.of());
       }
-      SecretFile.restrict(file, LOG::warn);
-      SecretFile.restrict(log, LOG::warn);
-      RaftDatabase database = RaftDatabase.open(file);
-      try {
-        database.verifyFormat();
-        database.verifyStructure();
-      } catch (IOException | SQLException e) {
-        database.close();
-        throw e;
+    }
+  }
+
+  private static RaftDatabase openForWriting(Path file, @Nullable Position verified)
+      throws IOException, SQLException {
+    Path log = RaftDatabase.logOf(file);
+    Replacement.resume(file);
+    for (Path each : List.of(file, log, PositionFile.of(file))) {
+      SecretFile.restrict(each, LOG::warn);
+    }
+    if (Files.exists(log)) {
+      // A killed process may not have flushed its last commit, and only the last one may be torn.
+      try (FileChannel channel = FileChannel.open(log, StandardOpenOption.WRITE)) {
+        channel.force(true);
       }
-      return new SqliteDisk(file, database, completions);
-    } catch (SQLException e) {
-      throw StorageErrors.explain(file, e);
+    }
+    RaftDatabase database = RaftDatabase.open(file);
+    try {
+      if (!Objects.equals(verified, database.position())) {
+        throw new StorageErrors.InUse(file);
+      }
+      return database;
+    } catch (IOException | SQLException e) {
+      database.close();
+      throw e;
     }
   }
 
@@ -103,8 +148,9 @@ public final class SqliteDisk implements Disk {
     }
   }
 
-  Path file() {
-    return file;
+  /** What the file held when it was opened. */
+  StoredState contents() {
+    return contents;
   }
 
   @Override
@@ -124,7 +170,7 @@ public final class SqliteDisk implements Disk {
   private @Nullable String commit(List<Change> changes) {
     try {
       int end = nextSetAside(changes, 0);
-      database.commit(changes.subList(0, end));
+      acknowledged.write(database.commit(changes.subList(0, end)));
       while (end < changes.size()) {
         int start = end + 1;
         end = nextSetAside(changes, start);
@@ -146,30 +192,34 @@ public final class SqliteDisk implements Disk {
   }
 
   /** After a crash, the directory has either the old rows or the new ones, and is never empty. */
-  private void replaceWith(List<Change> contents) throws IOException, SQLException {
-    RaftDatabase.create(Replacement.successor(file), contents);
+  private void replaceWith(List<Change> rows) throws IOException, SQLException {
+    RaftDatabase.create(Replacement.successor(file), rows);
+    database.seal();
     database.close();
     if (Files.exists(RaftDatabase.logOf(file))) {
       throw new IOException("its write-ahead log cannot be merged into it; the disk may be full");
     }
+    acknowledged.clear();
     Path kept = Replacement.perform(file, Instant.now());
     LOG.warn("This node's copy of the shared data is replaced. The previous one is in {}", kept);
     database = RaftDatabase.open(file);
+    acknowledged.write(database.commit(List.of()));
   }
 
   /** Releases the file after the write in progress. Call it once. */
   public CompletableFuture<Void> close() {
-    CompletableFuture<Void> closed =
-        CompletableFuture.runAsync(
-            () -> {
-              try {
-                database.close();
-              } catch (SQLException e) {
-                LOG.warn("Cannot close {}: {}", file, e.getMessage());
-              }
-            },
-            writer);
+    CompletableFuture<Void> closed = CompletableFuture.runAsync(this::release, writer);
     writer.shutdown();
     return closed;
+  }
+
+  private void release() {
+    try (claim;
+        acknowledged;
+        RaftDatabase last = database) {
+      last.seal();
+    } catch (IOException | SQLException e) {
+      LOG.warn("Cannot close {}: {}", file, e.getMessage());
+    }
   }
 }

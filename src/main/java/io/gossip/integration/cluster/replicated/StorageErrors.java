@@ -21,9 +21,9 @@ final class StorageErrors {
       super(
           finding
               + ". The files are unchanged; keep them. If the other voters have a quorum, rename"
-              + " the directory and restart this node, which then copies their data. Otherwise"
-              + " start the other voters first. If no intact copy exists, restore a snapshot, or"
-              + " save what is readable with gossip snapshot export --allow-damaged");
+              + " the directory and restart this node, which then copies their data. If they are"
+              + " stopped, start them first. If no intact copy exists, restore a snapshot, or save"
+              + " what is readable with gossip snapshot export --allow-damaged");
       this.finding = finding;
     }
 
@@ -33,13 +33,16 @@ final class StorageErrors {
     }
   }
 
-  static IOException inUse(Path file) {
-    return new IOException(file + " is in use by another node. Give each node its own directory");
+  /** A running node or an export has the directory. */
+  static final class InUse extends IOException {
+    InUse(Path file) {
+      super(file + " is in use by another node. Give each node its own directory");
+    }
   }
 
   static IOException explain(Path file, SQLException cause) {
     return switch (SQLiteErrorCode.getErrorCode(cause.getErrorCode() & 0xff)) {
-      case SQLITE_BUSY, SQLITE_LOCKED -> inUse(file);
+      case SQLITE_BUSY, SQLITE_LOCKED -> new InUse(file);
       case SQLITE_CORRUPT, SQLITE_NOTADB -> new Damage(file, String.valueOf(cause.getMessage()));
       case SQLITE_FULL -> new IOException("the disk of " + file + " is full", cause);
       default -> new IOException("cannot use " + file + ": " + cause.getMessage(), cause);

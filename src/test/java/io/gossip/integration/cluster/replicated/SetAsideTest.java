@@ -62,6 +62,7 @@ class SetAsideTest {
   @Test
   void aCrashAfterTheMoveContinuesWithTheNewRows(@TempDir Path kept) throws Exception {
     prepareSuccessor();
+    Files.write(PositionFile.of(directory.resolve(SqliteDisk.FILE)), new byte[0]);
     Files.move(directory.resolve(SqliteDisk.FILE), kept.resolve(SqliteDisk.FILE));
     assertEquals(List.of(2L), keys(directory));
     assertEquals(List.of(1L), keys(kept));
