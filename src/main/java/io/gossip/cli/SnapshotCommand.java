@@ -1,5 +1,6 @@
 package io.gossip.cli;
 
+import io.gossip.bus.SnapshotRequest;
 import io.gossip.bus.TextFile;
 import io.gossip.bus.internal.Operation;
 import io.gossip.cli.common.AgentApi;
@@ -8,16 +9,13 @@ import io.gossip.cli.common.CommandFailed;
 import io.gossip.cli.common.SettingText;
 import io.gossip.cli.common.TextRows;
 import io.gossip.integration.cluster.SnapshotFile;
+import io.gossip.integration.cluster.replicated.DataDirectory;
+import io.gossip.integration.cluster.replicated.DirectoryExport;
 import io.gossip.member.Printable;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
-import java.nio.channels.Channels;
-import java.nio.channels.FileChannel;
 import java.nio.file.Files;
-import java.nio.file.LinkOption;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
-import java.nio.file.StandardOpenOption;
 import java.time.Instant;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -32,10 +30,14 @@ import picocli.CommandLine.Parameters;
     mixinStandardHelpOptions = true,
     subcommands = {
       SnapshotCommand.Save.class,
+      SnapshotCommand.Export.class,
       SnapshotCommand.Inspect.class,
       SnapshotCommand.Restore.class
     })
 final class SnapshotCommand {
+  private static final String OWN_COPY =
+      "This is the copy of one node. Other nodes may have later writes.";
+
   private static String contents(JsonObject summary) {
     return count(summary.getLong("entries"), "map entry", "map entries")
         + " and "
@@ -50,7 +52,7 @@ final class SnapshotCommand {
       name = "save",
       description = {
         "Save a snapshot from a running node.",
-        "It contains every write that was acknowledged before the command started. The node at --web must hold a Raft replica.",
+        "Without --local, it needs a quorum and contains every write that was acknowledged before the command started. The node at --web must hold a Raft replica.",
         "Requires the admin role or the owner token. The file is not encrypted, and only its owner can read it."
       },
       mixinStandardHelpOptions = true)
@@ -63,42 +65,92 @@ final class SnapshotCommand {
         description = "File to write. An existing file is replaced once the new one is verified.")
     private String file = "";
 
+    @Option(
+        names = "--local",
+        description =
+            "Save the node's own copy. This needs no quorum, but the latest writes may be missing.")
+    private boolean local;
+
     @Override
     public Integer call() throws CommandFailed {
       Path target = SettingText.file(file).toAbsolutePath();
-      try {
-        JsonObject summary = save(target);
-        answer.print(summary, "Saved " + contents(summary) + " to " + file + ".");
+      try (SnapshotDraft draft = new SnapshotDraft(target)) {
+        JsonObject request = new SnapshotRequest("", false, local).toJson();
+        agent.download(Operation.SNAPSHOT.route().path(), request, draft.out());
+        JsonObject summary = draft.publish();
+        String text = "Saved " + contents(summary) + " to " + file + ".";
+        answer.print(summary, local ? text + System.lineSeparator() + OWN_COPY : text);
         return 0;
       } catch (IOException e) {
         throw new CommandFailed("cannot save " + file + ": " + TextFile.reason(target, e), e);
       }
     }
+  }
 
-    private JsonObject save(Path target) throws IOException, CommandFailed {
-      Path directory = target.getParent();
-      if (directory == null
-          || (Files.exists(target, LinkOption.NOFOLLOW_LINKS)
-              && !Files.isRegularFile(target, LinkOption.NOFOLLOW_LINKS))) {
-        throw new IOException("it is not a regular file");
-      }
-      if (!Files.isDirectory(directory)) {
-        throw new IOException("the directory " + directory + " does not exist");
-      }
-      // A temporary file is created with mode 0600.
-      Path draft = Files.createTempFile(directory, ".snapshot-", ".part");
-      draft.toFile().deleteOnExit();
+  @Command(
+      name = "export",
+      description = {
+        "Write a snapshot from the data directory of a stopped node.",
+        "Does not contact any node or change the directory. The snapshot contains every write that this node had stored, which may include some that were never acknowledged. Other voters may have later writes.",
+        "The file is not encrypted, and only its owner can read it."
+      },
+      mixinStandardHelpOptions = true)
+  static final class Export implements Callable<Integer> {
+    @Mixin private Answer answer = new Answer();
+
+    @Parameters(
+        paramLabel = "FILE",
+        description = "File to write. An existing file is replaced once the new one is verified.")
+    private String file = "";
+
+    @Option(
+        names = "--data-dir",
+        paramLabel = "DIR",
+        required = true,
+        description = "The node's dataDirectory, or one of its replaced-* subdirectories.")
+    private String directory = "";
+
+    @Option(
+        names = "--allow-damaged",
+        description =
+            "Export what is still readable if the directory is damaged. Entries and counters may then be missing or outdated.")
+    private boolean allowDamaged;
+
+    @Override
+    public Integer call() throws CommandFailed {
+      Path target = SettingText.file(file).toAbsolutePath();
+      JsonObject summary;
       try {
-        try (FileChannel out = FileChannel.open(draft, StandardOpenOption.WRITE)) {
-          agent.download(Operation.SNAPSHOT.route().path(), Channels.newOutputStream(out));
-          out.force(true);
-        }
-        JsonObject summary = SnapshotFile.inspect(draft);
-        Files.move(draft, target, StandardCopyOption.ATOMIC_MOVE);
-        TextFile.flushDirectory(directory);
-        return summary;
-      } finally {
-        Files.deleteIfExists(draft);
+        summary = export(SettingText.file(directory), target);
+      } catch (IOException e) {
+        throw new CommandFailed(
+            "cannot export " + directory + " to " + file + ": " + DataDirectory.describe(e), e);
+      }
+      String damage = summary.getString("damage");
+      answer.print(
+          summary,
+          "Exported %s to %s.%nData ID: %s%n%s"
+              .formatted(
+                  contents(summary),
+                  file,
+                  summary.getLong("dataId"),
+                  damage == null
+                      ? OWN_COPY
+                      : "Warning: "
+                          + damage
+                          + ". Only the readable part was exported, so entries and counters may be missing or outdated."));
+      return 0;
+    }
+
+    private JsonObject export(Path source, Path target) throws IOException {
+      Path parent = SnapshotDraft.directoryOf(target);
+      if (Files.exists(source) && parent.toRealPath().startsWith(source.toRealPath())) {
+        throw new IOException("the file must be outside the data directory");
+      }
+      try (SnapshotDraft draft = new SnapshotDraft(target)) {
+        DirectoryExport export = DirectoryExport.write(source, allowDamaged, parent, draft.out());
+        JsonObject summary = draft.publish().put("dataId", export.dataId());
+        return export.damage() == null ? summary : summary.put("damage", export.damage());
       }
     }
   }
@@ -173,8 +225,8 @@ final class SnapshotCommand {
       }
       answer.print(
           summary,
-          "Restored %s to %s.%nStart one node with this directory, and then the others with empty directories."
-              .formatted(contents(summary), directory));
+          "Restored %s to %s.%nData ID: %s%nStart one node with this directory, and then the others with empty directories."
+              .formatted(contents(summary), directory, summary.getLong("dataId")));
       return 0;
     }
   }

@@ -1,6 +1,5 @@
 package io.gossip.web;
 
-import io.gossip.bus.Requests;
 import io.gossip.bus.SnapshotRequest;
 import io.gossip.bus.internal.Operation;
 import io.gossip.web.api.PeerRequests;
@@ -26,10 +25,8 @@ final class SnapshotRoute implements Handler<RoutingContext> {
     Future<JsonObject> first =
         ActionRoutes.run(
             rc,
-            (asked, body) -> {
-              Requests.empty(body);
-              return peer.forward(Operation.SNAPSHOT, body);
-            });
+            (asked, body) ->
+                peer.forward(Operation.SNAPSHOT, SnapshotRequest.ofStart(body).toJson()));
     send(rc, first);
   }
 

@@ -252,8 +252,16 @@ public final class AgentApi {
    * @throws IOException if the target cannot be written
    */
   public void download(String action, OutputStream target) throws CommandFailed, IOException {
+    download(action, new JsonObject(), target);
+  }
+
+  /** Like {@link #download(String, OutputStream)}, with the given request. */
+  public void download(String action, JsonObject body, OutputStream target)
+      throws CommandFailed, IOException {
     try {
-      read(exchange(action, "{}", ANSWER, connection -> AgentHttp.copy(connection, target)));
+      read(
+          exchange(
+              action, body.encode(), ANSWER, connection -> AgentHttp.copy(connection, target)));
     } catch (UncheckedIOException e) {
       throw e.getCause();
     }

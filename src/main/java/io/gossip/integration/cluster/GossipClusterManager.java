@@ -2,6 +2,7 @@ package io.gossip.integration.cluster;
 
 import io.gossip.integration.cluster.eventbus.BusProbe;
 import io.gossip.integration.cluster.eventbus.InnerPeer;
+import io.gossip.integration.cluster.replicated.EngineVersion;
 import io.gossip.integration.cluster.replicated.RaftAgreement;
 import io.gossip.integration.cluster.replicated.RaftHost;
 import io.gossip.node.GossipNode;
@@ -55,7 +56,6 @@ public final class GossipClusterManager implements ClusterManager {
   private static final Logger LOG = LoggerFactory.getLogger(GossipClusterManager.class);
 
   /** The version that this library is tested with. */
-  private static final String MICRORAFT = "0.9";
 
   /** The limit for a custom agreement to leave, and the margin on top of {@code handoverMillis}. */
   private static final long HAND_OVER_MILLIS = 3_000;
@@ -370,9 +370,9 @@ public final class GossipClusterManager implements ClusterManager {
           new UnsupportedOperationException(
               "Cannot get cluster-wide "
                   + what
-                  + ": add the dependency io.microraft:microraft:"
-                  + MICRORAFT
-                  + " to all nodes, or configure an Agreement. For data local to this node, use SharedData."
+                  + ": "
+                  + EngineVersion.remedy()
+                  + " on all nodes, or configure an Agreement. For data local to this node, use SharedData."
                   + local));
     } else {
       get.apply(used).onComplete(done);

@@ -6,6 +6,7 @@ import io.gossip.integration.cluster.eventbus.InnerPeer;
 import io.gossip.integration.cluster.raft.Consensus;
 import io.gossip.integration.cluster.raft.data.Backup;
 import io.gossip.integration.cluster.raft.model.GroupView;
+import io.gossip.integration.cluster.replicated.EngineVersion;
 import io.gossip.integration.cluster.replicated.RaftAgreement;
 import io.gossip.integration.cluster.replicated.RaftHost;
 import io.gossip.integration.cluster.replicated.SnapshotTransfers;
@@ -21,6 +22,8 @@ import org.jspecify.annotations.Nullable;
 final class RaftAdmin implements SharedDataAdmin {
   private static final long BARRIER_MILLIS = 10_000;
   private static final String CANNOT_SAVE = "Cannot save a snapshot: ";
+  private static final String USE_LOCAL =
+      ". To save this node's own copy, which may lack the latest writes, add --local (in a request, \"local\": true)";
 
   private final InnerPeer peer;
   private final RaftHost host;
@@ -40,8 +43,7 @@ final class RaftAdmin implements SharedDataAdmin {
       return new RaftAdmin(node, raft);
     }
     if (agreement == null) {
-      return SharedDataAdmin.refusing(
-          "this node has no shared data, because io.microraft:microraft is not on its class path");
+      return SharedDataAdmin.refusing("this node has no shared data; " + EngineVersion.remedy());
     }
     return SharedDataAdmin.refusing(
         agreement instanceof PostgresAgreement
@@ -51,10 +53,10 @@ final class RaftAdmin implements SharedDataAdmin {
 
   @Override
   public Future<JsonObject> snapshot(SnapshotRequest request) {
-    return peer.call(() -> transfers.serve(request, this::backup));
+    return peer.call(() -> transfers.serve(request, () -> backup(request.local())));
   }
 
-  private Future<Backup> backup() {
+  private Future<Backup> backup(boolean local) {
     Consensus consensus = host.inUse();
     GroupView view = consensus == null ? null : consensus.status().group();
     if (consensus == null || view == null) {
@@ -63,13 +65,14 @@ final class RaftAdmin implements SharedDataAdmin {
               host.storageProblem(), "no map, lock or counter has been used in this cluster");
       return Future.failedFuture(FailureCode.CONFLICT.failure(CANNOT_SAVE + cause));
     }
-    return Future.fromCompletionStage(consensus.backup(BARRIER_MILLIS))
+    return Future.fromCompletionStage(
+            local ? consensus.localBackup() : consensus.backup(BARRIER_MILLIS))
         .recover(cause -> Future.failedFuture(notSaved(cause, view)));
   }
 
   private Throwable notSaved(Throwable cause, GroupView view) {
     if (cause instanceof TimeoutException) {
-      return FailureCode.NO_ANSWER.failure(CANNOT_SAVE + cause.getMessage());
+      return FailureCode.NO_ANSWER.failure(CANNOT_SAVE + cause.getMessage() + USE_LOCAL);
     }
     String voters =
         view.voterNodes().stream().map(host::member).sorted().collect(Collectors.joining(", "));

@@ -5,7 +5,7 @@ import io.gossip.bus.VertxNode;
 import io.gossip.integration.cluster.raft.BackupRestore;
 import io.gossip.integration.cluster.raft.data.Backup;
 import io.gossip.integration.cluster.replicated.DataDirectory;
-import io.gossip.integration.cluster.replicated.RaftHost;
+import io.gossip.integration.cluster.replicated.EngineVersion;
 import io.gossip.integration.cluster.replicated.SnapshotFormat;
 import io.gossip.integration.cluster.replicated.SqliteDisk;
 import io.gossip.member.Bytes;
@@ -74,21 +74,19 @@ public final class SnapshotFile {
    * Creates the data directory of the first node of a new cluster. The directory must be empty or
    * absent. Its database appears only when it is complete.
    *
-   * @return the same description as {@link #inspect}
+   * @return the same description as {@link #inspect}, and the {@code dataId} of the new cluster
    */
   public static JsonObject restore(Path file, Path directory)
       throws IOException, InterruptedException {
-    if (!RaftHost.ENGINE) {
-      throw new IOException("it requires the dependency io.microraft:microraft");
-    }
+    EngineVersion.require();
     JsonObject description = inspect(file);
     try (SeekableByteChannel channel = Files.newByteChannel(file)) {
       requireEmpty(directory);
-      install(SnapshotFormat.records(channel), directory.toAbsolutePath());
+      return description.put(
+          "dataId", install(SnapshotFormat.records(channel), directory.toAbsolutePath()));
     } catch (IOException e) {
       throw new IOException(DataDirectory.describe(e), e);
     }
-    return description;
   }
 
   private static void requireEmpty(Path directory) throws IOException {
@@ -106,18 +104,19 @@ public final class SnapshotFile {
     }
   }
 
-  private static void install(Iterator<Bytes> records, Path directory)
+  private static long install(Iterator<Bytes> records, Path directory)
       throws IOException, InterruptedException {
     SqliteDisk.createDirectory(directory);
     Path draft = Files.createTempDirectory(directory, "restore-");
     try {
-      write(records, draft);
+      long dataId = write(records, draft);
       if (Files.exists(draft.resolve(SqliteDisk.FILE + "-wal"))) {
         throw new IOException("cannot complete " + SqliteDisk.FILE + "; the disk may be full");
       }
       // Fails if a node has started in the directory meanwhile.
       SqliteDisk.flushEntry(
           Files.move(draft.resolve(SqliteDisk.FILE), directory.resolve(SqliteDisk.FILE)));
+      return dataId;
     } finally {
       try (Stream<Path> remains = Files.walk(draft)) {
         for (Path each : remains.sorted(Comparator.reverseOrder()).toList()) {
@@ -127,18 +126,18 @@ public final class SnapshotFile {
     }
   }
 
-  private static void write(Iterator<Bytes> records, Path directory)
+  private static long write(Iterator<Bytes> records, Path directory)
       throws IOException, InterruptedException {
     BlockingQueue<Runnable> completions = new LinkedBlockingQueue<>();
     SqliteDisk disk = SqliteDisk.open(directory, completions::add);
     try {
       String id = VertxNode.id("restored-snapshot", UUID.randomUUID().toString());
       long nowMicros = ChronoUnit.MICROS.between(Instant.EPOCH, Instant.now());
-      CompletableFuture<Void> flushed = BackupRestore.write(records, disk, id, nowMicros);
+      CompletableFuture<Long> flushed = BackupRestore.write(records, disk, id, nowMicros);
       while (!flushed.isDone()) {
         completions.take().run();
       }
-      flushed.get();
+      return flushed.get();
     } catch (ExecutionException e) {
       throw new IOException(Optional.ofNullable(e.getCause()).orElse(e).getMessage(), e);
     } finally {

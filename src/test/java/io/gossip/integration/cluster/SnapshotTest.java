@@ -13,7 +13,11 @@ import io.gossip.bus.SnapshotRequest;
 import io.gossip.cli.Console;
 import io.gossip.integration.cluster.raft.BackupTest;
 import io.gossip.integration.cluster.raft.data.Backup;
+import io.gossip.integration.cluster.raft.store.Disk;
+import io.gossip.integration.cluster.replicated.Disks;
 import io.gossip.integration.cluster.replicated.SnapshotTransfers;
+import io.gossip.integration.cluster.replicated.SqliteDisk;
+import io.gossip.member.Bytes;
 import io.gossip.node.GossipVerticle;
 import io.gossip.node.SharedDataAdmin;
 import io.gossip.node.Waiting;
@@ -29,12 +33,14 @@ import io.vertx.core.json.JsonObject;
 import io.vertx.core.shareddata.AsyncMap;
 import io.vertx.pgclient.PgBuilder;
 import io.vertx.sqlclient.Pool;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -108,6 +114,18 @@ class SnapshotTest {
                 && wanted.test(stats.getJsonObject("voting").getJsonArray("voters").getList()));
   }
 
+  private static long dataId(Vertx vertx) throws Exception {
+    return request(vertx, "gossip.stats", new JsonObject())
+        .getJsonObject("voting")
+        .getLong("dataId");
+  }
+
+  private static JsonObject summary(String... args) {
+    JsonObject summary = new JsonObject(succeeds(args));
+    Schemas.assertValid("snapshot-summary", summary);
+    return summary;
+  }
+
   private static String succeeds(String... args) {
     Console run = Console.run(args);
     assertEquals(0, run.exit(), run.err());
@@ -158,7 +176,7 @@ class SnapshotTest {
     assertEquals("node-3", summary.getString("member"));
     assertEquals(Files.size(folder.resolve("backup")), summary.getLong("bytes"));
     assertTrue(succeeds("snapshot", "inspect", path("backup")).contains("sessions (4 entries)"));
-    succeeds("snapshot", "restore", path("backup"), "--data-dir", path("a"));
+    String restored = succeeds("snapshot", "restore", path("backup"), "--data-dir", path("a"));
     assertEquals(List.of("raft.db"), list("a"));
     assertEquals("rwx------ rw-------", mode("a") + " " + mode("a/raft.db"));
 
@@ -175,10 +193,132 @@ class SnapshotTest {
     assertNull(await(sessions.get("short")));
 
     awaitVoters(first, voters -> voters.size() == 3);
+    assertTrue(restored.contains("Data ID: " + dataId(first)), restored);
     succeeds("decommission", "--web", web(first));
     awaitVoters(reader, voters -> !voters.contains("node-1"));
     await(first.close());
     assertEquals("lives", await(sessions.get("long")));
+  }
+
+  @Test
+  void aLoneSurvivorSavesItsOwnCopy() throws Exception {
+    Vertx survivor = durable("a");
+    durable("b");
+    durable("c");
+    await(map(survivor).put("key", "value"));
+    awaitVoters(survivor, voters -> voters.size() == 3);
+    String web = web(survivor);
+    succeeds("snapshot", "save", path("backup"), "--web", web);
+    await(Future.join(started.get(1).close(), started.get(2).close()));
+
+    fails("add --local", "snapshot", "save", path("backup"), "--web", web);
+    String saved = succeeds("snapshot", "save", path("own"), "--local", "--web", web);
+    assertTrue(saved.startsWith("Saved 1 map entry"), saved);
+    JsonObject local = new JsonObject().put("local", true);
+    Schemas.assertValid("snapshot-start", local);
+    Schemas.assertValid("snapshot-request", local);
+    Schemas.assertValid("snapshot-page", request(survivor, "gossip.snapshot", local));
+    assertEquals(400, failureCode(survivor, new JsonObject().put("local", "yes")));
+  }
+
+  @Test
+  void aStoppedDirectoryIsExportedUnchanged() throws Exception {
+    Vertx node = durable("a");
+    await(map(node).put("key", "value"));
+    await(await(node.sharedData().getCounter("orders")).addAndGet(41));
+    long dataId = dataId(node);
+    long fence = fence(node);
+    fails("it is in use", "snapshot", "export", path("backup"), "--data-dir", path("a"));
+    stopAll();
+
+    Map<String, Bytes> before = Disks.files(folder.resolve("a"));
+    fails("must be outside", "snapshot", "export", path("a/raft.db"), "--data-dir", path("a"));
+    fails("does not exist", "snapshot", "export", path("backup"), "--data-dir", path("absent"));
+    SqliteDisk.open(folder.resolve("unused"), Runnable::run).close().join();
+    fails("holds no copy", "snapshot", "export", path("backup"), "--data-dir", path("unused"));
+    assertEquals(List.of("a", "unused"), list(""));
+    JsonObject exported =
+        summary("snapshot", "export", path("backup"), "--data-dir", path("a"), "--json");
+    assertEquals(dataId, exported.getLong("dataId"));
+    assertEquals("node-1", exported.getString("member"));
+    assertFalse(exported.containsKey("damage"));
+    assertEquals("rw-------", mode("backup"));
+    assertEquals(before, Disks.files(folder.resolve("a")));
+
+    SqliteDisk disk = SqliteDisk.open(folder.resolve("a"), Runnable::run);
+    disk.write(List.of(new Disk.SetAside()), error -> {});
+    disk.close().join();
+    String replaced = path("a/" + list("a").get(2));
+    assertEquals(
+        exported, summary("snapshot", "export", path("backup"), "--data-dir", replaced, "--json"));
+
+    JsonObject restored =
+        summary("snapshot", "restore", path("backup"), "--data-dir", path("b"), "--json");
+    Vertx next = durable("b");
+    assertEquals("value", await(map(next).get("key")));
+    assertEquals(41, await(await(next.sharedData().getCounter("orders")).get()));
+    assertTrue(fence(next) > fence);
+    assertEquals(dataId(next), restored.getLong("dataId"));
+  }
+
+  private JsonObject exportDamaged(Path file, byte[] content) throws Exception {
+    Files.write(file, content);
+    String directory = file.getParent().toString();
+    fails("Add --allow-damaged", "snapshot", "export", path("rest"), "--data-dir", directory);
+    JsonObject rest =
+        summary(
+            "snapshot",
+            "export",
+            path("rest"),
+            "--data-dir",
+            directory,
+            "--allow-damaged",
+            "--json");
+    assertTrue(rest.getString("damage").contains("raft.db is damaged"), rest.encode());
+    assertArrayEquals(content, Files.readAllBytes(file));
+    return rest;
+  }
+
+  private static byte[] flipped(byte[] content, String text) {
+    byte[] changed = content.clone();
+    String all = new String(content, StandardCharsets.ISO_8859_1);
+    for (int at = all.indexOf(text); at >= 0; at = all.indexOf(text, at + 1)) {
+      changed[at] ^= 1;
+    }
+    return changed;
+  }
+
+  @Test
+  void theReadablePartOfADamagedDirectoryIsExportedOnRequest() throws Exception {
+    Vertx node = durable("a");
+    for (int i = 0; i < 10; i++) {
+      await(map(node).put("key" + i, ("value" + i).repeat(50_000)));
+    }
+    succeeds("snapshot", "save", path("backup"), "--web", web(node));
+    stopAll();
+
+    Path log = folder.resolve("a/raft.db");
+    assertEquals(
+        7, exportDamaged(log, flipped(Files.readAllBytes(log), "key7")).getLong("entries"));
+
+    succeeds("snapshot", "restore", path("backup"), "--data-dir", path("b"));
+    Path chunks = folder.resolve("b/raft.db");
+    byte[] intact = Files.readAllBytes(chunks);
+    for (byte[] content :
+        List.of(flipped(intact, "key7"), Arrays.copyOf(intact, intact.length - 8_192))) {
+      long entries = exportDamaged(chunks, content).getLong("entries");
+      assertTrue(entries >= 5 && entries < 10, entries + " entries");
+    }
+
+    Files.write(chunks, new byte[8_192]);
+    fails(
+        "no data is readable",
+        "snapshot",
+        "export",
+        path("rest"),
+        "--data-dir",
+        path("b"),
+        "--allow-damaged");
   }
 
   @Test

@@ -1,27 +1,35 @@
 package io.gossip.integration.cluster;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.gossip.integration.cluster.replicated.EngineVersionTest;
 import io.vertx.core.Vertx;
 import io.vertx.core.VertxOptions;
 import io.vertx.core.eventbus.EventBusOptions;
 import io.vertx.core.json.JsonObject;
 import io.vertx.core.shareddata.Counter;
 import java.io.File;
+import java.lang.reflect.Constructor;
+import java.lang.reflect.InvocationTargetException;
 import java.net.URL;
 import java.net.URLClassLoader;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
 
 /** MicroRaft is optional: its classes must not be needed where its jar is missing. */
 @Timeout(60)
 class WithoutEngineTest {
   private final Managers managers = new Managers();
+
+  @TempDir private Path directory;
 
   private static Vertx start(GossipClusterOptions options) throws Exception {
     return Vertx.builder()
@@ -58,7 +66,17 @@ class WithoutEngineTest {
 
   @Test
   void theBusWorksAndTheOthersAgreeWithoutTheNodeThatLacksIt() throws Exception {
-    List<URL> jars = new ArrayList<>();
+    assertOnlyTheBusWorks(List.of(), "add the dependency io.microraft:microraft");
+  }
+
+  @Test
+  void anotherVersionIsNotUsed(@TempDir Path folder) throws Exception {
+    URL other = EngineVersionTest.repackage(folder, "microraft", "0.10", "");
+    assertOnlyTheBusWorks(List.of(other), "has MicroRaft 0.10, but only 0.9 is supported");
+  }
+
+  private void assertOnlyTheBusWorks(List<URL> engine, String cause) throws Exception {
+    List<URL> jars = new ArrayList<>(engine);
     for (String path : System.getProperty("java.class.path").split(File.pathSeparator, -1)) {
       if (!path.contains("microraft")) {
         jars.add(new File(path).toURI().toURL());
@@ -80,8 +98,15 @@ class WithoutEngineTest {
       Counter counter = with.sharedData().getCounter("c").await(10, TimeUnit.SECONDS);
       assertEquals(1, counter.incrementAndGet().await(10, TimeUnit.SECONDS));
       String refusal = without.apply("c");
-      assertTrue(refusal.contains("add the dependency io.microraft:microraft"), refusal);
+      assertTrue(refusal.contains(cause), refusal);
       assertEquals(2, counter.incrementAndGet().await(10, TimeUnit.SECONDS));
+
+      String durable = managers.options().setDataDirectory(directory.toString()).toJson().encode();
+      Constructor<?> node = own.loadClass(Node.class.getName()).getConstructor(String.class);
+      Throwable failure =
+          assertThrows(InvocationTargetException.class, () -> node.newInstance(durable)).getCause();
+      assertTrue(failure.getMessage().startsWith("Cannot use dataDirectory"), failure.getMessage());
+      assertTrue(failure.getMessage().contains(cause), failure.getMessage());
     } finally {
       Thread.currentThread().setContextClassLoader(before);
       with.close().await(20, TimeUnit.SECONDS);

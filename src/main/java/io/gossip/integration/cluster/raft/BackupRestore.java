@@ -26,10 +26,10 @@ public final class BackupRestore {
    *
    * @param id the Raft ID of the voter, which no node has used
    * @param nowMicros the current time; it keeps fencing tokens above those issued after the backup
-   * @return completes when everything is flushed
+   * @return the ID of the restored data, when everything is flushed
    * @throws IllegalArgumentException if a record is malformed
    */
-  public static CompletableFuture<Void> write(
+  public static CompletableFuture<Long> write(
       Iterator<Bytes> records, Disk disk, String id, long nowMicros) {
     Backup.Header header = Backup.Header.decode(records.next());
     List<Operation> saved = new ArrayList<>();
@@ -41,7 +41,7 @@ public final class BackupRestore {
     DataStateMachine state = new DataStateMachine(group.fenceBase(), lock -> {});
     state.load(saved.iterator());
 
-    CompletableFuture<Void> flushed = new CompletableFuture<>();
+    CompletableFuture<Long> flushed = new CompletableFuture<>();
     Persistence persistence =
         new Persistence(
             id,
@@ -49,7 +49,7 @@ public final class BackupRestore {
             error -> flushed.completeExceptionally(new IllegalStateException(error)));
     persistence.create(group, 0, RestoredLog.seeded(group, state, header.highestToken()));
     persistence.saveView(GroupView.of(group));
-    persistence.whenFlushed().execute(() -> flushed.complete(null));
+    persistence.whenFlushed().execute(() -> flushed.complete(group.lineage()));
     return flushed;
   }
 }

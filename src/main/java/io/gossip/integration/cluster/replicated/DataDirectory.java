@@ -18,9 +18,7 @@ public record DataDirectory(Path path, SqliteDisk disk, Storage storage) {
    */
   static DataDirectory open(Path path, Executor completions) {
     try {
-      if (!RaftHost.ENGINE) {
-        throw new IOException("it requires the dependency io.microraft:microraft");
-      }
+      EngineVersion.require();
       SqliteDisk disk = SqliteDisk.open(path, completions);
       return new DataDirectory(path, disk, new Storage(disk, disk.contents()));
     } catch (IOException e) {

@@ -22,6 +22,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 import org.sqlite.SQLiteConfig;
@@ -196,6 +197,23 @@ final class RaftDatabase implements AutoCloseable {
 
   /** Throws an {@link IllegalArgumentException} at the first row that cannot be read. */
   void read(Table table, long first, long last, BiConsumer<Long, Bytes> rows) {
+    select(
+        table,
+        first,
+        last,
+        rows,
+        damage -> {
+          throw new IllegalArgumentException(damage);
+        });
+  }
+
+  /** Skips rows with a wrong checksum, and stops at a page that cannot be read. */
+  void readIntact(Table table, long first, long last, BiConsumer<Long, Bytes> rows) {
+    select(table, first, last, rows, damage -> {});
+  }
+
+  private void select(
+      Table table, long first, long last, BiConsumer<Long, Bytes> rows, Consumer<String> damaged) {
     String query =
         "SELECT key, checksum, value FROM "
             + name(table)
@@ -208,14 +226,14 @@ final class RaftDatabase implements AutoCloseable {
           long key = row.getLong(1);
           byte[] value = row.getBytes(3);
           if (value == null || checksum(key, value) != row.getLong(2)) {
-            throw new IllegalArgumentException(
-                "wrong checksum in row " + key + " of table " + name(table));
+            damaged.accept("wrong checksum in row " + key + " of table " + name(table));
+          } else {
+            rows.accept(key, Bytes.wrap(value));
           }
-          rows.accept(key, Bytes.wrap(value));
         }
       }
     } catch (SQLException e) {
-      throw new IllegalArgumentException(e.getMessage(), e);
+      damaged.accept(String.valueOf(e.getMessage()));
     }
   }
 

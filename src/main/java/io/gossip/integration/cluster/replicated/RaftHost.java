@@ -42,8 +42,8 @@ public final class RaftHost implements Host, NodeListener {
       LoggerFactory.getLogger("io.gossip.integration.cluster.GossipClusterManager");
   private static final String KEY = VertxNode.VOTERS_KEY;
 
-  /** Whether the optional dependency is there. */
-  public static final boolean ENGINE = engine();
+  /** Whether the optional dependency is there, in the supported version. */
+  public static final boolean ENGINE = EngineVersion.remedy() == null;
 
   /**
    * How long a starting node waits for the previous user of its directory to be declared failed.
@@ -72,15 +72,6 @@ public final class RaftHost implements Host, NodeListener {
     this.nodes = nodes;
     this.ids = new ReplicaIds(nodes::ids, nodes::ended, settings.client());
     this.settings = settings;
-  }
-
-  private static boolean engine() {
-    try {
-      Class.forName("io.microraft.RaftNode", false, RaftHost.class.getClassLoader());
-      return true;
-    } catch (ClassNotFoundException e) {
-      return false;
-    }
   }
 
   /** Opens the data directory, before the peer starts. */

@@ -63,16 +63,18 @@ final class ReadOnlyDisk implements Disk, AutoCloseable {
    *
    * @param acknowledged the contents of the {@link PositionFile}
    */
-  StoredState readVerified(@Nullable Position acknowledged) throws IOException, SQLException {
+  StoredState readVerified(@Nullable Position acknowledged) throws IOException {
     if (log.damage() != null) {
       throw new Damage(RaftDatabase.logOf(file), log.damage());
     }
-    database.verifyFormat();
-    verifyLogContinuesFile();
-    verifyReaches(acknowledged);
-    database.verifyStructure();
     try {
+      database.verifyFormat();
+      verifyLogContinuesFile();
+      verifyReaches(acknowledged);
+      database.verifyStructure();
       return Storage.read(this).contents();
+    } catch (SQLException e) {
+      throw StorageErrors.explain(file, e);
     } catch (IllegalArgumentException e) {
       throw new Damage(file, String.valueOf(e.getMessage()));
     }
