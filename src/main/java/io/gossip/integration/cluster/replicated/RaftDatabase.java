@@ -9,6 +9,7 @@ import io.gossip.member.Bytes;
 import java.io.File;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
@@ -60,10 +61,7 @@ final class RaftDatabase implements AutoCloseable {
         database.execute("PRAGMA application_id = " + APPLICATION_ID);
         database.execute("PRAGMA user_version = " + FORMAT);
         for (Table table : Table.values()) {
-          database.execute(
-              "CREATE TABLE "
-                  + name(table)
-                  + " (key INTEGER PRIMARY KEY, checksum INTEGER NOT NULL, value BLOB NOT NULL)");
+          database.execute(definition(table));
         }
         database.transact(contents, false);
         database.execute("PRAGMA journal_mode = WAL");
@@ -73,6 +71,22 @@ final class RaftDatabase implements AutoCloseable {
     } finally {
       Files.deleteIfExists(draft);
     }
+  }
+
+  /** Deletes what a crash during {@link #create} has left beside the file. */
+  static void deleteDrafts(Path file) throws IOException {
+    String drafts = file.getFileName() + ".*.new{,-journal,-wal}";
+    try (DirectoryStream<Path> found = Files.newDirectoryStream(file.getParent(), drafts)) {
+      for (Path draft : found) {
+        Files.delete(draft);
+      }
+    }
+  }
+
+  private static String definition(Table table) {
+    return "CREATE TABLE "
+        + name(table)
+        + " (key INTEGER PRIMARY KEY, checksum INTEGER NOT NULL, value BLOB NOT NULL)";
   }
 
   /** Opens the file for writing, and locks it until {@link #close}. */
@@ -137,6 +151,13 @@ final class RaftDatabase implements AutoCloseable {
   }
 
   void verifyStructure() throws Damage, SQLException {
+    for (Table table : Table.values()) {
+      // A damaged definition can still be valid SQL, and hide all rows.
+      String stored = query("SELECT sql FROM sqlite_master WHERE name = '" + name(table) + "'");
+      if (!definition(table).equals(stored)) {
+        throw new Damage(file, "wrong definition of table " + name(table));
+      }
+    }
     String integrity = query("PRAGMA quick_check(1)");
     if (!integrity.equals("ok")) {
       throw new Damage(file, integrity.replace('\n', ' '));

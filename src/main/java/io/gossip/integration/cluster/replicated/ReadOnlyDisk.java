@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
+import org.sqlite.SQLiteErrorCode;
 
 /**
  * Checks and reads a data directory without changing it. A connection that can write would merge
@@ -25,6 +26,9 @@ final class ReadOnlyDisk implements Disk, AutoCloseable {
   // The range of the database file that SQLite locks
   private static final long LOCK_START = 1L << 30;
   private static final int LOCK_BYTES = 512;
+
+  private static final int JOURNAL_MODE_OFFSET = 18;
+  private static final short WAL_MODE = 0x0202;
 
   private final Path file;
   private final FileChannel channel;
@@ -69,14 +73,26 @@ final class ReadOnlyDisk implements Disk, AutoCloseable {
     }
     try {
       database.verifyFormat();
+      verifyJournalMode();
       verifyLogContinuesFile();
       verifyReaches(acknowledged);
       database.verifyStructure();
       return Storage.read(this).contents();
     } catch (SQLException e) {
-      throw StorageErrors.explain(file, e);
+      // The queries are valid for every intact file.
+      throw e.getErrorCode() == SQLiteErrorCode.SQLITE_ERROR.code
+          ? new Damage(file, String.valueOf(e.getMessage()))
+          : StorageErrors.explain(file, e);
     } catch (IllegalArgumentException e) {
       throw new Damage(file, String.valueOf(e.getMessage()));
+    }
+  }
+
+  private void verifyJournalMode() throws IOException {
+    ByteBuffer mode = ByteBuffer.allocate(Short.BYTES);
+    channel.read(mode, JOURNAL_MODE_OFFSET);
+    if (mode.getShort(0) != WAL_MODE) {
+      throw new Damage(file, "its header does not select the write-ahead log");
     }
   }
 

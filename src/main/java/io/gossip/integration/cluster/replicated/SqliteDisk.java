@@ -107,6 +107,7 @@ public final class SqliteDisk implements Disk {
       throws IOException, SQLException {
     Path log = RaftDatabase.logOf(file);
     Replacement.resume(file);
+    RaftDatabase.deleteDrafts(file);
     for (Path each : List.of(file, log, PositionFile.of(file))) {
       SecretFile.restrict(each, LOG::warn);
     }

@@ -11,6 +11,7 @@ import io.gossip.integration.cluster.raft.store.Disk.Put;
 import io.gossip.integration.cluster.raft.store.Disk.Table;
 import io.gossip.member.Bytes;
 import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
@@ -114,6 +115,17 @@ class DamagedFilesTest {
         assertRefused(killed.flipped(WAL, offset), "");
       }
     }
+  }
+
+  @Test
+  void aFlippedBitThatSqliteAcceptsInTheDatabaseIsRefused() throws Exception {
+    killedAfter("a", 1, 3);
+    Image closed = image("a");
+    byte[] retyped = closed.get(DB);
+    retyped[new String(retyped, StandardCharsets.ISO_8859_1).indexOf("log (key INTEGER") + 9] ^= 1;
+    assertRefused(closed.with(DB, retyped), "wrong definition of table log");
+    assertRefused(closed.flipped(DB, 18), "its header does not select the write-ahead log");
+    assertRefused(closed.flipped(DB, 5 * 4_096 - 9), "wrong checksum in table position");
   }
 
   @Test

@@ -55,7 +55,9 @@ class SetAsideTest {
   @Test
   void aCrashBeforeTheMoveKeepsTheOldRows() throws Exception {
     Path successor = prepareSuccessor();
+    Path draft = Files.createFile(directory.resolve("raft.db.next.1.new"));
     assertEquals(List.of(1L), keys(directory));
+    assertFalse(Files.exists(draft));
     assertFalse(Files.exists(successor));
   }
 
