@@ -20,6 +20,9 @@ final class SimulatedDisk implements Disk {
   private final List<List<Change>> cached = new ArrayList<>();
   private SimulatedNodes.Node user;
 
+  /** What has been set aside, oldest first. */
+  final List<SimulatedDisk> replaced = new ArrayList<>();
+
   /** If false, writes complete at once and reach the disk later. */
   boolean flushes = true;
 
@@ -42,6 +45,13 @@ final class SimulatedDisk implements Disk {
 
   NavigableMap<Long, Bytes> table(Table table) {
     return tables.get(table);
+  }
+
+  /** Another disk with the rows that have been flushed so far. */
+  SimulatedDisk copy() {
+    SimulatedDisk copy = new SimulatedDisk(network);
+    tables.forEach((table, rows) -> copy.table(table).putAll(rows));
+    return copy;
   }
 
   /** A copy of all rows. */
@@ -85,7 +95,10 @@ final class SimulatedDisk implements Disk {
   }
 
   private void apply(Change change) {
-    if (change instanceof Put put) {
+    if (change instanceof SetAside) {
+      replaced.add(copy());
+      tables.values().forEach(Map::clear);
+    } else if (change instanceof Put put) {
       writtenBytes += put.value().length();
       table(put.table()).put(put.key(), put.value());
     } else if (change instanceof Delete delete && delete.first() <= delete.last()) {

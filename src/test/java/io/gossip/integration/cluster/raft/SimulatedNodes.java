@@ -56,6 +56,12 @@ public final class SimulatedNodes {
   private long order;
   double loss;
 
+  /** If set, each node has its own, late knowledge of the others. */
+  LateGossip gossip;
+
+  /** Sees each node that gives up acknowledged writes, while it still has them. */
+  Consumer<Node> discarding = node -> {};
+
   /** Sees every message that is sent. */
   Consumer<Bytes> observer = message -> {};
 
@@ -79,7 +85,8 @@ public final class SimulatedNodes {
   /** What was told comes through in the end, over others too. */
   private void sync() {
     for (Node one : up()) {
-      nodes.values().stream().filter(other -> connected(one, other)).forEach(one::learn);
+      (gossip == null ? nodes.values() : up())
+          .stream().filter(other -> connected(one, other)).forEach(one::learn);
     }
     after(SYNC_MILLIS, this::sync);
   }
@@ -93,19 +100,36 @@ public final class SimulatedNodes {
   }
 
   Node start(String name, SimulatedDisk disk) {
+    return start(name, disk, settings, 0);
+  }
+
+  /** Starts a node that finds no other node during its first milliseconds. */
+  Node start(String name, SimulatedDisk disk, Settings own, long aloneMillis) {
     int run = 1;
     while (nodes.containsKey(name + "@" + run)) {
       run++;
     }
-    Node node = new Node(name + "@" + run, disk);
+    Node node = new Node(name + "@" + run, disk, own);
+    node.aloneUntil = now + aloneMillis;
     nodes.put(node.id, node);
     holders.put(node.self(), node);
+    if (gossip != null) {
+      gossip.started(node);
+    }
     if (disk != null) {
       node.consensus.restore(node.storage.contents());
     }
     nodes.values().stream().filter(other -> connected(node, other)).forEach(node::learn);
     changed();
+    if (aloneMillis > 0) {
+      after(aloneMillis, this::changed);
+    }
     return node;
+  }
+
+  /** Some node, running or not. */
+  Node any() {
+    return nodes.values().iterator().next();
   }
 
   List<Node> up() {
@@ -121,13 +145,27 @@ public final class SimulatedNodes {
 
   /** An orderly shutdown. */
   CompletableFuture<Void> leave(Node node, long limitMillis) {
+    return leave(node, limitMillis, () -> {});
+  }
+
+  /** Runs the action at the start of the shutdown, and repeatedly until its end. */
+  CompletableFuture<Void> leave(Node node, long limitMillis, Runnable watch) {
+    repeatWhileUp(node, watch);
     return node.consensus
         .leave(limitMillis)
         .thenRun(
             () -> {
               kill(node);
+              node.leftInOrder = true;
               forceLeave(node);
             });
+  }
+
+  private void repeatWhileUp(Node node, Runnable action) {
+    if (node.up) {
+      action.run();
+      after(10, () -> repeatWhileUp(node, action));
+    }
   }
 
   void forceLeave(Node node) {
@@ -153,11 +191,15 @@ public final class SimulatedNodes {
   }
 
   private void changed() {
-    up().forEach(node -> node.consensus.nodesChanged());
+    if (gossip == null) {
+      up().forEach(node -> node.consensus.nodesChanged());
+    }
   }
 
-  private boolean connected(Node a, Node b) {
-    return cutOff.contains(a.id) == cutOff.contains(b.id);
+  boolean connected(Node a, Node b) {
+    return a.equals(b)
+        || (cutOff.contains(a.id) == cutOff.contains(b.id)
+            && now >= Math.max(a.aloneUntil, b.aloneUntil));
   }
 
   void after(long millis, Runnable what) {
@@ -194,6 +236,11 @@ public final class SimulatedNodes {
     boolean up = true;
     private final int level = newNodeLevel;
     boolean left;
+    boolean leftInOrder;
+    long aloneUntil;
+    final Settings settings;
+    final List<String> discards = new ArrayList<>();
+
     private final long startedAt = now;
     private final Map<String, Long> busyUntil = new HashMap<>();
     private long inTransit;
@@ -204,7 +251,8 @@ public final class SimulatedNodes {
     long clockAhead;
     private final List<Runnable> missed = new ArrayList<>();
 
-    Node(String id, SimulatedDisk disk) {
+    Node(String id, SimulatedDisk disk, Settings settings) {
+      this.settings = settings;
       this.id = id;
       this.disk = disk;
       this.storage = disk == null ? null : Storage.read(disk);
@@ -251,12 +299,42 @@ public final class SimulatedNodes {
     @Override
     public boolean durable(String node) {
       Node holder = holders.get(node);
-      boolean seen = holder != null && (holder.up || startedAt <= holder.downAt);
-      return (seen ? holder.disk : disk) != null;
+      return (holder != null && hasSeen(holder) ? holder.disk : disk) != null;
+    }
+
+    private boolean hasSeen(Node other) {
+      return gossip == null ? other.up || startedAt <= other.downAt : gossip.hasSeen(this, other);
+    }
+
+    @Override
+    public boolean client(String node) {
+      Node holder = holders.get(node);
+      return holder != null && hasSeen(holder) && holder.settings.client();
+    }
+
+    @Override
+    public boolean leftInOrder(String node) {
+      Node gone = holders.get(node);
+      return gone != null
+          && (gossip == null ? gone.leftInOrder && hasSeen(gone) : gossip.sawLeave(this, gone));
+    }
+
+    @Override
+    public boolean awaitsDescription() {
+      return gossip != null && gossip.awaitsDescription(this);
+    }
+
+    @Override
+    public void discarded(String data, String message) {
+      discards.add(message);
+      discarding.accept(this);
     }
 
     @Override
     public List<String> nodes() {
+      if (gossip != null) {
+        return gossip.nodes(this);
+      }
       return nodes.values().stream()
           .filter(this::sees)
           .map(Node::self)
@@ -266,6 +344,9 @@ public final class SimulatedNodes {
     }
 
     private boolean sees(Node other) {
+      if (!other.equals(this) && now < Math.max(aloneUntil, other.aloneUntil)) {
+        return false;
+      }
       if (!other.up) {
         return now - other.downAt < KILLED_MILLIS;
       }
@@ -284,7 +365,11 @@ public final class SimulatedNodes {
     public boolean ended(String node) {
       Node gone = holders.get(node);
       // Only nodes that knew a member learn that it has left.
-      if (!durable(node) && gone.left && startedAt <= gone.downAt && !sees(gone)) {
+      boolean left =
+          gossip == null
+              ? gone.left && startedAt <= gone.downAt && !sees(gone)
+              : gossip.knowsLeft(this, gone);
+      if (!durable(node) && left) {
         return true;
       }
 
@@ -352,13 +437,14 @@ public final class SimulatedNodes {
 
     /** Takes over what another has been told. */
     private void learn(Node from) {
-      if (!up || now < pausedUntil || (!from.up && from.disk != null)) {
+      if (!up || now < pausedUntil || (!from.up && (from.disk != null || gossip != null))) {
         return;
       }
       from.told.forEach(
           (owner, news) -> {
             Told old = told.get(owner);
-            if (old == null || old.version < news.version) {
+            boolean dropped = gossip != null && !nodes.get(owner).up;
+            if (!dropped && (old == null || old.version < news.version)) {
               told.put(owner, news);
               consensus.announced(news.value);
             }
