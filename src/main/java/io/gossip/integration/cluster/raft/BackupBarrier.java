@@ -2,6 +2,7 @@ package io.gossip.integration.cluster.raft;
 
 import static io.gossip.integration.cluster.raft.model.Later.ignore;
 
+import io.gossip.integration.cluster.raft.client.LockClient;
 import io.gossip.integration.cluster.raft.data.Backup;
 import io.gossip.integration.cluster.raft.data.DataCopy;
 import io.gossip.integration.cluster.raft.engine.Replica;
@@ -25,7 +26,8 @@ final class BackupBarrier {
   private static final long REPEAT_MILLIS = 1_000;
 
   private final Host host;
-  private final Consensus consensus;
+  private final LockClient.Calls calls;
+  private final ConsensusStatus status;
   private final Supplier<@Nullable Replica> replica;
   private final long firstRequest;
   private final CompletableFuture<Backup> done = new CompletableFuture<>();
@@ -33,9 +35,14 @@ final class BackupBarrier {
 
   /** {@code firstRequest} is the number that this node's next call gets. */
   BackupBarrier(
-      Host host, Consensus consensus, Supplier<@Nullable Replica> replica, long firstRequest) {
+      Host host,
+      LockClient.Calls calls,
+      ConsensusStatus status,
+      Supplier<@Nullable Replica> replica,
+      long firstRequest) {
     this.host = host;
-    this.consensus = consensus;
+    this.calls = calls;
+    this.status = status;
     this.replica = replica;
     this.firstRequest = firstRequest;
   }
@@ -58,11 +65,11 @@ final class BackupBarrier {
       done.completeExceptionally(
           new TimeoutException(
               Objects.requireNonNullElse(
-                  consensus.problem(), "this node has not caught up with the leader")));
+                  status.problem(), "this node has not caught up with the leader")));
     } else {
       if (host.now() >= requestAt) {
         requestAt = host.now() + REPEAT_MILLIS;
-        ignore(consensus.ask(RaftCodec.newTerm(), deadline - host.now()));
+        ignore(calls.ask(RaftCodec.newTerm(), deadline - host.now()));
       }
       host.after(POLL_MILLIS, () -> poll(deadline));
     }

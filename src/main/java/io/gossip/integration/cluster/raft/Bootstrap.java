@@ -11,58 +11,65 @@ import io.gossip.integration.cluster.raft.model.Group;
 import io.gossip.integration.cluster.raft.model.GroupView;
 import io.gossip.integration.cluster.raft.model.Host;
 import io.gossip.integration.cluster.raft.model.Settings;
+import io.gossip.integration.cluster.raft.rules.Action.Simple;
+import io.gossip.integration.cluster.raft.rules.Event;
+import io.gossip.integration.cluster.raft.rules.GroupRules;
 import io.gossip.integration.cluster.raft.store.Persistence;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeoutException;
-import org.jspecify.annotations.Nullable;
+import java.util.function.Consumer;
 
 /**
- * Creates the first Raft group, or the successor of one that has lost its quorum. A successor
- * starts with a single voter: the node with the most advanced copy of the data.
+ * Runs the agreement on the first Raft group, or on the successor of one that has lost its quorum.
+ * A successor starts with a single voter: the node with the most advanced copy of the data.
  */
-public final class Bootstrap {
+final class Bootstrap {
   /** For this long only the node with the lowest id proposes; then any waiting node may. */
   private static final long PATIENCE_MILLIS = 1_000;
 
-  /** Long enough for several elections to fail. */
-  private static final long BLOCKED_MILLIS = 5_000;
-
-  private record Recovery(Group lost, long deadline, CompletableFuture<Group> result) {}
-
   private final Host host;
   private final Settings settings;
-  private final Consensus consensus;
+  private final Persistence persistence;
   private final Outbox outbox;
+  private final ViewTracker views;
+  private final LocalReplica local;
   private final Roster roster;
   private final Quorum quorum;
-  private final Persistence persistence;
+  private final Announcer announcer;
+  private final Situation situation;
+  private final Consumer<Group> created;
   private final BootstrapPaxos paxos;
   private final Map<String, DataCopy.Position> copies = new HashMap<>();
-  private @Nullable Recovery recovery;
+  private boolean commanded;
   private long waitingSince = Long.MAX_VALUE;
-  private long blockedSince = Long.MAX_VALUE;
   private long wantedUntil = Long.MIN_VALUE;
 
   Bootstrap(
       Host host,
       Settings settings,
-      Consensus consensus,
+      Persistence persistence,
       Outbox outbox,
+      ViewTracker views,
+      LocalReplica local,
       Roster roster,
       Quorum quorum,
-      Persistence persistence) {
-    this.persistence = persistence;
+      Announcer announcer,
+      Situation situation,
+      Consumer<Group> created) {
     this.host = host;
     this.settings = settings;
-    this.consensus = consensus;
+    this.persistence = persistence;
     this.outbox = outbox;
+    this.views = views;
+    this.local = local;
     this.roster = roster;
     this.quorum = quorum;
+    this.announcer = announcer;
+    this.situation = situation;
+    this.created = created;
     this.paxos = new BootstrapPaxos(host.self(), settings.expectNodes());
   }
 
@@ -70,126 +77,59 @@ public final class Bootstrap {
     paxos.restore(vote);
   }
 
-  /** Whether another node or an operator has recently asked for a group. */
-  boolean wanted() {
-    return recovery != null || host.now() < wantedUntil;
+  /** This node has changed to a group whose successors have nothing to do with its last vote. */
+  void forget() {
+    persistence.saveVote(paxos.forget());
   }
 
-  /** See {@link Consensus#recover}. Concurrent requests share one attempt. */
-  CompletableFuture<Group> recover(long timeoutMillis) {
-    GroupView view = consensus.effectiveView();
-    if (view == null || quorum.present(view)) {
-      return CompletableFuture.failedFuture(
-          new IllegalStateException(
-              "Nothing to recover: "
-                  + (view == null
-                      ? "this node knows of no shared data"
-                      : "the voters have a quorum")));
-    }
-    if (recovery == null) {
-      recovery =
-          new Recovery(
-              view.group(),
-              host.now() + Math.min(timeoutMillis, Integer.MAX_VALUE),
-              new CompletableFuture<>());
-      quorum.assumeLostUntil(recovery.deadline);
-    }
-    return recovery.result;
+  /** Starts to propose for an operator, who may have waived {@code expectNodes}. */
+  void command(boolean waiveExpectNodes) {
+    commanded = true;
+    paxos.expect(waiveExpectNodes ? 1 : settings.expectNodes());
   }
 
-  /** Ends a requested recovery that has succeeded, become unnecessary or timed out. */
-  void checkRecovery(GroupView view) {
-    Recovery open = recovery;
-    if (open == null) {
-      return;
-    }
-    if (view.group().succession() > open.lost.succession()) {
-      withdraw();
-      open.result.complete(view.group());
-    } else if (quorum.present(view)) {
-      failRecovery(new IllegalStateException("Nothing to recover: the quorum has returned"));
-    } else if (host.now() >= open.deadline) {
-      List<String> silent =
-          roster.able().stream().filter(node -> !copies.containsKey(node)).toList();
-      boolean unheard = paxos.enough(roster.able()) && !silent.isEmpty();
-      failRecovery(
-          new TimeoutException(
-              "Recovery timed out: "
-                  + (unheard
-                      ? silent + " did not respond, still see a quorum or run an older version"
-                      : describe())));
-    }
-  }
-
-  void failRecovery(Exception cause) {
-    Recovery open = recovery;
-    if (open != null) {
-      withdraw();
-      open.result.completeExceptionally(cause);
-    }
-  }
-
-  private void withdraw() {
-    recovery = null;
-    quorum.assumeLostUntil(Long.MIN_VALUE);
+  void endCommand() {
+    commanded = false;
+    paxos.expect(settings.expectNodes());
     reset();
   }
 
+  /** Whether another node or an operator has recently asked for a group. */
+  boolean wanted() {
+    return commanded || host.now() < wantedUntil;
+  }
+
   void onWanted(String from) {
-    GroupView view = consensus.effectiveView();
-    if (view != null && !quorum.lost(view)) {
-      consensus.sendView(from);
+    if (views.known() != null && !GroupRules.recoverable(situation.now())) {
+      announcer.sendView(from);
     } else {
       wantedUntil = host.now() + PATIENCE_MILLIS;
-      run();
     }
   }
 
   void onPropose(String from, ControlMessage.Propose proposal) {
-    GroupView view = consensus.effectiveView();
-    if (view == null || mayReplace(view, proposal)) {
-      DataCopy copy = consensus.copy();
+    GroupView lost = proposal.lost();
+    // Older nodes do not say whether an operator has asked.
+    var event =
+        new Event.Proposed(
+            proposal,
+            proposal.commanded() || (host.nodes().contains(from) && host.older(from)),
+            lost != null && quorum.present(lost));
+    if (GroupRules.decide(situation.now(), event) == Simple.PROMISE) {
+      DataCopy copy = local.copy();
       BootstrapPaxos.Vote vote = paxos.asked(proposal.ballot(), proposal.group());
       persistence.saveVote(vote);
+      views.promise(proposal.ballot().succession());
       outbox.send(
           from,
           new ControlMessage.Promise(
               vote, copy == null ? DataCopy.Position.NONE : copy.position()));
+    } else if (views.known() == null && lost != null) {
+      // This node waits for other data, and must not hold up the recovery.
+      outbox.send(from, new ControlMessage.Unable());
     } else {
-      consensus.sendView(from);
+      announcer.sendView(from);
     }
-  }
-
-  /** A node that joined after the voters had failed relies on the proposer's knowledge of them. */
-  private boolean mayReplace(GroupView view, ControlMessage.Propose proposal) {
-    if (proposal.ballot().succession() <= view.group().succession()) {
-      return false;
-    }
-    GroupView lost = proposal.lost();
-    if (quorum.present(view)) {
-      return lost != null && blockedBy(lost, view);
-    }
-    if (lost == null) {
-      // An older proposer would start empty.
-      return quorum.lost(view) && consensus.copy() == null;
-    }
-    return quorum.lost(view) || (lost.group().equals(view.group()) && lost.index() >= view.index());
-  }
-
-  /**
-   * Whether a membership change that this node has missed prevents an election. The proposer then
-   * has the longest log but no quorum, and the nodes that see a quorum cannot get its vote.
-   */
-  private boolean blockedBy(GroupView newer, GroupView own) {
-    if (!newer.group().equals(own.group())
-        || newer.index() <= own.index()
-        || quorum.present(newer)
-        || !consensus.leader().isEmpty()) {
-      blockedSince = Long.MAX_VALUE;
-      return false;
-    }
-    blockedSince = Math.min(blockedSince, host.now());
-    return host.now() - blockedSince >= BLOCKED_MILLIS;
   }
 
   void onPromise(String from, ControlMessage.Promise promise) {
@@ -209,23 +149,24 @@ public final class Bootstrap {
       return;
     }
     waitingSince = Math.min(waitingSince, now);
+    boolean impatient = now - waitingSince > PATIENCE_MILLIS;
     if (paxos.asks(now)) {
       propose(nodes.stream().filter(node -> !paxos.agrees(node)).toList());
       proceed();
-    } else if (recovery != null
-        || nodes.get(0).equals(host.self())
-        || now - waitingSince > PATIENCE_MILLIS) {
-      GroupView view = consensus.group();
+    } else if (commanded || nodes.get(0).equals(host.self()) || (impatient && !settings.client())) {
+      GroupView view = views.known();
       paxos.begin(view == null ? 1 : view.group().succession() + 1, now);
       propose(nodes);
     } else {
-      outbox.send(nodes.get(0), new ControlMessage.GroupWanted());
+      (impatient ? nodes : nodes.subList(0, 1))
+          .forEach(node -> outbox.send(node, new ControlMessage.GroupWanted()));
     }
   }
 
   private void propose(List<String> nodes) {
     var message =
-        new ControlMessage.Propose(paxos.ballot(), paxos.proposal(), consensus.effectiveView());
+        new ControlMessage.Propose(
+            paxos.ballot(), paxos.proposal(), local.effectiveView(), commanded);
     nodes.forEach(node -> outbox.send(node, message));
   }
 
@@ -233,14 +174,15 @@ public final class Bootstrap {
   void proceed() {
     List<String> nodes = roster.able();
     List<String> agreed = paxos.agreed(nodes, host.now());
-    GroupView view = consensus.effectiveView();
-    if (agreed == null || (view != null && quorum.present(view))) {
+    if (agreed == null
+        || GroupRules.decide(situation.now(), new Event.Tick(true)) != Simple.PROPOSE) {
       return;
     }
     Group group = paxos.proposal();
     if (group != null) {
-      consensus.learn(GroupView.of(group));
-      nodes.forEach(consensus::sendView);
+      views.promise(group.succession());
+      created.accept(group);
+      nodes.forEach(announcer::sendView);
     } else {
       paxos.propose(newGroup(agreed));
       propose(nodes);
@@ -254,7 +196,7 @@ public final class Bootstrap {
   private Group newGroup(List<String> agreed) {
     String best =
         Collections.max(agreed, Comparator.comparing(this::position, DataCopy.Position.ORDER));
-    GroupView view = consensus.group();
+    GroupView view = views.known();
     long base = view == null ? 0 : view.group().fenceBase();
     List<String> current = agreed.stream().filter(node -> host.featureLevel(node) > 0).toList();
     // A base would bar older nodes from voting, so it is introduced only in their absence.
@@ -279,20 +221,28 @@ public final class Bootstrap {
   /** Ends the current round, because a newer view has arrived. */
   void reset() {
     waitingSince = Long.MAX_VALUE;
-    blockedSince = Long.MAX_VALUE;
     paxos.done();
     copies.clear();
   }
 
-  /** Explains why no group exists yet. */
+  /** Explains why no group has been created. */
   String describe() {
-    List<String> nodes = host.nodes();
-    return paxos.enough(nodes)
+    List<String> nodes = roster.able();
+    if (settings.dataId() != 0
+        && copies.values().stream().allMatch(DataCopy.Position.NONE::equals)
+        && (views.known() == null || copies.keySet().containsAll(nodes))) {
+      return "no reachable node holds the data " + settings.dataId() + " (dataId)";
+    }
+    if (!paxos.enough(nodes)) {
+      return "only "
+          + nodes.size()
+          + " of "
+          + settings.expectNodes()
+          + " nodes are present (expectNodes)";
+    }
+    List<String> silent = nodes.stream().filter(node -> !copies.containsKey(node)).toList();
+    return views.known() == null || silent.isEmpty()
         ? "the nodes have not agreed on the first voters yet: " + nodes
-        : "only "
-            + nodes.size()
-            + " of "
-            + settings.expectNodes()
-            + " nodes are present (expectNodes)";
+        : silent + " did not respond, still see a quorum or run an older version";
   }
 }

@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -27,16 +28,25 @@ final class CopyTransfer {
   private record Incoming(DataCopy.Position position, List<List<Operation>> parts) {}
 
   private final Host host;
-  private final Consensus consensus;
+  private final LocalReplica local;
+  private final Announcer announcer;
   private final Outbox outbox;
+  private final Predicate<String> sameGroup;
   private final Map<String, Incoming> incoming = new HashMap<>();
   private @Nullable Outgoing outgoing;
   private int confirmed;
   private long resendAt;
 
-  CopyTransfer(Host host, Consensus consensus, Outbox outbox) {
+  CopyTransfer(
+      Host host,
+      LocalReplica local,
+      Announcer announcer,
+      Outbox outbox,
+      Predicate<String> sameGroup) {
+    this.sameGroup = sameGroup;
     this.host = host;
-    this.consensus = consensus;
+    this.local = local;
+    this.announcer = announcer;
     this.outbox = outbox;
   }
 
@@ -56,7 +66,7 @@ final class CopyTransfer {
       return true;
     }
     if (host.now() >= resendAt && outbox.backlog(node) == 0) {
-      consensus.sendView(node);
+      announcer.sendView(node);
       sendNextPart(transfer);
     }
     return false;
@@ -68,7 +78,7 @@ final class CopyTransfer {
         transfer.node,
         new CopyPart(
             transfer.position,
-            transfer.clock.time(),
+            transfer.clock.synced() ? transfer.clock.time() : 0,
             confirmed,
             transfer.parts.size(),
             transfer.parts.get(confirmed)));
@@ -89,8 +99,8 @@ final class CopyTransfer {
   }
 
   void onPart(String from, CopyPart part) {
-    DataCopy own = consensus.copy();
-    if (consensus.group() == null) {
+    DataCopy own = local.copy();
+    if (!local.canHost() || local.group() == null || !sameGroup.test(from)) {
       return; // The sender repeats its view together with the part.
     }
     if (own != null && !own.position().isBefore(part.position())) {
@@ -109,7 +119,7 @@ final class CopyTransfer {
     }
     if (transfer.parts.size() == part.count()) {
       incoming.remove(from);
-      consensus.keep(assemble(transfer, part.logTime()));
+      local.keep(assemble(transfer, part.logTime()));
     }
     outbox.send(from, new CopyProgress(part.position(), transfer.parts.size()));
   }
@@ -118,6 +128,7 @@ final class CopyTransfer {
     DataStateMachine state = new DataStateMachine(0, lock -> {});
     state.load(transfer.parts.stream().flatMap(List::stream).iterator());
     LogClock clock = new LogClock(host);
+    clock.observe(state.time(), false);
     clock.observe(logTime, true);
     return new DataCopy(transfer.position, state, clock);
   }

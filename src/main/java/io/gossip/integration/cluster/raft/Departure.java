@@ -13,14 +13,14 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Takes a node out of the group: temporarily if it is durable and closes, else permanently. */
 record Departure(
     Host host,
-    Consensus consensus,
+    LocalReplica local,
+    ConsensusStatus status,
     Roster roster,
     LeaderTasks leaderTasks,
     Persistence persistence,
@@ -29,7 +29,8 @@ record Departure(
   private static final long STEP_DOWN_MILLIS = 2_000;
 
   /** Completes when the node may close. */
-  CompletableFuture<Void> leave(@Nullable Replica replica, long timeoutMillis) {
+  CompletableFuture<Void> leave(long timeoutMillis) {
+    Replica replica = local.replica();
     if (!persistence.durable()) {
       return handovers.get().start(timeoutMillis).thenAccept(cause -> cause.ifPresent(this::warn));
     }
@@ -52,11 +53,11 @@ record Departure(
         cause);
   }
 
-  /** See {@link Consensus#decommission}. */
+  /** See {@code Consensus.decommission}. */
   CompletableFuture<Void> decommission(long timeoutMillis) {
-    String refusal = consensus.problem();
+    String refusal = status.problem();
     if (refusal == null
-        && consensus.needed()
+        && local.replica() != null
         && List.of(host.self()).containsAll(roster.staying())) {
       refusal = "no other node can take over the data";
     }
@@ -66,13 +67,16 @@ record Departure(
   }
 
   private CompletableFuture<Void> finish(Optional<String> failure) {
-    if (failure.isPresent() || consensus.needed()) {
+    if (failure.isPresent() || local.replica() != null) {
       return refuse(failure.orElse("no other node has taken over the data"));
     }
     persistence.decommission();
-    GroupView view = consensus.group();
-    if (view != null && consensus.problem() == null) {
-      consensus.releaseSpare(view);
+    GroupView view = local.group();
+    if (view != null && status.problem() == null) {
+      local.keep(null);
+      if (!view.memberNodes().contains(host.self()) && local.erasable(view)) {
+        local.erase(view.group());
+      }
     }
     return CompletableFuture.runAsync(() -> {}, persistence.whenFlushed());
   }

@@ -1,6 +1,7 @@
 package io.gossip.integration.cluster.raft;
 
 import io.gossip.integration.cluster.raft.data.DataCopy;
+import io.gossip.integration.cluster.raft.data.DataSummary;
 import io.gossip.integration.cluster.raft.leader.Quorum;
 import io.gossip.integration.cluster.raft.leader.Roster;
 import io.gossip.integration.cluster.raft.message.ControlMessage;
@@ -9,11 +10,17 @@ import io.gossip.integration.cluster.raft.model.GroupView;
 import io.gossip.integration.cluster.raft.model.Host;
 import io.gossip.integration.cluster.raft.model.LogCategory;
 import io.gossip.integration.cluster.raft.model.Settings;
+import io.gossip.integration.cluster.raft.rules.Action;
+import io.gossip.integration.cluster.raft.rules.Action.Simple;
+import io.gossip.integration.cluster.raft.rules.Event;
+import io.gossip.integration.cluster.raft.rules.GroupRules;
+import io.gossip.integration.cluster.raft.rules.Knowledge;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -28,25 +35,32 @@ final class Handover {
 
   private final Host host;
   private final Settings settings;
-  private final Consensus consensus;
+  private final LocalReplica local;
+  private final Situation situation;
+  private final OlderMerge merge;
   private final Outbox outbox;
   private final Roster roster;
   private final Quorum quorum;
   private final CopyTransfer transfer;
   private final CompletableFuture<Optional<String>> done = new CompletableFuture<>();
+  private @Nullable DataCopy parting;
   private long notifyAt = Long.MIN_VALUE;
 
   Handover(
       Host host,
       Settings settings,
-      Consensus consensus,
+      LocalReplica local,
+      Situation situation,
+      OlderMerge merge,
       Outbox outbox,
       Roster roster,
       Quorum quorum,
       CopyTransfer transfer) {
     this.host = host;
     this.settings = settings;
-    this.consensus = consensus;
+    this.local = local;
+    this.situation = situation;
+    this.merge = merge;
     this.outbox = outbox;
     this.roster = roster;
     this.quorum = quorum;
@@ -62,15 +76,23 @@ final class Handover {
 
   private void poll(long startedAt, long limitMillis) {
     long elapsed = host.now() - startedAt;
-    GroupView view = consensus.effectiveView();
-    if (view == null || !needed(view) || roster.able().stream().allMatch(roster::leaving)) {
-      done.complete(Optional.empty());
+    GroupView view = local.effectiveView();
+    Knowledge known = situation.now();
+    boolean lastNode = roster.able().stream().allMatch(roster::leaving);
+    boolean stranded =
+        quorum.missing()
+            && !(GroupRules.recoverable(known) && roster.able().size() >= settings.expectNodes());
+    Action action =
+        GroupRules.decide(known, new Event.Closing(merge.offering(), lastNode, stranded));
+    if (view == null || action == Simple.CLOSE) {
+      if (lastNode && local.replica() != null) {
+        reportLastCopy();
+      }
+      finish(Optional.empty());
     } else if (roster.staying().isEmpty()) {
       giveUp("the remaining nodes run an older version");
-    } else if (quorum.missing()
-        && !(quorum.lost(view) && roster.able().size() >= settings.expectNodes())
-        && passCopy(view)) {
-      done.complete(Optional.empty());
+    } else if (action == Simple.PASS_COPY && passCopy(view)) {
+      finish(Optional.empty());
     } else if (elapsed >= limitMillis) {
       giveUp("it did not finish within handoverMillis (" + limitMillis + ")");
     } else {
@@ -87,14 +109,31 @@ final class Handover {
     }
   }
 
-  /** Without a quorum, even a spare copy may be the last one. */
-  private boolean needed(GroupView view) {
-    return consensus.needed() || (!quorum.present(view) && consensus.copy() != null);
+  private void reportLastCopy() {
+    DataSummary data = local.summary();
+    if (data.size() > 0) {
+      LOG.warn(
+          "No remaining node can take over {} map entries and counters. They are lost unless a node that this one cannot reach has a copy",
+          data.size());
+    }
+  }
+
+  /** Tells all nodes if no successor exists, so that they need not wait for one. */
+  private void finish(Optional<String> failure) {
+    GroupView view = local.effectiveView();
+    if (view != null && view.voterNodes().contains(host.self())) {
+      host.nodes().forEach(node -> outbox.send(node, new ControlMessage.Abandoned()));
+    }
+    done.complete(failure);
   }
 
   /** Leaves this node's copy with a node that stays. Returns whether there is no more to do. */
   private boolean passCopy(GroupView view) {
-    DataCopy copy = consensus.copy();
+    DataCopy current = local.copy();
+    if (parting == null || current == null || !parting.position().equals(current.position())) {
+      parting = local.copyWithTail();
+    }
+    DataCopy copy = parting;
     // A member is likely to have the data already.
     List<String> heirs =
         roster.staying().stream()
@@ -118,6 +157,6 @@ final class Handover {
   }
 
   private void giveUp(String cause) {
-    done.complete(Optional.of(cause));
+    finish(Optional.of(cause));
   }
 }

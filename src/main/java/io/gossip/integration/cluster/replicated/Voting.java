@@ -4,6 +4,7 @@ import io.gossip.bus.QuorumLoss;
 import io.gossip.bus.SharedDataConflict;
 import io.gossip.bus.VertxNode;
 import io.gossip.integration.cluster.raft.Consensus;
+import io.gossip.integration.cluster.raft.ConsensusStatus;
 import io.gossip.integration.cluster.raft.model.DataConflict;
 import io.gossip.integration.cluster.raft.model.GroupView;
 import io.gossip.integration.cluster.raft.model.RoleTimes;
@@ -18,7 +19,7 @@ final class Voting {
 
   static void add(JsonObject stats, Consensus consensus, GroupView group, RaftHost host) {
     JsonArray locks = new JsonArray();
-    for (Consensus.Taken each : consensus.status().taken()) {
+    for (ConsensusStatus.Taken each : consensus.status().taken()) {
       locks.add(
           new JsonObject()
               .put("name", each.name())

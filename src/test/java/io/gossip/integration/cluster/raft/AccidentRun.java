@@ -168,7 +168,18 @@ final class AccidentRun {
                 SimulatedNodes.LIMITS,
                 machine.client,
                 dataId);
-    Node node = network.start(machine.name, disk, settings, aloneMillis);
+    Node node;
+    try {
+      node = network.start(machine.name, disk, settings, aloneMillis);
+    } catch (IllegalStateException refusal) {
+      note(refusal.getMessage());
+      node =
+          network.start(
+              machine.name,
+              disk,
+              SimulatedNodes.settings(expectNodes, voters, 10_000, Long.MAX_VALUE),
+              aloneMillis);
+    }
     machine.node = node;
     note(
         "start "

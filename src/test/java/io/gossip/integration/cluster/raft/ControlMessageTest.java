@@ -38,14 +38,14 @@ class ControlMessageTest {
     Operation put = SimulatedCluster.put("k", 1);
     assertExtends(new ControlMessage.Leaving(false), new ControlMessage.Leaving(true));
     assertExtends(
-        new ControlMessage.Request(put, false, null), new ControlMessage.Request(put, true, null));
+        new ControlMessage.Request(put, 0, null), new ControlMessage.Request(put, 1, null));
     Group group = new Group(1, 3, 5, "a", List.of("a"));
     assertExtends(
-        new ControlMessage.Request(put, true, null),
-        new ControlMessage.Request(put, true, new TermWitness(group, new Endpoint("b", 2), 7)));
+        new ControlMessage.Request(put, 1, null),
+        new ControlMessage.Request(put, 1, new TermWitness(group, new Endpoint("b", 2), 7)));
     assertExtends(
-        new ControlMessage.Propose(ballot, null, null),
-        new ControlMessage.Propose(ballot, null, view));
+        new ControlMessage.Propose(ballot, null, null, false),
+        new ControlMessage.Propose(ballot, null, view, true));
     assertExtends(
         new ControlMessage.Promise(vote, null),
         new ControlMessage.Promise(vote, new DataCopy.Position(1, 7)));

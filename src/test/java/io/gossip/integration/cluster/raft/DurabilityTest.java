@@ -265,49 +265,6 @@ class DurabilityTest {
     cluster.assertIntact(1);
   }
 
-  @ParameterizedTest
-  @ValueSource(booleans = {false, true})
-  void aDurableGroupDoesNotYieldToEmptyNodesThatStartedFirst(boolean withDisks) {
-    List<Node> nodes = settled(3, 5);
-    kill(nodes);
-    List<Node> early = withDisks ? start(3) : cluster.start(3);
-    fill(early.get(0), 100, 150, 10);
-    long earlyFence = fence(early.get(0), "l");
-    for (Node stopped : nodes) {
-      start(stopped.disk);
-      cluster.network.run(3_000);
-    }
-    cluster.assertIntact(5);
-    assertTrue(fence(early.get(0), "l") > earlyFence);
-    if (withDisks) {
-      assertTrue(
-          early.get(0).consensus.status().storageProblem().contains("belongs to another cluster"));
-      kill(cluster.network.up());
-      assertEquals(50, cluster.size(restart(early).get(0)), "their own data is intact");
-    }
-  }
-
-  @ParameterizedTest
-  @ValueSource(ints = {1, 3})
-  void aDirectoryFromAnotherClusterIsReportedAndKept(int otherSize) {
-    List<Node> other = settled(otherSize, 50);
-    kill(other);
-    List<Node> nodes = settled(3, 5);
-    Node foreign = start(other.get(0).disk);
-    cluster.network.run(20_000);
-    assertTrue(foreign.consensus.status().storageProblem().contains("belongs to another cluster"));
-    assertFalse(foreign.consensus.ready());
-    assertTrue(
-        cluster
-            .failure(foreign.consensus.ask(INCREMENT, 1_000))
-            .contains("belongs to another cluster"));
-    nodes.forEach(node -> assertEquals(5, cluster.size(node)));
-    assertEquals(ids(nodes), voters(nodes.get(0)));
-
-    kill(cluster.network.up());
-    assertEquals(50, cluster.size(restart(other).get(0)));
-  }
-
   @Test
   void aFullDiskStopsOnlyItsReplica() {
     List<Node> nodes = settled(3, 10);

@@ -125,12 +125,12 @@ class MessageCountTest {
     List<Node> nodes = settled(3);
     Node deposed = nodes.get(0);
     Node voter = nodes.get(1);
-    TermWitness before = voter.consensus.witness();
+    TermWitness before = voter.consensus.status().witness();
     deposed.pause(60_000);
     cluster.ask(voter, put("k0", 1));
     assertTrue(deposed.consensus.status().leads());
 
-    assertFalse(answers(deposed, voter.consensus.witness()));
+    assertFalse(answers(deposed, voter.consensus.status().witness()));
     assertTrue(answers(deposed, before), "a read that was invoked before the election is valid");
   }
 
@@ -138,12 +138,12 @@ class MessageCountTest {
   void aWitnessMustBeAnotherVoterOfTheSameGroup() {
     List<Node> nodes = settled(3);
     Node leader = nodes.get(0);
-    TermWitness valid = nodes.get(1).consensus.witness();
+    TermWitness valid = nodes.get(1).consensus.status().witness();
     Group other = new Group(1, 3, 5, "other", valid.group().first());
     Endpoint replaced = new Endpoint(valid.replica().node(), 99);
 
     assertTrue(answers(leader, valid));
-    assertFalse(answers(leader, leader.consensus.witness()));
+    assertFalse(answers(leader, leader.consensus.status().witness()));
     assertFalse(answers(leader, new TermWitness(other, valid.replica(), valid.term())));
     assertFalse(answers(leader, new TermWitness(valid.group(), replaced, valid.term())));
   }
@@ -151,7 +151,7 @@ class MessageCountTest {
   /** Whether the node responds to a read without hearing from any other node. */
   private boolean answers(Node leader, TermWitness witness) {
     sent.clear();
-    leader.consensus.received(new ControlMessage.Request(GET, true, witness).encode("caller"));
+    leader.consensus.received(new ControlMessage.Request(GET, 1, witness).encode("caller"));
     return sent.stream().anyMatch(ControlMessage.Response.class::isInstance);
   }
 }

@@ -117,7 +117,12 @@ public final class SimulatedNodes {
       gossip.started(node);
     }
     if (disk != null) {
-      node.consensus.restore(node.storage.contents());
+      try {
+        node.consensus.restore(node.storage.contents());
+      } catch (IllegalStateException refusal) {
+        kill(node);
+        throw refusal;
+      }
     }
     nodes.values().stream().filter(other -> connected(node, other)).forEach(node::learn);
     changed();

@@ -113,7 +113,7 @@ class SurvivingCopyTest {
     assertSizeEverywhere(101);
     assertEquals(2, cluster.ask(isolated, INCREMENT).number());
     assertTrue(fence(nodes.get(0), "l") > fence);
-    assertEquals(3, isolated.consensus.status().group().group().succession());
+    assertEquals(1, isolated.discards.size());
     assertEquals(3, isolated.consensus.status().group().voters().size());
   }
 
@@ -141,7 +141,7 @@ class SurvivingCopyTest {
     heal();
     assertSizeEverywhere(100);
     assertTrue(fence(old.get(0), "l") > fence);
-    assertEquals(2, old.get(0).consensus.status().group().group().succession());
+    cluster.assertIntact(100);
   }
 
   @Test
@@ -161,7 +161,7 @@ class SurvivingCopyTest {
     cluster.settled(3, 0);
     heal();
     assertEquals(3, cluster.ask(old, INCREMENT).number());
-    assertEquals(2, old.consensus.status().group().group().succession());
+    assertEquals(List.of(), old.discards);
   }
 
   @Test

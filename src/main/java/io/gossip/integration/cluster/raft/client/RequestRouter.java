@@ -51,6 +51,11 @@ public final class RequestRouter {
     }
   }
 
+  /** Forgets the leader of a group that this node has left. */
+  public void reset() {
+    leader = "";
+  }
+
   /** Switches to a new leader, if it is present. */
   public void follow(String node) {
     if (!node.equals(leader) && host.nodes().contains(node)) {
@@ -91,7 +96,9 @@ public final class RequestRouter {
       return false;
     }
     TermWitness witness = operation.kind().reads() ? context.witness() : null;
-    outbox.send(leader, new ControlMessage.Request(operation, true, witness));
+    outbox.send(
+        leader,
+        new ControlMessage.Request(operation, view == null ? 1 : view.group().origin(), witness));
     return true;
   }
 }

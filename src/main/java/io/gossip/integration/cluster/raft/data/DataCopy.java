@@ -10,6 +10,11 @@ import java.util.Comparator;
  * @param clock continues the time of the log, so that entries expire on schedule
  */
 public record DataCopy(Position position, DataStateMachine state, LogClock clock) {
+  /** The same data, which a recovery chooses only if no other copy exists. */
+  public DataCopy asLastResort() {
+    return new DataCopy(new Position(1, 1), state, clock);
+  }
+
   /**
    * Orders copies by the group that they belong to, then by their last applied entry. The index
    * includes the fence base.

@@ -3,6 +3,7 @@ package io.gossip.integration.cluster.raft.data;
 import io.gossip.integration.cluster.raft.data.MapStore.Entry;
 import io.gossip.integration.cluster.raft.model.ByteReader;
 import io.gossip.integration.cluster.raft.model.ByteWriter;
+import io.gossip.integration.cluster.raft.model.Group;
 import io.gossip.integration.cluster.raft.model.Operation;
 import io.gossip.integration.cluster.raft.model.Operation.Caller;
 import io.gossip.integration.cluster.raft.model.Operation.Kind;
@@ -64,7 +65,16 @@ public final class DataStateMachine {
     }
   }
 
+  /** The name of a {@code TIME} entry whose second number is the {@link #clockSkew}. */
+  public static final String CLOCK = "clock";
+
+  private final long origin;
   private long fenceBase;
+  private long clockSkew;
+  private WriteHistory loaded = WriteHistory.EMPTY;
+  private WriteHistory.@Nullable Mark lastWrite;
+  private long reachedIndex;
+
   private final Consumer<Waiting> granted;
   private MapStore maps = new MapStore();
   private final Map<String, Long> counters = new LinkedHashMap<>();
@@ -78,9 +88,35 @@ public final class DataStateMachine {
    *
    * @param granted hears who gets a lock that it had to wait for
    */
+  public DataStateMachine(Group group, Consumer<Waiting> granted) {
+    this(group.origin(), group.fenceBase(), granted);
+  }
+
+  /** For a group whose origin is its fence base, or 0 for a copy that applies no entries. */
   public DataStateMachine(long fenceBase, Consumer<Waiting> granted) {
+    this(fenceBase, fenceBase, granted);
+  }
+
+  private DataStateMachine(long origin, long fenceBase, Consumer<Waiting> granted) {
+    this.origin = origin;
     this.fenceBase = fenceBase;
     this.granted = granted;
+  }
+
+  /** The writes that have been applied. */
+  public WriteHistory history() {
+    return (lastWrite == null ? loaded : loaded.writing(lastWrite))
+        .reaching(new WriteHistory.Mark(origin, reachedIndex, now));
+  }
+
+  /** Notes that all entries up to the index are applied, including membership changes. */
+  public void reached(long index) {
+    reachedIndex = Math.max(reachedIndex, index);
+  }
+
+  /** How far the time of the log was ahead of the clocks of the nodes when it was last compared. */
+  public long clockSkew() {
+    return clockSkew;
   }
 
   /** The latest time that came with an operation. */
@@ -197,7 +233,9 @@ public final class DataStateMachine {
 
   private Outcome applyOne(long index, Operation operation) {
     advance(operation.time());
+    reachedIndex = index;
     if (operation.kind() == Kind.TIME) {
+      clockSkew = operation.name().equals(CLOCK) ? operation.second() : clockSkew;
       fenceBase = Math.max(fenceBase, operation.number());
       return Outcome.of(true);
     }
@@ -223,6 +261,10 @@ public final class DataStateMachine {
     }
     asked.newest = Math.max(asked.newest, caller.number());
     Outcome outcome = change(index, operation);
+    if (operation.kind().changesData()) {
+      lastWrite =
+          new WriteHistory.Mark(origin, index, operation.time() == 0 ? now : operation.time());
+    }
     asked.answers.put(caller.number(), outcome);
     return outcome;
   }
@@ -370,7 +412,11 @@ public final class DataStateMachine {
   /** All that is needed to go on from here, in parts of a limited size. */
   public void save(Consumer<List<Operation>> part) {
     Parts parts = new Parts(part);
-    parts.add(Operation.of(Kind.TIME, "", Bytes.EMPTY).with(fenceBase, 0).at(now));
+    parts.add(
+        Operation.of(Kind.TIME, "", Bytes.EMPTY)
+            .with(history().write(new ByteWriter()).done())
+            .with(fenceBase, clockSkew)
+            .at(now));
     maps.forEach(entry -> parts.add(saved(entry)));
     counters.forEach(
         (name, value) ->
@@ -431,6 +477,14 @@ public final class DataStateMachine {
 
   /** Replaces all by what {@link #save} gave. */
   public void load(Iterator<Operation> saved) {
+    load(saved, 1);
+  }
+
+  /** Loads a snapshot of the log up to the given index. */
+  public void load(Iterator<Operation> saved, long index) {
+    loaded = WriteHistory.EMPTY;
+    lastWrite = null;
+    reachedIndex = index;
     maps = new MapStore();
     counters.clear();
     locks.clear();
@@ -440,6 +494,10 @@ public final class DataStateMachine {
     while (saved.hasNext()) {
       load(saved.next());
     }
+    if (!loaded.written() && size() > 0) {
+      // Snapshot files and the snapshots of feature level 1 have no history.
+      lastWrite = new WriteHistory.Mark(origin, index, now);
+    }
   }
 
   private void load(Operation is) {
@@ -447,6 +505,10 @@ public final class DataStateMachine {
     switch (is.kind()) {
       case TIME -> {
         now = is.time();
+        clockSkew = is.second();
+        if (is.value().length() > 0) {
+          loaded = WriteHistory.read(new ByteReader(is.value()));
+        }
         fenceBase = Math.max(fenceBase, is.number());
       }
       case IS_ENTRY -> maps.put(name, is.key(), is.value(), is.number());

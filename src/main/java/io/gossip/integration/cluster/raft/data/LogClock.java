@@ -3,9 +3,10 @@ package io.gossip.integration.cluster.raft.data;
 import io.gossip.integration.cluster.raft.model.Host;
 
 /**
- * The time that a leader stamps on entries, in epoch milliseconds. It starts from the first
- * leader's wall clock and then advances with the monotonic clock, so that neither a clock
- * adjustment nor a new leader with a wrong clock changes when entries expire.
+ * The time that a leader stamps on entries, in epoch milliseconds. It advances with the monotonic
+ * clock, so that neither a clock adjustment nor a new leader with a wrong clock changes when
+ * entries expire. After a restart it is not known until a recent entry or a majority of the clocks
+ * tells it.
  */
 public final class LogClock {
   private final Host host;
@@ -28,10 +29,8 @@ public final class LogClock {
     return synced;
   }
 
+  /** The current time, or a lower bound if the clock is not synced. */
   public long time() {
-    if (!synced) {
-      observe(Math.max(1, host.time()), true);
-    }
-    return host.now() + offset;
+    return offset == Long.MIN_VALUE ? 0 : host.now() + offset;
   }
 }

@@ -8,6 +8,7 @@ import io.gossip.integration.cluster.raft.data.DataStateMachine;
 import io.gossip.integration.cluster.raft.data.DataStateMachine.Waiting;
 import io.gossip.integration.cluster.raft.data.LogClock;
 import io.gossip.integration.cluster.raft.data.WriteBatches;
+import io.gossip.integration.cluster.raft.data.WriteHistory;
 import io.gossip.integration.cluster.raft.message.ControlMessage;
 import io.gossip.integration.cluster.raft.message.Outbox;
 import io.gossip.integration.cluster.raft.message.RaftCodec;
@@ -38,8 +39,6 @@ import io.microraft.model.log.SnapshotChunk;
 import io.microraft.model.message.InstallSnapshotRequest;
 import io.microraft.model.message.PreVoteResponse;
 import io.microraft.model.message.RaftMessage;
-import io.microraft.persistence.NopRaftStore;
-import io.microraft.persistence.RaftStore;
 import io.microraft.report.RaftGroupMembers;
 import io.microraft.report.RaftNodeReport;
 import io.microraft.report.RaftTerm;
@@ -56,6 +55,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** One replica of the state in MicroRaft's hands. Ends with its node, or when it is replaced. */
@@ -112,8 +112,17 @@ public final class Replica {
   private long appliedIndex;
   private long appliedTimeRequest;
 
-  // One chunk each, which describes its whole snapshot. The latest may be of an incomplete one.
-  private @Nullable SnapshotChunk latestChunk;
+  private final LogTail tail;
+
+  /** What the state machine has thrown. Its data may differ from that of other replicas since. */
+  private @Nullable Throwable failure;
+
+  private boolean partialSnapshot;
+
+  /** The first entry of this replica's latest term as the leader, until it is applied. */
+  private @Nullable Object termStart;
+
+  /** One chunk, which describes its whole snapshot. */
   private @Nullable SnapshotChunk snapshot;
 
   private final Map<Object, CompletableFuture<Outcome>> writes = new HashMap<>();
@@ -125,6 +134,7 @@ public final class Replica {
   /**
    * Starts it. One of the first voters looks for a leader; any other waits to be taken in.
    *
+   * @param mayContact whether messages may be sent to a node
    * @param changed told when leader or members may have changed
    * @param granted hears who gets a lock that it had to wait for
    */
@@ -133,12 +143,14 @@ public final class Replica {
       Host host,
       Limits limits,
       Outbox outbox,
+      Predicate<String> mayContact,
       Runnable changed,
       Consumer<Waiting> granted) {
     Group group = start.group;
     this.self = start.self;
     this.host = host;
-    this.state = new DataStateMachine(group.fenceBase(), granted);
+    this.state = new DataStateMachine(group, granted);
+    this.tail = new LogTail(start.log);
     this.raftClock = new RaftClock(host);
     this.limits = limits;
     this.log = new RetainedLog(limits.logBytes());
@@ -150,7 +162,7 @@ public final class Replica {
     this.seesLiveLog = self.number() == 0 && unconfirmed == null;
     RaftNode.RaftNodeBuilder builder = RaftNode.newBuilder().setGroupId(group);
     if (start.log != null) {
-      latestChunk = start.log.snapshot().stream().findFirst().orElse(null);
+
       builder.setRestoredState(start.log.toRaftState());
     } else {
       builder
@@ -159,7 +171,7 @@ public final class Replica {
     }
     this.raft =
         builder
-            .setStore(observed(store))
+            .setStore(tail.watching(store))
             .setConfig(config(start.log == null ? 0 : start.log.entries().size()))
             .setRandom(host.random())
             .setClock(raftClock)
@@ -172,7 +184,10 @@ public final class Replica {
                   public void send(RaftEndpoint to, RaftMessage message) {
                     // An ended replica's store no longer records what it would confirm. The
                     // target is null if installing a snapshot has made it forget its leader.
-                    if (ended || !(to instanceof Endpoint target)) {
+                    if (ended
+                        || failure != null
+                        || !(to instanceof Endpoint target)
+                        || !mayContact.test(target.node())) {
                       return;
                     }
                     RaftMessage adapted = followers().sending(target, message, snapshot);
@@ -210,21 +225,9 @@ public final class Replica {
         .build();
   }
 
-  private RaftStore observed(@Nullable DurableStore durable) {
-    if (durable != null) {
-      durable.observeChunks(chunk -> latestChunk = chunk);
-      return durable;
-    }
-    return new NopRaftStore() {
-      @Override
-      public void persistSnapshotChunk(SnapshotChunk chunk) {
-        latestChunk = chunk;
-      }
-    };
-  }
-
   private void applied(long index) {
     appliedIndex = index;
+    tail.applied(index);
     if (unconfirmed != null && (started || index >= unconfirmed.lastIndex())) {
       unconfirmed = null;
       replayed = null;
@@ -246,7 +249,7 @@ public final class Replica {
     followers.retain(report.getEffectiveMembers().getMembers());
     if (report.getReason() == RaftNodeReport.RaftNodeReportReason.TAKE_SNAPSHOT
         || report.getReason() == RaftNodeReport.RaftNodeReportReason.INSTALL_SNAPSHOT) {
-      snapshot = latestChunk;
+      snapshot = tail.latestChunk();
       log.snapshotted(state.bytes());
     }
     if (report.getReason() == RaftNodeReport.RaftNodeReportReason.TAKE_SNAPSHOT) {
@@ -256,6 +259,9 @@ public final class Replica {
 
   /** Its data, or {@code null} if it has not received any yet. */
   public @Nullable DataCopy copy() {
+    if (partialSnapshot) {
+      return null;
+    }
     if (unconfirmed != null) {
       replayed = replayed == null ? unconfirmed.replay(host) : replayed;
       return replayed;
@@ -269,6 +275,49 @@ public final class Replica {
             clock);
   }
 
+  public Group group() {
+    return (Group) raft.getGroupId();
+  }
+
+  public boolean hasData() {
+    return appliedIndex > 0 || tail.lastWrite(group()) != null;
+  }
+
+  /** The writes in its data and in the rest of its log. */
+  public WriteHistory history() {
+    state.reached(commitIndex());
+    WriteHistory.Mark pending = tail.lastWrite(group());
+    return pending == null ? state.history() : state.history().writing(pending);
+  }
+
+  /** A separate copy that includes the rest of the log; {@code null} without data. */
+  public @Nullable DataCopy copyWithTail() {
+    DataStateMachine clone = new DataStateMachine(group(), lock -> {});
+    List<Operation> saved = new ArrayList<>();
+    state.save(saved::addAll);
+    clone.load(saved.iterator(), appliedIndex);
+    return withTail(clone);
+  }
+
+  /** The position stays that of the committed entries, which no other copy can contradict. */
+  private @Nullable DataCopy withTail(DataStateMachine target) {
+    if (!hasData() || partialSnapshot) {
+      return null;
+    }
+    long index = unconfirmed == null ? Math.max(1, appliedIndex) : unconfirmed.lastIndex();
+    var position = new DataCopy.Position(group().succession(), state.fenceBase() + index);
+    if (failure == null) {
+      target.reached(commitIndex());
+      tail.applyTo(target);
+    }
+    return new DataCopy(position, target, clock);
+  }
+
+  /** What its state machine has thrown; {@code null} if nothing. */
+  public @Nullable Throwable failure() {
+    return failure;
+  }
+
   /** The other replicas as seen in the current term; meaningful on the leader. */
   public Followers followers() {
     if (followersTerm != raft.getTerm().getTerm()) {
@@ -276,6 +325,25 @@ public final class Replica {
       followers.retain(List.of());
     }
     return followers;
+  }
+
+  /** Whether the time of the log is known, without which a leader must not serve. */
+  public boolean knowsTime() {
+    if (!clock.synced() && seesLiveLog && state.time() == 0 && tail.lastWrite(group()) == null) {
+      // Nothing can expire in a new log, so any clock may start it.
+      clock.observe(Math.max(1, host.time()), true);
+    }
+    return clock.synced();
+  }
+
+  /** Whether this leader has applied the entries of all earlier terms. */
+  public boolean appliedEarlierTerms() {
+    return leads() && termStart == null && appliedIndex > 0;
+  }
+
+  /** Continues the time of the log from the given time, unless it is already later. */
+  public void setTime(long time) {
+    clock.observe(Math.max(1, time), true);
   }
 
   /** The time of the log; for the leader only. */
@@ -348,7 +416,7 @@ public final class Replica {
 
   /** Whether it belongs to the group no more. */
   public boolean over() {
-    return ended || RaftNodeStatus.isTerminal(raft.getStatus());
+    return ended || failure != null || RaftNodeStatus.isTerminal(raft.getStatus());
   }
 
   public boolean leads() {
@@ -527,14 +595,14 @@ public final class Replica {
     raftClock.skipLeaderTimeout();
   }
 
-  public void end() {
-    if (!ended) {
-      ignore(raft.terminate());
-      ended = true;
-      if (store != null) {
-        store.close();
-      }
+  /** Stops it, and returns its data including the rest of the log. Call it once. */
+  public @Nullable DataCopy end() {
+    ignore(raft.terminate());
+    ended = true;
+    if (store != null) {
+      store.close();
     }
+    return withTail(state);
   }
 
   /** Runs what MicroRaft has to do one after the other, and never inside of each other. */
@@ -586,10 +654,24 @@ public final class Replica {
   private final class Machine implements StateMachine {
     @Override
     public Object runOperation(long index, Object operation) {
+      if (ended || failure != null) {
+        return new IllegalStateException("The replica has ended");
+      }
       if (!(operation instanceof RetainedLog.Payload payload)) {
         return state.look((Operation) operation);
       }
+      try {
+        return apply(index, payload);
+      } catch (RuntimeException | Error e) {
+        // MicroRaft would count the entry as applied, and continue.
+        failure = e;
+        return e;
+      }
+    }
+
+    private Object apply(long index, RetainedLog.Payload payload) {
       Operation change = payload.operation();
+      termStart = payload.equals(termStart) ? null : termStart;
       applied(index);
       log.applied(index, payload);
       boolean requestedHere =
@@ -616,14 +698,27 @@ public final class Replica {
 
     @Override
     public void installSnapshot(long index, List<Object> chunks) {
-      state.load(chunks.stream().flatMap(chunk -> ((Saved) chunk).part().stream()).iterator());
+      if (ended || failure != null) {
+        return;
+      }
+      try {
+        state.load(
+            chunks.stream().flatMap(chunk -> ((Saved) chunk).part().stream()).iterator(), index);
+      } catch (RuntimeException | Error e) {
+        partialSnapshot = true;
+        failure = e;
+        return;
+      }
+      // MicroRaft installs a snapshot at the start, or else in place of the whole log.
+      tail.applied(started ? Long.MAX_VALUE : index);
       applied(index);
       clock.observe(state.time(), false);
     }
 
     @Override
     public Object getNewTermOperation() {
-      return new RetainedLog.Payload(RaftCodec.newTerm());
+      termStart = new RetainedLog.Payload(RaftCodec.newTerm());
+      return termStart;
     }
   }
 }

@@ -42,6 +42,7 @@ public final class LeaderTasks {
   private final Outbox outbox;
   private final Roster roster;
   private final Runnable changed;
+  private final ClockSurvey clocks;
   private final Set<Endpoint> goneReplicas = new HashSet<>();
 
   /** The nodes that have asked for a standby, oldest first. */
@@ -57,6 +58,7 @@ public final class LeaderTasks {
     this.outbox = outbox;
     this.roster = roster;
     this.changed = changed;
+    this.clocks = new ClockSurvey(host, outbox);
   }
 
   /** Forgets what belonged to this node's previous replica. */
@@ -85,6 +87,9 @@ public final class LeaderTasks {
   }
 
   public void serve(Replica leader, String from, ControlMessage.Request request) {
+    if (!leader.knowsTime()) {
+      return;
+    }
     Operation operation = request.operation();
     Caller caller = operation.caller();
     if (request.refusable()) {
@@ -103,7 +108,15 @@ public final class LeaderTasks {
         });
   }
 
+  public void onTime(Replica leader, String from, ControlMessage.Time answer) {
+    clocks.answered(leader, from, answer);
+  }
+
   public void run(Replica leader) {
+    clocks.run(leader);
+    if (!leader.knowsTime()) {
+      return;
+    }
     // After a leave is announced, an entry shows at once which replicas still respond.
     if (leader.state().nextEnd() <= leader.time() || probedLeaveAt != roster.lastLeaveAt()) {
       probedLeaveAt = roster.lastLeaveAt();
@@ -212,7 +225,10 @@ public final class LeaderTasks {
 
   /** Keeps fencing tokens above those of another group, which the cluster no longer uses. */
   public void exceedFenceBase(Replica leader, long other) {
-    if (other > leader.state().fenceBase()) {
+    if (other > leader.state().fenceBase() + leader.commitIndex()
+        && leader.knowsTime()
+        && (leader.group().featureLevel() > 0
+            || host.nodes().stream().allMatch(node -> host.featureLevel(node) > 0))) {
       long base = Group.originAt(host, other + Group.FENCE_MARGIN);
       ignore(leader.write(Operation.of(Kind.TIME, "fence", Bytes.EMPTY).with(base, 0)));
     }

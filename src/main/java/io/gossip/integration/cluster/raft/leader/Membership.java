@@ -23,9 +23,6 @@ public record Membership(
     List<Member> learners,
     int maxVoters,
     @Nullable String standby) {
-  /** The smallest group that tolerates a failure. */
-  public static final int REDUNDANT = 3;
-
   enum Status {
     STAYING,
     /** Shutting down, with time to wait for a replacement. */
@@ -111,7 +108,7 @@ public record Membership(
   private boolean dead(Member voter) {
     return voter.status == Status.ENDED
         || (voter.absent() && (complete() || count(Member::leaves) > 0))
-        || (voter.status == Status.OVERDUE && count(Member::stays) >= REDUNDANT)
+        || voter.status == Status.OVERDUE
         || (voter.silent && count(each -> each.status == Status.LEAVING_NOW) > 0);
   }
 

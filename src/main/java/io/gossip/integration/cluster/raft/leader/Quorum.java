@@ -1,15 +1,17 @@
 package io.gossip.integration.cluster.raft.leader;
 
+import io.gossip.integration.cluster.raft.model.Endpoint;
 import io.gossip.integration.cluster.raft.model.GroupView;
 import io.gossip.integration.cluster.raft.model.Host;
 import io.gossip.integration.cluster.raft.model.LogCategory;
 import io.gossip.integration.cluster.raft.model.Settings;
 import java.util.List;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Decides whether the group has a quorum, and whether a missing quorum is lost for good. */
+/** Whether the group has a quorum, and what is known about the voters that are missing. */
 public final class Quorum {
   private static final Logger LOG = LoggerFactory.getLogger(LogCategory.RAFT);
 
@@ -22,19 +24,25 @@ public final class Quorum {
   private final Host host;
   private final Settings settings;
   private final Roster roster;
+  private final Reports reports;
   private long missingSince = Long.MAX_VALUE;
-  private long forcedUntil = Long.MIN_VALUE;
+
   private boolean reported;
 
-  public Quorum(Host host, Settings settings, Roster roster) {
+  public Quorum(Host host, Settings settings, Roster roster, Reports reports) {
+    this.reports = reports;
     this.host = host;
     this.settings = settings;
     this.roster = roster;
   }
 
-  private List<String> absent(GroupView view) {
+  /** The voters whose nodes are absent, or no longer run their replicas. */
+  public List<String> absent(GroupView view) {
     List<String> nodes = host.nodes();
-    return view.voterNodes().stream().filter(node -> !nodes.contains(node)).toList();
+    return view.voters().stream()
+        .filter(voter -> !nodes.contains(voter.node()) || reports.vacated(view, voter))
+        .map(Endpoint::node)
+        .toList();
   }
 
   public boolean present(GroupView view) {
@@ -42,11 +50,11 @@ public final class Quorum {
   }
 
   /** Tracks and logs the state of the quorum. */
-  public void update(GroupView view) {
+  public void update(GroupView view, Supplier<String> problem) {
     missingSince = present(view) ? Long.MAX_VALUE : Math.min(missingSince, host.now());
     boolean missing = missingFor(REPORT_MILLIS);
     if (missing && !reported) {
-      LOG.error("Maps, locks and counters are unavailable: {}", describe(view));
+      LOG.error("Maps, locks and counters are unavailable: {}", problem.get());
     } else if (reported && !missing) {
       LOG.info("Maps, locks and counters have a quorum again");
     }
@@ -63,26 +71,19 @@ public final class Quorum {
     return missingSince != Long.MAX_VALUE && host.now() - missingSince >= millis;
   }
 
-  /** Whether a voter or any present node has a disk. */
-  public boolean durable(GroupView view) {
-    return Stream.concat(view.voterNodes().stream(), host.nodes().stream()).anyMatch(host::durable);
+  /** Whether the quorum has been missing for {@code restartMillis}. */
+  public boolean overdue() {
+    return missingFor(settings.restartMillis());
   }
 
-  /**
-   * Whether the group can never commit again, or {@code restartMillis} says to assume so. Only an
-   * operator can declare a durable group lost.
-   */
-  public boolean lost(GroupView view) {
-    return !present(view)
-        && missingFor(0)
-        && (host.now() < forcedUntil
-            || (!durable(view)
-                && (awaited(view).isEmpty() || missingFor(settings.restartMillis()))));
+  /** Whether no missing voter, and no node that vanished with them, can ever return. */
+  public boolean ended(GroupView view) {
+    return missingFor(0) && awaited(view).isEmpty();
   }
 
-  /** Treats a missing quorum as lost until the given time, on the word of an operator. */
-  public void assumeLostUntil(long time) {
-    forcedUntil = time;
+  /** Whether a missing voter has closed in order, and so has probably found a successor. */
+  public boolean handedOver(GroupView view) {
+    return absent(view).stream().anyMatch(roster::mayHaveHandedOver);
   }
 
   /** Silent nodes. Even a non-voter may by now belong to a majority that this node cannot see. */
@@ -90,31 +91,32 @@ public final class Quorum {
     long since = Math.min(missingSince, host.now()) - UNRELATED_MILLIS;
     return Stream.concat(absent(view).stream(), roster.vanishedSince(since))
         .distinct()
-        .filter(node -> !host.ended(node))
+        .filter(node -> !host.ended(node) && !host.client(node) && !host.nodes().contains(node))
         .toList();
   }
 
   /** Explains a missing quorum and its remedy. */
-  public String describe(GroupView view) {
+  public String describe(GroupView view, boolean durable, boolean recovering) {
     String cause =
         "no majority of the voters is reachable (missing "
             + absent(view)
             + " of "
             + view.voterNodes()
             + "). ";
-    if (lost(view)) {
+    if (recovering) {
       return cause
           + "Recovery needs a response from every node, and at least "
           + settings.expectNodes()
           + " of them (expectNodes)";
     }
-    if (durable(view)) {
+    if (durable) {
       return cause
           + "Start these nodes with their data directories. If those are lost, run 'gossip recover'. It continues from a surviving copy; the latest writes may be lost";
     }
+    List<String> awaited = awaited(view);
     return cause
         + "If the nodes "
-        + awaited(view)
+        + (awaited.isEmpty() ? "that may have taken over from them" : awaited)
         + " are permanently down, run 'gossip recover'. It continues from a surviving copy; the latest writes may be lost";
   }
 }

@@ -1,10 +1,12 @@
 package io.gossip.integration.cluster.raft.leader;
 
+import io.gossip.integration.cluster.raft.model.Group;
 import io.gossip.integration.cluster.raft.model.Host;
 import io.gossip.member.Newest;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Tracks which nodes are absent, leaving or unable to host a replica. */
 public final class Roster {
@@ -18,10 +20,13 @@ public final class Roster {
   private final Map<String, String> unable = Newest.added(Presence.MAX_ABSENT);
 
   private final Map<String, Leave> leaving = Newest.added(Presence.MAX_ABSENT);
-  private int requiredLevel;
+  private final Map<String, Boolean> abandoned = Newest.added(Presence.MAX_ABSENT);
+  private final Reports reports;
+  private @Nullable Group group;
   private long lastLeaveAt = Long.MIN_VALUE;
 
-  public Roster(Host host) {
+  public Roster(Host host, Reports reports) {
+    this.reports = reports;
     this.host = host;
     this.nodes = new Presence(host);
     this.runs = new Presence(host);
@@ -66,17 +71,26 @@ public final class Roster {
     return host.nodes().stream().filter(node -> host.run(node).equals(run)).findAny().orElse(run);
   }
 
-  public void requireLevel(int level) {
-    requiredLevel = level;
+  /** Sets the group for which nodes are chosen. */
+  public void follow(Group next) {
+    if (group != null && !group.related(next)) {
+      // Some refusals concerned the previous data.
+      unable.keySet().removeIf(node -> !node.equals(host.self()));
+    }
+    group = next;
+  }
+
+  public void markAbandoned(String node) {
+    abandoned.put(node, true);
+  }
+
+  /** Whether an absent node may have handed its seat to nodes that this one cannot see. */
+  boolean mayHaveHandedOver(String node) {
+    return host.leftInOrder(node) && !abandoned.containsKey(node);
   }
 
   public void markUnable(String node) {
     unable.put(node, host.run(node));
-  }
-
-  /** Forgets refusals of other nodes, which concerned the previous group. */
-  public void forgetUnable() {
-    unable.keySet().removeIf(node -> !node.equals(host.self()));
   }
 
   public void markLeaving(String node, boolean canWait) {
@@ -100,13 +114,17 @@ public final class Roster {
     return lastLeaveAt;
   }
 
-  /** The present nodes that can host a replica. */
+  /** The present nodes that can host a replica, and do not follow another group. */
   public List<String> able() {
-    return host.nodes().stream().filter(node -> !unable.containsKey(node)).toList();
+    return host.nodes().stream()
+        .filter(node -> !unable.containsKey(node) && !host.client(node))
+        .filter(node -> group == null || !reports.followsOther(node, group))
+        .toList();
   }
 
   /** The present nodes that can host a replica of the current group and are not leaving. */
   public List<String> staying() {
+    int requiredLevel = group == null ? 0 : group.featureLevel();
     return able().stream()
         .filter(node -> !leaving(node) && host.featureLevel(node) >= requiredLevel)
         .toList();

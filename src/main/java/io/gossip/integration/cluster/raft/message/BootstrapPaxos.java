@@ -64,7 +64,7 @@ public final class BootstrapPaxos {
   }
 
   private final String self;
-  private final int expectNodes;
+  private int expectNodes;
   private Vote own = new Vote(Ballot.NONE, Ballot.NONE, null);
 
   private Ballot asking = Ballot.NONE;
@@ -77,6 +77,18 @@ public final class BootstrapPaxos {
   public BootstrapPaxos(String self, int expectNodes) {
     this.self = self;
     this.expectNodes = expectNodes;
+  }
+
+  /** Changes the number of nodes that must take part. */
+  public void expect(int nodes) {
+    expectNodes = nodes;
+  }
+
+  /** Forgets a vote that concerns a successor of another group. Returns the new one. */
+  public Vote forget() {
+    latest = Ballot.NONE;
+    own = new Vote(Ballot.NONE, Ballot.NONE, null);
+    return own;
   }
 
   /** Whether enough nodes are present. */

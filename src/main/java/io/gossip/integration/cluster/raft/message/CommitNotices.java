@@ -44,6 +44,10 @@ public final class CommitNotices {
     return true;
   }
 
+  void discard() {
+    delayed.clear();
+  }
+
   private void schedule(long millis) {
     if (!scheduled) {
       scheduled = true;

@@ -69,6 +69,16 @@ public sealed interface ControlMessage {
     void onCopyOffer(String from, CopyOffer message);
 
     void onCopyDeclined(String from, CopyDeclined message);
+
+    void onAbandoned(String from);
+
+    void onRestarted(String from, Restarted message);
+
+    void onAcknowledged(String from, Acknowledged message);
+
+    void onTimeWanted(String from, TimeWanted message);
+
+    void onTime(String from, Time message);
   }
 
   default Bytes encode(String sender) {
@@ -97,18 +107,23 @@ public sealed interface ControlMessage {
           }
           case Request.TYPE ->
               new Request(
-                  Operation.read(in), in.trailingFlag(), in.more() ? TermWitness.read(in) : null);
+                  Operation.read(in),
+                  in.more() ? in.number() : 0,
+                  in.more() ? TermWitness.read(in) : null);
           case Response.TYPE -> new Response(in.number(), in.number(), Outcome.read(in));
           case Redirect.TYPE -> new Redirect(in.text());
           case Granted.TYPE -> new Granted(in.number(), in.number());
           case GroupWanted.TYPE -> new GroupWanted();
           case Propose.TYPE ->
               new Propose(
-                  Ballot.read(in), Group.readOptional(in), in.more() ? GroupView.read(in) : null);
+                  Ballot.read(in),
+                  Group.readOptional(in),
+                  in.more() ? GroupView.read(in) : null,
+                  in.trailingFlag());
           case Promise.TYPE ->
               new Promise(
                   BootstrapPaxos.Vote.read(in), in.more() ? DataCopy.Position.read(in) : null);
-          case View.TYPE -> new View(GroupView.read(in));
+          case View.TYPE -> new View(GroupView.read(in), NodeReport.readTrailing(in));
           case Leaving.TYPE -> new Leaving(in.trailingFlag());
           case ReplicaGone.TYPE -> new ReplicaGone(in.number());
           case Unable.TYPE -> new Unable();
@@ -128,6 +143,12 @@ public sealed interface ControlMessage {
           case CopyOffer.TYPE ->
               new CopyOffer(Group.read(in), in.number(), in.number(), in.number());
           case CopyDeclined.TYPE -> new CopyDeclined(Group.read(in));
+          case Abandoned.TYPE -> new Abandoned();
+          case Restarted.TYPE -> new Restarted(in.number(), in.number());
+          case Acknowledged.TYPE ->
+              new Acknowledged(in.number(), in.number(), in.number(), in.number());
+          case TimeWanted.TYPE -> new TimeWanted(in.number());
+          case Time.TYPE -> new Time(in.number(), in.number());
           default -> null;
         };
     return message == null ? null : new Envelope(from, message);
@@ -155,10 +176,23 @@ public sealed interface ControlMessage {
     }
   }
 
-  /** A call to the leader. It is refusable if the sender understands {@link Capacity} refusals. */
-  record Request(Operation operation, boolean refusable, @Nullable TermWitness witness)
+  /**
+   * A call to the leader.
+   *
+   * @param origin of the caller's group; level 1 sends 1 and reads it as a flag, level 0 sends none
+   */
+  record Request(Operation operation, long origin, @Nullable TermWitness witness)
       implements ControlMessage {
     static final int TYPE = 2;
+
+    /** Whether the sender understands refusals because of {@code maxDataBytes}. */
+    public boolean refusable() {
+      return origin != 0;
+    }
+
+    public boolean isFor(Group group) {
+      return origin <= 1 || origin == group.origin();
+    }
 
     @Override
     public int type() {
@@ -168,10 +202,11 @@ public sealed interface ControlMessage {
     @Override
     public void write(ByteWriter out) {
       operation.write(out);
-      if (witness == null) {
-        out.trailingFlag(refusable);
-      } else {
-        witness.write(out.flag(refusable));
+      if (origin != 0 || witness != null) {
+        out.number(origin);
+      }
+      if (witness != null) {
+        witness.write(out);
       }
     }
 
@@ -258,9 +293,10 @@ public sealed interface ControlMessage {
 
   /**
    * A bootstrap round: prepare without a group, accept with one. In a recovery, {@code lost} is the
-   * view whose quorum the sender knows to be lost.
+   * view whose quorum the sender knows to be lost, and {@code commanded} says that an operator has
+   * asked.
    */
-  record Propose(Ballot ballot, @Nullable Group group, @Nullable GroupView lost)
+  record Propose(Ballot ballot, @Nullable Group group, @Nullable GroupView lost, boolean commanded)
       implements ControlMessage {
     static final int TYPE = 7;
 
@@ -275,6 +311,7 @@ public sealed interface ControlMessage {
       Group.writeOptional(group, out);
       if (lost != null) {
         lost.write(out);
+        out.trailingFlag(commanded);
       }
     }
 
@@ -312,7 +349,7 @@ public sealed interface ControlMessage {
   }
 
   /** The latest view that the sender knows. */
-  record View(GroupView view) implements ControlMessage {
+  record View(GroupView view, @Nullable NodeReport report) implements ControlMessage {
     static final int TYPE = 9;
 
     @Override
@@ -323,6 +360,9 @@ public sealed interface ControlMessage {
     @Override
     public void write(ByteWriter out) {
       view.write(out);
+      if (report != null) {
+        report.write(out);
+      }
     }
 
     @Override
@@ -542,6 +582,101 @@ public sealed interface ControlMessage {
     @Override
     public void deliver(String from, Receiver to) {
       to.onCopyDeclined(from, this);
+    }
+  }
+
+  /** The sender closes without having handed over its seat. */
+  record Abandoned() implements ControlMessage {
+    static final int TYPE = 21;
+
+    @Override
+    public int type() {
+      return TYPE;
+    }
+
+    @Override
+    public void deliver(String from, Receiver to) {
+      to.onAbandoned(from);
+    }
+  }
+
+  /** Asks what the sender's replica in the group with this origin has acknowledged so far. */
+  record Restarted(long origin, long replica) implements ControlMessage {
+    static final int TYPE = 22;
+
+    @Override
+    public int type() {
+      return TYPE;
+    }
+
+    @Override
+    public void write(ByteWriter out) {
+      out.number(origin).number(replica);
+    }
+
+    @Override
+    public void deliver(String from, Receiver to) {
+      to.onRestarted(from, this);
+    }
+  }
+
+  /** The latest term and log index that the restarted replica is known to have stored. */
+  record Acknowledged(long origin, long replica, long term, long index) implements ControlMessage {
+    static final int TYPE = 23;
+
+    @Override
+    public int type() {
+      return TYPE;
+    }
+
+    @Override
+    public void write(ByteWriter out) {
+      out.number(origin).number(replica).number(term).number(index);
+    }
+
+    @Override
+    public void deliver(String from, Receiver to) {
+      to.onAcknowledged(from, this);
+    }
+  }
+
+  /** Asks for the receiver's wall clock. */
+  record TimeWanted(long survey) implements ControlMessage {
+    static final int TYPE = 24;
+
+    @Override
+    public int type() {
+      return TYPE;
+    }
+
+    @Override
+    public void write(ByteWriter out) {
+      out.number(survey);
+    }
+
+    @Override
+    public void deliver(String from, Receiver to) {
+      to.onTimeWanted(from, this);
+    }
+  }
+
+  /** The sender's wall clock, in epoch milliseconds. */
+  record Time(long survey, long time) implements ControlMessage {
+    static final int TYPE = 25;
+
+    @Override
+    public int type() {
+      return TYPE;
+    }
+
+    @Override
+    public void write(ByteWriter out) {
+      out.number(survey).number(time);
+    }
+
+    @Override
+    public void deliver(String from, Receiver to) {
+      to.onTime(from, this);
     }
   }
 }

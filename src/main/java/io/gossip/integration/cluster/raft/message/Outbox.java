@@ -62,6 +62,12 @@ public final class Outbox {
     }
   }
 
+  /** After a failed write, delayed messages could reveal a commit that counted on it. */
+  public void discardDelayed() {
+    notices.discard();
+    delayed.values().forEach(Map::clear);
+  }
+
   private void sendNow(String node, ControlMessage message) {
     Executor gate = message instanceof ControlMessage.Request ? Runnable::run : whenFlushed;
     if (node.equals(host.self())) {

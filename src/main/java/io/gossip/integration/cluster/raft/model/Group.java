@@ -7,16 +7,15 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A group of replicas as it was founded. Should there ever be two, because nodes could not see each
- * other when they founded them, all agree on the one to keep: {@link #compareTo} puts it last.
+ * A Raft group as it was created. {@link #compareTo} puts a group after the one that it continues.
  *
- * @param succession 1, and one more for each group whose majority was lost before it
- * @param nodes how many nodes agreed to its founding
+ * @param succession 1, plus the number of recoveries that have led to it
+ * @param nodes how many nodes agreed to create it, plus the restarts of a sole voter since then
  * @param origin the {@link #fenceBase}; or the founding time in epoch milliseconds, if a node that
  *     does not support fence bases took part in the founding
  * @param founder id of the node that proposed it
  * @param first nodes of the first voters
- * @param lineage the origin of the group in which its data started empty
+ * @param lineage the data ID: the origin of the group in which its data started empty
  */
 public record Group(
     long succession, int nodes, long origin, String founder, List<String> first, long lineage)
@@ -76,6 +75,16 @@ public record Group(
   @Override
   public String toString() {
     return founder + " " + succession;
+  }
+
+  /** Whether both groups have the same data ID. */
+  public boolean related(Group other) {
+    return lineage == other.lineage;
+  }
+
+  /** The group in which a restarted sole voter continues. It is ordered after this one. */
+  public Group continuedBy(String voter, long newOrigin) {
+    return new Group(succession, nodes + 1, newOrigin, voter, List.of(voter), lineage);
   }
 
   public List<Endpoint> voters() {

@@ -9,6 +9,12 @@ import java.util.Random;
  * one thread.
  */
 public interface Host {
+  /**
+   * The feature level of this version. Level 1 adds fence bases, recovery and standbys. Level 2
+   * adds node reports, restart checks and clock surveys.
+   */
+  int FEATURE_LEVEL = 2;
+
   /** ID of this node. A durable node keeps it across restarts. */
   String self();
 
@@ -42,6 +48,11 @@ public interface Host {
 
   /** The feature level that a present node advertises; 0 if none. */
   int featureLevel(String node);
+
+  /** Whether a present node runs a version that sends no node reports. */
+  default boolean older(String node) {
+    return featureLevel(node) < 2;
+  }
 
   /** Whether a node that is not present can never come back: it has left, or started anew. */
   boolean ended(String node);

@@ -69,6 +69,17 @@ public record Operation(
       return this == HOLDER || this == LOCK || this == GIVE_UP || this == UNLOCK;
     }
 
+    /** Whether its log entry may change a map or a counter. */
+    public boolean changesData() {
+      return stores()
+          || this == REMOVE
+          || this == REMOVE_IF
+          || this == CLEAR
+          || this == ADD
+          || this == SET_IF
+          || this == BATCH;
+    }
+
     /** Whether it only looks, and needs no place in the log. */
     public boolean reads() {
       return this == GET || this == SIZE || this == ENTRIES || this == COUNT || this == HOLDER;

@@ -15,7 +15,6 @@ import io.microraft.persistence.RaftStore;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
-import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -34,7 +33,7 @@ public final class DurableStore implements RaftStore {
 
   private final Journal journal;
   private final LongSupplier generations;
-  private Consumer<SnapshotChunk> observer = chunk -> {};
+
   private @Nullable Incoming incoming;
 
   /** The chunks of the local snapshot that is being taken. */
@@ -62,10 +61,6 @@ public final class DurableStore implements RaftStore {
     units(chunks, snapshot).forEach(journal::add);
     journal.add(() -> StoredState.newReplica(replica, chunks));
     journal.flush();
-  }
-
-  public void observeChunks(Consumer<SnapshotChunk> chunks) {
-    observer = chunks;
   }
 
   /** Announces that the next chunks belong to a local snapshot of data of the given size. */
@@ -136,7 +131,7 @@ public final class DurableStore implements RaftStore {
 
   @Override
   public void persistSnapshotChunk(SnapshotChunk chunk) {
-    observer.accept(chunk);
+
     List<SnapshotChunk> taken = local;
     if (closed) {
       return;

@@ -15,17 +15,23 @@ import org.jspecify.annotations.Nullable;
 public final class Persistence {
   private static final int MAX_GROUPS = 16;
 
+  private final String self;
   private final Journal journal;
   private final Map<Group, Long> latestReplicas = Newest.added(MAX_GROUPS);
   private final boolean durable;
   private @Nullable GroupView savedView;
   private @Nullable Group storedGroup;
+
+  /** Whether the stored data may be deleted when a replica of another group takes its place. */
+  private boolean dispensable;
+
   private @Nullable String fault;
   private boolean writeFailed;
   private boolean decommissioned;
   private long generation;
 
   public Persistence(String self, @Nullable Storage storage, Consumer<String> failed) {
+    this.self = self;
     durable = storage != null;
     journal =
         new Journal(
@@ -38,6 +44,7 @@ public final class Persistence {
       StoredState stored = storage.contents();
       savedView = stored.view();
       generation = stored.chunks().generation();
+      stored.former().forEach(each -> latestReplicas.put(each.group(), each.number()));
       ReplicaId replica = stored.replica();
       if (replica != null) {
         latestReplicas.put(replica.group(), replica.number());
@@ -58,22 +65,14 @@ public final class Persistence {
     return journal;
   }
 
-  /** Whether the disk holds data of this group or of one with the same lineage. */
-  public boolean stores(Group group) {
-    return storedGroup != null && !holdsOtherData(group);
-  }
-
-  private boolean holdsOtherData(Group group) {
-    return storedGroup != null && storedGroup.lineage() != group.lineage();
+  /** Whether the disk holds the data of a replica. */
+  public boolean stores() {
+    return storedGroup != null && fault == null;
   }
 
   /** Whether this node may start replicas at all. */
   public boolean canHost() {
     return fault == null && !decommissioned;
-  }
-
-  public boolean canHost(Group group) {
-    return canHost() && !holdsOtherData(group);
   }
 
   /** Why the disk cannot be used until the node restarts. */
@@ -99,9 +98,7 @@ public final class Persistence {
   }
 
   public void saveView(GroupView view) {
-    if (holdsOtherData(view.group())) {
-      return;
-    }
+
     GroupView saved = savedView;
     if (saved == null || !saved.group().equals(view.group()) || saved.index() < view.index()) {
       savedView = view;
@@ -127,19 +124,55 @@ public final class Persistence {
     if (!durable) {
       return null;
     }
+    if (seed == null) {
+      clear(group);
+    }
+    if (latestReplicas.size() > 1) {
+      Disk.Change former = formerRow();
+      journal.add(() -> List.of(former));
+    }
     storedGroup = group;
+    dispensable = false;
     DurableStore store = new DurableStore(journal, () -> ++generation);
     store.create(new ReplicaId(group, number), seed == null ? List.of() : seed.snapshot());
     return store;
   }
 
-  /** Deletes the data of a replica that the group has removed. */
-  public void erase(Group group) {
-    if (fault == null && stores(group)) {
-      storedGroup = null;
+  private Disk.Change formerRow() {
+    return StoredState.formerRow(
+        latestReplicas.entrySet().stream()
+            .map(each -> new ReplicaId(each.getKey(), each.getValue()))
+            .toList());
+  }
+
+  /** Says whether the group that this node now follows has stored all writes that are on disk. */
+  public void dispensable(boolean contained) {
+    dispensable = contained;
+  }
+
+  /** Keeps the stored replica from running again, but not its data. */
+  public void retire() {
+    journal.save(StoredState.retiredRow());
+  }
+
+  /**
+   * Removes the stored data. It is deleted if it is dispensable or belongs to the given group,
+   * which has removed the replica. Otherwise its files are set aside.
+   */
+  public void clear(Group current) {
+    if (!stores()) {
+      return;
+    }
+    if (dispensable || current.equals(storedGroup)) {
       journal.add(StoredState::eraseReplica);
       journal.flush();
+    } else {
+      journal.save(new Disk.SetAside(), StoredState.idRow(self), formerRow());
+      if (savedView != null) {
+        journal.save(StoredState.viewRow(savedView));
+      }
     }
+    storedGroup = null;
   }
 
   public void close() {

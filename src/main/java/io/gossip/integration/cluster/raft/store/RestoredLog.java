@@ -11,6 +11,7 @@ import io.gossip.integration.cluster.raft.model.Endpoint;
 import io.gossip.integration.cluster.raft.model.Group;
 import io.gossip.integration.cluster.raft.model.Host;
 import io.microraft.RaftEndpoint;
+import io.microraft.model.groupop.UpdateRaftGroupMembersOp;
 import io.microraft.model.log.LogEntry;
 import io.microraft.model.log.RaftGroupMembersView;
 import io.microraft.model.log.SnapshotChunk;
@@ -18,6 +19,7 @@ import io.microraft.model.log.SnapshotEntry;
 import io.microraft.model.persistence.RaftTermPersistentState;
 import io.microraft.persistence.RestoredRaftState;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -98,6 +100,20 @@ public record RestoredLog(
         .build();
   }
 
+  /** Whether the latest membership in the log has this replica as its only voter. */
+  public boolean soleVoter() {
+    Collection<? extends RaftEndpoint> voters =
+        snapshot.isEmpty()
+            ? group.voters()
+            : snapshot.get(0).getGroupMembersView().getVotingMembers();
+    for (LogEntry entry : entries) {
+      if (entry.getOperation() instanceof UpdateRaftGroupMembersOp change) {
+        voters = change.getVotingMembers();
+      }
+    }
+    return voters.size() == 1 && voters.contains(self);
+  }
+
   public long lastIndex() {
     return (snapshot.isEmpty() ? 0 : snapshot.get(0).getIndex()) + entries.size();
   }
@@ -107,16 +123,18 @@ public record RestoredLog(
    * are committed, and any of them may have been acknowledged.
    */
   public @Nullable DataCopy replay(Host host) {
-    DataStateMachine state = new DataStateMachine(group.fenceBase(), lock -> {});
+    DataStateMachine state = new DataStateMachine(group, lock -> {});
     state.load(
         snapshot.stream()
             .flatMap(chunk -> ((Saved) chunk.getOperation()).part().stream())
-            .iterator());
+            .iterator(),
+        lastIndex() - entries.size());
     for (LogEntry entry : entries) {
       if (entry.getOperation() instanceof RetainedLog.Payload payload) {
         state.apply(entry.getIndex(), payload.operation());
       }
     }
+    state.reached(lastIndex());
     LogClock clock = new LogClock(host);
     clock.observe(state.time(), false);
     return lastIndex() == 0

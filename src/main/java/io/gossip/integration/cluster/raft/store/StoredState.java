@@ -36,9 +36,20 @@ public final class StoredState {
   private static final long VOTING = 5;
   private static final long TERM = 6;
   private static final long SNAPSHOT = 7;
+  private static final long RETIRED = 8;
+  private static final long FORMER_REPLICAS = 9;
 
   /** The latest replica of a node. The row outlives the data, so that no number is used twice. */
-  record ReplicaId(Group group, long number) {}
+  record ReplicaId(Group group, long number) {
+    void write(ByteWriter out) {
+      group.write(out);
+      out.number(number);
+    }
+
+    static ReplicaId read(ByteReader in) {
+      return new ReplicaId(Group.read(in), in.number());
+    }
+  }
 
   /** The rows of one snapshot. Each snapshot has a higher generation than those before it. */
   record Chunks(long generation, int count) {
@@ -54,6 +65,7 @@ public final class StoredState {
   private final @Nullable GroupView view;
   private final BootstrapPaxos.@Nullable Vote vote;
   private final @Nullable ReplicaId replica;
+  private final List<ReplicaId> former;
   private final Chunks chunks;
   private @Nullable RestoredLog log;
 
@@ -67,7 +79,9 @@ public final class StoredState {
     id = read(ID, ByteReader::text);
     view = read(VIEW, GroupView::read);
     vote = read(BOOTSTRAP_VOTE, BootstrapPaxos.Vote::read);
-    replica = read(REPLICA, in -> new ReplicaId(Group.read(in), in.number()));
+    replica = read(REPLICA, ReplicaId::read);
+    former =
+        Objects.requireNonNullElse(read(FORMER_REPLICAS, in -> in.all(ReplicaId::read)), List.of());
     chunks =
         Objects.requireNonNullElse(
             read(SNAPSHOT, in -> new Chunks(in.number(), in.small())), Chunks.NONE);
@@ -146,6 +160,16 @@ public final class StoredState {
     return replica;
   }
 
+  /** The latest replicas in other groups, oldest first. */
+  List<ReplicaId> former() {
+    return former;
+  }
+
+  /** Whether the stored replica must not run again. */
+  public boolean retired() {
+    return metadata.containsKey(RETIRED);
+  }
+
   Chunks chunks() {
     return chunks;
   }
@@ -171,6 +195,17 @@ public final class StoredState {
 
   static Change voteRow(BootstrapPaxos.Vote vote) {
     return row(Table.METADATA, BOOTSTRAP_VOTE, vote::write);
+  }
+
+  static Change retiredRow() {
+    return row(Table.METADATA, RETIRED, out -> out.flag(true));
+  }
+
+  static Change formerRow(List<ReplicaId> replicas) {
+    return row(
+        Table.METADATA,
+        FORMER_REPLICAS,
+        out -> out.all(replicas, (bytes, each) -> each.write(bytes)));
   }
 
   static Change votingRow(boolean voting) {
@@ -213,21 +248,15 @@ public final class StoredState {
     List<Change> changes = new ArrayList<>(activate(chunks, Long.MAX_VALUE));
     changes.add(new Delete(Table.METADATA, TERM, TERM));
     changes.add(votingRow(replica.number == 0));
-    changes.add(
-        row(
-            Table.METADATA,
-            REPLICA,
-            out -> {
-              replica.group.write(out);
-              out.number(replica.number);
-            }));
+    changes.add(new Delete(Table.METADATA, RETIRED, RETIRED));
+    changes.add(row(Table.METADATA, REPLICA, replica::write));
     return changes;
   }
 
   /** Deletes the data of the latest replica. */
   static List<Change> eraseReplica() {
     return List.of(
-        new Delete(Table.METADATA, VOTING, SNAPSHOT),
+        new Delete(Table.METADATA, VOTING, RETIRED),
         Delete.all(Table.LOG),
         Delete.all(Table.SNAPSHOT));
   }

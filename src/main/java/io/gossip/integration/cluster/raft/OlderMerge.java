@@ -1,7 +1,6 @@
 package io.gossip.integration.cluster.raft;
 
 import io.gossip.integration.cluster.raft.data.DataCopy;
-import io.gossip.integration.cluster.raft.engine.Replica;
 import io.gossip.integration.cluster.raft.message.ControlMessage;
 import io.gossip.integration.cluster.raft.message.ControlMessage.CopyOffer;
 import io.gossip.integration.cluster.raft.message.Outbox;
@@ -14,17 +13,18 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Decides which data to keep when two Raft groups meet. The order of groups ignores their data, so
- * members of the superseded group keep their copies and offer them to the leader of the other one.
- * That leader creates a successor if an offered copy has more data than its own, or if the
- * superseded group has issued higher fencing tokens.
+ * The merge of in-memory groups as nodes below feature level 2 expect it. They follow the order of
+ * groups, which ignores the data, so members of the superseded group keep their copies and offer
+ * them to the leader of the other one. That leader creates a successor if an offered copy has more
+ * data than its own, or if the superseded group has issued higher fencing tokens.
  */
-final class GroupMerge {
+final class OlderMerge {
   private static final Logger LOG = LoggerFactory.getLogger(LogCategory.RAFT);
 
   /** How long the leader collects offers, so that it can choose the most advanced copy. */
@@ -38,15 +38,20 @@ final class GroupMerge {
   private record Superseded(Group group, DataCopy copy) {}
 
   private final Host host;
-  private final Consensus consensus;
+  private final LocalReplica local;
+  private final Announcer announcer;
+  private final Consumer<Group> created;
   private final Outbox outbox;
   private final Map<String, CopyOffer> offers = new TreeMap<>();
   private @Nullable Superseded superseded;
   private long decideAt;
 
-  GroupMerge(Host host, Consensus consensus, Outbox outbox) {
+  OlderMerge(
+      Host host, LocalReplica local, Announcer announcer, Outbox outbox, Consumer<Group> created) {
     this.host = host;
-    this.consensus = consensus;
+    this.local = local;
+    this.announcer = announcer;
+    this.created = created;
     this.outbox = outbox;
   }
 
@@ -103,8 +108,8 @@ final class GroupMerge {
   }
 
   void onOffer(String from, CopyOffer offer) {
-    GroupView view = consensus.group();
-    if (view != null && view.group().equals(offer.group()) && consensus.leads()) {
+    GroupView view = local.group();
+    if (view != null && view.group().equals(offer.group()) && local.leads()) {
       if (host.durable(host.self()) && offer.lineage() != view.group().lineage()) {
         // Stored data is never replaced.
         outbox.send(from, new ControlMessage.CopyDeclined(view.group()));
@@ -118,20 +123,17 @@ final class GroupMerge {
   }
 
   void onDeclined(Group by) {
-    GroupView view = consensus.group();
+    GroupView view = local.group();
     if (superseded == null || view == null || !view.group().equals(by)) {
       return;
     }
-    LOG.error(
-        "Discarding {} map entries and counters: the Raft group created by {} met another group, whose data is kept. Set expectNodes to prevent separate groups",
-        superseded.copy.state().size(),
-        superseded.group.founder());
+    discard(superseded.group, superseded.copy.state().size());
     superseded = null;
   }
 
   /** On the leader, decides on the collected offers once they are due. */
-  void decide(@Nullable Replica local, Group group) {
-    DataCopy copy = local != null && local.leads() ? local.copy() : null;
+  void decide(Group group) {
+    DataCopy copy = !offers.isEmpty() && local.leads() ? local.copy() : null;
     offers.keySet().retainAll(copy == null ? List.of() : host.nodes());
     if (copy == null || offers.isEmpty() || host.now() < decideAt) {
       return;
@@ -147,11 +149,7 @@ final class GroupMerge {
             .max(Comparator.comparingLong(each -> each.getValue().index()))
             .orElseThrow();
     if (lineage != own.lineage() && BY_DATA.compare(best.getValue(), own) > 0) {
-      LOG.error(
-          "Discarding {} map entries and counters: two Raft groups met, and the copy on {} has {}. Set expectNodes to prevent separate groups",
-          own.size(),
-          best.getKey(),
-          best.getValue().size());
+      discard(group, own.size());
       createSuccessor(group, best.getKey(), lineage, Math.max(highest, own.index()));
     } else if (highest > own.index()) {
       createSuccessor(group, host.self(), own.lineage(), highest);
@@ -163,15 +161,22 @@ final class GroupMerge {
   private void createSuccessor(Group group, String voter, long lineage, long highestToken) {
     List<String> nodes = host.nodes();
     long origin = Group.originAt(host, highestToken + Group.FENCE_MARGIN);
-    consensus.learn(
-        GroupView.of(
-            new Group(
-                group.succession() + 1,
-                nodes.size(),
-                origin,
-                host.self(),
-                List.of(voter),
-                lineage)));
-    nodes.forEach(consensus::sendView);
+    created.accept(
+        new Group(
+            group.succession() + 1, nodes.size(), origin, host.self(), List.of(voter), lineage));
+    nodes.forEach(announcer::sendView);
+  }
+
+  private void discard(Group group, long size) {
+    if (size > 0) {
+      String message =
+          "Discarded "
+              + size
+              + " map entries and counters (data ID "
+              + group.lineage()
+              + "), because another Raft group has more";
+      LOG.error(message);
+      host.discarded(group.lineage() + "-" + group.origin(), message);
+    }
   }
 }
