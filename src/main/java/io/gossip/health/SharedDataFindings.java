@@ -60,6 +60,18 @@ final class SharedDataFindings {
     if (!stats.containsKey(QuorumLoss.FIELD) && !unreachable) {
       return Optional.empty();
     }
+    if (voters == 0) {
+      // A node waits for the data that its option dataId names.
+      return Optional.of(
+          new Finding(
+              "quorum",
+              Severity.CRITICAL,
+              "Maps, locks and counters are unavailable",
+              Words.sentence(report.getString("reason", "")),
+              "",
+              List.of(),
+              0));
+    }
     String count =
         missing.size()
             + " of "

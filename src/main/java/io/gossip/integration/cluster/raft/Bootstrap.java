@@ -153,7 +153,9 @@ final class Bootstrap {
     if (paxos.asks(now)) {
       propose(nodes.stream().filter(node -> !paxos.agrees(node)).toList());
       proceed();
-    } else if (commanded || nodes.get(0).equals(host.self()) || (impatient && !settings.client())) {
+    } else if (commanded
+        || nodes.get(0).equals(host.self())
+        || (impatient && (!settings.client() || views.known() != null))) {
       GroupView view = views.known();
       paxos.begin(view == null ? 1 : view.group().succession() + 1, now);
       propose(nodes);
@@ -230,7 +232,7 @@ final class Bootstrap {
     List<String> nodes = roster.able();
     if (settings.dataId() != 0
         && copies.values().stream().allMatch(DataCopy.Position.NONE::equals)
-        && (views.known() == null || copies.keySet().containsAll(nodes))) {
+        && copies.keySet().containsAll(nodes)) {
       return "no reachable node holds the data " + settings.dataId() + " (dataId)";
     }
     if (!paxos.enough(nodes)) {

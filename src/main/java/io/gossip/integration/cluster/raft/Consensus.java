@@ -428,7 +428,9 @@ public final class Consensus {
       }
     }
     control.step(
-        !requests.isEmpty() || bootstrap.wanted() || (quorum.missing() && local.holdsCopy()));
+        !requests.isEmpty()
+            || bootstrap.wanted()
+            || (quorum.missing() && (local.holdsCopy() || settings.client())));
     router.retry(false);
   }
 
@@ -458,9 +460,9 @@ public final class Consensus {
 
   private String timeoutCause() {
     String cause =
-        views.known() == null
-            ? bootstrap.describe()
-            : Objects.requireNonNullElse(status.problem(), "the leader did not respond");
+        Objects.requireNonNullElse(
+            status.problem(),
+            views.known() == null ? bootstrap.describe() : "the leader did not respond");
     String storage = status.storageProblem();
     return storage == null ? cause : cause + ". On this node, " + storage;
   }

@@ -76,7 +76,14 @@ public final class ConsensusStatus {
   /** Why the group has no quorum and what to do about it; {@code null} if nothing is wrong. */
   public @Nullable String problem() {
     GroupView view = effectiveView();
-    return view == null || quorum.present(view)
+    if (view == null) {
+      return settings.dataId() == 0
+          ? null
+          : "no reachable node holds the data "
+              + settings.dataId()
+              + " (dataId). Start the nodes that hold it, or correct the option";
+    }
+    return quorum.present(view)
         ? null
         : quorum.describe(view, views.durable(), GroupRules.recoverable(situation.now()));
   }
@@ -89,13 +96,26 @@ public final class ConsensusStatus {
   /** The bodies of data between which an operator must choose; {@code null} if there are none. */
   public @Nullable DataConflict conflict() {
     List<Body> all = situation.conflict();
-    return all.isEmpty()
-        ? null
-        : new DataConflict(
-            all.stream()
-                .map(body -> describe(body, all))
-                .sorted(Comparator.comparing(DataConflict.Body::id))
-                .toList());
+    if (all.isEmpty()) {
+      return null;
+    }
+    Stream<DataConflict.Body> expected =
+        views.known() != null
+            ? Stream.empty()
+            : Stream.of(
+                new DataConflict.Body(
+                    Long.toString(settings.dataId()),
+                    true,
+                    false,
+                    false,
+                    -1,
+                    0,
+                    0,
+                    List.of(host.self())));
+    return new DataConflict(
+        Stream.concat(expected, all.stream().map(body -> describe(body, all)))
+            .sorted(Comparator.comparing(DataConflict.Body::id))
+            .toList());
   }
 
   private DataConflict.Body describe(Body body, List<Body> all) {

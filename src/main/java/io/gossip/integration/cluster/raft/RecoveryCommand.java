@@ -47,7 +47,10 @@ final class RecoveryCommand {
     }
     GroupView view = local.effectiveView();
     if (view == null) {
-      return refuse("Nothing to recover: this node knows of no shared data");
+      return refuse(
+          situation.conflict().isEmpty()
+              ? "Nothing to recover: this node knows of no shared data"
+              : "The option dataId of this node names other data than the cluster has. Correct it, and restart the node");
     }
     List<Body> conflict = situation.conflict();
     List<String> ids =

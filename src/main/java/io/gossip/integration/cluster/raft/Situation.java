@@ -118,14 +118,14 @@ final class Situation {
   private Map<Group, List<Reports.Entry>> otherGroups() {
     GroupView own = views.known();
     Map<Group, List<Reports.Entry>> groups = new TreeMap<>();
-    if (own == null) {
-      return groups;
-    }
-    reports
-        .present()
+    reports.present().stream()
+        .filter(each -> !views.follows(each.view().group()))
         .forEach(
             each ->
                 groups.computeIfAbsent(each.view().group(), first -> new ArrayList<>()).add(each));
+    if (own == null) {
+      return groups;
+    }
     olderViews.values().stream()
         .filter(each -> stillFollowed(each, own))
         .forEach(each -> groups.putIfAbsent(each.view.group(), List.of()));
@@ -247,9 +247,13 @@ final class Situation {
     }
     Knowledge known = now();
     Body own = known.own();
+    if (own == null) {
+      // Only the option dataId keeps a node from following the first group that it hears of.
+      return known.others();
+    }
     boolean overdue =
         known.others().stream().anyMatch(other -> metFor(other.group(), OVERDUE_MILLIS));
-    return own == null || GroupRules.conflicts(known, overdue).isEmpty()
+    return GroupRules.conflicts(known, overdue).isEmpty()
         ? List.of()
         : Stream.concat(Stream.of(own), GroupRules.conflicts(known, true).stream()).toList();
   }

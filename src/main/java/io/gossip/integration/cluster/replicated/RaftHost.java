@@ -183,7 +183,8 @@ public final class RaftHost implements Host, NodeListener {
 
   /** Returns {@code null} if no node is known to have used shared data. */
   public @Nullable Consensus inUse() {
-    return told.isEmpty() || leaving || conflict != null ? consensus : consensus();
+    boolean unused = told.isEmpty() && settings.dataId() == 0;
+    return unused || leaving || conflict != null ? consensus : consensus();
   }
 
   /** See {@code GossipClusterManager#ready}. */
@@ -192,7 +193,7 @@ public final class RaftHost implements Host, NodeListener {
     if (leaving || storageProblem() != null || eligible < settings.expectNodes()) {
       return false;
     }
-    Consensus used = settings.dataId() == 0 ? inUse() : consensus();
+    Consensus used = inUse();
     return used == null || used.ready();
   }
 

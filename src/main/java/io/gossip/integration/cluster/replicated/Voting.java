@@ -63,12 +63,12 @@ final class Voting {
   static @Nullable QuorumLoss loss(Consensus consensus, RaftHost host) {
     GroupView view = consensus.status().effectiveView();
     String problem = consensus.status().problem();
-    return view == null || problem == null
+    return problem == null
         ? null
         : new QuorumLoss(
             host.member(host.self()),
-            members(view.voterNodes(), host),
-            missing(view, host),
+            view == null ? List.of() : members(view.voterNodes(), host),
+            view == null ? List.of() : missing(view, host),
             problem);
   }
 

@@ -54,6 +54,53 @@ public final class SimulatedCluster {
         .toList();
   }
 
+  /** Starts nodes with new disks, writes entries, and returns the nodes with the leader first. */
+  List<Node> durable(int count, int entries) {
+    List<Node> nodes =
+        IntStream.range(0, count).mapToObj(i -> startOn(new SimulatedDisk(network))).toList();
+    write(nodes.get(0), "k", entries);
+    network.run(2_000);
+    return nodes.stream()
+        .sorted(Comparator.comparing((Node node) -> !node.consensus.status().leads()))
+        .toList();
+  }
+
+  Node startOn(SimulatedDisk disk) {
+    return network.start("d" + names++, disk);
+  }
+
+  /** Starts a node that finds no other for the given time, like a cluster's only seed. */
+  Node startAlone(SimulatedDisk disk, long dataId, long millis) {
+    return network.start(
+        "s" + names++,
+        disk,
+        new Settings(1, 3, 10_000, Long.MAX_VALUE, SimulatedNodes.LIMITS, false, dataId),
+        millis);
+  }
+
+  Node startClient() {
+    return network.start(
+        "c" + names++,
+        null,
+        new Settings(1, 3, 10_000, Long.MAX_VALUE, SimulatedNodes.LIMITS, true, 0),
+        0);
+  }
+
+  void write(Node node, String prefix, int entries) {
+    for (int i = 0; i < entries; i++) {
+      ask(node, put(prefix + i, 10));
+    }
+  }
+
+  void kill(List<Node> nodes) {
+    nodes.forEach(network::kill);
+    network.run(500);
+  }
+
+  static long dataId(Node node) {
+    return node.consensus.status().group().group().lineage();
+  }
+
   static Operation onKey(Kind kind, String key) {
     return Operation.of(kind, "m", Bytes.ofText(key));
   }

@@ -243,6 +243,10 @@ public final class SimulatedNodes {
     boolean left;
     boolean leftInOrder;
     long aloneUntil;
+
+    /** Makes the state machine throw once. */
+    boolean failsToApply;
+
     final Settings settings;
     final List<String> discards = new ArrayList<>();
 
@@ -385,6 +389,14 @@ public final class SimulatedNodes {
 
     @Override
     public long now() {
+      if (failsToApply
+          && StackWalker.getInstance()
+              .walk(
+                  frames ->
+                      frames.anyMatch(frame -> frame.getMethodName().equals("runOperation")))) {
+        failsToApply = false;
+        throw new OutOfMemoryError("simulated");
+      }
       return now;
     }
 

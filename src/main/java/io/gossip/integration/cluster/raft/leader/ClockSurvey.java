@@ -26,6 +26,8 @@ final class ClockSurvey {
   private static final long REPEAT_MILLIS = 60_000;
   private static final long TOLERANCE_MILLIS = 2_000;
 
+  private record Circumstances(GroupView view, List<String> nodes) {}
+
   private final Host host;
   private final Outbox outbox;
 
@@ -33,7 +35,7 @@ final class ClockSurvey {
   private final Map<String, Long> offsets = new HashMap<>();
 
   private List<String> asked = List.of();
-  private @Nullable GroupView surveyed;
+  private @Nullable Circumstances surveyed;
   private long startedAt;
 
   ClockSurvey(Host host, Outbox outbox) {
@@ -46,21 +48,22 @@ final class ClockSurvey {
       return;
     }
     GroupView view = leader.view();
-    if (asked.isEmpty() && (!view.equals(surveyed) || host.now() - startedAt >= REPEAT_MILLIS)) {
-      surveyed = view;
+    List<String> nodes =
+        Stream.of(List.of(host.self()), view.memberNodes(), host.nodes())
+            .flatMap(List::stream)
+            .distinct()
+            .filter(
+                node ->
+                    host.nodes().contains(node) && (node.equals(host.self()) || !host.older(node)))
+            .limit(MAX_NODES)
+            .toList();
+    Circumstances current = new Circumstances(view, nodes);
+    if (asked.isEmpty() && (!current.equals(surveyed) || host.now() - startedAt >= REPEAT_MILLIS)) {
+      surveyed = current;
       startedAt = host.now();
       offsets.clear();
       offsets.put(host.self(), host.time() - host.now());
-      asked =
-          Stream.of(List.of(host.self()), view.memberNodes(), host.nodes())
-              .flatMap(List::stream)
-              .distinct()
-              .filter(
-                  node ->
-                      host.nodes().contains(node)
-                          && (node.equals(host.self()) || !host.older(node)))
-              .limit(MAX_NODES)
-              .toList();
+      asked = nodes;
     }
     if (!asked.isEmpty()) {
       evaluate(leader);
