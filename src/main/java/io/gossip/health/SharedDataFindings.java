@@ -28,7 +28,7 @@ final class SharedDataFindings {
             .map(SharedDataConflict::ofJson);
   }
 
-  /** Whether a line of {@code problems} is one of the {@link #current} findings. */
+  /** Whether a problem in the statistics is one of the {@link #current} findings. */
   boolean covers(String problem) {
     String reason = object(stats, QuorumLoss.FIELD).getString("reason", "");
     return (!reason.isEmpty() && problem.endsWith(reason))
