@@ -2,10 +2,13 @@ package io.gossip.integration.cluster;
 
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
+import io.gossip.client.GossipClient;
+import io.gossip.member.HostAndPort;
 import io.gossip.node.Waiting;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.VertxOptions;
+import io.vertx.core.shareddata.Counter;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -36,6 +39,22 @@ class ReadinessTest {
 
   private void awaitReady(GossipClusterManager manager) throws Exception {
     Waiting.until(started.get(0), 30, manager::ready, ready -> ready);
+  }
+
+  @Test
+  void aNodeWithADataIdWaitsForThatData() throws Exception {
+    start(managers.options());
+    Vertx first = started.get(0);
+    await(first.sharedData().getCounter("c").compose(Counter::incrementAndGet));
+    long id = await(GossipClient.create(first).stats()).getJsonObject("voting").getLong("dataId");
+
+    GossipClusterOptions apart = managers.options().setDataId(id);
+    apart.getGossip().setSeeds(List.of());
+    GossipClusterManager manager = start(apart);
+    assertFalse(await(manager.ready()));
+
+    await(manager.peer().join(HostAndPort.parse(managers.seed(), 0)));
+    awaitReady(manager);
   }
 
   @Test
