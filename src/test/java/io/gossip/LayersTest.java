@@ -321,9 +321,6 @@ class LayersTest {
             assertTrue(listed.add(parent + "." + name), name + " must not be exported");
           }
         });
-    if (!packages().contains(RAFT + ".rules")) {
-      listed.remove(RAFT + ".rules");
-    }
     assertEquals(listed, packages());
   }
 
