@@ -117,6 +117,18 @@ class QuorumLossTest {
   }
 
   @Test
+  void namingTheDataLetsALoneSurvivorRecoverDespiteExpectNodes() throws Exception {
+    cluster.start(folder, 3);
+    cluster.crashMajority();
+    JsonObject stats = await(GossipClient.create(cluster.survivor()).stats());
+    String id = stats.getJsonObject("voting").getLong("dataId").toString();
+    assertEquals(id, await(GossipClient.create(cluster.agent).recover(id)).kept());
+    assertEquals("v", cluster.read());
+    JsonObject after = awaitStats(cluster.agent, now -> gauge(now, "voting.quorum") == 1);
+    assertEquals(1, after.getJsonObject("counters").getInteger("recoveries"));
+  }
+
+  @Test
   void agentRelaysAFailureAndDropsTheReportOfAFailedNode() throws Exception {
     cluster.start(folder, 3);
     cluster.crashMajority();

@@ -45,6 +45,9 @@ final class QuorumReporter {
   private long conflictAt;
   private @Nullable Recovery latest;
 
+  /** The ID that the running recovery request names; empty if there is none. */
+  private String keeping = "";
+
   QuorumReporter(InnerPeer peer, RaftHost host) {
     this.peer = peer;
     this.host = host;
@@ -120,16 +123,20 @@ final class QuorumReporter {
       return Future.failedFuture(Recovery.notNeeded());
     }
     String keep = request.keep().orElse(null);
+    Recovery earlier = latest;
+    keeping = request.keep().orElse("");
     return Future.fromCompletionStage(consensus.recover(keep, RECOVERY_MILLIS))
-        .map(group -> keep == null ? describe(group) : kept(keep, group))
-        .recover(cause -> Future.failedFuture(withCode(cause)));
+        .map(group -> keep == null ? describe(group) : kept(keep, group, earlier))
+        .recover(cause -> Future.failedFuture(withCode(cause)))
+        .andThen(result -> keeping = "");
   }
 
-  /** Only the node that executes the request knows which data was named. */
-  private Recovery kept(String keep, Group group) {
+  /** Reports the choice once: as the recovery that it caused, or else on its own. */
+  private Recovery kept(String keep, Group group, @Nullable Recovery earlier) {
     long at = host.time();
-    Recovery recovery =
-        new Recovery(host.self() + "/keep/" + at, at, host.member(group.first().get(0)), keep);
+    String id =
+        latest == null || latest.equals(earlier) ? host.self() + "/keep/" + at : latest.id();
+    Recovery recovery = new Recovery(id, at, host.member(group.first().get(0)), keep);
     publish(recovery);
     return recovery;
   }
@@ -137,7 +144,7 @@ final class QuorumReporter {
   private Recovery describe(Group group) {
     String id = group.founder() + "/" + group.succession();
     if (latest == null || !latest.id().equals(id)) {
-      latest = new Recovery(id, host.time(), host.member(group.first().get(0)));
+      latest = new Recovery(id, host.time(), host.member(group.first().get(0)), keeping);
     }
     return latest;
   }

@@ -32,7 +32,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** What operators see and do when two real clusters meet. */
 @Timeout(240)
-class DataConflictTest {
+class DataConflictReportTest {
   private final TwoClusters clusters = new TwoClusters();
   @TempDir private Path folder;
 
