@@ -39,6 +39,14 @@ public final class Rejoiner implements NameGuard.Attempts {
   /** The shortest pause before the first join. A seed may start just after this peer. */
   private static final long FIRST_MILLIS = 100;
 
+  /**
+   * A seed that has left is probably restarting, and knows no member to contact. For this long, the
+   * pause between rounds stays within {@link #SEED_RESTART_FACTOR} times the shortest one.
+   */
+  private static final long SEED_RESTART_MILLIS = 5 * 60_000;
+
+  private static final int SEED_RESTART_FACTOR = 10;
+
   private final SwimContext context;
   private final Streams streams;
   private final PushPulls pushPulls;
@@ -71,6 +79,11 @@ public final class Rejoiner implements NameGuard.Attempts {
 
   private long round;
   private int failedBefore;
+  private int leftBefore;
+  private long seedRestartUntil = Long.MIN_VALUE;
+
+  /** What each seed has last resolved to. */
+  private final Map<String, List<MemberAddress>> seedAddresses = new HashMap<>();
 
   public Rejoiner(
       SwimContext context,
@@ -114,7 +127,7 @@ public final class Rejoiner implements NameGuard.Attempts {
     joinVerifier.clockSet(by);
   }
 
-  /** Resets the backoff when a member has failed. Called after every input. */
+  /** Resets the backoff when a member has failed or a seed has left. Called after every input. */
   public void noticeLosses(Effects out) {
     joinVerifier.settle(context.now());
     dialQueued(out);
@@ -124,11 +137,38 @@ public final class Rejoiner implements NameGuard.Attempts {
       // An alias may now lead to the other side of a partition.
       aliases.clear();
     }
-    if (dead > failedBefore && pauseMillis > min && !context.self().leaving()) {
+    int left = context.members().count(MemberState.LEFT);
+    boolean seedLeft = left > leftBefore && seedHasLeft();
+    if (seedLeft) {
+      seedRestartUntil = context.now() + SEED_RESTART_MILLIS;
+    }
+    if ((dead > failedBefore || seedLeft) && pauseMillis > min && !context.self().leaving()) {
       pauseMillis = min;
       schedule(out);
     }
     failedBefore = dead;
+    leftBefore = left;
+  }
+
+  private boolean seedHasLeft() {
+    return context
+        .members()
+        .shown()
+        .filter(
+            entry ->
+                entry.state() == MemberState.LEFT && context.members().at(entry.address()) == null)
+        .anyMatch(
+            entry ->
+                seedAddresses.values().stream()
+                    .flatMap(List::stream)
+                    .anyMatch(entry.address()::samePlace));
+  }
+
+  private long longestPause() {
+    ProtocolConfig.Repair repair = context.config().repair();
+    return context.now() < seedRestartUntil && seedHasLeft()
+        ? Math.min(repair.rejoinMaxMillis(), SEED_RESTART_FACTOR * repair.rejoinMinMillis())
+        : repair.rejoinMaxMillis();
   }
 
   public void due(long wakeup, Effects out) {
@@ -158,7 +198,7 @@ public final class Rejoiner implements NameGuard.Attempts {
       pauseMillis = context.config().repair().rejoinMinMillis();
     } else {
       schedule(out);
-      pauseMillis = Math.min(pauseMillis * 2, context.config().repair().rejoinMaxMillis());
+      pauseMillis = Math.min(pauseMillis * 2, longestPause());
     }
   }
 
@@ -184,6 +224,7 @@ public final class Rejoiner implements NameGuard.Attempts {
       ownSeeds.remove(seed);
     }
     context.self().ownSeed(ownSeeds.containsAll(seeds));
+    seedAddresses.put(seed, addresses);
     joinVerifier.resolved(seed, addresses);
     boolean foreignNeeded = joinVerifier.needsForeignSeed();
     for (MemberAddress address : addresses) {

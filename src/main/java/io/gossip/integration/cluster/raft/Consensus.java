@@ -347,7 +347,7 @@ public final class Consensus {
   public void nodesChanged() {
     transfer.nodesChanged();
     roster.update();
-    wake();
+    tickSoon();
   }
 
   /** The response of a node without MicroRaft to any message. */

@@ -232,8 +232,11 @@ final class ControlDispatcher implements ControlMessage.Receiver {
 
   @Override
   public void onAcknowledged(String from, ControlMessage.Acknowledged message) {
-    check.onAcknowledged(from, message);
-    changed.run();
+    Replica replica = local.replica();
+    if (replica != null) {
+      check.onAcknowledged(from, message, replica);
+      changed.run();
+    }
   }
 
   @Override

@@ -253,16 +253,16 @@ final class GroupControl {
       reportDiscard(from, held, to);
     }
     announcer.left(Math.max(held.highestToken(), from.fenceBase() + previous.index()));
+    // Without a copy in memory, nothing is known about the writes on disk.
+    persistence.dispensable(
+        local.holdsCopy() && contained && (body.durable() || !held.history().written()));
     boolean continues = from.related(to) && reason != Reason.VERDICT;
     if (reason == Reason.OLDER_NODES) {
       local.keep(merge.groupChanged(previous, to, local.spare()));
     } else {
       local.keep(continues ? rank(local.spare(), from, to) : null);
     }
-    persistence.dispensable(
-        local.holdsCopy()
-            ? contained && body.durable()
-            : !held.history().written() && held.highestToken() > 0);
+
     if (!continues) {
       // A copy of the same data stays on disk until a new replica needs the space.
       local.erase(to);
@@ -270,7 +270,7 @@ final class GroupControl {
     if (!from.related(to) || to.compareTo(from) < 0) {
       bootstrap.forget();
     }
-    situation.reset();
+    situation.joined(to);
     enter(body.view());
     if (body.durable()) {
       views.recordDurable();

@@ -84,8 +84,7 @@ final class LocalReplica implements CallerContext {
   /** Runs the replica that was found on disk. */
   void resume(RestoredLog log, DurableStore store) {
     spare = null;
-    check.begin(
-        log.group(), log.self(), new RestartCheck.Progress(log.term().getTerm(), log.lastIndex()));
+    check.begin(log.group(), log.self());
     run(new Replica.Start(log.group(), log.self(), log, null, store));
   }
 
@@ -98,7 +97,7 @@ final class LocalReplica implements CallerContext {
         seed == null ? null : RestoredLog.seeded(group, seed.state(), seed.position().index());
     Endpoint self = new Endpoint(host.self(), number);
     if (restarted && !founds) {
-      check.begin(group, self, RestartCheck.Progress.NONE);
+      check.begin(group, self);
     }
     run(
         new Replica.Start(

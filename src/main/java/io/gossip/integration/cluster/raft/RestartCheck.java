@@ -1,5 +1,6 @@
 package io.gossip.integration.cluster.raft;
 
+import io.gossip.integration.cluster.raft.engine.Replica;
 import io.gossip.integration.cluster.raft.message.ControlMessage;
 import io.gossip.integration.cluster.raft.message.Outbox;
 import io.gossip.integration.cluster.raft.model.Endpoint;
@@ -30,7 +31,7 @@ final class RestartCheck {
   private static final int MAX_REPLICAS = 64;
 
   /** Within one term, the log of a replica never loses what it has acknowledged. */
-  record Progress(long term, long index) {
+  private record Progress(long term, long index) {
     static final Progress NONE = new Progress(0, 0);
 
     boolean isBefore(Progress other) {
@@ -45,7 +46,7 @@ final class RestartCheck {
   private final Map<Source, Progress> seen = Newest.used(MAX_REPLICAS);
   private final Set<String> cleared = new HashSet<>();
   private @Nullable Source checked;
-  private Progress stored = Progress.NONE;
+
   private long quorumSince = Long.MAX_VALUE;
   private boolean open;
   private boolean behind;
@@ -84,10 +85,9 @@ final class RestartCheck {
   }
 
   /** Starts to check a replica that an earlier process may have run. */
-  void begin(Group group, Endpoint replica, Progress found) {
+  void begin(Group group, Endpoint replica) {
     end();
     checked = new Source(group.origin(), replica);
-    stored = found;
   }
 
   void end() {
@@ -98,11 +98,13 @@ final class RestartCheck {
     behind = false;
   }
 
-  void onAcknowledged(String from, ControlMessage.Acknowledged answer) {
-    // A repeated answer may describe what this process has sent.
-    if (new Source(answer.origin(), new Endpoint(host.self(), answer.replica())).equals(checked)
-        && cleared.add(from)) {
-      behind |= stored.isBefore(new Progress(answer.term(), answer.index()));
+  /** The answer may include what this process has sent, so the replica's current log decides. */
+  void onAcknowledged(String from, ControlMessage.Acknowledged answer, Replica local) {
+    if (new Source(answer.origin(), new Endpoint(host.self(), answer.replica())).equals(checked)) {
+      cleared.add(from);
+      behind |=
+          new Progress(local.view().term(), local.lastIndex())
+              .isBefore(new Progress(answer.term(), answer.index()));
     }
   }
 

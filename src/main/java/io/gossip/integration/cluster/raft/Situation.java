@@ -106,7 +106,8 @@ final class Situation {
   }
 
   /** Starts the meeting anew, because this node has changed sides. */
-  void reset() {
+  void joined(Group group) {
+    olderViews.remove(group);
     metAt.clear();
   }
 

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import io.gossip.integration.cluster.raft.SimulatedNodes.Node;
 import io.gossip.integration.cluster.raft.data.Backup;
+import io.gossip.integration.cluster.raft.model.Later;
 import io.gossip.integration.cluster.raft.model.Operation.Kind;
 import java.util.List;
 import java.util.Map;
@@ -156,5 +157,23 @@ class StaleCopyTest {
             .maps());
     cluster.await(survivor.consensus.recover(5_000));
     assertEquals(2, cluster.size(survivor));
+  }
+
+  /** A second node must never hold an entry that the voter's disk lacks. */
+  @Test
+  void powerCutsOfASoleVoterUnderLoadCauseNoConflict() {
+    List<Node> nodes = cluster.durable(2, 1);
+    Node voter = nodes.get(0);
+    voter.disk.maxLatency = 50;
+    for (int round = 0; round < 10; round++) {
+      network.run(1_000);
+      Later.ignore(voter.consensus.ask(INCREMENT, 1_000));
+      network.run(5);
+      cluster.kill(List.of(voter));
+      voter = cluster.startOn(voter.disk);
+      cluster.write(nodes.get(1), "round" + round, 1);
+      cluster.awaitReady(network.up());
+    }
+    cluster.assertIntact(11);
   }
 }

@@ -39,6 +39,11 @@ final class LogTail {
     return latestChunk;
   }
 
+  /** The index of the last entry; 0 if all are applied. */
+  long lastIndex() {
+    return entries.isEmpty() ? 0 : entries.getLast().getIndex();
+  }
+
   void applied(long index) {
     while (!entries.isEmpty() && entries.getFirst().getIndex() <= index) {
       entries.removeFirst();

@@ -190,6 +190,10 @@ public final class Replica {
                         || !mayContact.test(target.node())) {
                       return;
                     }
+                    if (store != null && soleVoter()) {
+                      // After a crash, its disk must contain every entry that a learner has.
+                      store.flush();
+                    }
                     RaftMessage adapted = followers().sending(target, message, snapshot);
                     outbox.send(
                         target.node(), new ControlMessage.Raft(group, target.number(), adapted));
@@ -277,6 +281,11 @@ public final class Replica {
 
   public Group group() {
     return (Group) raft.getGroupId();
+  }
+
+  /** The index of the last entry in its log or snapshot. */
+  public long lastIndex() {
+    return Math.max(appliedIndex, tail.lastIndex());
   }
 
   public boolean hasData() {
@@ -498,13 +507,17 @@ public final class Replica {
     return written;
   }
 
+  private boolean soleVoter() {
+    return raft.getEffectiveMembers().getVotingMembers().size() == 1;
+  }
+
   private CompletableFuture<Object> replicate(Operation entry) {
     return raft.replicate(new RetainedLog.Payload(entry.at(time()))).thenApply(Ordered::getResult);
   }
 
   /** A linearizable read. Expiry is committed first, so that no later leader can undo it. */
   public CompletableFuture<Outcome> read(Operation operation, @Nullable TermWitness witness) {
-    if (raft.getEffectiveMembers().getVotingMembers().size() == 1) {
+    if (soleVoter()) {
       // A sole voter commits at once, so it can serve calls in the order of their arrival.
       batches.flush();
     }

@@ -38,6 +38,9 @@ final class ClockSurvey {
   private @Nullable Circumstances surveyed;
   private long startedAt;
 
+  /** Whether an answer was so late that it understates its clock. */
+  private boolean delayed;
+
   ClockSurvey(Host host, Outbox outbox) {
     this.host = host;
     this.outbox = outbox;
@@ -58,7 +61,8 @@ final class ClockSurvey {
             .limit(MAX_NODES)
             .toList();
     Circumstances current = new Circumstances(view, nodes);
-    if (asked.isEmpty() && (!current.equals(surveyed) || host.now() - startedAt >= REPEAT_MILLIS)) {
+    if (!current.equals(surveyed) || host.now() - startedAt >= REPEAT_MILLIS) {
+      delayed = false;
       surveyed = current;
       startedAt = host.now();
       offsets.clear();
@@ -76,6 +80,7 @@ final class ClockSurvey {
   void answered(Replica leader, String from, ControlMessage.Time answer) {
     if (answer.survey() == startedAt && asked.contains(from) && leader.appliedEarlierTerms()) {
       offsets.putIfAbsent(from, answer.time() - host.now());
+      delayed |= host.now() - startedAt > TOLERANCE_MILLIS;
       evaluate(leader);
     }
   }
@@ -89,10 +94,6 @@ final class ClockSurvey {
           Math.min(majority, Math.max(offsets.size(), leader.view().voters().size() / 2 + 1));
     }
     if (offsets.size() < majority) {
-      if (late) {
-        asked = List.of();
-        surveyed = null;
-      }
       return;
     }
     List<Long> sorted = offsets.values().stream().sorted().toList();
@@ -104,7 +105,7 @@ final class ClockSurvey {
       asked = List.of();
       // If the clocks disagree, both choices err towards a late expiry.
       long measured = leader.time() - host.now() - sorted.get(majority - 1);
-      if (Math.abs(measured - skew) > TOLERANCE_MILLIS) {
+      if (!delayed && Math.abs(measured - skew) > TOLERANCE_MILLIS) {
         Later.ignore(
             leader.write(
                 Operation.of(Operation.Kind.TIME, DataStateMachine.CLOCK, Bytes.EMPTY)
