@@ -507,4 +507,33 @@ class JoiningTest {
         new NodeState("first", Fixture.FIRST, Bytes.EMPTY, 3, 0, Fixture.PLAIN, Announcement.NONE));
     assertEquals(List.of(Fixture.FIRST), out.joinedBy);
   }
+
+  /** The delay that the last of several rounds schedules. */
+  private long pauseAfterRounds() {
+    for (int round = 0; round < 8; round++) {
+      fixture.rules.woken(fixture.now, nextRejoin(), out);
+    }
+    Wakeup last = nextRejoin();
+    return out.wakeups.stream()
+        .filter(delay -> delay.wakeup().equals(last))
+        .findAny()
+        .orElseThrow()
+        .millis();
+  }
+
+  @Test
+  void aSeedThatHasLeftIsRetriedSoonerThanOtherMembers() {
+    inGroup();
+    resolved(BALANCER);
+    fixture.rules.rejoiner().start(out);
+    fixture.add("other", ELSEWHERE, MemberState.LEFT, 1, Bytes.EMPTY);
+    fixture.rules.rejoiner().noticeLosses(out);
+    assertTrue(pauseAfterRounds() >= 15_000);
+
+    fixture.add("seed", BALANCER, MemberState.LEFT, 1, Bytes.EMPTY);
+    out.clear();
+    fixture.rules.rejoiner().noticeLosses(out);
+    assertTrue(out.wakeups.get(0).millis() <= 1_500);
+    assertTrue(pauseAfterRounds() <= 15_000);
+  }
 }

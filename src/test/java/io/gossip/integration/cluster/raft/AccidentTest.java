@@ -3,8 +3,12 @@ package io.gossip.integration.cluster.raft;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.LongStream;
@@ -46,5 +50,16 @@ class AccidentTest {
     assertTrue(
         only != null || outcomes.keySet().containsAll(List.of("served", "reported")),
         outcomes::toString);
+  }
+
+  @Test
+  void theManualNamesEveryExceptionOfTheOracle() throws IOException {
+    String manual =
+        Files.readString(Path.of("src/main/asciidoc/clustering.adoc"))
+            .toUpperCase(Locale.ROOT)
+            .replaceAll("[ -]", "_");
+    for (AccidentOracle.Excuse excuse : AccidentOracle.Excuse.values()) {
+      assertTrue(manual.contains("|" + excuse + "_|"), excuse.name());
+    }
   }
 }
