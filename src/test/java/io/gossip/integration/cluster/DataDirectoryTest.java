@@ -99,6 +99,33 @@ class DataDirectoryTest {
   }
 
   @Test
+  void aDirectoryWithOtherDataThanTheDataIdIsRefusedAndKept() throws Exception {
+    storedValue();
+    String message =
+        assertThrows(IllegalStateException.class, () -> start(options("a").setDataId(7)))
+            .getMessage();
+    assertTrue(message.startsWith("dataId is 7, but the data directory holds the data "), message);
+    managers = new Managers();
+    assertEquals("a recognizable value", await(map(start("a")).get("key")));
+  }
+
+  @Test
+  void aNodeThatWaitsForItsDataIdReportsAProblem() throws Exception {
+    Vertx vertx = start(options("a").setDataId(7));
+    JsonObject stats =
+        Waiting.until(
+            vertx,
+            30,
+            () -> new LocalBus(vertx).request("gossip.stats", new JsonObject()),
+            reply -> reply.containsKey("quorumLoss"));
+    Schemas.assertValid("stats", stats);
+    assertTrue(
+        stats.getJsonArray("problems").encode().contains("no reachable node holds the data 7"),
+        stats::encode);
+    assertEquals(false, await(running.get(0).ready()));
+  }
+
+  @Test
   void dataSurvivesARestartUnderOtherNames() throws Exception {
     for (String directory : List.of("a", "b", "c")) {
       start(directory);

@@ -9,6 +9,7 @@ import io.gossip.integration.cluster.raft.message.NodeReport.Service;
 import io.gossip.integration.cluster.raft.message.NodeReport.Verdict;
 import io.gossip.integration.cluster.raft.message.Outbox;
 import io.gossip.integration.cluster.raft.model.ByteWriter;
+import io.gossip.integration.cluster.raft.model.Endpoint;
 import io.gossip.integration.cluster.raft.model.GroupView;
 import io.gossip.integration.cluster.raft.model.Host;
 import io.gossip.integration.cluster.raft.model.Settings;
@@ -121,9 +122,7 @@ final class Announcer {
 
   private NodeReport refresh(GroupView view, boolean meeting) {
     verdict = host.now() < verdictUntil ? verdict : null;
-    Replica replica = local.replica();
-    long ended =
-        replica == null ? persistence.latestReplica(view.group()) : replica.self().number() - 1;
+
     NodeReport last = report;
     NodeReport next =
         new NodeReport(
@@ -134,7 +133,7 @@ final class Announcer {
             views.durable(),
             settings.dataId() != 0,
             local.holdsCopy(),
-            ended,
+            endedReplica(view),
             tokenFloor,
             meeting ? local.summary() : null,
             verdict);
@@ -145,6 +144,22 @@ final class Announcer {
     report = next;
     reportedView = view;
     return next;
+  }
+
+  private long endedReplica(GroupView view) {
+    Replica replica = local.replica();
+    if (replica != null) {
+      return replica.self().number() - 1;
+    }
+    // A rolled-back directory may know nothing of a seat that it has once taken.
+    long seat =
+        view.voters().stream()
+            .filter(voter -> voter.node().equals(host.self()))
+            .mapToLong(Endpoint::number)
+            .filter(number -> number > 0 || (view.group().first().size() == 1 && view.index() > 0))
+            .max()
+            .orElse(-1);
+    return Math.max(seat, persistence.latestReplica(view.group()));
   }
 
   private Service service() {

@@ -90,7 +90,9 @@ final class ControlDispatcher implements ControlMessage.Receiver {
       announcer.sendView(from);
       return;
     }
-    control.invited(message.replica());
+    if (!control.invited(message.replica())) {
+      return;
+    }
     check.observe(group, message.message());
     Replica replica = local.replica();
     if (replica == null || replica.self().number() != message.replica() || replica.over()) {

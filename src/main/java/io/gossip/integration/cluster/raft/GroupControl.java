@@ -179,13 +179,19 @@ final class GroupControl {
     changed.run();
   }
 
-  /** A member of this node's group has addressed a replica that may not exist yet. */
-  void invited(long replica) {
-    GroupView view = views.known();
-    if (view != null && replica > persistence.latestReplica(view.group())) {
-      apply(GroupRules.decide(situation.now(), new Event.Invited(replica)), view);
-      changed.run();
+  /**
+   * A member of this node's group has addressed a replica that may not exist yet. Returns false if
+   * it may be started later, once this node has learned that its current one was removed.
+   */
+  boolean invited(long replica) {
+    GroupView view = Objects.requireNonNull(views.known());
+    if (replica <= persistence.latestReplica(view.group())) {
+      return true;
     }
+    Action action = GroupRules.decide(situation.now(), new Event.Invited(replica));
+    apply(action, view);
+    changed.run();
+    return action != Simple.NONE || replica == 0;
   }
 
   /** This node has created a group, by agreement or by a merge with older nodes. */
@@ -289,19 +295,16 @@ final class GroupControl {
   }
 
   private void reportDiscard(Group from, DataSummary held, Group to) {
-    String message =
-        (from.related(to)
-                ? "Discarded the latest writes of a separate Raft group with "
-                : "Discarded ")
-            + held.size()
-            + " map entries and counters (data ID "
+    host.discarded(
+        from.lineage() + "-" + from.origin(),
+        (from.related(to) ? "Discarded a separate branch of the data " : "Discarded the data ")
             + from.lineage()
-            + ", last write "
+            + " (map entries and counters: "
+            + held.size()
+            + ", last write: "
             + Instant.ofEpochMilli(held.lastWriteAt())
-            + "). The cluster continues with the data ID "
+            + "). The cluster continues with the data "
             + to.lineage()
-            + (persistence.stores() ? ". The replaced files remain in the data directories" : "");
-    LOG.error(message);
-    host.discarded(from.lineage() + "-" + from.origin(), message);
+            + (persistence.stores() ? ". The replaced files remain in the data directories" : ""));
   }
 }

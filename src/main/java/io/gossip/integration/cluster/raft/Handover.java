@@ -113,7 +113,7 @@ final class Handover {
     DataSummary data = local.summary();
     if (data.size() > 0) {
       LOG.warn(
-          "No remaining node can take over {} map entries and counters. They are lost unless a node that this one cannot reach has a copy",
+          "No remaining node can take over the shared data (map entries and counters: {}). It is lost unless a node that this one cannot reach has a copy",
           data.size());
     }
   }

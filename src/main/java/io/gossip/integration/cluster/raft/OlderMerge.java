@@ -7,7 +7,6 @@ import io.gossip.integration.cluster.raft.message.Outbox;
 import io.gossip.integration.cluster.raft.model.Group;
 import io.gossip.integration.cluster.raft.model.GroupView;
 import io.gossip.integration.cluster.raft.model.Host;
-import io.gossip.integration.cluster.raft.model.LogCategory;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
@@ -15,8 +14,6 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * The merge of in-memory groups as nodes below feature level 2 expect it. They follow the order of
@@ -25,7 +22,6 @@ import org.slf4j.LoggerFactory;
  * data than its own, or if the superseded group has issued higher fencing tokens.
  */
 final class OlderMerge {
-  private static final Logger LOG = LoggerFactory.getLogger(LogCategory.RAFT);
 
   /** How long the leader collects offers, so that it can choose the most advanced copy. */
   private static final long COLLECT_MILLIS = 300;
@@ -169,14 +165,13 @@ final class OlderMerge {
 
   private void discard(Group group, long size) {
     if (size > 0) {
-      String message =
-          "Discarded "
-              + size
-              + " map entries and counters (data ID "
+      host.discarded(
+          group.lineage() + "-" + group.origin(),
+          "Discarded the data "
               + group.lineage()
-              + "), because another Raft group has more";
-      LOG.error(message);
-      host.discarded(group.lineage() + "-" + group.origin(), message);
+              + " (map entries and counters: "
+              + size
+              + "), because the cluster keeps another Raft group");
     }
   }
 }

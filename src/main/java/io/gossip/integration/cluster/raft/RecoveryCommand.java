@@ -105,7 +105,8 @@ final class RecoveryCommand {
       return;
     }
     // The most advanced copy may be on a node that has not changed sides yet.
-    boolean united = !situation.undecided();
+    boolean united =
+        !situation.undecided() && (request.keep == null || request.keep == view.group().lineage());
     situation.declareLostUntil(united ? request.deadline : Long.MIN_VALUE);
     boolean recovered = view.group().succession() > request.succession;
     if (request.keep == null

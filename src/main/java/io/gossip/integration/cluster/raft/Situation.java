@@ -261,7 +261,7 @@ final class Situation {
 
   /** Whether another group exists that this node may yet have to follow. */
   boolean undecided() {
-    return !metAt.isEmpty() && !GroupRules.conflicts(now(), true).isEmpty();
+    return !GroupRules.conflicts(now(), true).isEmpty();
   }
 
   /** What an operator calls a body: its data ID, and its origin if that is ambiguous. */

@@ -20,6 +20,9 @@ import org.junit.jupiter.api.Test;
  * -Dseeds=2000} runs more seeds, and {@code -Dseed=N} one, with its story.
  */
 class AccidentTest {
+  /** Each has found a fault. */
+  private static final long[] REGRESSIONS = {20, 46, 234, 621};
+
   @Test
   void everyAcknowledgedWriteIsServedOrReported() {
     Long only = Long.getLong("seed");
@@ -28,7 +31,10 @@ class AccidentTest {
     long first = Long.getLong("firstSeed", 0);
     LongStream seeds =
         only == null
-            ? LongStream.range(first, first + Integer.getInteger("seeds", 60))
+            ? LongStream.concat(
+                    LongStream.of(REGRESSIONS),
+                    LongStream.range(first, first + Integer.getInteger("seeds", 40)))
+                .distinct()
             : LongStream.of(only);
     for (long seed : seeds.toArray()) {
       AccidentRun run = new AccidentRun(seed);

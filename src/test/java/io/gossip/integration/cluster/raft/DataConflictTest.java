@@ -56,7 +56,7 @@ class DataConflictTest {
     cluster.awaitReady(network.up());
     assertNull(operator.status().conflict());
     assertTrue(cluster.await(operator.lock("l", 5_000)).fence() > fence);
-    assertTrue(early.get(0).discards.get(0).contains("50 map entries"));
+    assertTrue(early.get(0).discards.get(0).contains("counters: 50,"));
     if (earlyNodesHaveDisks) {
       cluster.kill(network.up());
       List<Node> setAside =

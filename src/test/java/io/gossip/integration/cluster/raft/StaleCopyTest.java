@@ -7,6 +7,10 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import io.gossip.integration.cluster.raft.SimulatedNodes.Node;
 import io.gossip.integration.cluster.raft.data.Backup;
+import io.gossip.integration.cluster.raft.message.ControlMessage;
+import io.gossip.integration.cluster.raft.message.RaftCodec;
+import io.gossip.integration.cluster.raft.model.Endpoint;
+import io.gossip.integration.cluster.raft.model.Group;
 import io.gossip.integration.cluster.raft.model.Later;
 import io.gossip.integration.cluster.raft.model.Operation.Kind;
 import java.util.List;
@@ -174,6 +178,27 @@ class StaleCopyTest {
       cluster.write(nodes.get(1), "round" + round, 1);
       cluster.awaitReady(network.up());
     }
+    cluster.assertIntact(11);
+  }
+
+  /** Messages are addressed by member name, and a name may return with another directory. */
+  @Test
+  void aMessageForAnotherReplicaDoesNotReplaceAVoter() {
+    List<Node> nodes = cluster.durable(3, 10);
+    Group group = nodes.get(0).consensus.status().group().group();
+    var vote =
+        RaftCodec.MODEL
+            .createPreVoteResponseBuilder()
+            .setGroupId(group)
+            .setSender(new Endpoint(nodes.get(0).self(), 0))
+            .setTerm(1)
+            .build();
+    cluster.kill(nodes.subList(2, 3));
+    nodes
+        .get(1)
+        .consensus
+        .received(new ControlMessage.Raft(group, 7, vote).encode(nodes.get(0).self()));
+    cluster.write(nodes.get(1), "later", 1);
     cluster.assertIntact(11);
   }
 }

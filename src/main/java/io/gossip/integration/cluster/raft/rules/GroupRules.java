@@ -104,7 +104,7 @@ public final class GroupRules {
     List<Body> diverged = new ArrayList<>();
     List<Body> candidates =
         known.others().stream()
-            .filter(other -> known.self().accepts(other.group()))
+            .filter(other -> known.self().accepts(other.group()) && !discarded(known, other))
             .sorted(Comparator.comparing(Body::service).thenComparing(Body::group).reversed())
             .toList();
     for (Body other : candidates) {
@@ -148,9 +148,13 @@ public final class GroupRules {
         : null;
   }
 
+  private static boolean discarded(Knowledge known, Body body) {
+    return known.verdicts().stream()
+        .anyMatch(verdict -> verdict.discard().contains(body.group().origin()));
+  }
+
   private static boolean replaces(Verdict verdict, Body own, Body other) {
     return verdict.discard().contains(own.group().origin())
-        && !verdict.discard().contains(other.group().origin())
         && verdict.keep() == other.group().lineage()
         && (verdict.commanded() || !own.binding());
   }
@@ -212,14 +216,9 @@ public final class GroupRules {
         Stream.concat(Stream.of(own), diverged.stream())
             .sorted(Comparator.comparing(Body::group).reversed())
             .toList();
-    boolean decided =
-        known.verdicts().stream()
-            .anyMatch(
-                verdict ->
-                    all.stream()
-                        .anyMatch(body -> verdict.discard().contains(body.group().origin())));
+
     Optional<String> judge = all.stream().flatMap(body -> body.holders().stream()).findFirst();
-    if (decided || !judge.equals(Optional.of(known.self().id()))) {
+    if (discarded(known, own) || !judge.equals(Optional.of(known.self().id()))) {
       return Optional.empty();
     }
     Body kept = all.stream().reduce((a, b) -> prevails(a, b) ? a : b).orElseThrow();
@@ -293,13 +292,16 @@ public final class GroupRules {
   }
 
   /**
-   * No number is used twice. A sole first voter elects itself, so it must have the group's data.
+   * No number is used twice, and a replica is replaced only after its group has removed it. A sole
+   * first voter elects itself, so it must have the group's data.
    */
   private static boolean mayStart(Knowledge known, GroupView view, long number) {
     Group group = view.group();
     boolean founds = number == 0 && group.first().size() == 1;
     return known.self().canHost()
         && number > known.seat().latest()
+        && (known.seat().latest() < 0
+            || view.removed(new Endpoint(known.self().id(), known.seat().latest())))
         && (!founds
             || (view.term() == 0
                 && view.index() == 0
