@@ -9,10 +9,15 @@ run=$(mktemp -d "$root/target/soak/run-XXXXXX")
 build=$run/build
 mkdir "$build"
 trap 'rm -rf "$build"' EXIT
-(cd "$root" && ./mvnw -q -B test-compile dependency:build-classpath \
-  "-Dmdep.outputFile=$build/classpath" -Dmdep.includeScope=test)
-# Nodes start throughout the run, so a later build must not change their classes.
-cp -r "$root"/target/{classes,test-classes} "$build"
+(
+  # Runs that start together build one after the other.
+  if command -v flock >/dev/null; then flock 9; fi
+  cd "$root"
+  ./mvnw -q -B test-compile dependency:build-classpath \
+    "-Dmdep.outputFile=$build/classpath" -Dmdep.includeScope=test
+  # Nodes start throughout the run, so a later build must not change their classes.
+  cp -r target/{classes,test-classes} "$build"
+) 9>"$root/target/soak/build.lock"
 
 java=$root/src/build/namespace/bin/java
 "$java" -version >/dev/null 2>&1 || java=${JAVA_HOME:+$JAVA_HOME/bin/}java

@@ -63,6 +63,11 @@ final class Cluster implements AutoCloseable {
       return new Template(classPath, heapMiB, graceSeconds, options, false);
     }
 
+    Template withDataId(long id) {
+      return new Template(
+          classPath, heapMiB, graceSeconds, options.copy().put("dataId", id), durable);
+    }
+
     Template withDataDirectory() {
       return new Template(classPath, heapMiB, graceSeconds, options, true);
     }

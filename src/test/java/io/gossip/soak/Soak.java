@@ -22,8 +22,8 @@ final class Soak {
    * What to run.
    *
    * @param duration steps repeat until this has elapsed; each runs at least {@code rounds} times
-   * @param initial the first nodes; if it differs from {@code template}, the run begins with a
-   *     rolling upgrade
+   * @param initial the first nodes; if they differ from {@code template}, the run begins with a
+   *     rolling upgrade, a conversion to durable mode, or both
    */
   record Plan(
       long seed,
@@ -39,11 +39,13 @@ final class Soak {
   private final Workload workload;
   private final Random random;
   private final Map<Step, Integer> completed = new EnumMap<>(Step.class);
+  private Cluster.Template template;
 
   private Soak(Plan plan, Cluster cluster, Workload workload) {
     this.plan = plan;
     this.cluster = cluster;
     this.workload = workload;
+    template = plan.template();
     // The first outputs of Random are similar for adjacent seeds.
     random = new Random(new SplittableRandom(plan.seed()).nextLong());
   }
@@ -81,10 +83,13 @@ final class Soak {
     workload.awaitProgress(cluster.nodes());
     long start = System.nanoTime();
     if (!plan.initial().classPath().equals(plan.template().classPath())) {
-      upgrade(plan.template().inMemory());
+      upgrade();
     }
-    if (!plan.initial().durable() && plan.template().durable()) {
-      makeDurable();
+    if (template.durable()) {
+      pinDataId();
+      if (!plan.initial().durable()) {
+        makeDurable();
+      }
     }
     List<Step> round = new ArrayList<>(plan.steps());
     for (int i = 0;
@@ -94,32 +99,55 @@ final class Soak {
       if (i % round.size() == 0) {
         Collections.shuffle(round, random);
       }
-      Step step = round.get(i % round.size());
-      NodeProcess leader = cluster.awaitFaultTolerance();
-      Cluster.log("Step %d: %s, leader %s", i + 1, step, leader);
-      apply(step, targets(leader));
-      workload.awaitProgress(cluster.nodes());
-      completed.merge(step, 1, Integer::sum);
-      Cluster.log("  %s", workload.counts());
+      runStep(round.get(i % round.size()));
     }
     cluster.awaitFaultTolerance();
   }
 
+  private void runStep(Step step) throws IOException, InterruptedException {
+    NodeProcess leader = cluster.awaitFaultTolerance();
+    int number = 1 + completed.values().stream().mapToInt(Integer::intValue).sum();
+    Cluster.log("Step %d: %s, leader %s", number, step, leader);
+    apply(step, targets(leader));
+    workload.awaitProgress(cluster.nodes());
+    completed.merge(step, 1, Integer::sum);
+    Cluster.log("  %s", workload.counts());
+  }
+
   /**
    * Follows the manual's upgrade procedure: one node at a time, the leader last, and all voters
-   * present before each step. Every mix of versions has to serve calls.
+   * present before each step. Every mix of versions has to serve calls and survive the faults that
+   * replace no node.
    */
-  private void upgrade(Cluster.Template release) throws IOException, InterruptedException {
+  private void upgrade() throws IOException, InterruptedException {
     List<NodeProcess> old = new ArrayList<>(cluster.nodes());
     while (!old.isEmpty()) {
       NodeProcess leader = cluster.awaitFaultTolerance();
       NodeProcess next = old.remove(old.get(0).equals(leader) ? old.size() - 1 : 0);
       Cluster.log("Upgrading %s, leader %s", next, leader);
-      cluster.start(release, 1).forEach(workload::attach);
-      stop(List.of(next));
+      if (plan.initial().durable()) {
+        restart(next);
+      } else {
+        cluster.start(template.inMemory(), 1).forEach(workload::attach);
+        stop(List.of(next));
+      }
       workload.awaitProgress(cluster.nodes());
+      for (Step step : plan.steps()) {
+        if (!old.isEmpty() && step.keepsProcesses()) {
+          runStep(step);
+        }
+      }
     }
     Cluster.log("  upgraded: %s", workload.counts());
+  }
+
+  /** Sets {@code dataId} on all later nodes, unless the tested release has no such option. */
+  private void pinDataId() throws InterruptedException {
+    Object id = assertDoesNotThrow(cluster.awaitFaultTolerance()::voting).getValue("dataId");
+    if (id != null) {
+      template = template.withDataId(Long.parseLong(id.toString()));
+      Cluster.log("New nodes start with dataId %s", id);
+    }
   }
 
   /** A rolling restart. Only durable nodes vote, so there is one voter until the last step. */
@@ -165,17 +193,15 @@ final class Soak {
       case KILL -> cluster.kill(List.of(target));
       case KILL_AND_STOP -> {
         cluster.kill(List.of(target));
-        cluster.stop(others.subList(0, 1), plan.template().graceSeconds());
-        if (plan.template().durable()) {
+        cluster.stop(others.subList(0, 1), template.graceSeconds());
+        if (template.durable()) {
           // Both keep their seats, so there is no quorum until they return.
           scaleTo(Cluster.SIZE);
         }
       }
       case RESTART -> {
         for (NodeProcess old : nodes) {
-          cluster.stop(List.of(old), plan.template().graceSeconds());
-          workload.awaitProgress(cluster.nodes());
-          scaleTo(Cluster.SIZE);
+          restart(old);
         }
       }
       case KILL_ALL -> {
@@ -221,8 +247,15 @@ final class Soak {
     Cluster.log("  unreachable for %.1f s: %s", Cluster.secondsSince(start), target);
   }
 
+  /** Replaces a durable node with a new process that takes over its directory. */
+  private void restart(NodeProcess node) throws IOException, InterruptedException {
+    cluster.stop(List.of(node), template.graceSeconds());
+    workload.awaitProgress(cluster.nodes());
+    scaleTo(Cluster.SIZE);
+  }
+
   private void scaleTo(int size) throws IOException, InterruptedException {
-    cluster.start(plan.template(), size - cluster.nodes().size()).forEach(workload::attach);
+    cluster.start(template, size - cluster.nodes().size()).forEach(workload::attach);
   }
 
   /** Removes the nodes permanently. */
@@ -232,7 +265,7 @@ final class Soak {
         assertDoesNotThrow(node::decommission);
       }
     }
-    cluster.stop(nodes, plan.template().graceSeconds());
+    cluster.stop(nodes, template.graceSeconds());
     cluster.volumes().deleteDetached();
   }
 }

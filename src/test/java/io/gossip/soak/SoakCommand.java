@@ -59,6 +59,11 @@ public final class SoakCommand implements Callable<Integer> {
   boolean durable;
 
   @Option(
+      names = "--convert",
+      description = "With --durable, start in memory and add the directories under load.")
+  boolean convert;
+
+  @Option(
       names = "--entries",
       paramLabel = "N",
       description = "Entries of 1 kB for soak, keys and restart (default: 100000).")
@@ -121,6 +126,9 @@ public final class SoakCommand implements Callable<Integer> {
     require(
         upgradeFrom == null || checks.contains(Check.SOAK),
         "--upgrade-from needs the soak check, but the checks were " + checks);
+    require(
+        !convert || (durable && checks.contains(Check.SOAK)),
+        "--convert needs --durable and the soak check");
     int exitCode = 0;
     for (Check check : checks) {
       try {
@@ -146,7 +154,8 @@ public final class SoakCommand implements Callable<Integer> {
     Cluster.Template template =
         durable || check == Check.RESTART ? tested.withDataDirectory() : tested;
     if (check == Check.SOAK) {
-      Cluster.Template initial = upgradeFrom == null ? template : current.withJar(upgradeFrom);
+      Cluster.Template release = upgradeFrom == null ? tested : current.withJar(upgradeFrom);
+      Cluster.Template initial = durable && !convert ? release.withDataDirectory() : release;
       Soak.run(
           new Soak.Plan(
               seed,

@@ -32,6 +32,10 @@ enum Step {
     return this == RESTART || this == KILL_ALL;
   }
 
+  boolean keepsProcesses() {
+    return this == PAUSE || this == PARTITION;
+  }
+
   boolean needsNamespaces() {
     return this == PARTITION || this == HOST_LOSS;
   }
