@@ -4,6 +4,8 @@
 #     --from-literal=keyring="[\"$(java -jar target/gossip.jar keygen)\"]"
 #   kubectl apply --server-side -f deploy/kubernetes/clustered/statefulset.yaml
 # Use --server-side: client-side apply mishandles changes to a port that has both TCP and UDP entries.
+# After the first deployment, and after restoring a snapshot, set "dataId" in the config map. A pod
+# with an empty volume then waits for the existing data instead of starting without it.
 # Before you reduce replicas, run "gossip decommission" on each pod that will be removed.
 apiVersion: v1
 kind: ConfigMap
@@ -11,7 +13,8 @@ metadata:
   name: orders
   labels: {app.kubernetes.io/name: orders}
 data:
-  # The dashboard listens on loopback, for "gossip snapshot save" and "gossip decommission".
+  # The dashboard listens on loopback, for "gossip snapshot save", "decommission" and "recover".
+  # No pod becomes ready until expectNodes pods run, so never start with a single replica.
   cluster.json: |
     {
       "gossip": {

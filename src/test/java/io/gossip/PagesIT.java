@@ -52,8 +52,7 @@ class PagesIT {
           new Elsewhere("security-tests.adoc", "./mvnw verify", "each of its tests runs by itself"),
           new Elsewhere("security.adoc", "gossip why b --web https", TLS),
           new Elsewhere("security.adoc", "gossip tags --web https", TLS),
-          new Elsewhere(
-              "durability.adoc", "gossip snapshot", "needs a cluster: SnapshotTest runs it"),
+          new Elsewhere("durability.adoc", "", "needs a cluster: DurabilityProceduresIT runs it"),
           new Elsewhere(
               "operate.adoc", "gossip recover", "needs a lost quorum: QuorumLossTest runs it"),
           new Elsewhere(

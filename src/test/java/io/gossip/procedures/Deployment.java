@@ -1,0 +1,156 @@
+package io.gossip.procedures;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNull;
+
+import io.vertx.core.json.JsonObject;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+
+/** Machines with a common configuration, and every write that was acknowledged on them. */
+final class Deployment {
+  /** Detects hangs only, so it is far above what a busy machine needs. */
+  private static final long TIMEOUT_SECONDS = 120;
+
+  interface Condition {
+    boolean holds() throws IOException, InterruptedException;
+  }
+
+  private final Path root;
+  private final List<Machine> machines = new ArrayList<>();
+  private final List<String> seeds = new ArrayList<>();
+  private final JsonObject options = new JsonObject();
+  private final Set<Order> givenUp = new HashSet<>();
+
+  Deployment(Path root) {
+    this.root = root;
+  }
+
+  Machine add(String name) throws IOException {
+    Machine machine = new Machine(name, root.resolve(name));
+    machines.add(machine);
+    return machine;
+  }
+
+  void addSeed(Machine machine) {
+    seeds.add(machine.address());
+  }
+
+  /** The options of all nodes. A change takes effect when a node starts. */
+  JsonObject options() {
+    return options;
+  }
+
+  Path file(String name) {
+    return root.resolve(name);
+  }
+
+  void startInMemory(Machine... some) throws IOException {
+    for (Machine machine : some) {
+      machine.start(seeds, options);
+    }
+  }
+
+  void startDurable(Machine... some) throws IOException {
+    for (Machine machine : some) {
+      machine.start(seeds, options.copy().put("dataDirectory", machine.directory().toString()));
+    }
+  }
+
+  void startClient(Machine machine) throws IOException {
+    machine.start(seeds, options.copy().put("client", true));
+  }
+
+  List<Machine> running() {
+    return machines.stream().filter(Machine::running).toList();
+  }
+
+  /** Sends SIGTERM to all nodes at the same time and waits for them to exit. */
+  void stopAll() throws InterruptedException {
+    List<Machine> running = running();
+    running.forEach(Machine::terminate);
+    for (Machine machine : running) {
+      machine.awaitExit();
+    }
+  }
+
+  void killAll() throws InterruptedException {
+    for (Machine machine : machines) {
+      machine.kill();
+    }
+  }
+
+  void awaitReady(Machine... some) throws InterruptedException {
+    for (Machine machine : some) {
+      await(machine + " to become ready", machine::ready);
+    }
+  }
+
+  /** Waits until an order that the node has not started yet is acknowledged. */
+  void awaitOrder(Machine machine) throws IOException, InterruptedException {
+    int wanted = machine.acknowledged().size() + 2;
+    await("a write on " + machine, () -> machine.acknowledged().size() >= wanted);
+  }
+
+  /** The orders that the cluster must have. */
+  Set<Order> acknowledged() throws IOException {
+    Set<Order> all = new HashSet<>();
+    for (Machine machine : machines) {
+      all.addAll(machine.acknowledged());
+    }
+    all.removeAll(givenUp);
+    return all;
+  }
+
+  /** Stops expecting orders that a procedure discards by design. */
+  void giveUp(Collection<Order> orders) {
+    givenUp.addAll(orders);
+  }
+
+  /** Checks that these nodes write, and serve every acknowledged order with its own invoice. */
+  void verify(Machine... some) throws IOException, InterruptedException {
+    for (Machine machine : some) {
+      awaitOrder(machine);
+    }
+    Set<Order> expected = acknowledged();
+    for (Machine machine : some) {
+      assertContains(expected, machine.orders(), machine.toString());
+    }
+    Map<Long, Order> invoices = new HashMap<>();
+    for (Order order : expected) {
+      assertNull(invoices.put(order.invoice(), order), () -> "Same counter value as " + order);
+    }
+  }
+
+  static void assertContains(Collection<Order> expected, Set<Order> actual, String where) {
+    assertEquals(
+        List.of(),
+        expected.stream().filter(order -> !actual.contains(order)).limit(10).toList(),
+        "Acknowledged orders that are missing from " + where);
+  }
+
+  /** Polls a condition. Failed requests are repeated, because the node may still be starting. */
+  static void await(String what, Condition condition) throws InterruptedException {
+    long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(TIMEOUT_SECONDS);
+    IOException last = null;
+    while (System.nanoTime() - deadline < 0) {
+      try {
+        if (condition.holds()) {
+          return;
+        }
+      } catch (IOException e) {
+        last = e;
+      }
+      Thread.sleep(100);
+    }
+    throw new AssertionError("Waited " + TIMEOUT_SECONDS + " s for " + what, last);
+  }
+}
