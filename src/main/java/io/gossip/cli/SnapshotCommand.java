@@ -225,7 +225,7 @@ final class SnapshotCommand {
       }
       answer.print(
           summary,
-          "Restored %s to %s.%nData ID: %s%nStart one node with this directory, and then the others with empty directories."
+          "Restored %s to %s.%nData ID: %s%nSet dataId to this ID on all nodes. Start one with this directory, and the others with empty ones."
               .formatted(contents(summary), directory, summary.getLong("dataId")));
       return 0;
     }

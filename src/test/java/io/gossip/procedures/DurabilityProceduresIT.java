@@ -35,7 +35,7 @@ import org.junit.jupiter.api.io.TempDir;
 class DurabilityProceduresIT {
   private static final Path MANIFEST = Path.of("deploy/kubernetes/clustered/statefulset.yaml");
   private static final Pattern CONFIG_MAP = Pattern.compile("(?s)cluster\\.json: \\|(.*?)\\n---");
-  private static final Pattern PRINTED_ID = Pattern.compile("dataId\\D*(\\d+)");
+  private static final Pattern PRINTED_ID = Pattern.compile("Data ID: (\\d+)");
 
   private Deployment cluster;
   private Machine seed;
