@@ -95,7 +95,7 @@ final class GroupControl {
             && !view.removed(log.self())
             && !stored.retired();
     boolean sole =
-        log != null && seated ? log.soleVoter() : view.voterNodes().equals(List.of(host.self()));
+        (log != null && seated) ? log.soleVoter() : view.voterNodes().equals(List.of(host.self()));
     boolean foreign = dataId != 0 && dataId != view.group().lineage();
     if (log != null && (!seated || sole || foreign)) {
       local.keep(rank(log.replay(host), log.group(), view.group()));

@@ -20,6 +20,7 @@ import io.gossip.integration.cluster.raft.rules.Knowledge.Running;
 import io.gossip.integration.cluster.raft.store.DurableStore;
 import io.gossip.integration.cluster.raft.store.Persistence;
 import io.gossip.integration.cluster.raft.store.RestoredLog;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -136,7 +137,7 @@ final class LocalReplica implements CallerContext {
           stopped.failure());
       // The disk is unaffected, and serves a restart better than data that may be inconsistent.
       data = data == null || persistence.durable() ? null : data.asLastResort();
-    } else if (check.behind()) {
+    } else if (behind(stopped)) {
       LOG.error(
           "The data directory holds less than this node has acknowledged, so it must be an older copy. The node stops voting, and copies the data again if the other voters have a quorum");
       persistence.retire();
@@ -158,11 +159,22 @@ final class LocalReplica implements CallerContext {
     }
   }
 
+  /**
+   * Whether it has less than it acknowledged. A sole voter has stored the entry that made it one.
+   */
+  private boolean behind(Replica checked) {
+    GroupView known = views.known();
+    return check.behind()
+        || (known != null
+            && known.voters().equals(List.of(checked.self()))
+            && checked.lastIndex() < known.index());
+  }
+
   Running running() {
     if (replica == null) {
       return Running.NONE;
     }
-    if (replica.over() || check.behind()) {
+    if (replica.over() || behind(replica)) {
       return Running.UNUSABLE;
     }
     return replica.caughtUp() ? Running.CAUGHT_UP : Running.CATCHING_UP;

@@ -11,6 +11,7 @@ import io.gossip.integration.cluster.raft.model.Later;
 import io.gossip.integration.cluster.raft.model.Operation;
 import io.gossip.integration.cluster.raft.model.Settings;
 import io.gossip.integration.cluster.raft.store.Disk;
+import io.gossip.integration.cluster.raft.store.RestoredLog;
 import io.gossip.integration.cluster.raft.store.Storage;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -340,8 +341,8 @@ final class AccidentRun {
     note("the directory of " + machine.name + " is rolled back");
     forgotten.removeAll(oracle.stored(machine.disk));
     destroyed(forgotten);
-    GroupView view = Storage.read(machine.disk).contents().view();
-    return view != null && view.voters().size() > 1 ? forgotten : Set.of();
+    RestoredLog log = Storage.read(machine.disk).contents().takeLog();
+    return log != null && log.soleVoter() ? Set.of() : forgotten;
   }
 
   /** Nothing excuses a loss if all other nodes keep running and can see the rollback. */
@@ -504,7 +505,10 @@ final class AccidentRun {
       }
       network.run(SETTLE_MILLIS / 2);
     }
-    Node operator = pick(network.up());
+    // A membership change that was cut short is known only to the nodes that report the loss.
+    List<Node> reporting =
+        network.up().stream().filter(node -> node.consensus.status().problem() != null).toList();
+    Node operator = pick(reporting.isEmpty() ? network.up() : reporting);
     DataConflict conflict = operator.consensus.status().conflict();
     Set<String> kept = new HashSet<>();
     Map<SimulatedDisk, Set<String>> stored = new HashMap<>();

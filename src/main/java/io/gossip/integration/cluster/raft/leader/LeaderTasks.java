@@ -216,11 +216,16 @@ public final class LeaderTasks {
 
   /** Passes the leadership to another voter that is up to date, if there is one. */
   public CompletableFuture<?> stepDown(Replica leader) {
-    return members(leader, leader.view().voters()).stream()
-        .filter(each -> each.stays() && each.healthy() && !each.endpoint().equals(leader.self()))
-        .findFirst()
-        .<CompletableFuture<?>>map(each -> leader.transferLeadership(each.endpoint()))
-        .orElse(CompletableFuture.completedFuture(null));
+    CompletableFuture<?> transfer =
+        members(leader, leader.view().voters()).stream()
+            .filter(
+                each -> each.stays() && each.healthy() && !each.endpoint().equals(leader.self()))
+            .findFirst()
+            .<CompletableFuture<?>>map(each -> leader.transferLeadership(each.endpoint()))
+            .orElse(CompletableFuture.completedFuture(null));
+    // MicroRaft fails if the successor is removed during the transfer.
+    change = CompletableFuture.allOf(change, transfer);
+    return transfer;
   }
 
   /** Keeps fencing tokens above those of another group, which the cluster no longer uses. */

@@ -353,7 +353,7 @@ public final class GroupRules {
           && !event.lostHasQuorum();
     }
     // A node that joined after the voters had failed relies on the proposer's knowledge of them.
-    return lost.index() >= own.view().index() || recoverable(known);
+    return event.commanded() || lost.index() >= own.view().index() || recoverable(known);
   }
 
   // Closing
