@@ -37,6 +37,7 @@ final class AccidentOracle {
   private final SimulatedNodes network;
   private final Set<String> acknowledged = new TreeSet<>();
   private final Map<String, Excuse> excused = new HashMap<>();
+  private final Map<Group, Set<String>> forgotten = new HashMap<>();
   private final List<String> violations = new ArrayList<>();
 
   /** How many writes ended in which way. */
@@ -49,9 +50,30 @@ final class AccidentOracle {
 
   void acknowledged(String key) {
     acknowledged.add(key);
+    if (network.up().stream()
+        .anyMatch(node -> leadsAForgetfulMajority(node) && held(node).contains(key))) {
+      excused.putIfAbsent(key, Excuse.UNWITNESSED_ROLLBACK);
+    }
   }
 
-  void excuse(Set<String> keys, Excuse excuse) {
+  /** A voter of the group has forgotten these keys, and no witness is certain to notice. */
+  void rolledBack(Group group, Set<String> keys) {
+    excuse(keys, Excuse.UNWITNESSED_ROLLBACK);
+    keys.stream()
+        .filter(acknowledged::contains)
+        .forEach(forgotten.computeIfAbsent(group, first -> new HashSet<>())::add);
+  }
+
+  /** Whether the node was elected although it lacks acknowledged writes of its group. */
+  private boolean leadsAForgetfulMajority(Node node) {
+    Set<String> keys =
+        node.consensus.status().leads()
+            ? forgotten.get(node.consensus.status().group().group())
+            : null;
+    return keys != null && !held(node).containsAll(keys);
+  }
+
+  private void excuse(Set<String> keys, Excuse excuse) {
     keys.forEach(key -> excused.putIfAbsent(key, excuse));
   }
 

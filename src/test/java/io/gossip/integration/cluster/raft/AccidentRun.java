@@ -2,7 +2,6 @@ package io.gossip.integration.cluster.raft;
 
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
-import io.gossip.integration.cluster.raft.AccidentOracle.Excuse;
 import io.gossip.integration.cluster.raft.SimulatedNodes.Node;
 import io.gossip.integration.cluster.raft.model.DataConflict;
 import io.gossip.integration.cluster.raft.model.Group;
@@ -315,7 +314,7 @@ final class AccidentRun {
     }
     int kind = random.nextInt(3);
     if (kind == 0 && !machine.backups.isEmpty()) {
-      oracle.excuse(restoreBackup(machine), Excuse.UNWITNESSED_ROLLBACK);
+      restoreBackup(machine, false);
       return;
     }
     Set<String> stored = oracle.stored(machine.disk);
@@ -334,15 +333,17 @@ final class AccidentRun {
     destroyed(stored);
   }
 
-  /** Returns the keys that the directory has forgotten as one of several voters. */
-  private Set<String> restoreBackup(Machine machine) {
+  private void restoreBackup(Machine machine, boolean witnessed) {
+    RestoredLog before = Storage.read(machine.disk).contents().takeLog();
     Set<String> forgotten = new HashSet<>(oracle.stored(machine.disk));
     machine.disk = pick(machine.backups).copy();
     note("the directory of " + machine.name + " is rolled back");
     forgotten.removeAll(oracle.stored(machine.disk));
     destroyed(forgotten);
     RestoredLog log = Storage.read(machine.disk).contents().takeLog();
-    return log != null && log.soleVoter() ? Set.of() : forgotten;
+    if (!witnessed && before != null && (log == null || !log.soleVoter())) {
+      oracle.rolledBack(before.group(), forgotten);
+    }
   }
 
   /** Nothing excuses a loss if all other nodes keep running and can see the rollback. */
@@ -356,10 +357,7 @@ final class AccidentRun {
                           && each.node.nodes().size() == machines.size()
                           && network.connected(each.node, machine.node));
       kill(machine);
-      Set<String> forgotten = restoreBackup(machine);
-      if (!witnessed) {
-        oracle.excuse(forgotten, Excuse.UNWITNESSED_ROLLBACK);
-      }
+      restoreBackup(machine, witnessed);
       start(machine);
       network.run(15_000);
     }
