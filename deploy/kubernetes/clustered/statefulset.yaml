@@ -14,7 +14,7 @@ metadata:
   labels: {app.kubernetes.io/name: orders}
 data:
   # The dashboard listens on loopback, for "gossip snapshot save", "decommission" and "recover".
-  # No pod becomes ready until expectNodes pods run, so never start with a single replica.
+  # A new cluster is not ready until expectNodes pods run, so never create it with a single replica.
   cluster.json: |
     {
       "gossip": {

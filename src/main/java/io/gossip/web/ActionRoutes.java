@@ -62,8 +62,13 @@ final class ActionRoutes {
         rc,
         act(
             rc,
-            (asked, body) ->
-                peer.forward(operation, PeerRoutes.withParameters(body, rc, operation.route()))));
+            (asked, body) -> {
+              JsonObject request = PeerRoutes.withParameters(body, rc, operation.route());
+              if (!operation.route().queryParameters().isEmpty()) {
+                Audit.about(rc, request);
+              }
+              return peer.forward(operation, request);
+            }));
   }
 
   private static JsonObject body(RoutingContext rc) {

@@ -25,8 +25,16 @@ final class SnapshotRoute implements Handler<RoutingContext> {
     Future<JsonObject> first =
         ActionRoutes.run(
             rc,
-            (asked, body) ->
-                peer.forward(Operation.SNAPSHOT, SnapshotRequest.ofStart(body).toJson()));
+            (asked, body) -> {
+              String local = rc.request().getParam("local");
+              if (local != null) {
+                // Any other text is refused as a field that is not a boolean.
+                body.put(
+                    "local",
+                    local.equals("true") || local.equals("false") ? Boolean.valueOf(local) : local);
+              }
+              return peer.forward(Operation.SNAPSHOT, SnapshotRequest.ofStart(body).toJson());
+            });
     send(rc, first);
   }
 

@@ -8,7 +8,7 @@ import java.util.List;
  * the same name.
  *
  * @param path the path below {@code /api/v1/}; a segment such as {@code :name} is a parameter
- * @param queryParameters the optional query parameters of a {@code GET}
+ * @param queryParameters the optional query parameters
  * @param coalesced whether concurrent identical {@code GET} requests share one response
  * @param maxBodyBytes the body limit of a {@code POST}
  * @param timeoutMillis how long the HTTP server waits for the peer
@@ -61,6 +61,12 @@ public record HttpRoute(
   private static HttpRoute action(String path, Access access) {
     return new HttpRoute(
         path, access, List.of(), false, MAX_BODY_BYTES, DEFAULT_TIMEOUT_MILLIS, "");
+  }
+
+  /** For an action whose released body admits no further field. */
+  HttpRoute withQuery(String parameter) {
+    return new HttpRoute(
+        path, access, List.of(parameter), coalesced, maxBodyBytes, timeoutMillis, auditField);
   }
 
   HttpRoute coalescing() {

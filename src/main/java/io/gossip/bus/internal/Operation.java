@@ -50,8 +50,8 @@ public enum Operation {
   // Clustered Vert.x
   CONSUMERS("consumers", read("consumers", "address")),
   CLUSTER("cluster", read("cluster", "filter").coalescing()),
-  RECOVER("recover", adminAction("recover").auditing("keep")),
-  SNAPSHOT("snapshot", adminAction("snapshot")),
+  RECOVER("recover", adminAction("recover").withQuery("keep").auditing("keep")),
+  SNAPSHOT("snapshot", adminAction("snapshot").withQuery("local")),
   DECOMMISSION("decommission", adminAction("decommission").withLongTimeout()),
   // end::example[]
 

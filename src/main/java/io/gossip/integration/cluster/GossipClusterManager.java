@@ -133,9 +133,9 @@ public final class GossipClusterManager implements ClusterManager {
 
   /**
    * A readiness check for deployments: whether older nodes may now be stopped. Call it repeatedly.
-   * It becomes true once this node has joined, {@code expectNodes} nodes other than clients are
-   * present and, if shared data is in use or {@code dataId} is set, the Raft group has all its
-   * voters and this node or a newer one holds a copy, which the first call requests. It then stays
+   * It becomes true once this node has joined, the Raft group has all its voters, and this node or
+   * a newer one holds a copy, which the first call requests. If no group exists and {@code dataId}
+   * is not set, {@code expectNodes} nodes other than clients must be present instead. It then stays
    * true while the node is a member, so that a later loss of the quorum does not take every node
    * out of service.
    */

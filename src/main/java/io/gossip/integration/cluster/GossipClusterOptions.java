@@ -254,8 +254,9 @@ public final class GossipClusterOptions {
 
   /**
    * The number of nodes required to bootstrap the Raft group for maps, locks and counters, and for
-   * a node to become ready, 1 to 1,000. Clients do not count. Set it to more than half of the
-   * planned nodes to prevent a split brain when the cluster starts during a network partition.
+   * a node to become ready before that, 1 to 1,000. Clients do not count. Set it to more than half
+   * of the planned nodes to prevent a split brain when the cluster starts during a network
+   * partition.
    */
   public GossipClusterOptions setExpectNodes(int value) {
     expectNodes = OptionRule.range("expectNodes", value, 1, 1_000);

@@ -215,7 +215,6 @@ class SnapshotTest {
     String saved = succeeds("snapshot", "save", path("own"), "--local", "--web", web);
     assertTrue(saved.startsWith("Saved 1 map entry"), saved);
     JsonObject local = new JsonObject().put("local", true);
-    Schemas.assertValid("snapshot-start", local);
     Schemas.assertValid("snapshot-request", local);
     Schemas.assertValid("snapshot-page", request(survivor, "gossip.snapshot", local));
     assertEquals(400, failureCode(survivor, new JsonObject().put("local", "yes")));

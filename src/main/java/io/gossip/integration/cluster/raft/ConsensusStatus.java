@@ -151,11 +151,8 @@ public final class ConsensusStatus {
   /** See {@link Consensus#ready}. */
   boolean ready(boolean standbyReady) {
     GroupView view = views.known();
-    if (host.nodes().stream().filter(node -> !host.client(node)).count() < settings.expectNodes()) {
-      return false;
-    }
     if (view == null) {
-      return settings.dataId() == 0;
+      return settings.dataId() == 0 && settings.enoughToCreate(host);
     }
     if (persistence.fault() != null
         || !host.nodes().contains(view.leader())

@@ -189,12 +189,12 @@ public final class RaftHost implements Host, NodeListener {
 
   /** See {@code GossipClusterManager#ready}. */
   boolean ready() {
-    long eligible = nodes().stream().filter(node -> !client(node)).count();
-    if (leaving || storageProblem() != null || eligible < settings.expectNodes()) {
+
+    if (leaving || storageProblem() != null) {
       return false;
     }
     Consensus used = inUse();
-    return used == null || used.ready();
+    return used == null ? settings.enoughToCreate(this) : used.ready();
   }
 
   public long maxDataBytes() {

@@ -123,4 +123,14 @@ class NodeRolesTest {
     }
     cluster.assertIntact(10);
   }
+
+  @Test
+  void aNodeWithRestoredDataIsReadyWithoutExpectNodes() {
+    Node node = cluster.durable(1, 10).get(0);
+    cluster.kill(List.of(node));
+    cluster.awaitReady(
+        List.of(
+            network.start(
+                "restored", node.disk, SimulatedNodes.settings(2, 3, 10_000, Long.MAX_VALUE), 0)));
+  }
 }

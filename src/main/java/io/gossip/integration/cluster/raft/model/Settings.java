@@ -19,6 +19,11 @@ public record Settings(
     Limits limits,
     boolean client,
     long dataId) {
+  /** Whether {@code expectNodes} nodes are present, not counting clients. */
+  public boolean enoughToCreate(Host host) {
+    return host.nodes().stream().filter(node -> !host.client(node)).count() >= expectNodes;
+  }
+
   /** The settings of a node that may vote and accepts any data. */
   public Settings(
       int expectNodes, int voters, long replaceMillis, long restartMillis, Limits limits) {
