@@ -124,7 +124,7 @@ class OperationRoutesTest {
       JsonObject body = isRead(route) ? new JsonObject() : body(operation, "field", 1);
       JsonObject expected = body.copy();
       route.pathParameters().forEach(name -> expected.put(name, name));
-      route.queryParameters().forEach(name -> expected.put(name, name));
+      route.queryParameters().forEach(name -> expected.put(name, value(route, name)));
       assertEquals(
           new JsonObject().put("to", operation.address("gossip")).put("got", expected),
           call(route, "admin", body).json());
@@ -198,14 +198,19 @@ class OperationRoutesTest {
     return operation == Operation.SNAPSHOT ? new JsonObject() : new JsonObject().put(field, value);
   }
 
-  /** Sends each parameter with its own name as the value. */
-  private Site.Answer call(HttpRoute route, String user, JsonObject body) throws Exception {
-    String uri = "/api/v1/" + path(route);
-    if (!isRead(route)) {
-      return site.post(uri, body.encode(), as(user));
+  private static Object value(HttpRoute route, String queryParameter) {
+    if (queryParameter.equals("local")) {
+      return true;
     }
-    List<String> query = route.queryParameters().stream().map(name -> name + "=" + name).toList();
-    return site.get(query.isEmpty() ? uri : uri + "?" + String.join("&", query), as(user));
+    return queryParameter.equals(route.auditField()) ? "target" : queryParameter;
+  }
+
+  /** Sends each path parameter with its own name as the value, and all query parameters. */
+  private Site.Answer call(HttpRoute route, String user, JsonObject body) throws Exception {
+    List<String> query =
+        route.queryParameters().stream().map(name -> name + "=" + value(route, name)).toList();
+    String uri = "/api/v1/" + path(route) + (query.isEmpty() ? "" : "?" + String.join("&", query));
+    return isRead(route) ? site.get(uri, as(user)) : site.post(uri, body.encode(), as(user));
   }
 
   private static String path(HttpRoute route) {
