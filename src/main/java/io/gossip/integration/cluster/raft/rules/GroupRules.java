@@ -227,8 +227,8 @@ public final class GroupRules {
 
   /** A recovery replaces its predecessor only if that one has stopped serving. */
   private static boolean prevails(Body body, Body other) {
-    return body.group().related(other.group())
-            && body.group().succession() != other.group().succession()
+    return (body.group().related(other.group())
+            && body.group().succession() != other.group().succession())
         ? outranks(body, other)
         : BY_SIZE.compare(body, other) > 0;
   }
