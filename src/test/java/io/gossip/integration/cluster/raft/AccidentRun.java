@@ -514,9 +514,7 @@ final class AccidentRun {
     if (conflict != null) {
       DataConflict.Body choice = pick(conflict.bodies());
       for (Node node : network.up()) {
-        if (choice.serving()
-            && choice.nodes().contains(node.self())
-            && node.consensus.status().leads()) {
+        if (node.consensus.status().leads() && follows(node, choice)) {
           kept.addAll(AccidentOracle.held(node));
         }
         if (node.disk != null && node.consensus.status().leads()) {
@@ -544,6 +542,12 @@ final class AccidentRun {
     return stored.values().stream().allMatch(served.get(operator)::containsAll)
         ? List.of()
         : List.of("replaced data was not set aside");
+  }
+
+  private static boolean follows(Node node, DataConflict.Body body) {
+    Group group = node.consensus.status().group().group();
+    return List.of("" + group.lineage(), group.lineage() + "-" + group.origin())
+        .contains(body.id());
   }
 
   /** The state of each running node. */

@@ -348,7 +348,7 @@ public final class GroupRules {
     }
     if (known.voters().present()) {
       // A membership change that this node has missed prevents every election.
-      return own.service() == Service.DOWN
+      return (own.service() == Service.DOWN || event.proposal().commanded())
           && lost.index() > own.view().index()
           && !event.lostHasQuorum();
     }
