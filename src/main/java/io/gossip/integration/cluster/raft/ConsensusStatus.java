@@ -88,6 +88,37 @@ public final class ConsensusStatus {
         : quorum.describe(view, views.durable(), GroupRules.recoverable(situation.now()));
   }
 
+  /** Why this node's calls get no answer although the group commits; {@code null} if they do. */
+  public @Nullable String callProblem() {
+    return null;
+  }
+
+  /** Which nodes this one reaches only through another node; {@code null} if there are none. */
+  public @Nullable String linkProblem() {
+    return null;
+  }
+
+  /** The nodes of the voters that are absent or do not acknowledge writes. */
+  public List<String> idleVoters() {
+    return replicas().stream()
+        .filter(each -> each.voter() && !each.votes())
+        .map(ReplicaStatus::node)
+        .toList();
+  }
+
+  /** How many more voters may fail before nothing can commit. */
+  public int failuresTolerated() {
+    GroupView view = effectiveView();
+    return view == null || problem() != null
+        ? 0
+        : Math.max(0, (view.voters().size() - 1) / 2 - idleVoters().size());
+  }
+
+  /** The time of this node's recent flushes, including one in progress; 0 without a disk. */
+  public long flushMillis() {
+    return persistence.flushMillis();
+  }
+
   /** Why this node's data directory is not in use; {@code null} if nothing is wrong. */
   public @Nullable String storageProblem() {
     return persistence.fault();

@@ -29,6 +29,7 @@ final class Journal implements Executor {
 
   private record Output(long afterUnits, Runnable action) {}
 
+  private final FlushTimes times;
   private final Consumer<String> failed;
   private final Deque<Unit> queue = new ArrayDeque<>();
   private final Deque<Unit> background = new ArrayDeque<>();
@@ -46,7 +47,8 @@ final class Journal implements Executor {
    * @param disk {@code null} to store nothing and delay nothing
    * @param failed must stop the replica; its pending output is discarded
    */
-  Journal(@Nullable Disk disk, Consumer<String> failed) {
+  Journal(@Nullable Disk disk, FlushTimes times, Consumer<String> failed) {
+    this.times = times;
     this.disk = disk;
     this.failed = failed;
   }
@@ -118,6 +120,7 @@ final class Journal implements Executor {
         afterBackground.run();
       }
     }
+    times.started();
     target.write(changes, error -> completed(units, error));
   }
 
@@ -133,6 +136,7 @@ final class Journal implements Executor {
   }
 
   private void completed(int units, @Nullable String error) {
+    times.completed();
     if (disk == null) {
       return;
     }

@@ -3,6 +3,7 @@ package io.gossip.integration.cluster.raft.store;
 import io.gossip.integration.cluster.raft.message.BootstrapPaxos;
 import io.gossip.integration.cluster.raft.model.Group;
 import io.gossip.integration.cluster.raft.model.GroupView;
+import io.gossip.integration.cluster.raft.model.Host;
 import io.gossip.integration.cluster.raft.store.StoredState.ReplicaId;
 import io.gossip.member.Newest;
 import java.util.List;
@@ -17,6 +18,7 @@ public final class Persistence {
 
   private final String self;
   private final Journal journal;
+  private final FlushTimes flushes;
   private final Map<Group, Long> latestReplicas = Newest.added(MAX_GROUPS);
   private final boolean durable;
   private @Nullable GroupView savedView;
@@ -30,12 +32,14 @@ public final class Persistence {
   private boolean decommissioned;
   private long generation;
 
-  public Persistence(String self, @Nullable Storage storage, Consumer<String> failed) {
-    this.self = self;
+  public Persistence(Host host, @Nullable Storage storage, Consumer<String> failed) {
+    self = host.self();
+    flushes = new FlushTimes(host::now);
     durable = storage != null;
     journal =
         new Journal(
             storage == null ? null : storage.disk(),
+            flushes,
             error -> {
               writeFailed = true;
               failed.accept(error + ". Fix the cause and restart the node");
@@ -63,6 +67,11 @@ public final class Persistence {
   /** Runs actions once everything that was saved before them is durable. */
   public Executor whenFlushed() {
     return journal;
+  }
+
+  /** The time of the recent flushes, including one in progress. */
+  public long flushMillis() {
+    return Math.max(flushes.recentMillis(), flushes.pendingMillis());
   }
 
   /** Whether the disk holds the data of a replica. */

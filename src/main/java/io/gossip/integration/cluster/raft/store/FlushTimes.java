@@ -1,0 +1,41 @@
+package io.gossip.integration.cluster.raft.store;
+
+import java.util.Arrays;
+import java.util.function.LongSupplier;
+
+/** How long a disk takes to flush. */
+final class FlushTimes {
+  /** The median of three ignores a single outlier, and follows a change after two flushes. */
+  private static final int SAMPLES = 3;
+
+  private final LongSupplier clock;
+  private final long[] samples = new long[SAMPLES];
+  private int next;
+  private long startedAt = Long.MAX_VALUE;
+
+  FlushTimes(LongSupplier clock) {
+    this.clock = clock;
+  }
+
+  void started() {
+    startedAt = clock.getAsLong();
+  }
+
+  void completed() {
+    samples[next] = pendingMillis();
+    next = (next + 1) % SAMPLES;
+    startedAt = Long.MAX_VALUE;
+  }
+
+  /** The median of the latest completed flushes. */
+  long recentMillis() {
+    long[] sorted = samples.clone();
+    Arrays.sort(sorted);
+    return sorted[SAMPLES / 2];
+  }
+
+  /** How long the flush in progress has taken so far; 0 if there is none. */
+  long pendingMillis() {
+    return startedAt == Long.MAX_VALUE ? 0 : clock.getAsLong() - startedAt;
+  }
+}
