@@ -97,7 +97,7 @@ class LayersTest {
               CLUSTER,
               new Subpackages(
                   allExcept("Agreement", "FencedLock", "GossipClusterOptions"),
-                  List.of("replicated", "postgres", "eventbus", "encoding"))),
+                  List.of("replicated", "postgres", "eventbus", "encoding", "calls"))),
           // Consensus
           entry(
               RAFT,

@@ -64,6 +64,8 @@ public record Metric(String name, Map<String, String> labels) {
           new Rule("drops.", "gossip.drops", Map.of(), "reason"),
           new Rule("refused.", "gossip.refused", Map.of(), "reason"),
           new Rule("foreign.", "gossip.foreign", Map.of(), "kind"),
+          new Rule("data.calls.", "gossip.data.calls", Map.of(), "kind"),
+          new Rule("data.failures.", "gossip.data.failures", Map.of(), "kind"),
           new Rule("errors.", "gossip.errors", Map.of(), "step"),
           new Rule("partitions.", "gossip.partitions", Map.of(), "change"));
 

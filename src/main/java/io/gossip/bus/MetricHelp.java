@@ -77,6 +77,13 @@ final class MetricHelp {
     say("state.keys", "Keys in the shared state");
     say("state.bytes", "Size of the shared state, in bytes");
     say("table.size", "Entries in the peer's internal tables");
+    // Maps, locks and counters
+    say("data.calls", "Completed calls to maps, locks and counters");
+    say("data.failures", "Calls to maps, locks and counters that failed");
+    say("data.commit", "Duration of successful writes to maps and counters");
+    say("data.flush", "Duration of writes to the data directory, including the flush");
+    say("data.bytes", "Size of the maps in this node's copy, in bytes");
+    say("data.max.bytes", "The maxDataBytes option of this node");
     // Raft
     say("voting.quorum", "Whether maps, locks and counters have a Raft quorum: 1 or 0");
     say("voting.durable", "Whether every Raft voter has a data directory: 1 or 0");

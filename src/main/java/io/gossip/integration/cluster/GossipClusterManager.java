@@ -1,5 +1,6 @@
 package io.gossip.integration.cluster;
 
+import io.gossip.integration.cluster.calls.ObservedCalls;
 import io.gossip.integration.cluster.eventbus.BusProbe;
 import io.gossip.integration.cluster.eventbus.InnerPeer;
 import io.gossip.integration.cluster.replicated.EngineVersion;
@@ -62,6 +63,7 @@ public final class GossipClusterManager implements ClusterManager {
 
   private final @Nullable GossipClusterOptions given;
   private final List<Deployable> before = new ArrayList<>();
+  private final ObservedCalls calls = new ObservedCalls();
   private volatile @Nullable Agreement agreement;
   private @Nullable Vertx application;
   private @Nullable RegistrationListener selector;
@@ -119,7 +121,7 @@ public final class GossipClusterManager implements ClusterManager {
   }
 
   private GossipRelay newRelay() {
-    return new GossipRelay(node().peer(), () -> agreement);
+    return new GossipRelay(node().peer(), () -> agreement, calls);
   }
 
   /**
@@ -349,17 +351,26 @@ public final class GossipClusterManager implements ClusterManager {
 
   @Override
   public <K, V> void getAsyncMap(String name, Completable<AsyncMap<K, V>> done) {
-    agreed(agreement -> agreement.<K, V>map(name), "map " + name, "getLocalAsyncMap", done);
+    agreed(
+        agreement -> calls.map(agreement.<K, V>map(name)), "map " + name, "getLocalAsyncMap", done);
   }
 
   @Override
   public void getLockWithTimeout(String name, long timeout, Completable<Lock> done) {
-    agreed(agreement -> agreement.lock(name, timeout), "lock " + name, "getLocalLock", done);
+    agreed(
+        agreement -> calls.lock(() -> agreement.lock(name, timeout)),
+        "lock " + name,
+        "getLocalLock",
+        done);
   }
 
   @Override
   public void getCounter(String name, Completable<Counter> done) {
-    agreed(agreement -> agreement.counter(name), "counter " + name, "getLocalCounter", done);
+    agreed(
+        agreement -> calls.counter(agreement.counter(name)),
+        "counter " + name,
+        "getLocalCounter",
+        done);
   }
 
   private <T> void agreed(

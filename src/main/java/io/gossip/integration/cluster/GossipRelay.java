@@ -6,6 +6,7 @@ import io.gossip.bus.LocalBus;
 import io.gossip.bus.Why;
 import io.gossip.bus.WhyRequest;
 import io.gossip.bus.internal.Operation;
+import io.gossip.integration.cluster.calls.ObservedCalls;
 import io.gossip.integration.cluster.eventbus.InnerPeer;
 import io.gossip.integration.cluster.replicated.RaftAgreement;
 import io.vertx.core.Future;
@@ -32,6 +33,7 @@ final class GossipRelay extends VerticleBase {
 
   private final InnerPeer peer;
   private final Supplier<@Nullable Agreement> agreement;
+  private final ObservedCalls calls;
   private final List<MessageConsumer<?>> consumers = new ArrayList<>();
   private Runnable end = () -> {};
 
@@ -40,7 +42,8 @@ final class GossipRelay extends VerticleBase {
    *
    * @param agreement by which one of all nodes gets a task
    */
-  GossipRelay(InnerPeer peer, Supplier<@Nullable Agreement> agreement) {
+  GossipRelay(InnerPeer peer, Supplier<@Nullable Agreement> agreement, ObservedCalls calls) {
+    this.calls = calls;
     this.peer = peer;
     this.agreement = agreement;
   }
@@ -121,6 +124,9 @@ final class GossipRelay extends VerticleBase {
   /** Adds who decides about maps, locks and counters, which the peer does not know. */
   private Future<JsonObject> withVoting(
       Addresses of, String address, @Nullable Object body, JsonObject answer) {
+    if (address.equals(of.stats())) {
+      calls.addTo(answer);
+    }
     if (agreement.get() instanceof RaftAgreement raft) {
       if (address.equals(of.stats())) {
         return raft.addTo(answer);

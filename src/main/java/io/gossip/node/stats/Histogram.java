@@ -3,8 +3,8 @@ package io.gossip.node.stats;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 
-/** How often durations fell below each of some bounds. Used on the node's context only. */
-final class Histogram {
+/** How often durations fell below each of some bounds. Not thread-safe. */
+public final class Histogram {
   private final double[] bounds;
   private final long[] counts;
   private long count;
@@ -18,7 +18,13 @@ final class Histogram {
     this.counts = new long[bounds.length];
   }
 
-  void add(double millis) {
+  /** For round trips and disk writes: from a quarter of a millisecond to ten seconds. */
+  public static Histogram ofLatencies() {
+    return new Histogram(
+        0.25, 0.5, 1, 2, 5, 10, 20, 50, 100, 200, 500, 1_000, 2_000, 5_000, 10_000);
+  }
+
+  public void add(double millis) {
     count++;
     sum += millis;
     for (int i = 0; i < bounds.length; i++) {
@@ -30,7 +36,7 @@ final class Histogram {
   }
 
   /** As {@code schema/stats.json} has it: cumulative. */
-  JsonObject toJson() {
+  public JsonObject toJson() {
     JsonArray buckets = new JsonArray();
     long below = 0;
     for (int i = 0; i < bounds.length; i++) {

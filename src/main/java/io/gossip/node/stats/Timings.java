@@ -10,13 +10,10 @@ import java.util.Set;
  * context only.
  */
 public final class Timings {
-  private static final double[] NETWORK = {
-    0.25, 0.5, 1, 2, 5, 10, 20, 50, 100, 200, 500, 1_000, 2_000, 5_000, 10_000
-  };
   private static final double[] LOOP = {1, 2, 5, 10, 20, 50, 100, 200, 500, 1_000, 5_000};
 
-  private final Histogram probes = new Histogram(NETWORK);
-  private final Histogram spreads = new Histogram(NETWORK);
+  private final Histogram probes = Histogram.ofLatencies();
+  private final Histogram spreads = Histogram.ofLatencies();
   private final Histogram lags = new Histogram(LOOP);
   private final Counters counters;
   private final Set<String> suspects = new HashSet<>();

@@ -137,6 +137,12 @@ public final class RaftAgreement implements Agreement {
           if (started != null && group != null) {
             Voting.add(stats, started, group, host);
           }
+          DataDirectory directory = host.directory();
+          if (directory != null && stats.containsKey("histograms")) {
+            stats
+                .getJsonObject("histograms")
+                .put("data.flush", directory.disk().flushes().toJson());
+          }
           String problem = host.storageProblem();
           if (problem != null) {
             stats.put(

@@ -149,6 +149,11 @@ public final class RaftHost implements Host, NodeListener {
         : DataDirectory.refusal(directory.path(), problem);
   }
 
+  /** Returns {@code null} on a node without a data directory. */
+  @Nullable DataDirectory directory() {
+    return directory;
+  }
+
   /** Stops the replica, and releases the data directory. */
   public Future<Void> close() {
     leaving = true;

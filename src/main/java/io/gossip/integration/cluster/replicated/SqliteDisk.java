@@ -4,6 +4,7 @@ import io.gossip.bus.SecretFile;
 import io.gossip.integration.cluster.raft.store.Disk;
 import io.gossip.integration.cluster.raft.store.StoredState;
 import io.gossip.member.Bytes;
+import io.gossip.node.stats.Histogram;
 import io.gossip.storage.SqliteLibrary;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
@@ -44,6 +45,7 @@ public final class SqliteDisk implements Disk {
             thread.setDaemon(true);
             return thread;
           });
+  private final Histogram flushes = Histogram.ofLatencies();
   private RaftDatabase database;
 
   private SqliteDisk(Path file, DirectoryClaim claim, Executor completions)
@@ -163,9 +165,20 @@ public final class SqliteDisk implements Disk {
   public void write(List<Change> changes, Consumer<@Nullable String> done) {
     writer.execute(
         () -> {
+          long start = System.nanoTime();
           String error = commit(changes);
-          completions.execute(() -> done.accept(error));
+          double millis = (System.nanoTime() - start) / 1e6;
+          completions.execute(
+              () -> {
+                flushes.add(millis);
+                done.accept(error);
+              });
         });
+  }
+
+  /** The durations of the writes. Read it on the thread that runs their callbacks. */
+  Histogram flushes() {
+    return flushes;
   }
 
   private @Nullable String commit(List<Change> changes) {

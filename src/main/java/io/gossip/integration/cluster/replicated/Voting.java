@@ -5,6 +5,7 @@ import io.gossip.bus.SharedDataConflict;
 import io.gossip.bus.VertxNode;
 import io.gossip.integration.cluster.raft.Consensus;
 import io.gossip.integration.cluster.raft.ConsensusStatus;
+import io.gossip.integration.cluster.raft.data.Inventory;
 import io.gossip.integration.cluster.raft.model.DataConflict;
 import io.gossip.integration.cluster.raft.model.GroupView;
 import io.gossip.integration.cluster.raft.model.RoleTimes;
@@ -57,6 +58,13 @@ final class Voting {
         .put("voting.durable", consensus.status().durable() ? 1 : 0)
         .put("voting.term", group.term())
         .put("voting.locks", locks.size());
+    Inventory inventory = consensus.status().inventory();
+    if (inventory != null) {
+      stats
+          .getJsonObject("gauges")
+          .put("data.bytes", inventory.bytes())
+          .put("data.max.bytes", host.maxDataBytes());
+    }
   }
 
   /** Returns {@code null} unless this node has lost the quorum. */

@@ -1,0 +1,77 @@
+package io.gossip.integration.cluster.calls;
+
+import io.gossip.node.stats.Histogram;
+import io.vertx.core.Future;
+import io.vertx.core.json.JsonObject;
+import io.vertx.core.shareddata.AsyncMap;
+import io.vertx.core.shareddata.Counter;
+import io.vertx.core.shareddata.Lock;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Counts and times the shared data calls of one node, as its application sees them. Thread-safe.
+ */
+public final class ObservedCalls {
+  /** How Vert.x and both backends report that a lock stayed with its holder. */
+  private static final String LOCK_BUSY = "Timed out waiting to get lock";
+
+  private final long[] calls = new long[CallKind.values().length];
+  private final long[] failures = new long[CallKind.values().length];
+  private final Histogram commits = Histogram.ofLatencies();
+
+  public <K, V> Future<AsyncMap<K, V>> map(Future<AsyncMap<K, V>> map) {
+    return map.map(found -> new ObservedMap<>(found, this));
+  }
+
+  public Future<Counter> counter(Future<Counter> counter) {
+    return counter.map(found -> new ObservedCounter(found, this));
+  }
+
+  public Future<Lock> lock(Supplier<Future<Lock>> call) {
+    return observe(CallKind.LOCK, call);
+  }
+
+  <T> Future<T> read(Supplier<Future<T>> call) {
+    return observe(CallKind.READ, call);
+  }
+
+  <T> Future<T> write(Supplier<Future<T>> call) {
+    return observe(CallKind.WRITE, call);
+  }
+
+  private <T> Future<T> observe(CallKind kind, Supplier<Future<T>> call) {
+    long start = System.nanoTime();
+    return call.get().onComplete((result, failure) -> ended(kind, start, failure));
+  }
+
+  @SuppressWarnings("EnumOrdinal")
+  private synchronized void ended(CallKind kind, long start, @Nullable Throwable failure) {
+    long end = System.nanoTime();
+    calls[kind.ordinal()]++;
+    if (failure == null) {
+      if (kind == CallKind.WRITE) {
+        commits.add((end - start) / 1e6);
+      }
+    } else if (!isBusy(failure)) {
+      failures[kind.ordinal()]++;
+    }
+  }
+
+  private static boolean isBusy(Throwable failure) {
+    return failure.getCause() == null && String.valueOf(failure.getMessage()).startsWith(LOCK_BUSY);
+  }
+
+  /** Adds the counters and the commit latency to a reply of {@code gossip.stats}. */
+  @SuppressWarnings("EnumOrdinal")
+  public synchronized JsonObject addTo(JsonObject stats) {
+    for (CallKind kind : CallKind.values()) {
+      stats
+          .getJsonObject("counters")
+          .put("data.calls." + kind.text(), calls[kind.ordinal()])
+          .put("data.failures." + kind.text(), failures[kind.ordinal()]);
+    }
+    stats.getJsonObject("histograms").put("data.commit", commits.toJson());
+    return stats;
+  }
+}
