@@ -45,6 +45,7 @@ public final class BackupRestore {
     Persistence persistence =
         new Persistence(
             id,
+            () -> 0,
             Storage.read(disk),
             error -> flushed.completeExceptionally(new IllegalStateException(error)));
     persistence.create(group, 0, RestoredLog.seeded(group, state, header.highestToken()));

@@ -86,7 +86,7 @@ public final class Consensus {
   public Consensus(Host host, Settings settings, @Nullable Storage storage) {
     this.host = host;
     this.settings = settings;
-    persistence = new Persistence(host, storage, this::diskFailed);
+    persistence = new Persistence(host.self(), host::now, storage, this::diskFailed);
     outbox = new Outbox(host, persistence.whenFlushed(), message -> deliver(host.self(), message));
     reports = new Reports(host);
     roster = new Roster(host, reports);

@@ -3,13 +3,13 @@ package io.gossip.integration.cluster.raft.store;
 import io.gossip.integration.cluster.raft.message.BootstrapPaxos;
 import io.gossip.integration.cluster.raft.model.Group;
 import io.gossip.integration.cluster.raft.model.GroupView;
-import io.gossip.integration.cluster.raft.model.Host;
 import io.gossip.integration.cluster.raft.store.StoredState.ReplicaId;
 import io.gossip.member.Newest;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /** What a node remembers about Raft groups and its replicas, on disk if it has one. */
@@ -32,9 +32,10 @@ public final class Persistence {
   private boolean decommissioned;
   private long generation;
 
-  public Persistence(Host host, @Nullable Storage storage, Consumer<String> failed) {
-    self = host.self();
-    flushes = new FlushTimes(host::now);
+  public Persistence(
+      String self, LongSupplier clock, @Nullable Storage storage, Consumer<String> failed) {
+    this.self = self;
+    flushes = new FlushTimes(clock);
     durable = storage != null;
     journal =
         new Journal(
