@@ -114,6 +114,11 @@ public record Addresses(String prefix) {
     return Operation.FILM.address(prefix);
   }
 
+  /** Request, handled by storage: add the start or end of a health finding to the history. */
+  public String historyNote() {
+    return Operation.HISTORY_NOTE.address(prefix);
+  }
+
   /** Request, handled by storage: add an audit log entry. */
   public String audit() {
     return Operation.AUDIT.address(prefix);

@@ -27,6 +27,9 @@ public record HistoryNote(long at, String type, List<String> names, String text)
   public static final String PARTITION = "partition";
   public static final String PARTITION_ENDED = "partition-ended";
 
+  /** The prefix of the types that record a health finding: {@code finding.SEVERITY.CODE}. */
+  public static final String FINDING = "finding.";
+
   /** A recording contains at most this many notes, the newest. */
   public static final int MAX_LISTED = 1_000;
 
@@ -101,7 +104,17 @@ public record HistoryNote(long at, String type, List<String> names, String text)
         fields.text("text"));
   }
 
-  private JsonObject toJson() {
+  /** Reads a request to {@code gossip.history.note}. */
+  public static HistoryNote ofRequest(Object body) {
+    Fields.ofRequest(body, "at", "type", "names", "text");
+    HistoryNote note = ofJson((JsonObject) body);
+    if (!note.type.startsWith(FINDING)) {
+      throw Fields.wrong("type", "a string that starts with " + FINDING, note.type);
+    }
+    return note;
+  }
+
+  public JsonObject toJson() {
     return new JsonObject()
         .put("at", at)
         .put("type", type)

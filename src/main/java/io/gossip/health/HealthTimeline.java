@@ -34,6 +34,7 @@ public final class HealthTimeline {
   private final Set<String> refusing = new HashSet<>();
   private final Map<String, HistoryNote> latest = new LinkedHashMap<>();
   private final Set<String> partitioned = new TreeSet<>();
+  private final Map<String, Finding> findings = new LinkedHashMap<>();
   private String run;
   private long changedAt;
 
@@ -113,6 +114,7 @@ public final class HealthTimeline {
     if (!event.run().equals(run)) {
       run = event.run();
       partitioned.clear();
+      findings.clear();
       members.values().stream()
           .filter(member -> member.state().present())
           .forEach(member -> unseen.add(member.name()));
@@ -137,11 +139,20 @@ public final class HealthTimeline {
 
   private void apply(HistoryNote note) {
     latest.put(note.type(), note);
+    FindingNote.of(note).ifPresent(this::apply);
     if (note.type().equals(HistoryNote.PARTITION)) {
       partitioned.clear();
       partitioned.addAll(note.names());
     } else if (note.type().equals(HistoryNote.PARTITION_ENDED)) {
       partitioned.clear();
+    }
+  }
+
+  private void apply(FindingNote note) {
+    if (note.ends()) {
+      findings.remove(note.finding().code());
+    } else {
+      findings.put(note.finding().code(), note.finding());
     }
   }
 
@@ -167,6 +178,6 @@ public final class HealthTimeline {
         List.copyOf(latest.values()),
         refusing,
         changedAt,
-        List.of());
+        List.copyOf(findings.values()));
   }
 }

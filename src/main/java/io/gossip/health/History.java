@@ -66,7 +66,7 @@ public record History(
           Sentence.about(earlier)
               .words(" had failed before this period and had not come back by its end."));
     }
-    for (Kind kind : List.of(Kind.DATA_DISCARDED, Kind.RECOVERY)) {
+    for (Kind kind : List.of(Kind.CRITICAL, Kind.DATA_DISCARDED, Kind.RECOVERY)) {
       steps.stream()
           .filter(step -> step.kind() == kind)
           .reduce((first, second) -> second)
@@ -102,7 +102,7 @@ public record History(
   private static List<Fact> ofNotes(List<HistoryNote> notes, List<Fact> ofMembers) {
     List<Long> restarts =
         ofMembers.stream().filter(fact -> fact.kind() == Kind.RESTARTED).map(Fact::at).toList();
-    List<Fact> facts = new ArrayList<>();
+    List<Fact> facts = new ArrayList<>(FindingFacts.of(notes, restarts));
     long detectedAt = Fact.UNKNOWN;
     for (HistoryNote note : notes) {
       long since = detectedAt;
@@ -148,7 +148,7 @@ public record History(
             facts.add(Fact.of(Kind.DATA_DISCARDED, note.at(), Sentence.of(note.text())));
         case HistoryNote.RECOVERY, HistoryNote.DATA_KEPT ->
             facts.add(Fact.of(Kind.RECOVERY, note.at(), Sentence.of(note.text())));
-        default -> {} // written by a later release
+        default -> {} // a finding, or written by a later release
       }
     }
     return facts;

@@ -45,6 +45,12 @@ public record Step(
     RECOVERY,
     DATA_CONFLICT,
     DATA_DISCARDED,
+    /** A critical finding began or changed. */
+    CRITICAL,
+    /** A warning began or changed. */
+    WARNING,
+    /** A finding ended. */
+    RESOLVED,
     ACTION,
     /** An action that was refused, failed or has an unknown outcome. */
     NO_ACTION;

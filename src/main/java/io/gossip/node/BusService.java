@@ -158,7 +158,7 @@ final class BusService {
       case RECOVER -> recovery::serve;
       case SNAPSHOT -> body -> admin.snapshot(SnapshotRequest.of(body));
       case DECOMMISSION -> withoutFields(() -> emptyReply(admin.decommission()));
-      case STORAGE_STATS, HISTORY, FILM, AUDIT, AUDIT_LIST, WHY -> null;
+      case STORAGE_STATS, HISTORY, HISTORY_NOTE, FILM, AUDIT, AUDIT_LIST, WHY -> null;
     };
   }
 

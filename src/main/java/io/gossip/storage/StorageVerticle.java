@@ -157,6 +157,12 @@ public final class StorageVerticle extends VerticleBase {
             bus.serve(addresses.storageState(), ready::keepState),
             bus.serve(addresses.why(), ready::why),
             bus.serve(addresses.history(), ready::history),
+            bus.serve(
+                addresses.historyNote(),
+                body -> {
+                  ready.noted(HistoryNote.ofRequest(body));
+                  return Future.succeededFuture(new JsonObject());
+                }),
             bus.serve(addresses.film(), ready::film),
             bus.serve(addresses.audit(), audit::keep),
             bus.serve(addresses.auditList(), audit::list),

@@ -148,7 +148,7 @@ final class FakePeer {
       case SNAPSHOT -> atomic(FakePeer::snapshot);
       case DECOMMISSION ->
           atomic(body -> nothing(body, () -> withoutRaft("decommission this node")));
-      case STORAGE_STATS, HISTORY, FILM, AUDIT, AUDIT_LIST, WHY -> null;
+      case STORAGE_STATS, HISTORY, HISTORY_NOTE, FILM, AUDIT, AUDIT_LIST, WHY -> null;
     };
   }
 

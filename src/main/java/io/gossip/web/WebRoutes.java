@@ -9,6 +9,7 @@ import io.gossip.health.Severity;
 import io.gossip.web.api.EventLog;
 import io.gossip.web.api.EventStreams;
 import io.gossip.web.api.FilmRoute;
+import io.gossip.web.api.FindingRecorder;
 import io.gossip.web.api.HealthMonitor;
 import io.gossip.web.api.HealthRoutes;
 import io.gossip.web.api.PeerRequests;
@@ -164,6 +165,7 @@ final class WebRoutes {
             problems.current().stream()
                 .map(problem -> Finding.of("web", Severity.WARNING, "HTTP server problem", problem))
                 .toList());
+    new FindingRecorder(monitor, peer, notes).start(vertx);
     HealthRoutes health = new HealthRoutes(peer, watch, monitor, !closed);
     FilmRoute films = new FilmRoute(peer, log, notes);
     ExplainRoute explain = new ExplainRoute();

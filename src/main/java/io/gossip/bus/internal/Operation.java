@@ -58,6 +58,7 @@ public enum Operation {
   // Handled by the store
   STORAGE_STATS("storage.stats"),
   HISTORY("history"),
+  HISTORY_NOTE("history.note"),
   FILM("film"),
   AUDIT("audit"),
   AUDIT_LIST("audit.list"),

@@ -4,6 +4,7 @@ import io.gossip.bus.Addresses;
 import io.gossip.bus.AuditEntry;
 import io.gossip.bus.FailureCode;
 import io.gossip.bus.FilmRequest;
+import io.gossip.bus.HistoryNote;
 import io.gossip.bus.LocalBus;
 import io.gossip.bus.WhyRequest;
 import io.gossip.bus.internal.HttpRoute;
@@ -56,6 +57,11 @@ public final class PeerRequests {
   /** Keeps on record who did what; NOT_STARTED without a store. */
   public Future<JsonObject> keep(AuditEntry entry) {
     return bus.request(addresses.audit(), entry.toJson());
+  }
+
+  /** Stores a note in the history; NOT_STARTED without a store. */
+  Future<JsonObject> keep(HistoryNote note) {
+    return bus.request(addresses.historyNote(), note.toJson());
   }
 
   /** Who did what in a span of time; NOT_STARTED without a store. */

@@ -2,6 +2,7 @@ package io.gossip.web.api;
 
 import io.gossip.bus.HistoryNote;
 import java.util.ArrayDeque;
+import java.util.Comparator;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
@@ -22,7 +23,10 @@ public final class RecentNotes {
 
   /** The notes after {@code from} and up to {@code until}, oldest first. */
   List<HistoryNote> between(long from, long until) {
-    return notes.stream().filter(note -> note.at() > from && note.at() <= until).toList();
+    return notes.stream()
+        .filter(note -> note.at() > from && note.at() <= until)
+        .sorted(Comparator.comparingLong(HistoryNote::at))
+        .toList();
   }
 
   /** The latest note of each type. */

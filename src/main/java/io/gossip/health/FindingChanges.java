@@ -1,0 +1,89 @@
+package io.gossip.health;
+
+import io.gossip.bus.HistoryNote;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+
+/**
+ * Turns successive health results into history notes: one when a finding begins or changes its
+ * severity or members, and one when it ends. A new kind of finding needs no code here.
+ */
+public final class FindingChanges {
+  /** The history derives these from member events and from notes of their own. */
+  private static final Set<String> RECORDED_ELSEWHERE =
+      Set.of(
+          "failed",
+          "suspect",
+          "outage",
+          "unseen",
+          "left",
+          "not-ready",
+          "agreement",
+          HistoryNote.PARTITION,
+          HistoryNote.CONFLICT,
+          HistoryNote.RECOVERY,
+          HistoryNote.DATA_CONFLICT,
+          HistoryNote.DATA_KEPT,
+          HistoryNote.DATA_DISCARDED);
+
+  private static final int MAX_MEMBERS = 20;
+
+  private record Change(Finding finding, long at) {}
+
+  private final Map<String, Finding> recorded = new HashMap<>();
+  private Map<String, Change> unconfirmed = Map.of();
+
+  /**
+   * Returns the changes that two consecutive results agree on, dated by the first.
+   *
+   * @param now epoch milliseconds
+   */
+  public List<HistoryNote> next(long now, Health health) {
+    Map<String, Finding> current = new LinkedHashMap<>();
+    for (Finding finding : health.findings()) {
+      if (finding.severity() != Severity.NOTICE && !RECORDED_ELSEWHERE.contains(finding.code())) {
+        current.merge(finding.code(), merge(finding, finding), FindingChanges::merge);
+      }
+    }
+    recorded.forEach((code, old) -> current.putIfAbsent(code, FindingNote.endOf(old).finding()));
+    List<HistoryNote> notes = new ArrayList<>();
+    Map<String, Change> changes = new HashMap<>();
+    for (Finding finding : current.values()) {
+      Finding old = recorded.get(finding.code());
+      if (old != null
+          && old.severity() == finding.severity()
+          && old.members().equals(finding.members())) {
+        continue;
+      }
+      Change earlier = unconfirmed.get(finding.code());
+      if (earlier == null || earlier.finding().severity() != finding.severity()) {
+        changes.put(finding.code(), new Change(finding, now));
+      } else {
+        notes.add(new FindingNote(finding).at(earlier.at()));
+        recorded.put(finding.code(), finding);
+      }
+    }
+    recorded.values().removeIf(finding -> finding.severity() == Severity.OK);
+    unconfirmed = changes;
+    return notes;
+  }
+
+  /** Findings with one code share an entry, which has the words of the worst. */
+  private static Finding merge(Finding worst, Finding other) {
+    Set<String> members = new TreeSet<>(worst.members());
+    members.addAll(other.members());
+    return new Finding(
+        worst.code(),
+        worst.severity(),
+        worst.title(),
+        worst.text(),
+        "",
+        members.stream().limit(MAX_MEMBERS).toList(),
+        0);
+  }
+}

@@ -1,0 +1,58 @@
+package io.gossip.health;
+
+import io.gossip.bus.HistoryNote;
+import io.gossip.health.Step.Kind;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/** Words the notes of {@link FindingChanges} for the history. */
+final class FindingFacts {
+  private FindingFacts() {}
+
+  /**
+   * The facts, oldest first.
+   *
+   * @param restarts when this peer restarted; no duration spans such a gap
+   */
+  static List<Fact> of(List<HistoryNote> notes, List<Long> restarts) {
+    List<Fact> facts = new ArrayList<>();
+    Map<String, Long> began = new HashMap<>();
+    Map<String, Finding> latest = new HashMap<>();
+    for (FindingNote note :
+        notes.stream().flatMap(each -> FindingNote.of(each).stream()).toList()) {
+      Finding finding = note.finding();
+      long at = finding.since();
+      Finding previous = latest.put(finding.code(), finding);
+      if (previous != null
+          && restarts.stream().anyMatch(restart -> previous.since() <= restart && restart <= at)) {
+        began.remove(finding.code());
+      } else if (previous != null
+          && previous.severity() == finding.severity()
+          && previous.members().equals(finding.members())) {
+        continue; // recorded by a second server of the same peer
+      }
+      if (note.ends()) {
+        Long since = began.remove(finding.code());
+        String after = since == null ? "" : " after " + Words.duration(at - since);
+        facts.add(
+            Fact.of(Kind.RESOLVED, at, Sentence.of("Resolved" + after + ": " + finding.title())));
+      } else {
+        began.putIfAbsent(finding.code(), at);
+        Kind kind = finding.severity() == Severity.CRITICAL ? Kind.CRITICAL : Kind.WARNING;
+        facts.add(Fact.of(kind, at, describe(finding)));
+      }
+    }
+    return facts;
+  }
+
+  private static Sentence describe(Finding finding) {
+    Sentence sentence = Sentence.of(finding.title());
+    if (!finding.members().isEmpty()) {
+      sentence = sentence.words(" (").members(finding.members()).words(")");
+    }
+    String text = finding.text().replaceFirst("\\.$", "");
+    return text.isEmpty() ? sentence : sentence.words(". " + text);
+  }
+}

@@ -1,0 +1,52 @@
+package io.gossip.health;
+
+import io.gossip.bus.HistoryNote;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * The start, change or end of a finding as a history note of the type {@code
+ * finding.SEVERITY.CODE}. The end has the severity {@code ok}.
+ */
+record FindingNote(Finding finding) {
+  private static final Pattern TYPE =
+      Pattern.compile(
+          Pattern.quote(HistoryNote.FINDING) + "(ok|notice|warning|critical)\\.([a-z0-9-]+)");
+
+  static FindingNote endOf(Finding finding) {
+    return new FindingNote(
+        new Finding(finding.code(), Severity.OK, finding.title(), "", "", finding.members(), 0));
+  }
+
+  static Optional<FindingNote> of(HistoryNote note) {
+    Matcher type = TYPE.matcher(note.type());
+    if (!type.matches()) {
+      return Optional.empty();
+    }
+    List<String> lines = List.of(note.text().split("\n", 2));
+    return Optional.of(
+        new FindingNote(
+            new Finding(
+                type.group(2),
+                Severity.ofText(type.group(1)),
+                lines.get(0),
+                lines.size() > 1 ? lines.get(1) : "",
+                "",
+                note.names(),
+                note.at())));
+  }
+
+  boolean ends() {
+    return finding.severity() == Severity.OK;
+  }
+
+  HistoryNote at(long at) {
+    return new HistoryNote(
+        at,
+        HistoryNote.FINDING + finding.severity().text() + "." + finding.code(),
+        finding.members(),
+        finding.title() + "\n" + finding.text());
+  }
+}

@@ -1,0 +1,96 @@
+package io.gossip.health;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.gossip.bus.Film;
+import io.gossip.bus.HistoryNote;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+class FindingHistoryTest {
+  private static final Finding LOST = finding("quorum", Severity.CRITICAL, "b", "c");
+
+  private final FindingChanges changes = new FindingChanges();
+  private final List<HistoryNote> notes = new ArrayList<>();
+  private long now = 1_000;
+
+  private static Finding finding(String code, Severity severity, String... members) {
+    return new Finding(code, severity, "Title", "Text.", "Advice.", List.of(members), 0);
+  }
+
+  private void observe(int seconds, Finding... findings) {
+    for (int i = 0; i < seconds; i++, now += 1_000) {
+      notes.addAll(changes.next(now, new Health(Severity.OK, "", 3, 3, List.of(findings))));
+    }
+  }
+
+  private Film film() {
+    JsonObject start =
+        new JsonObject().put("run", "r").put("seq", 0).put("members", new JsonArray());
+    return Film.ofJson(Film.toJson("a", 0, now, start, List.of(), false));
+  }
+
+  private List<String> steps() {
+    return History.of(film(), notes, List.of()).steps().stream()
+        .map(step -> step.at() + " " + step.kind().text() + " " + step.sentence())
+        .toList();
+  }
+
+  @Test
+  void recordsTheStartAndTheEndOfAFinding() {
+    observe(85, LOST);
+    observe(5);
+    assertEquals(
+        List.of(
+            "1000 critical Title (b and c). Text.",
+            "86000 resolved Resolved after 85 seconds: Title."),
+        steps());
+    assertEquals(
+        "Title (b and c). Text.", History.of(film(), notes, List.of()).summary().get(1).toString());
+  }
+
+  @Test
+  void recordsChangesOfSeverityAndMembers() {
+    observe(20, finding("new-code", Severity.WARNING, "b"));
+    observe(
+        20, finding("new-code", Severity.WARNING, "c"), finding("new-code", Severity.WARNING, "b"));
+    observe(20, finding("new-code", Severity.CRITICAL, "b", "c"));
+    observe(2);
+    assertEquals(
+        List.of(
+            "1000 warning Title (b). Text.",
+            "21000 warning Title (b and c). Text.",
+            "41000 critical Title (b and c). Text.",
+            "61000 resolved Resolved after 60 seconds: Title."),
+        steps());
+  }
+
+  @Test
+  void omitsSingleObservationsNoticesAndMemberFailures() {
+    observe(1, LOST);
+    observe(5, finding("failed", Severity.CRITICAL, "b"), finding("alone", Severity.NOTICE));
+    assertEquals(List.of(), notes);
+  }
+
+  @Test
+  void listsAFindingOnceIfTwoServersRecordIt() {
+    observe(2, LOST);
+    notes.add(new FindingNote(LOST).at(1_500));
+    assertEquals(List.of("1000 critical Title (b and c). Text."), steps());
+  }
+
+  @Test
+  void replayShowsTheFindingWhileItLasted() {
+    observe(10);
+    observe(30, LOST);
+    observe(10);
+    var timeline = HealthTimeline.of(film(), notes);
+    assertEquals(List.of(0L, 11_000L, 41_000L), List.copyOf(timeline.keySet()));
+    assertEquals(
+        List.of(Severity.OK, Severity.CRITICAL, Severity.OK),
+        timeline.values().stream().map(Health::status).toList());
+  }
+}
