@@ -53,15 +53,16 @@ class LayersTest {
           entry("sim", Set.of("peer", "protocol", "serf", "state", "message", "member", "wire")),
           entry("health", Set.of("bus", "member")),
           entry("web", Set.of("client", "health", "bus", "member")),
+          entry("config", Set.of("node", "storage", "bus", "member")),
           entry("integration", Set.of("client", "bus", "member")),
-          entry(CLUSTER, Set.of("node", "storage", "web", "bus", "member")),
+          entry(CLUSTER, Set.of("config", "node", "storage", "web", "bus", "member")),
           entry("bench", Set.of(CLUSTER, "node", "client", "bus", "member")),
           // The snapshot commands read the cluster manager's files.
           entry(
               "cli",
               Set.of(
-                  CLUSTER, "node", "storage", "web", "health", "client", "remote", "sim", "bench",
-                  "bus", "member")));
+                  CLUSTER, "config", "node", "storage", "web", "health", "client", "remote", "sim",
+                  "bench", "bus", "member")));
 
   /**
    * The inner structure of a package. Its top layer uses the subpackages, and they use the rest of
@@ -158,6 +159,7 @@ class LayersTest {
   private static final Set<String> VERTX =
       Set.of(
           "bus",
+          "config",
           "health",
           "node",
           "remote",
@@ -315,6 +317,7 @@ class LayersTest {
   void everyPackageIsEitherExportedOrAListedSubpackage() throws IOException {
     Set<String> listed = new TreeSet<>(EXPORTED);
     assertTrue(listed.add(RAFT), RAFT + " must not be exported");
+    assertTrue(listed.add("config"), "config must not be exported");
     SUBPACKAGES.forEach(
         (parent, subpackages) -> {
           for (String name : subpackages.order()) {

@@ -34,7 +34,8 @@ class VertxInternalsTest {
           new Use("DeploymentHook", "CloseFuture", FAILED_START),
           new Use("DeploymentHook", "ContextInternal", FAILED_START),
           new Use("GossipClusterManager", "VertxBootstrap", SERVICE_PROVIDER),
-          new Use("GossipClusterManager", "VertxInternal", VERTX_CLOSING),
+          new Use(
+              "GossipClusterManager", "VertxInternal", VERTX_CLOSING + ", or to get its manager"),
           new Use("GossipServiceProvider", "VertxBootstrap", SERVICE_PROVIDER),
           new Use(
               "HardClose",

@@ -65,14 +65,14 @@ public final class ConfigReader {
   public static JsonObject readJson(Path file) {
     String text = TextFile.read(file);
     try {
-      return withoutComments(JsonText.object(text));
+      return withoutComments(JsonText.limitedObject(text));
     } catch (IllegalArgumentException e) {
       throw new IllegalArgumentException(file + " " + e.getMessage(), e);
     }
   }
 
   /** The types of the fields of an options class, according to its setters. */
-  static Map<String, Class<?>> fieldTypes(Class<?> options) {
+  public static Map<String, Class<?>> fieldTypes(Class<?> options) {
     Map<String, Class<?>> types = new HashMap<>();
     for (Method method : options.getMethods()) {
       String name = method.getName();
@@ -82,6 +82,11 @@ public final class ConfigReader {
       }
     }
     return types;
+  }
+
+  /** Converts text as an unquoted YAML value of a field with the given type. */
+  public static Object typed(String text, Class<?> type) {
+    return YamlText.typed(text, type);
   }
 
   private JsonObject parse(String name, String text) {
@@ -101,7 +106,7 @@ public final class ConfigReader {
     }
     try {
       // Also for a YAML file: JSON with comments or tabs is not always valid YAML.
-      return JsonText.object(text);
+      return JsonText.limitedObject(text);
     } catch (IllegalArgumentException e) {
       if (name.endsWith(".yaml") || name.endsWith(".yml")) {
         return YamlText.object(text, types);

@@ -3,11 +3,14 @@ package io.gossip.bus;
 import com.fasterxml.jackson.core.JsonLocation;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.core.JsonToken;
 import io.vertx.core.json.DecodeException;
 import io.vertx.core.json.Json;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import io.vertx.core.json.jackson.JacksonCodec;
+import java.io.IOException;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Matcher;
@@ -28,6 +31,9 @@ public final class JsonText {
 
   private static final int LONGEST_SHOWN = 100;
 
+  /** Bounds the heap that a file can take: an empty object needs 30 times its size as text. */
+  static final int MAX_VALUES = 100_000;
+
   private JsonText() {}
 
   /**
@@ -39,12 +45,19 @@ public final class JsonText {
     return read(text, JsonObject.class, "object");
   }
 
+  /** Reads an object of at most {@link #MAX_VALUES} values. */
+  static JsonObject limitedObject(String text) {
+    checkSize(text);
+    return object(text);
+  }
+
   /**
-   * Reads a list.
+   * Reads a list of at most 100,000 values.
    *
    * @throws IllegalArgumentException with line, column and what is wrong there
    */
   public static JsonArray array(String text) {
+    checkSize(text);
     return read(text, JsonArray.class, "array");
   }
 
@@ -66,6 +79,44 @@ public final class JsonText {
     return value instanceof JsonArray
         ? "an array"
         : value instanceof JsonObject ? "an object" : String.valueOf(value);
+  }
+
+  /**
+   * Names the first element of an array or object that is not a string, as a suffix for {@link
+   * #described}. Returns an empty string if there is none.
+   */
+  public static String nonString(Object value) {
+    Map<String, Object> elements = new LinkedHashMap<>();
+    if (value instanceof JsonObject object) {
+      object.forEach(field -> elements.put("\"" + field.getKey() + "\"", field.getValue()));
+    } else if (value instanceof JsonArray array) {
+      array.forEach(item -> elements.put("item " + (elements.size() + 1), item));
+    }
+    for (Map.Entry<String, Object> element : elements.entrySet()) {
+      Object found = element.getValue();
+      if (!(found instanceof String)) {
+        String kind =
+            found instanceof Number
+                ? "a number; quote it"
+                : found instanceof Boolean ? "a boolean; quote it" : described(found);
+        return " in which " + element.getKey() + " is " + kind;
+      }
+    }
+    return "";
+  }
+
+  /** Counts the values without building them. */
+  private static void checkSize(String text) {
+    try (JsonParser parser = JacksonCodec.createParser(text)) {
+      int values = 0;
+      for (JsonToken token = parser.nextToken(); token != null; token = parser.nextToken()) {
+        if (!token.isStructEnd() && ++values > MAX_VALUES) {
+          throw new IllegalArgumentException("exceeds the limit of " + MAX_VALUES + " values");
+        }
+      }
+    } catch (IOException e) {
+      // Reading stops at the same syntax error, and reports it with its position.
+    }
   }
 
   /** Whether it holds a number such as 1e999, which would be written as the text "Infinity". */

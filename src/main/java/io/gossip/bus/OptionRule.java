@@ -3,6 +3,7 @@ package io.gossip.bus;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.lang.reflect.Method;
+import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.Type;
 import java.util.Base64;
 import java.util.List;
@@ -50,7 +51,9 @@ public final class OptionRule {
       }
       String type = value == null ? "" : mismatch(known.get(key), value);
       if (!type.isEmpty()) {
-        throw broken(key, "be " + type, JsonText.described(value));
+        String element =
+            known.get(key) instanceof ParameterizedType ? JsonText.nonString(value) : "";
+        throw broken(key, "be " + type, JsonText.described(value) + element);
       }
     }
   }

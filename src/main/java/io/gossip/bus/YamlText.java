@@ -13,6 +13,8 @@ import org.snakeyaml.engine.v2.api.LoadSettings;
 import org.snakeyaml.engine.v2.api.lowlevel.Compose;
 import org.snakeyaml.engine.v2.api.lowlevel.Parse;
 import org.snakeyaml.engine.v2.common.Anchor;
+import org.snakeyaml.engine.v2.common.FlowStyle;
+import org.snakeyaml.engine.v2.common.ScalarStyle;
 import org.snakeyaml.engine.v2.events.AliasEvent;
 import org.snakeyaml.engine.v2.events.CollectionEndEvent;
 import org.snakeyaml.engine.v2.events.CollectionStartEvent;
@@ -42,7 +44,7 @@ import org.snakeyaml.engine.v2.schema.CoreSchema;
 final class YamlText {
   private static final int MAX_DEPTH = 20;
   private static final int MAX_ALIASES = 50;
-  private static final int MAX_VALUES = 100_000;
+  private static final int MAX_VALUES = JsonText.MAX_VALUES;
 
   private static final Set<Class<?>> NUMBERS =
       Set.of(int.class, Integer.class, long.class, Long.class, double.class, Double.class);
@@ -51,6 +53,23 @@ final class YamlText {
 
   /** A name that ran into its value, as in <code>{encrypt:KEY}</code>. */
   private static final Pattern NAME_AND_VALUE = Pattern.compile("[:=\\s]");
+
+  /** An IPv6 address in brackets, which YAML reads as a list. */
+  private static final Pattern BRACKETS =
+      Pattern.compile("\\[\\p{XDigit}*+:\\p{XDigit}*+:[\\p{XDigit}:.]*+(%[\\w.-]++)?]");
+
+  /** An unquoted IPv6 address in brackets, or one whose last colon makes it a field name. */
+  private static final Pattern ADDRESS =
+      Pattern.compile("(?<=[\\s,\\[])(" + BRACKETS + "|[\\p{XDigit}:]{0,37}::(?=\\s|$))");
+
+  /** An unquoted reference to a variable, whose braces are syntax inside [] and {}. */
+  private static final Pattern REFERENCE = Pattern.compile("(?<![\"'])\\$\\{");
+
+  private static final String QUOTE_ADDRESS = "quote the address, as in \"[fd00::1]:7946\"";
+
+  /** Options that identify a member, a cluster or data, so that no character may be dropped. */
+  private static final Set<String> VERBATIM =
+      Set.of("name", "label", "address", "db", "file", "dataDirectory", "keyring", "signingKey");
 
   private int values;
   private long characters;
@@ -80,7 +99,7 @@ final class YamlText {
     } catch (MarkedYamlEngineException e) {
       int space = text.indexOf(":\u00a0"); // looks correct, and the parser reports a later line
       throw space < 0
-          ? syntaxError(e)
+          ? syntaxError(text, e)
           : errorAt(text, space + 1, "replace the non-breaking space with a normal space");
     } catch (ReaderException e) {
       String character = String.format(Locale.ROOT, "U+%04X", e.getCodePoint());
@@ -156,17 +175,30 @@ final class YamlText {
     for (NodeTuple field : node.getValue()) {
       Optional<Mark> at = field.getKeyNode().getStartMark();
       if (!(field.getKeyNode() instanceof ScalarNode key)) {
-        throw error(at, "a field name must be a string; quote a value that starts with {");
+        throw error(
+            at,
+            isAddress(field.getKeyNode())
+                ? QUOTE_ADDRESS
+                : "a field name must be a string; quote a value that starts with {");
       }
       String name = count(key).getValue();
-      if (options
-          && (NAME_AND_VALUE.matcher(name).find() || !OptionRule.shown(name).equals(name))) {
+      Node value = field.getValueNode();
+      boolean nameOnly = node.getFlowStyle() == FlowStyle.FLOW && key.isPlain() && isAbsent(value);
+      if (((options || nameOnly) && NAME_AND_VALUE.matcher(name).find())
+          || (options && !OptionRule.shown(name).equals(name))) {
         throw error(at, "expected \"name: value\", with a space after the colon");
       }
       if (object.containsKey(name)) {
         throw error(at, "duplicate field \"" + OptionRule.shown(name) + "\"");
       }
-      Node value = field.getValueNode();
+      if (types.get(name) == String.class && isAddress(value)) {
+        throw error(value.getStartMark(), QUOTE_ADDRESS);
+      }
+      if (options && VERBATIM.contains(name) && endsWithLineBreak(value)) {
+        throw error(
+            value.getStartMark(),
+            name + " must not end with a line break; write it on one line, or use |- or >-");
+      }
       boolean unset = options && value.getTag().equals(Tag.NULL);
       object.put(name, unset ? null : value(value, types.getOrDefault(name, String.class), depth));
     }
@@ -185,22 +217,51 @@ final class YamlText {
     }
     JsonArray array = new JsonArray();
     for (Node item : ((SequenceNode) node).getValue()) {
+      if (isAddress(item)) {
+        throw error(item.getStartMark(), QUOTE_ADDRESS);
+      }
       array.add(value(item, String.class, depth + 1));
     }
     return array;
   }
 
-  /** A value that does not match its type stays a string, which the options then reject. */
   private static Object scalar(ScalarNode node, Class<?> type) {
     String text = node.getValue();
+    if (endsWithLineBreak(node) && text.lines().count() == 1) {
+      return text.substring(0, text.length() - 1);
+    }
+    return node.isPlain() ? typed(text, type) : text;
+  }
+
+  /** A value that does not match its type stays a string, which the options then reject. */
+  static Object typed(String text, Class<?> type) {
     @Nullable Object typed = null;
-    if (node.isPlain() && (type == boolean.class || type == Boolean.class)) {
+    if (type == boolean.class || type == Boolean.class) {
       typed = BOOLEANS.get(text.toLowerCase(Locale.ROOT));
-    } else if (node.isPlain() && NUMBERS.contains(type)) {
+    } else if (NUMBERS.contains(type)) {
       // JSON's grammar excludes 0123, which YAML versions read as different numbers.
       typed = JsonText.valueOrText(text) instanceof Number number ? number : null;
     }
     return typed == null ? text : typed;
+  }
+
+  /** Whether it is a block scalar, to which YAML adds a final line break. */
+  private static boolean endsWithLineBreak(Node node) {
+    return node instanceof ScalarNode scalar
+        && (scalar.getScalarStyle() == ScalarStyle.LITERAL
+            || scalar.getScalarStyle() == ScalarStyle.FOLDED)
+        && scalar.getValue().endsWith("\n");
+  }
+
+  private static boolean isAddress(Node node) {
+    return node instanceof SequenceNode list
+        && list.getValue().size() == 1
+        && list.getValue().get(0) instanceof ScalarNode item
+        && BRACKETS.matcher("[" + item.getValue() + "]").matches();
+  }
+
+  private static boolean isAbsent(Node node) {
+    return node instanceof ScalarNode scalar && scalar.isPlain() && scalar.getValue().isEmpty();
   }
 
   private ScalarNode count(ScalarNode node) {
@@ -216,14 +277,23 @@ final class YamlText {
     }
   }
 
-  private static IllegalArgumentException syntaxError(MarkedYamlEngineException failure) {
+  private static IllegalArgumentException syntaxError(
+      String text, MarkedYamlEngineException failure) {
+    Optional<Mark> at = failure.getProblemMark();
+    String line = at.flatMap(mark -> text.lines().skip(mark.getLine()).findFirst()).orElse("");
+    if (ADDRESS.matcher(line).find()) {
+      return error(at, QUOTE_ADDRESS);
+    }
+    if (String.valueOf(failure.getContext()).contains("flow") && REFERENCE.matcher(line).find()) {
+      return error(at, "inside [] or {}, quote a value that contains ${NAME}");
+    }
     String problem = "invalid YAML: " + OptionRule.shown(failure.getProblem());
     String context = failure.getContext();
     Optional<Mark> start = failure.getContextMark();
     if (context != null && !context.isEmpty() && start.isPresent()) {
       problem += " (" + context + " that starts on line " + (start.get().getLine() + 1) + ")";
     }
-    return error(failure.getProblemMark(), problem);
+    return error(at, problem);
   }
 
   private static IllegalArgumentException errorAt(String text, int index, String problem) {

@@ -2,9 +2,10 @@ package io.gossip.cli.agent;
 
 import io.gossip.bus.NameConflict;
 import io.gossip.cli.common.CommandFailed;
-import io.gossip.cli.common.SettingText;
 import io.gossip.cli.common.SmallVertx;
 import io.gossip.client.GossipClient;
+import io.gossip.config.MisnamedVariables;
+import io.gossip.config.SettingText;
 import io.gossip.member.Printable;
 import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonArray;
@@ -215,7 +216,7 @@ public final class AgentCommand implements Callable<Integer> {
   private SettingLayers layers(Map<String, String> environment) {
     SettingLayers layers = new SettingLayers();
     if (config != null) {
-      layers.file(SettingText.file(config.toString()));
+      layers.file(SettingText.file(config.toString()), environment);
     }
     return layers
         .environment(environment)

@@ -1,22 +1,19 @@
 package io.gossip.cli.agent;
 
-import io.gossip.bus.OptionRule;
 import io.gossip.cli.common.HostPort;
-import io.gossip.cli.common.SettingText;
 import io.gossip.cli.common.WrongUsage;
+import io.gossip.config.DataPaths;
+import io.gossip.config.SettingText;
+import io.gossip.config.Variable;
 import io.gossip.member.HostAndPort;
 import io.gossip.node.GossipOptions;
 import io.gossip.storage.StorageOptions;
 import io.gossip.web.WebOptions;
-import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.BiConsumer;
 import java.util.stream.Collectors;
-import org.jspecify.annotations.Nullable;
 
 /**
  * What one agent runs with, all checked.
@@ -35,19 +32,6 @@ public record AgentSettings(
     Optional<HostAndPort> web,
     WebOptions access,
     Map<String, String> onQuery) {
-  static final List<String> WEB_FIELDS =
-      List.of(
-          "reading",
-          "trustedProxies",
-          "userHeader",
-          "allowedHosts",
-          "tlsCertificate",
-          "tlsKey",
-          "tlsPasswordFile",
-          "tlsClientAuthorities",
-          "eventsKept",
-          "maxStreams");
-
   /**
    * Makes the settings.
    *
@@ -59,38 +43,24 @@ public record AgentSettings(
         layers
             .get(AgentSetting.GOSSIP, JsonObject.class, GossipOptions::new)
             .orElseGet(GossipOptions::new);
-    set(layers, AgentSetting.NAME, gossip, GossipOptions::setName);
-    set(layers, AgentSetting.PROFILE, gossip, GossipOptions::setProfile);
-    set(layers, AgentSetting.DIALECT, gossip, GossipOptions::setDialect);
-    set(layers, AgentSetting.LABEL, gossip, GossipOptions::setLabel);
-    set(layers, AgentSetting.ENCRYPT, gossip, GossipOptions::setEncrypt);
-    set(layers, AgentSetting.KEYRING, gossip, AgentSettings::keyring);
-    set(layers, AgentSetting.BIND, gossip, AgentSettings::bind);
-    set(layers, AgentSetting.ADVERTISE, gossip, AgentSettings::advertise);
-    layers.get(
-        AgentSetting.JOIN,
-        JsonArray.class,
-        seeds -> gossip.setSeeds(seeds.stream().map(String.class::cast).toList()));
-    layers.get(AgentSetting.TAGS, JsonObject.class, tags -> tags(gossip, texts(tags)));
+    for (Variable option : Variable.peerOptions()) {
+      layers.get(AgentSetting.of(option), Object.class, value -> option.applyTo(gossip, value));
+    }
+    layers.warnIfKeyIsEmpty(gossip);
     checkRelations(gossip);
     StorageOptions storage =
         layers
             .get(AgentSetting.STORAGE, JsonObject.class, StorageOptions::new)
             .orElseGet(StorageOptions::new);
-    String db =
+    Optional<Path> file =
         layers
-            .get(AgentSetting.DB, String.class, AgentSettings::notEmpty)
+            .get(AgentSetting.DB, String.class, DataPaths::store)
             .or(
                 () ->
                     layers
                         .get(AgentSetting.STORAGE, JsonObject.class, AgentSettings::file)
                         .flatMap(given -> given))
-            .orElse(null);
-    if (db == null) {
-      db = DefaultStore.of(gossip, storage.getKind(), Path.of("")).toString();
-    }
-    Optional<Path> file =
-        Optional.of(db).filter(text -> !SettingText.off(text)).map(SettingText::file);
+            .orElseGet(() -> Optional.of(defaultStore(layers, gossip, storage.getKind())));
     Map<String, String> onQuery =
         layers
             .get(AgentSetting.ON_QUERY, JsonObject.class, AgentSettings::commands)
@@ -101,44 +71,24 @@ public record AgentSettings(
         gossip.setStorage(file.isPresent()), file, storage, web(layers), access(layers), onQuery);
   }
 
-  private static void set(
-      SettingLayers layers,
-      AgentSetting setting,
-      GossipOptions options,
-      BiConsumer<GossipOptions, String> setter) {
-    layers.get(
-        setting,
-        String.class,
-        value -> {
-          setter.accept(options, value);
-          return value;
-        });
+  /** The store that the storage options name or disable, if they do either. */
+  private static Optional<Optional<Path>> file(JsonObject storage) {
+    return Optional.ofNullable(storage.getString("file")).map(DataPaths::store);
   }
 
-  /** What the file is called in the options of the store, if it is. */
-  private static Optional<String> file(JsonObject storage) {
-    return Optional.ofNullable(storage.getString("file"));
-  }
-
-  private static void keyring(GossipOptions options, String text) {
-    options.setKeyring(SettingText.file(text).toString());
-  }
-
-  /** Checked at once, so that the message can say where they come from. */
-  private static GossipOptions tags(GossipOptions options, Map<String, String> tags) {
-    options.setTags(tags).checkTogether();
-    return options;
-  }
-
-  private static void bind(GossipOptions options, String text) {
-    HostAndPort address = HostPort.parse(text, GossipOptions.DEFAULT_PORT);
-    options.setHost(address.host()).setPort(address.port());
-  }
-
-  private static void advertise(GossipOptions options, String text) {
-    HostAndPort address = HostAndPort.parse(text, 0);
-    options.setAdvertiseHost(address.host());
-    options.setAdvertisePort(address.port() == 0 ? null : address.port());
+  /** The file is named after the member, whose name an earlier release did not expand. */
+  private static Path defaultStore(SettingLayers layers, GossipOptions gossip, String kind) {
+    Path folder = Path.of("");
+    Path file = DefaultStore.of(gossip, kind, folder);
+    try {
+      layers
+          .writtenName()
+          .filter(name -> name.contains("$"))
+          .ifPresent(name -> DataPaths.checkMoved(DefaultStore.of(name, kind, folder), file));
+    } catch (IllegalArgumentException e) {
+      throw new WrongUsage("the default of \"db\" depends on \"name\": " + e.getMessage());
+    }
+    return file;
   }
 
   private static Optional<HostAndPort> web(SettingLayers layers) {
@@ -167,26 +117,8 @@ public record AgentSettings(
     return access;
   }
 
-  /** Their other fields are settings of their own. */
   private static WebOptions webOptions(JsonObject given) {
-    for (String field : given.fieldNames()) {
-      if (!WEB_FIELDS.contains(field)) {
-        throw new IllegalArgumentException(
-            OptionRule.shown(field)
-                + " is not allowed here; expected one of "
-                + String.join(", ", WEB_FIELDS));
-      }
-    }
-    WebOptions options = new WebOptions(given);
-    return options
-        .setTlsCertificate(file(options.getTlsCertificate()))
-        .setTlsKey(file(options.getTlsKey()))
-        .setTlsPasswordFile(file(options.getTlsPasswordFile()))
-        .setTlsClientAuthorities(file(options.getTlsClientAuthorities()));
-  }
-
-  private static @Nullable String file(@Nullable String text) {
-    return text == null ? null : SettingText.file(text).toString();
+    return new WebOptions(Variable.webOptions(given));
   }
 
   private static HostAndPort at(String text) {
@@ -211,13 +143,6 @@ public record AgentSettings(
     } catch (IllegalArgumentException e) {
       throw new WrongUsage("\"gossip\": " + e.getMessage());
     }
-  }
-
-  private static String notEmpty(String text) {
-    if (text.isBlank()) {
-      throw new IllegalArgumentException("must be a file name or none, was empty");
-    }
-    return text;
   }
 
   private static Map<String, String> texts(JsonObject object) {

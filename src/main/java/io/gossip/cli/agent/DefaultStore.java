@@ -23,10 +23,10 @@ final class DefaultStore {
    * @param folder where it lies
    */
   static Path of(GossipOptions gossip, String kind, Path folder) {
-    String ending = kind.equals(StorageOptions.FILE) ? ".json" : ".db";
     if (gossip.getName() != null) {
-      return named(gossip.getName(), ending, folder);
+      return of(gossip.getName(), kind, folder);
     }
+    String ending = ending(kind);
     String host;
     try {
       host = DefaultName.host();
@@ -38,6 +38,14 @@ final class DefaultStore {
     return Files.exists(earlier)
         ? earlier
         : named(DefaultName.of(gossip.getPort()), ending, folder);
+  }
+
+  static Path of(String name, String kind, Path folder) {
+    return named(name, ending(kind), folder);
+  }
+
+  private static String ending(String kind) {
+    return kind.equals(StorageOptions.FILE) ? ".json" : ".db";
   }
 
   /** Names that files cannot have, or not whole, get a number each. */

@@ -1,6 +1,6 @@
 package io.gossip.cli.agent;
 
-import io.gossip.cli.common.SettingText;
+import io.gossip.config.SettingText;
 import java.lang.reflect.Field;
 import java.util.Map;
 import java.util.regex.Matcher;

@@ -97,7 +97,9 @@ public final class LocalPeer {
   private void answerQueries() {
     if (!settings.onQuery().isEmpty()) {
       String address = settings.gossip().getAddress();
-      scripts = QueryScripts.serve(vertx, address, name(), settings.onQuery());
+      scripts =
+          QueryScripts.serve(
+              vertx, address, name(), settings.onQuery(), settings.gossip().getEncrypt());
     }
   }
 

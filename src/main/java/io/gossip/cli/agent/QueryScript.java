@@ -11,16 +11,24 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import org.jspecify.annotations.Nullable;
 
 /** A command of {@code --on-query}, and its runs that have not ended. All calls block. */
 final class QueryScript {
   private static final int DRAINED_AT_ONCE = 4096;
 
   private final String command;
+  private final @Nullable String key;
   private final Set<Process> running = ConcurrentHashMap.newKeySet();
 
-  QueryScript(String command) {
+  /**
+   * Creates a script.
+   *
+   * @param key the cluster key, which a configuration file can take from a variable of any name
+   */
+  QueryScript(String command, @Nullable String key) {
     this.command = command;
+    this.key = key;
   }
 
   /**
@@ -38,6 +46,7 @@ final class QueryScript {
     ProcessBuilder builder =
         new ProcessBuilder("/bin/sh", "-c", command).redirectError(ProcessBuilder.Redirect.INHERIT);
     builder.environment().keySet().removeAll(AgentSetting.secretVariables());
+    builder.environment().values().removeIf(value -> key != null && value.contains(key));
     builder.environment().putAll(environment);
     Process process = builder.start();
     running.add(process);

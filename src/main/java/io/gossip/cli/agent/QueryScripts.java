@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Answers queries with what commands print: {@code --on-query}. Whoever is in the group can make a
@@ -44,14 +45,19 @@ final class QueryScripts {
    * @param address the peer's option {@code address}
    * @param self the peer's name
    * @param commands by name of the query
+   * @param key the cluster key, which the commands must not inherit
    */
   static QueryScripts serve(
-      Vertx vertx, String address, String self, Map<String, String> commands) {
+      Vertx vertx,
+      String address,
+      String self,
+      Map<String, String> commands,
+      @Nullable String key) {
     QueryScripts scripts = new QueryScripts(vertx, self);
     GossipClient client = GossipClient.create(vertx, address);
     commands.forEach(
         (name, command) -> {
-          QueryScript script = new QueryScript(command);
+          QueryScript script = new QueryScript(command, key);
           scripts.scripts.add(script);
           client.onQuery(name, query -> scripts.answer(script, query));
         });

@@ -3,8 +3,10 @@ package io.gossip.cli.agent;
 import io.gossip.bus.ConfigReader;
 import io.gossip.bus.DidYouMean;
 import io.gossip.bus.OptionRule;
-import io.gossip.cli.common.SettingText;
 import io.gossip.cli.common.WrongUsage;
+import io.gossip.config.Expansion;
+import io.gossip.config.MissingKey;
+import io.gossip.config.Variable;
 import io.gossip.node.GossipOptions;
 import io.gossip.storage.StorageOptions;
 import io.gossip.web.WebOptions;
@@ -12,8 +14,10 @@ import io.vertx.core.json.JsonObject;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.EnumMap;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 
 /**
@@ -24,18 +28,27 @@ public final class SettingLayers {
   private record Value(Object value, String source) {}
 
   private final Map<AgentSetting, Value> values = new EnumMap<>(AgentSetting.class);
+  private JsonObject written = new JsonObject();
+  private JsonObject expanded = new JsonObject();
+  private Map<String, String> variables = Map.of();
 
   /**
    * Adds a JSON or YAML file; a field that is no setting is wrong, as it is most likely misspelt.
    */
   public SettingLayers file(Path file) {
-    for (Map.Entry<String, Object> field : read(file)) {
+    return file(file, System.getenv());
+  }
+
+  /** Adds a file whose references to variables are expanded from the given environment. */
+  SettingLayers file(Path file, Map<String, String> environment) {
+    read(file, environment);
+    for (Map.Entry<String, Object> field : expanded) {
       String source = "\"" + OptionRule.shown(field.getKey()) + "\" in " + file;
       AgentSetting setting =
           AgentSetting.ofKey(field.getKey())
               .orElseThrow(() -> new WrongUsage(source + " is not an agent setting" + hint(field)));
       if (field.getValue() != null) { // as in options, null is "not set"
-        put(setting, source, () -> setting.fromJson(field.getValue()));
+        put(setting, source, () -> setting.shared().checked(field.getValue()));
       }
     }
     return this;
@@ -45,11 +58,11 @@ public final class SettingLayers {
    * Adds {@code GOSSIP_…} variables; others are not ours to judge (Kubernetes sets such names). An
    * empty one is not set: compose files pass on such for what nobody has set.
    */
-  SettingLayers environment(Map<String, String> variables) {
+  SettingLayers environment(Map<String, String> environment) {
+    variables = environment;
     for (AgentSetting setting : AgentSetting.values()) {
-      String text = SettingText.plain(variables.getOrDefault(setting.variable(), ""));
-      if (!text.isEmpty()) {
-        put(setting, setting.variable(), () -> setting.fromText(text));
+      if (setting.shared().isSet(variables)) {
+        put(setting, setting.variable(), () -> setting.shared().read(variables).orElseThrow());
       }
     }
     return this;
@@ -82,19 +95,37 @@ public final class SettingLayers {
     }
   }
 
-  private static JsonObject read(Path file) {
-    Map<String, Class<?>> sections =
-        Map.of(
-            AgentSetting.GOSSIP.key(),
-            GossipOptions.class,
-            AgentSetting.STORAGE.key(),
-            StorageOptions.class,
-            AgentSetting.WEB_OPTIONS.key(),
-            WebOptions.class);
+  /** The member name in the file, before its variables are expanded. */
+  Optional<String> writtenName() {
+    Object name = written.getValue(AgentSetting.NAME.key());
+    if (name == null && written.getValue(AgentSetting.GOSSIP.key()) instanceof JsonObject gossip) {
+      name = gossip.getValue(AgentSetting.NAME.key());
+    }
+    return name instanceof String text ? Optional.of(text) : Optional.empty();
+  }
+
+  void warnIfKeyIsEmpty(GossipOptions result) {
+    MissingKey.warnIfEmpty(expanded, variables, result);
+  }
+
+  private void read(Path file, Map<String, String> environment) {
+    Map<String, Class<?>> types = new HashMap<>();
+    for (Variable setting : Variable.values()) {
+      types.put(setting.key(), setting.type());
+    }
+    types.put(AgentSetting.GOSSIP.key(), GossipOptions.class);
+    types.put(AgentSetting.STORAGE.key(), StorageOptions.class);
+    types.put(AgentSetting.WEB_OPTIONS.key(), WebOptions.class);
     try {
-      return new ConfigReader(sections).read(file);
+      written = new ConfigReader(types).read(file);
     } catch (IllegalArgumentException e) {
       throw new WrongUsage("--config: " + e.getMessage());
+    }
+    try {
+      Set<String> switches = Set.of(AgentSetting.DB.key(), "storage.file");
+      expanded = new Expansion(file.toString(), environment, switches).apply(written, types);
+    } catch (IllegalArgumentException e) {
+      throw new WrongUsage(e.getMessage());
     }
   }
 

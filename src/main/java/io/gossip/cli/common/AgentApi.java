@@ -3,6 +3,7 @@ package io.gossip.cli.common;
 import io.gossip.bus.TextFile;
 import io.gossip.bus.internal.HttpRoute;
 import io.gossip.bus.internal.Operation;
+import io.gossip.config.SettingText;
 import io.gossip.member.HostAndPort;
 import io.gossip.member.Printable;
 import io.vertx.core.json.DecodeException;

@@ -1,5 +1,6 @@
 package io.gossip.cli.common;
 
+import io.gossip.config.SettingText;
 import io.gossip.member.Dialect;
 import io.gossip.remote.RemoteMembers;
 import io.gossip.remote.RemoteOptions;

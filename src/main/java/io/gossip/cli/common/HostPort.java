@@ -1,13 +1,11 @@
 package io.gossip.cli.common;
 
+import io.gossip.config.SettingText;
 import io.gossip.member.HostAndPort;
 import java.util.Locale;
-import java.util.regex.Pattern;
 
 /** Reads addresses that users give, and names the option that is wrong. */
 public final class HostPort {
-  private static final Pattern PORT = Pattern.compile(":?\\d{1,5}");
-
   private HostPort() {}
 
   /**
@@ -33,12 +31,7 @@ public final class HostPort {
    * @throws IllegalArgumentException with the rule that is broken
    */
   public static HostAndPort parse(String text, int defaultPort) {
-    if (PORT.matcher(text).matches()) {
-      String host = text.replace(":", "");
-      throw new IllegalArgumentException(
-          "must be HOST:PORT, such as 0.0.0.0:" + host + ", was \"" + text + "\"");
-    }
-    return HostAndPort.parse(text, defaultPort);
+    return SettingText.listenAddress(text, defaultPort);
   }
 
   /** The variable, if the value is that of the environment and no flag was given. */

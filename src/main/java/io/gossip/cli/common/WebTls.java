@@ -1,6 +1,7 @@
 package io.gossip.cli.common;
 
 import io.gossip.bus.TextFile;
+import io.gossip.config.SettingText;
 import io.gossip.web.PemIdentity;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

@@ -6,7 +6,7 @@ import io.gossip.cli.common.AgentApi;
 import io.gossip.cli.common.Answer;
 import io.gossip.cli.common.CommandFailed;
 import io.gossip.cli.common.DurationText;
-import io.gossip.cli.common.SettingText;
+import io.gossip.config.SettingText;
 import io.gossip.member.Printable;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;

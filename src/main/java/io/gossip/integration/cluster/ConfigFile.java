@@ -1,11 +1,15 @@
 package io.gossip.integration.cluster;
 
 import io.gossip.bus.ConfigReader;
+import io.gossip.config.Expansion;
+import io.gossip.config.MissingKey;
 import io.vertx.core.json.JsonObject;
 import java.net.URL;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
 
@@ -27,34 +31,43 @@ final class ConfigFile {
   }
 
   /**
-   * Returns the options in the file, or the defaults if there is no file. Blocks.
+   * Returns the options in the file, or the defaults if there is no file, overridden by the {@code
+   * GOSSIP_*} variables. Blocks.
    *
-   * @throws IllegalArgumentException with the file name and the cause
+   * @throws IllegalArgumentException with the file or variable, and the cause
    */
-  static GossipClusterOptions read() {
+  static GossipClusterOptions read(Map<String, String> environment) {
     ConfigReader reader = ConfigReader.of(GossipClusterOptions.class);
     String file = System.getProperty(PROPERTY);
     if (file != null) {
-      return options(file, reader.read(Path.of(file)));
+      return options(file, reader.read(Path.of(file)), environment);
     }
     List<URL> found = resources();
     if (found.isEmpty()) {
-      return new GossipClusterOptions();
+      return options("the defaults", new JsonObject(), environment);
     }
     URL used = found.get(0);
     for (URL ignored : found.subList(1, found.size())) {
       LoggerFactory.getLogger(ConfigFile.class)
           .warn("Ignoring {} because {} takes precedence; remove one of them", ignored, used);
     }
-    return options(used.toString(), reader.read(used));
+    return options(used.toString(), reader.read(used), environment);
   }
 
-  private static GossipClusterOptions options(String file, JsonObject json) {
+  private static GossipClusterOptions options(
+      String file, JsonObject written, Map<String, String> environment) {
+    JsonObject json =
+        new Expansion(file, environment, Set.of())
+            .apply(written, ConfigReader.fieldTypes(GossipClusterOptions.class));
+    GossipClusterOptions fromFile;
     try {
-      return new GossipClusterOptions(json);
+      fromFile = new GossipClusterOptions(json);
     } catch (IllegalArgumentException e) {
       throw new IllegalArgumentException(file + ": " + e.getMessage(), e);
     }
+    GossipClusterOptions options = ClusterVariables.apply(fromFile, environment);
+    MissingKey.warnIfEmpty(json, environment, options.getGossip());
+    return options;
   }
 
   private static List<URL> resources() {

@@ -56,8 +56,6 @@ import org.slf4j.LoggerFactory;
 public final class GossipClusterManager implements ClusterManager {
   private static final Logger LOG = LoggerFactory.getLogger(GossipClusterManager.class);
 
-  /** The version that this library is tested with. */
-
   /** The limit for a custom agreement to leave, and the margin on top of {@code handoverMillis}. */
   private static final long HAND_OVER_MILLIS = 3_000;
 
@@ -74,15 +72,36 @@ public final class GossipClusterManager implements ClusterManager {
   /**
    * Reads the options from the file named by the system property {@code vertx.gossip.config}, or
    * from {@code vertx-gossip.json}, {@code .yaml} or {@code .yml} on the class path. Uses the
-   * defaults if there is no such file.
+   * defaults if there is no such file. The {@code GOSSIP_*} environment variables override both.
    */
   public GossipClusterManager() {
     given = null;
   }
 
-  /** Uses a copy of the given options. */
+  /** Uses a copy of the given options, and ignores the environment. */
   public GossipClusterManager(GossipClusterOptions options) {
     given = new GossipClusterOptions(options);
+  }
+
+  /**
+   * Returns the manager of a clustered Vert.x instance, such as one that a launcher has created.
+   *
+   * @throws IllegalArgumentException if the instance is not clustered by this kind of manager
+   */
+  public static GossipClusterManager of(Vertx vertx) {
+    ClusterManager manager = ((VertxInternal) vertx).clusterManager();
+    if (manager instanceof GossipClusterManager gossip) {
+      return gossip;
+    }
+    throw new IllegalArgumentException(
+        manager == null
+            ? "This Vert.x instance is not clustered; use buildClustered() or the launcher option"
+                + " -cluster"
+            : "This Vert.x instance is clustered by "
+                + manager.getClass().getName()
+                + ", not by GossipClusterManager; set the system property "
+                + ConfigFile.PROPERTY
+                + " and remove the other manager");
   }
 
   /**
@@ -192,7 +211,7 @@ public final class GossipClusterManager implements ClusterManager {
   public void join(Completable<Void> done) {
     RegistrationListener updated = Objects.requireNonNull(selector, "registrationListener");
     Future.succeededFuture()
-        .map(start -> given == null ? ConfigFile.read() : given)
+        .map(start -> options())
         .compose(options -> ClusterNode.join(options, before, updated))
         .map(
             joined -> {
@@ -209,6 +228,14 @@ public final class GossipClusterManager implements ClusterManager {
             })
         .<Void>mapEmpty()
         .onComplete(done);
+  }
+
+  private GossipClusterOptions options() {
+    if (given == null) {
+      return ConfigFile.read(System.getenv());
+    }
+    ClusterVariables.warnIfIgnored(given, System.getenv());
+    return given;
   }
 
   private void agree(ClusterNode joined) {

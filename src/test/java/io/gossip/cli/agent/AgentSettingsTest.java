@@ -6,8 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.gossip.cli.common.SettingText;
 import io.gossip.cli.common.WrongUsage;
+import io.gossip.config.SettingText;
 import io.gossip.member.HostAndPort;
 import io.gossip.web.WebOptions;
 import io.vertx.core.json.JsonArray;
@@ -324,7 +324,7 @@ class AgentSettingsTest {
         "{\"bind\":\"7947\"} | \"bind\" in | such as 0.0.0.0:7947",
         "{\"web\":\"http://127.0.0.1:8080\"} | \"web\" in | remove http://",
         "{\"name\":7} | \"name\" in | must be a string, was 7",
-        "{\"join\":\"a:1\"} | \"join\" in | must be a list of strings",
+        "{\"join\":7} | \"join\" in | must be a list of strings",
         "{\"tags\":{\"a\":1}} | \"tags\" in | must be an object of strings",
         "{\"bind\":\"a:99999\"} | \"bind\" in | between 0 and 65535",
         "{\"profile\":\"moon\"} | \"profile\" in | lan, wan, local",

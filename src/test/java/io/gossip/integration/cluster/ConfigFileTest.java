@@ -90,8 +90,7 @@ class ConfigFileTest {
         "12e4567",
         "0x1F",
         ".inf",
-        "2026-01-02",
-        "${A}"
+        "2026-01-02"
       })
   void stringsAreKeptAsWritten(String text) throws IOException {
     String yaml = "gossip:\n  name: @\n  tags:\n    @: @\n    port: @\n".replace("@", text);
@@ -201,7 +200,7 @@ class ConfigFileTest {
     Path file = Files.writeString(folder.resolve("config"), text);
     System.setProperty(ConfigFile.PROPERTY, file.toString());
     try {
-      assertEquals(5, ConfigFile.read().getVoters());
+      assertEquals(5, ConfigFile.read(Map.of()).getVoters());
     } finally {
       System.clearProperty(ConfigFile.PROPERTY);
     }
@@ -219,7 +218,7 @@ class ConfigFileTest {
     try (URLClassLoader application = new URLClassLoader(new URL[] {folder.toUri().toURL()})) {
       thread.setContextClassLoader(application);
       assertTrue(ConfigFile.exists());
-      return ConfigFile.read();
+      return ConfigFile.read(Map.of());
     } finally {
       thread.setContextClassLoader(previous);
     }

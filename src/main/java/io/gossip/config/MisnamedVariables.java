@@ -1,8 +1,7 @@
-package io.gossip.cli.agent;
+package io.gossip.config;
 
 import io.gossip.bus.DidYouMean;
 import io.gossip.bus.OptionRule;
-import io.gossip.cli.common.SettingText;
 import io.gossip.member.Printable;
 import io.gossip.node.GossipOptions;
 import io.gossip.storage.StorageOptions;
@@ -27,7 +26,7 @@ public final class MisnamedVariables {
   /** Includes the variables of the launcher, of other commands and of query handlers. */
   private static final Set<String> KNOWN =
       Stream.concat(
-              Arrays.stream(AgentSetting.values()).map(AgentSetting::name),
+              Arrays.stream(Variable.values()).map(Variable::name),
               words(
                   "CONFIG JAR PASSWORD TOKEN_FILE USER WEB_CA WEB_CERT WEB_KEY EVENT"
                       + " QUERY_FROM QUERY_NAME SELF_NAME"))
@@ -87,9 +86,9 @@ public final class MisnamedVariables {
     if (variables.containsKey(name)) {
       return Optional.of(didYouMean(variables.get(name)));
     }
-    return field(name, AgentSetting.GOSSIP, OptionRule.names(GossipOptions.class))
-        .or(() -> field(name, AgentSetting.STORAGE, OptionRule.names(StorageOptions.class)))
-        .or(() -> field(name, AgentSetting.WEB_OPTIONS, AgentSettings.WEB_FIELDS))
+    return field(name, Variable.GOSSIP, OptionRule.names(GossipOptions.class))
+        .or(() -> field(name, Variable.STORAGE, OptionRule.names(StorageOptions.class)))
+        .or(() -> field(name, Variable.WEB_OPTIONS, Variable.WEB_FIELDS))
         .or(
             () ->
                 DidYouMean.best(name, variables.keySet())
@@ -98,8 +97,7 @@ public final class MisnamedVariables {
   }
 
   /** Matches a field of a JSON variable, with or without the section and the unit. */
-  private static Optional<String> field(
-      String name, AgentSetting setting, Collection<String> fields) {
+  private static Optional<String> field(String name, Variable setting, Collection<String> fields) {
     String section = setting.name().replace("_OPTIONS", "");
     String wanted = name.replace("_", "").replaceFirst("(MILLIS|MS)$", "");
     return fields.stream()

@@ -1,4 +1,4 @@
-package io.gossip.cli.common;
+package io.gossip.config;
 
 import io.gossip.bus.JsonText;
 import io.gossip.member.HostAndPort;
@@ -95,8 +95,22 @@ public final class SettingText {
         : Path.of(text);
   }
 
-  /** Whether a setting that can be switched off is. */
+  /**
+   * As {@link HostAndPort#parse}, but a port alone is reported as such, not read as a host.
+   *
+   * @throws IllegalArgumentException with the rule that the text breaks
+   */
+  public static HostAndPort listenAddress(String text, int defaultPort) {
+    if (text.matches(":?\\d{1,5}")) {
+      String port = text.replace(":", "");
+      throw new IllegalArgumentException(
+          "must be HOST:PORT, such as 0.0.0.0:" + port + ", was \"" + text + "\"");
+    }
+    return HostAndPort.parse(text, defaultPort);
+  }
+
+  /** Whether the text disables a feature. */
   public static boolean off(String text) {
-    return List.of("none", "off").contains(text.toLowerCase(Locale.ROOT));
+    return List.of("none", "off", "false", "no").contains(text.toLowerCase(Locale.ROOT));
   }
 }

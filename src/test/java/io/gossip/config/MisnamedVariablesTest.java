@@ -1,4 +1,4 @@
-package io.gossip.cli.agent;
+package io.gossip.config;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -70,7 +70,7 @@ class MisnamedVariablesTest {
   @Test
   void acceptsEveryVariableThatTheCommandsAndTheLauncherUse() throws IOException {
     Map<String, String> used = new HashMap<>();
-    for (AgentSetting setting : AgentSetting.values()) {
+    for (Variable setting : Variable.values()) {
       used.put(setting.variable(), "x");
     }
     Pattern variable = Pattern.compile("(?:\\$\\{(?:env:)?|= \"|put\\(\")(GOSSIP_[A-Z_]+)");

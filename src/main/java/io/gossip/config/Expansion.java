@@ -1,0 +1,137 @@
+package io.gossip.config;
+
+import io.gossip.bus.ConfigReader;
+import io.gossip.bus.OptionRule;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Applies the environment to a parsed configuration file. Because the file is parsed first, a
+ * variable can supply one value but cannot change the structure around it.
+ */
+public final class Expansion {
+  /** Shell commands, whose variables the shell expands each time it runs them. */
+  private static final String COMMANDS = Variable.ON_QUERY.key();
+
+  private final String file;
+  private final Map<String, String> environment;
+  private final Set<String> switches;
+
+  /**
+   * Creates the expansion of one file.
+   *
+   * @param file the name for messages
+   * @param switches the path fields that also accept {@code off}, such as {@code storage.file}
+   */
+  public Expansion(String file, Map<String, String> environment, Set<String> switches) {
+    this.file = file;
+    this.environment = environment;
+    this.switches = switches;
+  }
+
+  /**
+   * Returns an expanded copy. An option that expands to nothing becomes {@code null}. Blocks.
+   *
+   * @param types the types of the top-level fields
+   * @throws IllegalArgumentException with the field, the file and the cause
+   */
+  public JsonObject apply(JsonObject written, Map<String, Class<?>> types) {
+    return options("", written, types);
+  }
+
+  private JsonObject options(String prefix, JsonObject written, Map<String, Class<?>> types) {
+    JsonObject expanded = new JsonObject();
+    for (String name : written.fieldNames()) {
+      Class<?> type = types.get(name);
+      Object value = written.getValue(name);
+      // An unknown field is reported later, with a suggestion.
+      expanded.put(name, type == null ? value : option(prefix + name, value, type));
+    }
+    return expanded;
+  }
+
+  private @Nullable Object option(String field, @Nullable Object value, Class<?> type) {
+    if (value instanceof JsonObject section && type != Map.class) {
+      return options(field + ".", section, ConfigReader.fieldTypes(type));
+    }
+    try {
+      Object expanded = field.equals(COMMANDS) ? value : expand(field, value, type);
+      if (expanded instanceof JsonObject strings) {
+        MissingKey.checkIndentation(source(field), strings);
+      }
+      return expanded;
+    } catch (IllegalArgumentException e) {
+      throw new IllegalArgumentException(source(field) + ": " + e.getMessage(), e);
+    }
+  }
+
+  private @Nullable Object expand(String field, @Nullable Object value, Class<?> type) {
+    if (value instanceof JsonArray list) {
+      return list(field, list);
+    }
+    if (value instanceof JsonObject map) {
+      return map(field, map);
+    }
+    return value instanceof String text ? scalar(field, text, type) : value;
+  }
+
+  private JsonArray list(String field, JsonArray written) {
+    JsonArray expanded = new JsonArray();
+    for (Object item : written) {
+      Object value = item instanceof String text ? scalar(field, text, String.class) : item;
+      if (value != null || item == null) {
+        expanded.add(value);
+      }
+    }
+    return expanded;
+  }
+
+  private JsonObject map(String field, JsonObject written) {
+    JsonObject expanded = new JsonObject();
+    for (String name : written.fieldNames()) {
+      Object value = written.getValue(name);
+      expanded.put(name, value instanceof String text ? text(field, text) : value);
+    }
+    return expanded;
+  }
+
+  private @Nullable Object scalar(String field, String written, Class<?> type) {
+    String text = text(field, written);
+    if (DataPaths.isPath(field)) {
+      text = DataPaths.resolve(field, written, text, switches.contains(field));
+    }
+    boolean changed = !text.equals(written);
+    if (changed && text.isEmpty()) {
+      return null;
+    }
+    if (type == List.class && !text.isBlank()) {
+      return SettingText.list(text);
+    }
+    if (!changed) {
+      return text;
+    }
+    return type == Map.class ? SettingText.tags(text) : ConfigReader.typed(text, type);
+  }
+
+  private String text(String field, String written) {
+    Placeholders.withoutBraces(written)
+        .ifPresent(
+            name ->
+                LoggerFactory.getLogger(Expansion.class)
+                    .warn(
+                        "{}: ${} is read literally; write {} for the environment variable",
+                        source(field),
+                        name,
+                        "${" + name + "}"));
+    return Placeholders.expand(written, environment);
+  }
+
+  private String source(String field) {
+    return "\"" + OptionRule.shown(field) + "\" in " + file;
+  }
+}

@@ -1,0 +1,208 @@
+package io.gossip.cli.agent;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+
+import io.gossip.cli.common.WrongUsage;
+import io.gossip.config.Logged;
+import io.gossip.node.GossipOptions;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Variables in the agent's file, and values that are easily misread. A semicolon ends a line. */
+class AgentFileTest {
+  private static final String KEY = "MDEyMzQ1Njc4OWFiY2RlZg==";
+
+  @TempDir private Path folder;
+  private final Map<String, String> environment = new HashMap<>();
+
+  @Test
+  void expandsVariablesToTheTypeOfEachOption() {
+    environment.putAll(
+        Map.of("POD", "0123", "SEEDS", "a:1, [fd00::1]:2", "ZONE", "x: {y}", "N", "5", "K", KEY));
+    AgentSettings settings =
+        read(
+            """
+            name: ${POD}
+            label: ${LABEL:-blue}
+            db: /data/${POD}.db
+            join: ${SEEDS}
+            encrypt: ${K}
+            advertise: ${IP:-}
+            tags:
+              zone: ${ZONE}
+              rack: ${RACK:-}
+            gossip:
+              indirectChecks: ${N}
+              compression: ${COMPRESS:-no}
+            """);
+    GossipOptions gossip = settings.gossip();
+    assertThat(gossip.getName()).isEqualTo("0123");
+    assertThat(gossip.getLabel()).isEqualTo("blue");
+    assertThat(settings.db()).contains(Path.of("/data/0123.db"));
+    assertThat(gossip.getSeeds()).containsExactly("a:1", "[fd00::1]:2");
+    assertThat(gossip.getEncrypt()).isEqualTo(KEY);
+    assertThat(gossip.getAdvertiseHost()).isNull();
+    assertThat(gossip.getTags()).isEqualTo(Map.of("zone", "x: {y}", "rack", ""));
+    assertThat(gossip.getIndirectChecks()).isEqualTo(5);
+    assertThat(gossip.isCompression()).isFalse();
+  }
+
+  @Test
+  void expandsVariablesInJson() {
+    environment.putAll(Map.of("N", "5", "TAGS", "zone=a,role=\"web\"", "SEED", "a:1"));
+    GossipOptions gossip =
+        read("""
+            {"//": "${UNSET}", "tags": "${TAGS}", "join": ["${SEED}", "${OTHER:-}"],
+             "gossip": {"indirectChecks": "${N}"}}
+            """)
+            .gossip();
+    assertThat(gossip.getTags()).isEqualTo(Map.of("zone", "a", "role", "web"));
+    assertThat(gossip.getSeeds()).containsExactly("a:1");
+    assertThat(gossip.getIndirectChecks()).isEqualTo(5);
+  }
+
+  @Test
+  void leavesQueryHandlersToTheShell() {
+    String command = "echo ${SERF_QUERY_NAME%x} $(hostname) $$ $HOME";
+    assertThat(read("onQuery:; who: " + command).onQuery()).containsEntry("who", command);
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {"db: false;web: false", "db: No;web: no", "{\"db\": false, \"web\": false}"})
+  void falseDisablesTheStoreAndTheDashboard(String text) {
+    AgentSettings settings = read(text);
+    assertThat(settings.db()).isEmpty();
+    assertThat(settings.web()).isEmpty();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"join: a,b", "join: a b", "{\"join\": \"a, b\"}", "gossip:; seeds: a,b"})
+  void aListCanBeWrittenAsInItsVariable(String text) {
+    assertThat(read(text).gossip().getSeeds()).containsExactly("a", "b");
+  }
+
+  @Test
+  void aBlockScalarOfOneLineHasNoLineBreak() {
+    GossipOptions gossip =
+        read("name: |-; a;encrypt: |; " + KEY + ";tags:; one: |;  x; two: |;  x;  y;").gossip();
+    assertThat(gossip.getName()).isEqualTo("a");
+    assertThat(gossip.getEncrypt()).isEqualTo(KEY);
+    assertThat(gossip.getTags()).isEqualTo(Map.of("one", "x", "two", "x\ny\n"));
+  }
+
+  @Test
+  void acceptsTagsThatOnlyResembleAMistake() {
+    assertThat(read("tags: {canary, 'a:b', c:d: e, encrypt: true}").gossip().getTags())
+        .isEqualTo(Map.of("canary", "", "a:b", "", "c:d", "e", "encrypt", "true"));
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '~',
+      quoteCharacter = '`',
+      textBlock =
+          """
+          name: ${POD} ~ "name" in FILE: the environment variable POD is unset or empty
+          tags:; zone: ${ZONE} ~ "tags" in FILE: the environment variable ZONE is unset
+          gossip:; label: $(POD) ~ "gossip.label" in FILE: $(POD) is not expanded
+          gossip:; watchers: ${N:-many} ~ watchers must be a whole number
+          tags: {zone: ${ZONE}} ~ inside [] or {}, quote a value that contains ${NAME}
+          join: [${SEED}] ~ inside [] or {}, quote a value that contains ${NAME}
+          tags:; role: web; encrypt: KEY ~ "tags" in FILE: contains the entry "encrypt"
+          gossip:; tags:;  encrypt: ${K:-KEY} ~ "gossip.tags" in FILE: contains the entry "encrypt"
+          onQuery:; load: uptime; encrypt: KEY ~ "onQuery" in FILE: contains the entry "encrypt"
+          tags: {role:web} ~ line 1, column 8: expected "name: value", with a space after the colon
+          tags: {role=web} ~ expected "name: value"
+          name: |; a; ~ line 1, column 7: name must not end with a line break
+          label: >; a; ~ label must not end with a line break
+          db: |; a.db; ~ db must not end with a line break
+          db: true ~ must be a file name or none, was true; write ./true
+          keyring: false ~ "keyring" in FILE: must be a path, was false
+          gossip: {signingKey: yes} ~ "gossip.signingKey" in FILE: must be a path, was yes
+          {"tags": {"a": "x", "version": 1.10}} ~ in which "version" is a number; quote it
+          {"gossip": {"tags": {"canary": true}}} ~ in which "canary" is a boolean; quote it
+          tags: {roles: [a, b]} ~ in which "roles" is an array
+          {"join": ["a", 7946]} ~ in which item 2 is a number
+          bind: [::]:7946 ~ quote the address
+          bind: [::1] ~ quote the address
+          join:; - [fd00::1]:7946 ~ quote the address
+          join:; - [fd00::1] ~ quote the address
+          join: [[fd00::1]:7946] ~ quote the address
+          gossip:; host: :: ~ quote the address
+          gossip:; host: [::] ~ quote the address
+          """)
+  void rejectsWithTheCause(String text, String message) {
+    WrongUsage failure = assertThrows(WrongUsage.class, () -> read(text.replace("KEY", KEY)));
+    assertThat(failure.getMessage())
+        .contains(message.replace("FILE", file().toString()))
+        .doesNotContain(KEY.substring(0, 8));
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '~',
+      quoteCharacter = '`',
+      textBlock =
+          """
+          encrypt: ~ "encrypt" in the configuration file is empty, so gossip is not encrypted
+          encrypt: ${K:-} ~ gossip is not encrypted
+          gossip: {encrypt: null} ~ gossip is not encrypted
+          keyring: ~ "keyring" in the configuration file is empty
+          tags:; keyring: keys.json ~ contains the entry "keyring"
+          name: $HOSTNAME ~ $HOSTNAME is read literally; write ${HOSTNAME}
+          """)
+  void startsWithAWarning(String text, String warning) {
+    assertThat(Logged.during(() -> read(text))).contains(warning);
+  }
+
+  @Test
+  void warnsOfAnEmptyKeyOnlyIfNoLayerSuppliesOne() {
+    environment.put("GOSSIP_ENCRYPT", KEY);
+    assertThat(Logged.during(() -> read("encrypt:"))).doesNotContain("not encrypted");
+    environment.put("GOSSIP_ENCRYPT", "");
+    assertThat(Logged.during(() -> read("name: a"))).contains("GOSSIP_ENCRYPT is empty");
+  }
+
+  @Test
+  void limitsTheValuesOfJson() {
+    String json = "{\"join\": [" + "{},".repeat(1_300_000) + "{}]}";
+    assertThat(assertThrows(WrongUsage.class, () -> read(json)))
+        .hasMessageContaining("exceeds the limit of 100000 values");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"db: ", "storage:; file: ", "keyring: ", "gossip:; signingKey: "})
+  void doesNotStartBesideAFileUnderTheLiteralName(String field) throws IOException {
+    environment.put("POD", "_a");
+    Path literal = Files.writeString(folder.resolve("${POD}.data"), "data");
+    assertThat(assertThrows(WrongUsage.class, () -> read(field + literal)))
+        .hasMessageContainingAll(literal.toString(), folder.resolve("_a.data").toString());
+    Files.move(literal, folder.resolve("_a.data"));
+    read(field + literal);
+  }
+
+  /** Without the underscore, a path under a random directory can resemble a key and be masked. */
+  private Path file() {
+    return folder.resolve("_agent");
+  }
+
+  private AgentSettings read(String text) {
+    try {
+      Files.writeString(file(), text.replace(';', '\n'));
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+    return AgentSettings.of(new SettingLayers().file(file(), environment).environment(environment));
+  }
+}
