@@ -77,7 +77,7 @@ full_stage 'Vert.x session and discovery suites' maven test -Pvertx-suites "$nam
 full_stage 'README walkthrough' deploy/newcomer.sh
 full_stage 'Newest Vert.x' maven surefire:test -Pnewest-vertx "$namespaces" -Dtest="$(printf %s, \
   'io.gossip.bus.*Test' GossipVerticleTest NativeTransportTest DnsSeedsTest StorageLifeTest WebVerticleTest \
-  ManagedRelayTest PacketSocketTest PortClaimTest GossipDashboardTest \
+  ManagedRelayTest EventBusSendingTest PacketSocketTest PortClaimTest GossipDashboardTest \
   MethodsTest PiecesTest GossipResolverTest GossipConfigTest NeedsTest ClusteringTest)GossipClusterManagerTest"
 
 jdks=$(newer_jdks)

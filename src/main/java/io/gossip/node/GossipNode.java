@@ -17,6 +17,7 @@ import io.gossip.peer.Peer;
 import io.gossip.protocol.ProtocolConfig;
 import io.gossip.serf.IncomingQuery;
 import io.gossip.wire.WireOptions;
+import io.vertx.core.Completable;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
@@ -29,10 +30,12 @@ import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.TreeSet;
+import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
@@ -71,6 +74,8 @@ public final class GossipNode {
   private volatile Stage stage = Stage.NEW;
   private volatile NodeStart.Started started;
   private volatile Context context;
+  private volatile Thread thread;
+  private volatile Executor callbacks = Runnable::run;
   private String fate = "the peer is not running";
   private DeploymentHook end;
   private NodeStart start;
@@ -150,6 +155,22 @@ public final class GossipNode {
     return this;
   }
 
+  /**
+   * Sets the executor that completes the futures, and calls the query handlers, of callers on other
+   * threads. By default they run on the node's context, where a blocking handler stalls the peer.
+   *
+   * @param ordered must run its tasks one at a time and in order
+   */
+  public GossipNode callbackExecutor(Executor ordered) {
+    callbacks = Objects.requireNonNull(ordered, "ordered");
+    return this;
+  }
+
+  /** Returns the executor for the callbacks of a call that the current thread makes. */
+  Executor callbacks() {
+    return Thread.currentThread() == thread ? Runnable::run : callbacks;
+  }
+
   /** Starts the node without saved state. */
   public Future<Void> start() {
     return start(Remembered.NOTHING);
@@ -175,6 +196,7 @@ public final class GossipNode {
 
   private Future<Void> startHere(SavedStateLoader memory) {
     needStarting();
+    thread = Thread.currentThread();
     end = DeploymentHook.of(context, this::close);
     return KeyringFile.open(vertx, options)
         .compose(keys -> startHere(memory, keys))
@@ -382,7 +404,7 @@ public final class GossipNode {
    * schema/drift.json}.
    */
   public Future<JsonObject> drift() {
-    return told().compose(own -> get(peer -> peer.drift(own)));
+    return call(running -> told().compose(own -> get(peer -> peer.drift(own))));
   }
 
   /**
@@ -406,7 +428,9 @@ public final class GossipNode {
    * closes the node.
    */
   public Future<Void> leave() {
-    return leaveGroup().compose(left -> linger()).transform(lingered -> close());
+    return context == null
+        ? close()
+        : onContext(() -> leaveGroup().compose(left -> linger()).transform(lingered -> close()));
   }
 
   private Future<Void> linger() {
@@ -503,12 +527,15 @@ public final class GossipNode {
 
   private <T> Future<T> onContext(Supplier<Future<T>> body) {
     Promise<T> promise = Promise.promise();
+    Executor caller = callbacks();
+    Completable<T> done =
+        (result, failure) -> caller.execute(() -> promise.complete(result, failure));
     context.runOnContext(
         now -> {
           try {
-            body.get().onComplete(promise);
+            body.get().onComplete(done);
           } catch (RuntimeException e) {
-            promise.fail(e);
+            done.fail(e);
           }
         });
     return promise.future();

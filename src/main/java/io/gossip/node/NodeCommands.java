@@ -20,6 +20,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -55,7 +56,8 @@ public final class NodeCommands {
   /**
    * Sends a query and returns the responses when it times out.
    *
-   * @param each receives each response as it arrives, on the node's context
+   * @param each receives each response as it arrives, on the node's context or its {@link
+   *     GossipNode#callbackExecutor}
    */
   public Future<QueryAnswers> ask(QueryRequest request, Consumer<QueryAnswers.Response> each) {
     return ask(request, each, heard -> {});
@@ -68,6 +70,7 @@ public final class NodeCommands {
    */
   public Future<QueryAnswers> ask(
       QueryRequest request, Consumer<QueryAnswers.Response> each, Consumer<String> eachAck) {
+    Executor caller = node.callbacks();
     return node.call(
         running -> {
           SerfCommands serf = serf(running);
@@ -75,7 +78,10 @@ public final class NodeCommands {
           return running
               .parts()
               .asked()
-              .start(() -> serf.ask(running.now(), question, running.effects()), each, eachAck);
+              .start(
+                  () -> serf.ask(running.now(), question, running.effects()),
+                  response -> caller.execute(() -> each.accept(response)),
+                  member -> caller.execute(() -> eachAck.accept(member)));
         });
   }
 

@@ -61,10 +61,10 @@ final class BusyCluster {
   Node startNode(Consumer<GossipClusterManager> setup) throws Exception {
     GossipClusterOptions options =
         options().setHandoverMillis(120_000).setMaxDataBytes(maxDataBytes);
-    CompletableFuture<Context> peerContext = new CompletableFuture<>();
+    CompletableFuture<Vertx> peerVertx = new CompletableFuture<>();
     GossipClusterManager manager =
         new GossipClusterManager(options)
-            .before(context -> Future.succeededFuture(peerContext.complete(context)));
+            .before(context -> Future.succeededFuture(peerVertx.complete(context.owner())));
     setup.accept(manager);
     Vertx vertx =
         await(
@@ -74,7 +74,9 @@ final class BusyCluster {
                         .setEventBusOptions(new EventBusOptions().setHost("127.0.0.1")))
                 .withClusterManager(manager)
                 .buildClustered());
-    Node node = new Node(options.getGossip().getName(), vertx, manager, peerContext.join());
+    Node node =
+        new Node(
+            options.getGossip().getName(), vertx, manager, peerVertx.join().getOrCreateContext());
     nodes.add(node);
     return node;
   }

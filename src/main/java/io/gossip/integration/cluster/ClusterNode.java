@@ -2,17 +2,21 @@ package io.gossip.integration.cluster;
 
 import io.gossip.bus.VertxNode;
 import io.gossip.integration.cluster.eventbus.BusProbe;
+import io.gossip.integration.cluster.eventbus.CallbackThread;
 import io.gossip.integration.cluster.eventbus.ClusterNodes;
 import io.gossip.integration.cluster.eventbus.Drain;
 import io.gossip.integration.cluster.eventbus.InnerPeer;
 import io.gossip.integration.cluster.eventbus.OwnRegistrations;
 import io.gossip.integration.cluster.eventbus.Routing;
+import io.gossip.integration.cluster.eventbus.SelectorUpdates;
+import io.gossip.integration.cluster.eventbus.TransparentInterceptor;
 import io.gossip.integration.cluster.replicated.RaftHost;
 import io.gossip.member.Bytes;
 import io.vertx.core.Completable;
 import io.vertx.core.Context;
 import io.vertx.core.Deployable;
 import io.vertx.core.Future;
+import io.vertx.core.eventbus.DeliveryContext;
 import io.vertx.core.eventbus.EventBus;
 import io.vertx.core.internal.VertxInternal;
 import io.vertx.core.spi.cluster.NodeInfo;
@@ -32,9 +36,19 @@ final class ClusterNode {
   private final RaftHost raft;
   private final Routing routing;
   private final Drain drain;
+  private final SelectorUpdates updates;
+  private final CallbackThread callbacks;
   private volatile @Nullable NodeInfo info;
 
-  private ClusterNode(InnerPeer peer, ClusterNodes nodes, RaftHost raft, Routing routing) {
+  private ClusterNode(
+      InnerPeer peer,
+      ClusterNodes nodes,
+      RaftHost raft,
+      Routing routing,
+      SelectorUpdates updates,
+      CallbackThread callbacks) {
+    this.updates = updates;
+    this.callbacks = callbacks;
     this.routing = routing;
     this.drain = new Drain(peer.options().getDrainMillis());
     this.raft = raft;
@@ -46,32 +60,39 @@ final class ClusterNode {
   }
 
   /**
-   * Starts a peer and joins the group. The node that it gives knows all others.
+   * Starts a peer and joins the group. The node that it gives knows all others. No future or {@link
+   * Completable} of this class completes on the peer's event loop.
    *
    * @param before deployed one after the other before the peer
    */
   static Future<ClusterNode> join(
       GossipClusterOptions options, List<Deployable> before, RegistrationListener selector) {
-    ClusterNodes nodes = new ClusterNodes(selector);
+    CallbackThread callbacks = new CallbackThread("gossip-event-bus-callbacks");
+    SelectorUpdates updates = new SelectorUpdates(selector, callbacks);
+    // A thread of its own, so that a listener may wait for a registration or for the relay.
+    ClusterNodes nodes = new ClusterNodes(updates, new CallbackThread("gossip-node-listener"));
     RaftHost raft = new RaftHost(nodes, options.toSettings());
     Routing routing = new Routing(nodes, options.getMaxAvoidedPercent());
     InnerPeer peer = new InnerPeer(options, List.of(routing, nodes, raft));
-    return raft.open(peer)
-        .compose(opened -> peer.start(before))
-        .compose(
-            started ->
-                peer.call(
-                    () -> {
-                      ClusterNode node = new ClusterNode(peer, nodes, raft, routing);
-                      nodes.joined(peer.node().name(), node.id);
-                      return raft.joined(peer, node.id).map(node);
-                    }))
-        .recover(problem -> leave(peer, raft).transform(left -> Future.failedFuture(problem)));
+    Future<ClusterNode> joined =
+        raft.open(peer)
+            .compose(opened -> peer.start(before))
+            .compose(
+                started ->
+                    peer.call(
+                        () -> {
+                          ClusterNode node =
+                              new ClusterNode(peer, nodes, raft, routing, updates, callbacks);
+                          nodes.joined(peer.node().name(), node.id);
+                          return raft.joined(peer, node.id).map(node);
+                        }))
+            .recover(problem -> leave(peer, raft).transform(left -> Future.failedFuture(problem)));
+    return callbacks.after(joined);
   }
 
   /** Releases the data directory, and stops the peer. */
   Future<Void> leave() {
-    return leave(peer, raft);
+    return callbacks.after(leave(peer, raft));
   }
 
   private static Future<Void> leave(InnerPeer peer, RaftHost raft) {
@@ -94,6 +115,15 @@ final class ClusterNode {
     return nodes;
   }
 
+  CallbackThread callbacks() {
+    return callbacks;
+  }
+
+  /** Passes the registrations of an address to Vert.x, which sends its first message at once. */
+  void registrations(String address, Completable<List<RegistrationInfo>> done) {
+    updates.resetOnFailure(address, () -> done.succeed(nodes.registrations(address)));
+  }
+
   /** Whether the group knows this node, and is heard. */
   boolean active() {
     return peer.member() && !nodes.lost();
@@ -113,7 +143,7 @@ final class ClusterNode {
               nodes.own(id, told);
               return peer.write(Map.of(VertxNode.KEY, BusProbe.addTo(raft.describe(value))));
             })
-        .onComplete(done);
+        .onComplete(callbacks.to(done));
   }
 
   /** Adds a handler of an address; done when all other nodes know. */
@@ -123,7 +153,7 @@ final class ClusterNode {
       return;
     }
     drain.added(address, handler);
-    peer.call(() -> own.add(address, handler)).onComplete(done);
+    peer.call(() -> own.add(address, handler)).onComplete(callbacks.to(done));
   }
 
   /** Removes a handler of an address; done when all other nodes know. */
@@ -133,7 +163,7 @@ final class ClusterNode {
       return;
     }
     drain.removed(address, handler);
-    withdraw(address, handler).onComplete(done);
+    withdraw(address, handler).onComplete(callbacks.to(done));
   }
 
   private Future<Void> withdraw(String address, RegistrationInfo handler) {
@@ -145,10 +175,10 @@ final class ClusterNode {
     EventBus bus = application.owner().eventBus();
     if (routing.enabled()) {
       routing.start(peer, id, probe);
-      bus.addOutboundInterceptor(routing::sending);
     }
+    bus.addOutboundInterceptor(new TransparentInterceptor(application.owner(), this::sending));
     if (drain.enabled()) {
-      bus.addInboundInterceptor(drain::receiving).addOutboundInterceptor(drain::sending);
+      bus.addInboundInterceptor(drain::receiving);
       // Vert.x waits for its close hooks before it undeploys verticles.
       ((VertxInternal) application.owner())
           .addCloseHook(
@@ -160,6 +190,12 @@ final class ClusterNode {
                 }
               });
     }
+  }
+
+  private void sending(DeliveryContext<Object> delivery) {
+    routing.sending(delivery);
+    drain.sending(delivery);
+    updates.beforeSending(delivery.message().address());
   }
 
   private boolean consumedElsewhere(String address) {

@@ -106,7 +106,8 @@ public final class GossipClusterManager implements ClusterManager {
 
   /**
    * Deploys a verticle in the peer's Vert.x instance before the peer starts, typically a {@code
-   * StorageVerticle}.
+   * StorageVerticle}. Any other verticle runs as a worker verticle, so that it cannot block the
+   * peer.
    */
   public GossipClusterManager before(Deployable verticle) {
     before.add(verticle);
@@ -140,11 +141,11 @@ public final class GossipClusterManager implements ClusterManager {
   }
 
   private GossipRelay newRelay() {
-    return new GossipRelay(node().peer(), () -> agreement, calls);
+    return new GossipRelay(node().peer(), node().callbacks(), () -> agreement, calls);
   }
 
   /**
-   * Returns this node's gossip peer.
+   * Returns this node's gossip peer. Its futures complete in order on a thread of the manager.
    *
    * @throws IllegalStateException if the node has not joined yet
    */
@@ -373,7 +374,7 @@ public final class GossipClusterManager implements ClusterManager {
 
   @Override
   public void getRegistrations(String address, Completable<List<RegistrationInfo>> done) {
-    done.succeed(node().nodes().registrations(address));
+    node().registrations(address, done);
   }
 
   @Override

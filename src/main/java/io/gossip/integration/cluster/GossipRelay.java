@@ -7,6 +7,7 @@ import io.gossip.bus.Why;
 import io.gossip.bus.WhyRequest;
 import io.gossip.bus.internal.Operation;
 import io.gossip.integration.cluster.calls.ObservedCalls;
+import io.gossip.integration.cluster.eventbus.CallbackThread;
 import io.gossip.integration.cluster.eventbus.InnerPeer;
 import io.gossip.integration.cluster.replicated.RaftAgreement;
 import io.vertx.core.Future;
@@ -32,6 +33,7 @@ final class GossipRelay extends VerticleBase {
   private static final long LONGEST_MILLIS = 3_700_000;
 
   private final InnerPeer peer;
+  private final CallbackThread callbacks;
   private final Supplier<@Nullable Agreement> agreement;
   private final ObservedCalls calls;
   private final List<MessageConsumer<?>> consumers = new ArrayList<>();
@@ -40,11 +42,18 @@ final class GossipRelay extends VerticleBase {
   /**
    * A relay.
    *
+   * @param callbacks sends everything from the peer, in order, because sending runs the
+   *     application's interceptors
    * @param agreement by which one of all nodes gets a task
    */
-  GossipRelay(InnerPeer peer, Supplier<@Nullable Agreement> agreement, ObservedCalls calls) {
+  GossipRelay(
+      InnerPeer peer,
+      CallbackThread callbacks,
+      Supplier<@Nullable Agreement> agreement,
+      ObservedCalls calls) {
     this.calls = calls;
     this.peer = peer;
+    this.callbacks = callbacks;
     this.agreement = agreement;
   }
 
@@ -80,11 +89,13 @@ final class GossipRelay extends VerticleBase {
           here.serve(
               address,
               body ->
-                  ask(here, there, address, body)
-                      .compose(answer -> withVoting(addresses, address, body, answer))));
+                  callbacks.after(
+                      ask(here, there, address, body)
+                          .compose(answer -> withVoting(addresses, address, body, answer)))));
     }
     for (String address : published(addresses)) {
-      consumers.add(there.listen(address, news -> here.publish(address, news)));
+      consumers.add(
+          there.listen(address, news -> callbacks.execute(() -> here.publish(address, news))));
     }
     Handler<DeliveryContext<Object>> queries = sent -> answer(here, addresses.queries(""), sent);
     peer.vertx().eventBus().addOutboundInterceptor(queries);
@@ -93,16 +104,18 @@ final class GossipRelay extends VerticleBase {
           mandates.close();
           peer.vertx().eventBus().removeOutboundInterceptor(queries);
         };
-    return Future.all(consumers.stream().map(MessageConsumer::completion).toList());
+    return callbacks.after(
+        Future.all(consumers.stream().map(MessageConsumer::completion).toList()));
   }
 
   @Override
   public Future<?> stop() {
     end.run();
-    return Future.join(consumers.stream().map(MessageConsumer::unregister).toList());
+    return callbacks.after(
+        Future.join(consumers.stream().map(MessageConsumer::unregister).toList()));
   }
 
-  private static Future<JsonObject> ask(
+  private Future<JsonObject> ask(
       LocalBus here, LocalBus there, String address, @Nullable Object body) {
     if (body != null && !(body instanceof JsonObject)) {
       return Future.failedFuture(
@@ -113,7 +126,7 @@ final class GossipRelay extends VerticleBase {
     for (Map.Entry<String, Object> field : request) {
       // A question to the group names where each answer is sent to as it comes.
       if (field.getKey().matches("(reply|ack)Address") && field.getValue() instanceof String to) {
-        answers.add(there.listen(to, answer -> here.send(to, answer)));
+        answers.add(there.listen(to, answer -> callbacks.execute(() -> here.send(to, answer))));
       }
     }
     return there
@@ -143,11 +156,13 @@ final class GossipRelay extends VerticleBase {
    * The group asks the application by names that only it knows: no address can be served ahead, so
    * the questions are taken as they are sent.
    */
-  private static void answer(LocalBus here, String queries, DeliveryContext<Object> sent) {
+  private void answer(LocalBus here, String queries, DeliveryContext<Object> sent) {
     Message<Object> question = sent.message();
     if (question.address().startsWith(queries) && question.body() instanceof JsonObject body) {
-      here.request(question.address(), body, LONGEST_MILLIS)
-          .onComplete(question::reply, problem -> question.reply(FailureCode.of(problem)));
+      callbacks.execute(
+          () ->
+              here.request(question.address(), body, LONGEST_MILLIS)
+                  .onComplete(question::reply, problem -> question.reply(FailureCode.of(problem))));
     } else {
       sent.next();
     }

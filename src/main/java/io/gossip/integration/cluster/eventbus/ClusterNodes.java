@@ -24,6 +24,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -78,14 +79,17 @@ public final class ClusterNodes implements io.gossip.node.NodeListener {
   private final Map<String, NodeInfo> infos = new ConcurrentHashMap<>();
   private final Consumers consumers = new Consumers();
   private final RegistrationListener selector;
+  private final Executor notifications;
   private String self = "";
   private volatile boolean lost;
   private volatile @Nullable NodeListener listener;
   private volatile List<String> ids = List.of();
   private volatile Avoidance avoidance = Avoidance.NONE;
 
-  public ClusterNodes(RegistrationListener selector) {
+  /** The node listener is called through {@code notifications}, which must keep the order. */
+  public ClusterNodes(RegistrationListener selector, Executor notifications) {
     this.selector = selector;
+    this.notifications = notifications;
   }
 
   public void listener(NodeListener nodes) {
@@ -124,7 +128,7 @@ public final class ClusterNodes implements io.gossip.node.NodeListener {
     return infos.get(id);
   }
 
-  /** One for each handler of an address, of all nodes that are shown. */
+  /** The weighted registrations of an address, of all nodes that are shown. */
   public List<RegistrationInfo> registrations(String address) {
     if (BusProbe.isAddress(address)) {
       String id = BusProbe.node(address);
@@ -380,7 +384,7 @@ public final class ClusterNodes implements io.gossip.node.NodeListener {
     ids = List.copyOf(all);
     NodeListener heard = listener;
     if (heard != null) {
-      isolated(() -> heard.nodeAdded(id));
+      notifications.execute(() -> heard.nodeAdded(id));
     }
   }
 
@@ -390,16 +394,7 @@ public final class ClusterNodes implements io.gossip.node.NodeListener {
     ids = List.copyOf(all);
     NodeListener heard = listener;
     if (heard != null) {
-      isolated(() -> heard.nodeLeft(id));
-    }
-  }
-
-  /** A node listener that throws must not keep registrations from reaching the event bus. */
-  private static void isolated(Runnable notification) {
-    try {
-      notification.run();
-    } catch (RuntimeException e) {
-      LOG.error("A node listener failed", e);
+      notifications.execute(() -> heard.nodeLeft(id));
     }
   }
 }

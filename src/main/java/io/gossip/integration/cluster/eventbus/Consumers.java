@@ -3,7 +3,7 @@ package io.gossip.integration.cluster.eventbus;
 import io.vertx.core.spi.cluster.RegistrationInfo;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.Collections;
+import java.util.IntSummaryStatistics;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -79,39 +79,30 @@ final class Consumers {
     }
   }
 
-  /** As Vert.x wants it: one registration for each handler. */
-  List<RegistrationInfo> of(String address) {
+  /**
+   * The registrations, weighted so that each node's share of {@code send} and {@code request}
+   * follows its number of handlers, and avoided nodes get none.
+   *
+   * <p>Vert.x takes one list for both kinds of delivery. It publishes to every node in the list,
+   * and distributes other messages by the number of a node's registrations beyond the first, or
+   * evenly if these numbers are equal. Where weights differ, each node is therefore listed once
+   * more than its weight.
+   */
+  List<RegistrationInfo> of(String address, Avoidance avoidance) {
     Nodes nodes = byAddress.get(address);
     if (nodes == null) {
       return List.of();
     }
-    List<RegistrationInfo> all = new ArrayList<>(nodes.ids.length);
-    for (int i = 0; i < nodes.ids.length; i++) {
-      for (int handler = 0; handler < nodes.handlers[i]; handler++) {
-        all.add(new RegistrationInfo(nodes.ids[i], handler, false));
-      }
-    }
-    return all;
-  }
-
-  /**
-   * The registrations with weights that steer {@code send} away from the avoided nodes.
-   *
-   * <p>Vert.x takes one list for both kinds of delivery. It publishes to every node in the list,
-   * and distributes other messages by the number of a node's registrations beyond the first. An
-   * avoided node is therefore listed once and the others several times.
-   */
-  List<RegistrationInfo> of(String address, Avoidance avoidance) {
-    Nodes nodes = byAddress.get(address);
-    Set<String> avoided = nodes == null ? Set.of() : avoidance.among(Arrays.asList(nodes.ids));
-    if (nodes == null || avoided.isEmpty()) {
-      return of(address);
-    }
-    int scale = Math.max(1, MIN_TOTAL_WEIGHT / Arrays.stream(nodes.handlers).sum());
+    Set<String> avoided = avoidance.among(Arrays.asList(nodes.ids));
+    IntSummaryStatistics handlers = Arrays.stream(nodes.handlers).summaryStatistics();
+    int extra = avoided.isEmpty() && handlers.getMin() == handlers.getMax() ? 0 : 1;
+    int scale = avoided.isEmpty() ? 1 : Math.max(1, MIN_TOTAL_WEIGHT / (int) handlers.getSum());
     List<RegistrationInfo> all = new ArrayList<>();
     for (int i = 0; i < nodes.ids.length; i++) {
       int weight = avoided.contains(nodes.ids[i]) ? 0 : scale * nodes.handlers[i];
-      all.addAll(Collections.nCopies(1 + weight, new RegistrationInfo(nodes.ids[i], 0, false)));
+      for (int entry = 0; entry < extra + weight; entry++) {
+        all.add(new RegistrationInfo(nodes.ids[i], entry, false));
+      }
     }
     return all;
   }

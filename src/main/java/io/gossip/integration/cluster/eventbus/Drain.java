@@ -87,12 +87,11 @@ public final class Drain {
     delivery.next();
   }
 
-  /** The outbound interceptor. */
+  /** Notes an outbound message, which may be a reply. */
   public void sending(DeliveryContext<Object> delivery) {
     if (unanswered.remove(delivery.message().address()) != null && draining) {
       activeAt = System.nanoTime();
     }
-    delivery.next();
   }
 
   /** Consumers need not reply, so no request is awaited for longer than the limit. */

@@ -15,14 +15,17 @@ import io.gossip.storage.StorageOptions;
 import io.gossip.storage.StorageVerticle;
 import io.vertx.core.Context;
 import io.vertx.core.Deployable;
+import io.vertx.core.DeploymentOptions;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
+import io.vertx.core.ThreadingModel;
 import io.vertx.core.Vertx;
 import io.vertx.core.VertxOptions;
 import io.vertx.core.file.FileSystemOptions;
 import io.vertx.core.json.JsonObject;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
@@ -46,6 +49,7 @@ public final class InnerPeer {
   private final Vertx vertx;
   private final Context context;
   private final GossipVerticle peer;
+  private final Executor peerCallbacks = new CallbackThread("gossip-peer-callbacks");
   private @Nullable Future<Void> left;
   private volatile boolean member;
 
@@ -79,12 +83,26 @@ public final class InnerPeer {
             : vertx.deployVerticle(
                 new StorageVerticle(new StorageOptions(storage).setAddress(addresses().prefix())));
     for (Deployable each : before) {
-      deployed = deployed.compose(done -> vertx.deployVerticle(each));
+      deployed = deployed.compose(done -> vertx.deployVerticle(each, deployment(each, before)));
     }
     return deployed
         .compose(done -> vertx.deployVerticle(peer))
         .compose(done -> joined())
-        .onSuccess(done -> member = true);
+        .onSuccess(
+            done -> {
+              peer.node().callbackExecutor(peerCallbacks);
+              member = true;
+            });
+  }
+
+  /** The application's verticles run on workers of their own, because they might block. */
+  private static DeploymentOptions deployment(Deployable verticle, List<Deployable> all) {
+    return verticle instanceof StorageVerticle
+        ? new DeploymentOptions()
+        : new DeploymentOptions()
+            .setThreadingModel(ThreadingModel.WORKER)
+            .setWorkerPoolName("gossip-before")
+            .setWorkerPoolSize(all.size());
   }
 
   private Future<Void> joined() {
@@ -131,7 +149,7 @@ public final class InnerPeer {
     member = false;
     if (left == null) {
       GossipNode node = peer.node();
-      Future<Void> said = node == null ? Future.succeededFuture() : node.leave();
+      Future<Void> said = node == null ? Future.succeededFuture() : call(node::leave);
       left = said.transform(done -> vertx.close());
     }
     return left;

@@ -57,7 +57,7 @@ public final class Routing implements NodeListener {
     started = new Started(peer, self, probe);
   }
 
-  /** The outbound interceptor; called on any thread. */
+  /** Notes an outbound message; called on any thread. */
   public void sending(DeliveryContext<Object> delivery) {
     String address = delivery.message().address();
     Started running = started;
@@ -70,7 +70,6 @@ public final class Routing implements NodeListener {
         running.peer().call(() -> tick(running));
       }
     }
-    delivery.next();
   }
 
   @Override

@@ -1,0 +1,261 @@
+package io.gossip.integration.cluster;
+
+import static java.util.concurrent.TimeUnit.SECONDS;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.gossip.bus.Addresses;
+import io.gossip.bus.LocalBus;
+import io.gossip.bus.QueryRequest;
+import io.gossip.client.GossipClient;
+import io.gossip.member.Bytes;
+import io.gossip.node.Waiting;
+import io.vertx.core.Completable;
+import io.vertx.core.Future;
+import io.vertx.core.Promise;
+import io.vertx.core.Vertx;
+import io.vertx.core.VertxOptions;
+import io.vertx.core.json.JsonObject;
+import io.vertx.core.shareddata.AsyncMap;
+import io.vertx.core.shareddata.Counter;
+import io.vertx.core.shareddata.Lock;
+import io.vertx.core.spi.cluster.ClusteredNode;
+import io.vertx.core.spi.cluster.NodeListener;
+import io.vertx.core.spi.cluster.RegistrationInfo;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+/** Application code never runs on the event loop of the cluster manager's peer. */
+@Timeout(120)
+class ApplicationCallbacksTest {
+  private static final QueryRequest QUERY =
+      new QueryRequest("q", Bytes.EMPTY, List.of(), Map.of(), true, 0, 1_000, "", "");
+
+  private final Managers managers = new Managers();
+  private final List<Vertx> nodes = new ArrayList<>();
+  private final Map<String, Set<Thread>> threads = new ConcurrentHashMap<>();
+  private final CompletableFuture<Vertx> peerVertx = new CompletableFuture<>();
+
+  @AfterEach
+  void close() throws Exception {
+    await(Future.join(nodes.stream().map(Vertx::close).toList()));
+  }
+
+  private static <T> T await(Future<T> future) throws Exception {
+    return future.await(30, SECONDS);
+  }
+
+  private Vertx start(GossipClusterManager manager) throws Exception {
+    Vertx vertx = await(Managers.start(manager, new VertxOptions()));
+    nodes.add(vertx);
+    return vertx;
+  }
+
+  private GossipClusterManager observedManager() {
+    return managers
+        .next()
+        .before(
+            context -> {
+              record("verticle in the peer's Vert.x");
+              return Future.succeededFuture(peerVertx.complete(context.owner()));
+            });
+  }
+
+  private void record(String callback) {
+    threads
+        .computeIfAbsent(callback, first -> ConcurrentHashMap.newKeySet())
+        .add(Thread.currentThread());
+  }
+
+  private Thread peerThread() throws Exception {
+    CompletableFuture<Thread> thread = new CompletableFuture<>();
+    peerVertx.get().runOnContext(now -> thread.complete(Thread.currentThread()));
+    return thread.get(30, SECONDS);
+  }
+
+  /** Holds the peer until the handler is set, so that the call cannot complete before. */
+  private <T> T observe(String callback, Supplier<Future<T>> call) throws Exception {
+    CompletableFuture<Void> handlerSet = new CompletableFuture<>();
+    peerVertx.get().runOnContext(now -> handlerSet.join());
+    Future<T> result;
+    try {
+      result = call.get().andThen(done -> record(callback));
+    } finally {
+      handlerSet.complete(null);
+    }
+    return await(result);
+  }
+
+  private void assertNoneRanOn(Thread peer, String... required) {
+    assertTrue(threads.keySet().containsAll(List.of(required)), threads.keySet().toString());
+    Set<String> onPeer = new TreeSet<>(threads.keySet());
+    onPeer.removeIf(callback -> !threads.get(callback).contains(peer));
+    assertEquals(Set.of(), onPeer);
+  }
+
+  @Test
+  void nodeListenerMayBlockOnTheClusterAndKeepsTheOrder() throws Exception {
+    GossipClusterManager manager = managers.next();
+    Vertx vertx = start(manager);
+    AsyncMap<String, String> map = await(vertx.sharedData().getAsyncMap("nodes"));
+    await(map.put("first", "write"));
+    CompletableFuture<Void> resume = new CompletableFuture<>();
+    BlockingQueue<String> events = new LinkedBlockingQueue<>();
+    manager.nodeListener(
+        new NodeListener() {
+          @Override
+          public void nodeAdded(String id) {
+            resume.join();
+            map.put(id, "present").await();
+            vertx.eventBus().consumer(id, message -> {}).completion().await();
+            manager.peer().members().await();
+            GossipClient.create(vertx).members().await();
+            events.add("added " + id);
+            throw new IllegalStateException("must not affect later notifications");
+          }
+
+          @Override
+          public void nodeLeft(String id) {
+            events.add("left " + id + ", was " + map.remove(id).await());
+          }
+        });
+    GossipClusterManager other = new GossipClusterManager(managers.options().setClient(true));
+    try {
+      Vertx visitor = start(other);
+      await(visitor.eventBus().consumer("echo", message -> message.reply("echo")).completion());
+      assertEquals("echo", await(vertx.eventBus().request("echo", "")).body());
+      await(visitor.close());
+      Waiting.until(
+          vertx, 30, () -> Future.succeededFuture(manager.getNodes()), all -> all.size() == 1);
+    } finally {
+      resume.complete(null);
+    }
+
+    assertEquals("added " + other.getNodeId(), events.poll(30, SECONDS));
+    assertEquals("left " + other.getNodeId() + ", was present", events.poll(30, SECONDS));
+  }
+
+  @Test
+  void futuresOfCallersWithoutAContextCompleteElsewhere() throws Exception {
+    GossipClusterManager manager = observedManager();
+    Vertx vertx = start(manager);
+    Thread peer = peerThread();
+    RegistrationInfo handler = new RegistrationInfo(manager.getNodeId(), 1, false);
+
+    observe("setNodeInfo", () -> spi(done -> manager.setNodeInfo(manager.getNodeInfo(), done)));
+    observe("addRegistration", () -> spi(done -> manager.addRegistration("a", handler, done)));
+    observe(
+        "removeRegistration", () -> spi(done -> manager.removeRegistration("a", handler, done)));
+    AsyncMap<String, String> map = await(vertx.sharedData().getAsyncMap("map"));
+    observe("put", () -> map.put("key", "value"));
+    observe("entries", map::entries);
+    Counter counter = await(vertx.sharedData().getCounter("counter"));
+    observe("counter", counter::incrementAndGet);
+    Lock lock =
+        observe("lock", () -> Future.future(done -> manager.getLockWithTimeout("l", 30_000, done)));
+    observe("held", ((FencedLock) lock)::held);
+    observe("ready", manager::ready);
+    observe("members", manager.peer()::members);
+    observe("drift", manager.peer()::drift);
+    observe("state", () -> manager.peer().state().setAll(Map.of("key", Bytes.ofText("1"))));
+
+    observe(
+        "query", () -> manager.peer().commands().ask(QUERY, any -> {}, member -> record("ack")));
+    observe("leave", () -> spi(manager::leave));
+
+    assertNoneRanOn(peer, "ack", "verticle in the peer's Vert.x");
+  }
+
+  private static Future<Void> spi(Consumer<Completable<Void>> call) {
+    Promise<Void> done = Promise.promise();
+    call.accept(done);
+    return done.future();
+  }
+
+  @Test
+  void interceptorsOfRelayedMessagesRunElsewhere() throws Exception {
+    GossipClusterManager manager = observedManager();
+    Vertx vertx = start(manager);
+    Addresses addresses = new Addresses("gossip");
+    LocalBus bus = new LocalBus(vertx);
+    await(bus.request(addresses.stats(), new JsonObject()));
+    vertx
+        .eventBus()
+        .addOutboundInterceptor(
+            delivery -> {
+              String address = delivery.message().address();
+              record(address.startsWith("__vertx.reply.") ? "reply" : address);
+              delivery.next();
+            });
+    BlockingQueue<String> events = new LinkedBlockingQueue<>();
+    await(
+        bus.listen(addresses.events(), event -> events.add(event.getString("name"))).completion());
+    await(
+        bus.serve(addresses.queries("q"), body -> Future.succeededFuture(new JsonObject()))
+            .completion());
+
+    for (int i = 0; i < 20; i++) {
+      manager.peer().commands().event("e" + i, Bytes.EMPTY, false);
+    }
+    for (int i = 0; i < 20; i++) {
+      assertEquals("e" + i, events.poll(30, SECONDS));
+    }
+    observe("request", () -> bus.request(addresses.stats(), new JsonObject()));
+
+    await(manager.peer().commands().ask(QUERY, any -> {}));
+
+    assertNoneRanOn(peerThread(), "reply", addresses.events(), addresses.queries("q"));
+  }
+
+  @Test
+  void customAgreementIsCalledElsewhere() throws Exception {
+    Vertx vertx = start(observedManager().agreement(new RecordingAgreement()));
+    Thread peer = peerThread();
+    await(new LocalBus(vertx).request(new Addresses("gossip").stats(), new JsonObject()));
+    await(vertx.sharedData().getAsyncMap("map").otherwiseEmpty());
+    await(vertx.close());
+
+    assertNoneRanOn(peer, "joined", "map", "leave");
+  }
+
+  private final class RecordingAgreement implements Agreement {
+    @Override
+    public void joined(Vertx vertx, ClusteredNode node) {
+      record("joined");
+    }
+
+    @Override
+    public <K, V> Future<AsyncMap<K, V>> map(String name) {
+      record("map");
+      return Future.failedFuture("no maps");
+    }
+
+    @Override
+    public Future<Lock> lock(String name, long timeoutMillis) {
+      return Future.failedFuture("no locks");
+    }
+
+    @Override
+    public Future<Counter> counter(String name) {
+      return Future.failedFuture("no counters");
+    }
+
+    @Override
+    public Future<Void> leave() {
+      record("leave");
+      return Future.succeededFuture();
+    }
+  }
+}
