@@ -81,6 +81,7 @@ see_three_processes() {
     done
     await dashboard "$observer.log" answers 127.0.0.1 $((observer + 1000))
     test -s "gossip-$observer.db"
+    grep -q 'INFO io.gossip' "$observer.log" # The library's log is visible.
   done
   kill -9 "${running[2]}"
   for observer in 7946 7947; do

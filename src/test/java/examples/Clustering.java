@@ -14,7 +14,6 @@ import io.vertx.core.VertxOptions;
 import io.vertx.core.eventbus.EventBusOptions;
 import io.vertx.core.net.PemKeyCertOptions;
 import io.vertx.core.net.PemTrustOptions;
-import io.vertx.ext.web.Router;
 import io.vertx.pgclient.PgBuilder;
 import io.vertx.pgclient.PgConnectOptions;
 import io.vertx.sqlclient.Pool;
@@ -32,19 +31,6 @@ final class Clustering {
         .buildClustered()
         .onSuccess(vertx -> GossipClient.create(vertx).group().onChange(System.out::println));
     // end::relay[]
-  }
-
-  static void readiness(Router router, GossipClusterManager manager) {
-    // tag::ready[]
-    router
-        .get("/ready")
-        .handler(
-            request ->
-                manager
-                    .ready()
-                    .otherwise(false)
-                    .onSuccess(ready -> request.response().setStatusCode(ready ? 200 : 503).end()));
-    // end::ready[]
   }
 
   static Leadership cron(Vertx vertx, LongConsumer start, Runnable stop) {

@@ -1,6 +1,7 @@
 package examples;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gossip.client.Leadership;
@@ -123,9 +124,15 @@ class ClusteringTest {
   void readinessFollowsTheNode() throws Exception {
     Vertx web = Vertx.vertx();
     started.add(web);
-    GossipClusterManager manager = managers.next();
     Router router = Router.router(web);
-    Clustering.readiness(router, manager);
+    assertThrows(IllegalArgumentException.class, () -> Readiness.serve(web, router));
+    Vertx vertx =
+        Vertx.builder()
+            .withClusterManager(managers.next())
+            .buildClustered()
+            .await(20, TimeUnit.SECONDS);
+    started.add(vertx);
+    Readiness.serve(vertx, router);
     int port =
         web.createHttpServer()
             .requestHandler(router)
@@ -135,10 +142,9 @@ class ClusteringTest {
     HttpRequest probe =
         HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + port + "/ready")).build();
     HttpClient http = HttpClient.newHttpClient();
-    assertEquals(503, http.send(probe, HttpResponse.BodyHandlers.discarding()).statusCode());
-    started.add(
-        Vertx.builder().withClusterManager(manager).buildClustered().await(20, TimeUnit.SECONDS));
     assertEquals(200, http.send(probe, HttpResponse.BodyHandlers.discarding()).statusCode());
+    vertx.close().await(20, TimeUnit.SECONDS);
+    assertEquals(503, http.send(probe, HttpResponse.BodyHandlers.discarding()).statusCode());
   }
 
   /** Of the keys and certificates that Vert.x' own tests use. */

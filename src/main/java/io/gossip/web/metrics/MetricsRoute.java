@@ -4,6 +4,7 @@ import io.gossip.bus.Metric;
 import io.gossip.bus.MetricValue;
 import io.gossip.web.api.HealthMonitor;
 import io.gossip.web.api.PeerRequests;
+import io.gossip.web.http.Problem;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonObject;
 import io.vertx.ext.web.Router;
@@ -14,8 +15,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** {@code /metrics} for Prometheus, where Micrometer is on the class path. */
 public final class MetricsRoute {
@@ -23,7 +22,6 @@ public final class MetricsRoute {
 
   private static final Metric EXPIRY =
       new Metric("gossip.tls.certificate.expiry.timestamp.seconds", Map.of());
-  private static final Logger LOG = LoggerFactory.getLogger("io.gossip.web.MetricsRoute");
 
   private final PeerRequests peer;
   private final HealthMonitor monitor;
@@ -45,7 +43,7 @@ public final class MetricsRoute {
     if (present()) {
       router.get(PATH).handler(this::metrics);
     } else {
-      LOG.debug("Not serving /metrics: micrometer-registry-prometheus is not on the class path");
+      router.get(PATH).handler(rc -> Problem.send(rc, 404, remedy()));
     }
   }
 
@@ -80,9 +78,18 @@ public final class MetricsRoute {
     return stats == null ? PrometheusText.down(counts) : PrometheusText.of(stats, health, counts);
   }
 
+  private static String remedy() {
+    String dependency =
+        "/metrics needs the dependency io.micrometer:micrometer-registry-prometheus";
+    return MetricsRoute.class.getModule().isNamed()
+        ? dependency + " and --add-modules micrometer.registry.prometheus"
+        : dependency;
+  }
+
   private static boolean present() {
     try {
-      Class.forName("io.micrometer.prometheusmetrics.PrometheusMeterRegistry");
+      Class<?> registry = Class.forName("io.micrometer.prometheusmetrics.PrometheusMeterRegistry");
+      MetricsRoute.class.getModule().addReads(registry.getModule()); // It may be on the class path.
       return true;
     } catch (ClassNotFoundException e) {
       return false;

@@ -45,11 +45,18 @@ public final class EngineVersion {
   }
 
   static @Nullable String check(ClassLoader loader) {
+    Module library = EngineVersion.class.getModule();
     Package engine;
     try {
-      engine = Class.forName("io.microraft.RaftNode", false, loader).getPackage();
+      Class<?> node = Class.forName("io.microraft.RaftNode", false, loader);
+      library.addReads(node.getModule()); // It may be on the class path.
+      engine = node.getPackage();
     } catch (ClassNotFoundException e) {
-      return "add the dependency " + ARTIFACT + ":" + SUPPORTED;
+      String dependency = "add the dependency " + ARTIFACT + ":" + SUPPORTED;
+      return library.isNamed()
+          ? dependency
+              + " and resolve its module (\"requires microraft\" or --add-modules microraft)"
+          : dependency;
     } catch (LinkageError e) {
       return replace("a MicroRaft version that cannot be loaded (" + e + ")");
     }

@@ -1,0 +1,16 @@
+package io.gossip;
+
+import java.lang.annotation.ElementType;
+import java.lang.annotation.Retention;
+import java.lang.annotation.RetentionPolicy;
+import java.lang.annotation.Target;
+import org.junit.jupiter.api.Tag;
+
+/**
+ * Also runs a test in the profile {@code newest-vertx}. Use it for code that depends on Vert.x
+ * internals or on undocumented behavior.
+ */
+@Tag("newest-vertx")
+@Retention(RetentionPolicy.RUNTIME)
+@Target({ElementType.TYPE, ElementType.METHOD})
+public @interface OnNewestVertx {}
