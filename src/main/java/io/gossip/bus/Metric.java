@@ -72,6 +72,7 @@ public record Metric(String name, Map<String, String> labels) {
   private static final List<Rule> GAUGES =
       List.of(
           new Rule("members.", "gossip.members", Map.of(), "state"),
+          new Rule("data.problems.", "gossip.data.problems", Map.of(), "code"),
           new Rule("queue", "gossip.queue.size", Map.of(), ""),
           new Rule("sizes.", "gossip.table.size", Map.of(), "table"),
           new Rule("streams.in", "gossip.streams.open", IN, ""),

@@ -84,11 +84,14 @@ final class MetricHelp {
     say("data.flush", "Duration of writes to the data directory, including the flush");
     say("data.bytes", "Size of the maps in this node's copy, in bytes");
     say("data.max.bytes", "The maxDataBytes option of this node");
+    say("data.problems", "Whether a node reports this shared data problem: 1 or 0");
     // Raft
-    say("voting.quorum", "Whether maps, locks and counters have a Raft quorum: 1 or 0");
+    say("voting.quorum", "Whether maps, locks and counters can commit writes: 1 or 0");
     say("voting.durable", "Whether every Raft voter has a data directory: 1 or 0");
     say("voting.voters", "Raft voters");
     say("voting.missing", "Raft voters that are unreachable");
+    say("voting.idle", "Raft voters that are unreachable or do not acknowledge writes");
+    say("voting.failures.tolerated", "Raft voters that may still fail before nothing can commit");
     say("voting.conflict", "Whether the cluster contains conflicting shared data: 1 or 0");
     say(
         "recoveries",

@@ -6,15 +6,22 @@ import io.vertx.core.json.JsonObject;
 import java.util.List;
 
 /**
- * A clustered node's report that it cannot reach a majority of the Raft voters.
+ * A clustered node's report that its Raft group cannot commit.
  *
  * @param reportedBy the member name of that node
  * @param voters the member names of all voters
  * @param missing the voters that it cannot reach
  * @param reason the cause and the remedy
+ * @param idle the voters that are reachable, but do not acknowledge writes
+ * @param durable whether every voter is known to have a data directory
  */
 public record QuorumLoss(
-    String reportedBy, List<String> voters, List<String> missing, String reason) {
+    String reportedBy,
+    List<String> voters,
+    List<String> missing,
+    String reason,
+    List<String> idle,
+    boolean durable) {
   /** The state key that holds the report for as long as the quorum is lost. */
   public static final String KEY = StateEntry.CLUSTER + "quorum-loss";
 
@@ -24,6 +31,12 @@ public record QuorumLoss(
   public QuorumLoss {
     voters = List.copyOf(voters);
     missing = List.copyOf(missing);
+    idle = List.copyOf(idle);
+  }
+
+  /** A report about unreachable voters that are not known to be durable. */
+  public QuorumLoss(String reportedBy, List<String> voters, List<String> missing, String reason) {
+    this(reportedBy, voters, missing, reason, List.of(), false);
   }
 
   /** Reads a report and ignores unknown fields. */
@@ -33,7 +46,11 @@ public record QuorumLoss(
         fields.text("reportedBy"),
         fields.array("voters").stream().map(String::valueOf).toList(),
         fields.array("missing").stream().map(String::valueOf).toList(),
-        fields.text("reason"));
+        fields.text("reason"),
+        fields.has("idle")
+            ? fields.array("idle").stream().map(String::valueOf).toList()
+            : List.of(),
+        Boolean.TRUE.equals(json.getValue("durable")));
   }
 
   /** Adds this report, its problem and its gauge to a reply of {@code gossip.stats}. */
@@ -48,6 +65,8 @@ public record QuorumLoss(
         .put("reportedBy", reportedBy)
         .put("voters", new JsonArray(voters))
         .put("missing", new JsonArray(missing))
-        .put("reason", reason);
+        .put("reason", reason)
+        .put("idle", new JsonArray(idle))
+        .put("durable", durable);
   }
 }

@@ -6,7 +6,9 @@ import static io.gossip.health.PeerFindings.texts;
 import io.gossip.bus.HistoryNote;
 import io.gossip.bus.QuorumLoss;
 import io.gossip.bus.SharedDataConflict;
+import io.gossip.bus.internal.DataProblem;
 import io.vertx.core.json.JsonObject;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -32,13 +34,48 @@ final class SharedDataFindings {
   boolean covers(String problem) {
     String reason = object(stats, QuorumLoss.FIELD).getString("reason", "");
     return (!reason.isEmpty() && problem.endsWith(reason))
-        || (conflict.isPresent() && problem.endsWith(SharedDataConflict.ADVICE));
+        || (conflict.isPresent() && problem.endsWith(SharedDataConflict.ADVICE))
+        || DataProblem.in(stats).stream()
+            .anyMatch(
+                each ->
+                    each.code().equals(DataProblem.DISK_FAILED) && problem.endsWith(each.text()));
   }
 
   List<Finding> current() {
-    return Stream.of(conflict.map(SharedDataFindings::conflict), quorum())
-        .flatMap(Optional::stream)
-        .toList();
+    List<Finding> findings = new ArrayList<>();
+    conflict.map(SharedDataFindings::conflict).ifPresent(findings::add);
+    quorum().ifPresent(findings::add);
+    DataProblem.in(stats).forEach(problem -> findings.add(reported(problem)));
+    return findings;
+  }
+
+  private static Finding reported(DataProblem problem) {
+    return new Finding(
+        problem.code(),
+        problem.critical() ? Severity.CRITICAL : Severity.WARNING,
+        title(problem),
+        Words.sentence(problem.text()),
+        problem.advice(),
+        problem.members(),
+        0);
+  }
+
+  private static String title(DataProblem problem) {
+    int n = problem.members().size();
+    String nodes = Words.number(n) + Words.choose(n, " node", " nodes");
+    return switch (problem.code()) {
+      case DataProblem.MAPS_FULL -> "The maps are full";
+      case DataProblem.MAPS_NEARLY_FULL -> "The maps are nearly full";
+      case DataProblem.DISK_FAILED -> "The data directory has failed on " + nodes;
+      case DataProblem.DISK_HANGING -> "The disk hangs on " + nodes;
+      case DataProblem.DISK_SLOW -> "The disk is slow on " + nodes;
+      case DataProblem.DISK_NEARLY_FULL -> "The disk is nearly full on " + nodes;
+      case DataProblem.DISK_TOO_SMALL -> "The disk is too small for maxDataBytes on " + nodes;
+      case DataProblem.CALLS -> "Calls to maps, locks or counters fail on " + nodes;
+      case DataProblem.TOLERANCE -> "No further Raft voter may fail";
+      case DataProblem.LEADER_LINK -> "A direct Raft link is broken on " + nodes;
+      default -> "Maps, locks and counters have a problem";
+    };
   }
 
   private static Finding conflict(SharedDataConflict conflict) {
@@ -72,32 +109,64 @@ final class SharedDataFindings {
               List.of(),
               0));
     }
-    String count =
-        missing.size()
-            + " of "
-            + voters
-            + " Raft voters "
-            + Words.choose(missing.size(), "is", "are");
+    List<String> idle = texts(report, "idle");
+    List<String> causes = new ArrayList<>();
+    if (!missing.isEmpty()) {
+      causes.add(
+          missing.size()
+              + " of "
+              + voters
+              + " Raft voters "
+              + Words.choose(missing.size(), "is", "are")
+              + " unreachable.");
+    }
+    if (!unreachable) {
+      causes.add(
+          idle.isEmpty()
+              // The sentences after the first give advice that does not depend on the cause.
+              ? Words.sentence(report.getString("reason", "").split("\\. ", 2)[0])
+              : Sentence.of("The " + Words.choose(idle.size(), "voter ", "voters "))
+                  .members(idle)
+                  .words(Words.choose(idle.size(), " is running but does", " are running but do"))
+                  .words(" not acknowledge writes.")
+                  .toString());
+    }
     return Optional.of(
         new Finding(
             "quorum",
             Severity.CRITICAL,
             "Quorum lost: maps, locks and counters are unavailable",
-            unreachable
-                ? count + " unreachable."
-                : (missing.isEmpty() ? "" : count + " unreachable. ")
-                    + "Too few of the reachable voters have their copy of the data.",
-            quorumAdvice(unreachable),
-            missing,
+            String.join(" ", causes),
+            quorumAdvice(report, missing, unreachable),
+            Stream.concat(missing.stream(), unreachable ? Stream.empty() : idle.stream()).toList(),
             0));
   }
 
-  private String quorumAdvice(boolean unreachable) {
+  private String quorumAdvice(JsonObject report, List<String> missing, boolean unreachable) {
     if (conflict.isPresent()) {
       return "Resolve the data conflict first.";
     }
+    String check = unreachable ? "" : "Check the disks, logs and links of the running voters. ";
+    // Reports of earlier releases do not state the mode.
+    if (report.getBoolean("durable", false)
+        || object(stats, "voting").getBoolean("durable", false)) {
+      if (missing.isEmpty()) {
+        return check + "Keep their data directories; no data is lost.";
+      }
+      return Sentence.of("Start ")
+          .members(missing)
+          .words(
+              Words.choose(
+                  missing.size(), " with its data directory", " with their data directories"))
+          .words("; no data is lost. ")
+          .words(Words.choose(missing.size(), "If it is", "If they are"))
+          .words(" already running, restore the network. " + check)
+          .toString()
+          .strip();
+    }
     if (!unreachable) {
-      return KEEP_RUNNING
+      return check
+          + KEEP_RUNNING
           + " If the quorum does not return, run 'gossip recover'. The latest writes may be lost.";
     }
     return "If they are still running, restore the network, and if they have data directories, restart them: no data is lost. "

@@ -5,6 +5,7 @@ import io.gossip.bus.Recovery;
 import io.gossip.bus.SharedDataConflict;
 import io.gossip.bus.SharedDataEvent;
 import io.gossip.bus.VertxNode;
+import io.gossip.bus.internal.DataReport;
 import io.gossip.member.MemberEvent;
 import io.gossip.member.MemberEventType;
 import io.gossip.member.Newest;
@@ -39,6 +40,7 @@ final class QuorumReports implements NodeListener {
   private final Set<String> present = new HashSet<>();
   private final Set<String> announcers = new HashSet<>();
   private final Map<String, QuorumLoss> losses = new TreeMap<>();
+  private final Map<String, DataReport> dataReports = new TreeMap<>();
   private final Map<String, Recovery> seen = Newest.added(REMEMBERED_EVENTS);
   private final Map<String, SharedDataConflict> conflicts = new TreeMap<>();
   private final Map<String, SharedDataEvent> seenDiscards = Newest.added(REMEMBERED_EVENTS);
@@ -96,6 +98,7 @@ final class QuorumReports implements NodeListener {
     switch (entry.key()) {
       case VertxNode.VOTERS_KEY -> announcers.remove(entry.peer());
       case QuorumLoss.KEY -> losses.remove(entry.peer());
+      case DataReport.KEY -> dataReports.remove(entry.peer());
       case SharedDataConflict.KEY -> {
         conflicts.remove(entry.peer());
         reportConflict();
@@ -108,6 +111,7 @@ final class QuorumReports implements NodeListener {
     switch (entry.key()) {
       case VertxNode.VOTERS_KEY -> announcers.add(entry.peer());
       case QuorumLoss.KEY -> losses.put(entry.peer(), QuorumLoss.ofJson(json(entry)));
+      case DataReport.KEY -> dataReports.put(entry.peer(), DataReport.ofJson(json(entry)));
       case SharedDataConflict.KEY -> {
         conflicts.put(entry.peer(), SharedDataConflict.ofJson(json(entry)));
         reportConflict();
@@ -187,7 +191,7 @@ final class QuorumReports implements NodeListener {
         : QuorumStatus.UNKNOWN;
   }
 
-  /** Adds nothing in a cluster that does not use Raft. */
+  /** Adds nothing in a cluster that does not use maps, locks or counters. */
   JsonObject addTo(JsonObject stats) {
     boolean known = status() != QuorumStatus.UNKNOWN;
     if (known) {
@@ -195,6 +199,11 @@ final class QuorumReports implements NodeListener {
     }
     conflict().ifPresent(conflict -> conflict.addTo(stats));
     loss().ifPresent(loss -> loss.addTo(stats));
+    Map<String, DataReport> current = new TreeMap<>(dataReports);
+    current.keySet().removeIf(name -> !name.equals(self) && !present.contains(name));
+    if (known || !current.isEmpty()) {
+      DataReport.addTo(stats, self, current);
+    }
     if (known || recoveries + discards > 0) {
       stats.getJsonObject("counters").put("recoveries", recoveries).put("discards", discards);
     }

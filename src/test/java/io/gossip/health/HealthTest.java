@@ -130,10 +130,29 @@ class HealthTest {
 
   @Test
   void votersWithoutTheirDataAreNotCalledUnreachable() {
-    new QuorumLoss("b", List.of("a", "b", "c"), List.of(), "too few replicas").addTo(stats);
+    new QuorumLoss("b", List.of("a", "b", "c"), List.of(), "too few replicas. Recover")
+        .addTo(stats);
+    assertEquals("Too few replicas.", health().findings().get(0).text());
+  }
+
+  @Test
+  void aDurableClusterIsAdvisedToStartItsVoters() {
+    new QuorumLoss("a", List.of("a", "b", "c"), List.of("b", "c"), "reason", List.of(), true)
+        .addTo(stats);
     assertEquals(
-        "Too few of the reachable voters have their copy of the data.",
-        health().findings().get(0).text());
+        "Start b and c with their data directories; no data is lost. If they are already running, restore the network.",
+        health().findings().get(0).advice());
+  }
+
+  @Test
+  void aQuorumLossNamesTheRunningVotersThatDoNotWork() {
+    new QuorumLoss("a", List.of("a", "b", "c"), List.of("b"), "reason", List.of("c"), true)
+        .addTo(stats);
+    Finding finding = health().findings().get(0);
+    assertEquals(
+        "1 of 3 Raft voters is unreachable. The voter c is running but does not acknowledge writes.",
+        finding.text());
+    assertEquals(List.of("b", "c"), finding.members());
   }
 
   @Test

@@ -4,6 +4,7 @@ import io.gossip.integration.cluster.calls.ObservedCalls;
 import io.gossip.integration.cluster.eventbus.BusProbe;
 import io.gossip.integration.cluster.eventbus.InnerPeer;
 import io.gossip.integration.cluster.replicated.EngineVersion;
+import io.gossip.integration.cluster.replicated.ProblemReporter;
 import io.gossip.integration.cluster.replicated.RaftAgreement;
 import io.gossip.integration.cluster.replicated.RaftHost;
 import io.gossip.node.GossipNode;
@@ -227,7 +228,7 @@ public final class GossipClusterManager implements ClusterManager {
               joined.peer().sharedDataAdmin(RaftAdmin.of(joined, agreement));
               return joined;
             })
-        .<Void>mapEmpty()
+        .compose(joined -> joined.peer().call(() -> reportProblems(joined)))
         .onComplete(done);
   }
 
@@ -237,6 +238,11 @@ public final class GossipClusterManager implements ClusterManager {
     }
     ClusterVariables.warnIfIgnored(given, System.getenv());
     return given;
+  }
+
+  private Future<Void> reportProblems(ClusterNode joined) {
+    new ProblemReporter(joined.peer(), joined.raft(), calls.outcomes()).start();
+    return Future.succeededFuture();
   }
 
   private void agree(ClusterNode joined) {

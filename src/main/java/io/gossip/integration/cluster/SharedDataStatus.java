@@ -44,6 +44,9 @@ final class SharedDataStatus {
               .put("source", self)
               .put("stale", !consensus.status().leader().equals(node.raft().self()))
               .put("maxBytes", node.raft().maxDataBytes()));
+      if (node.raft().check().refusedAt() > 0) {
+        status.getJsonObject("data").put("refusedAt", node.raft().check().refusedAt());
+      }
     }
     return status;
   }
@@ -62,7 +65,6 @@ final class SharedDataStatus {
     String leader = consensus.status().leader();
     List<ReplicaStatus> replicas = consensus.status().replicas();
     long quorum = replicas.stream().filter(ReplicaStatus::voter).count() / 2 + 1;
-    long voting = replicas.stream().filter(ReplicaStatus::votes).count();
     String state = leader.isEmpty() ? "electing" : "available";
     JsonObject raft =
         new JsonObject()
@@ -72,7 +74,7 @@ final class SharedDataStatus {
             .put("durable", consensus.status().durable())
             .put("term", view.term())
             .put("quorum", quorum)
-            .put("failuresTolerated", Math.max(0, voting - quorum))
+            .put("failuresTolerated", consensus.status().failuresTolerated())
             .put(
                 "replicas",
                 new JsonArray(replicas.stream().map(each -> replica(each, host)).toList()));

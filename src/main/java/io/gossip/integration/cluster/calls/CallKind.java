@@ -8,8 +8,8 @@ public enum CallKind {
   WRITE,
   LOCK;
 
-  /** The form used in metric labels. */
-  String text() {
+  /** The form used in messages and metric labels. */
+  public String text() {
     return name().toLowerCase(Locale.ROOT);
   }
 }

@@ -13,12 +13,15 @@ import org.jspecify.annotations.Nullable;
  * Counts and times the shared data calls of one node, as its application sees them. Thread-safe.
  */
 public final class ObservedCalls {
-  /** How Vert.x and both backends report that a lock stayed with its holder. */
-  private static final String LOCK_BUSY = "Timed out waiting to get lock";
-
   private final long[] calls = new long[CallKind.values().length];
   private final long[] failures = new long[CallKind.values().length];
   private final Histogram commits = Histogram.ofLatencies();
+  private final CallOutcomes outcomes = new CallOutcomes();
+
+  /** Its clock is {@link System#nanoTime} in milliseconds. */
+  public CallOutcomes outcomes() {
+    return outcomes;
+  }
 
   public <K, V> Future<AsyncMap<K, V>> map(Future<AsyncMap<K, V>> map) {
     return map.map(found -> new ObservedMap<>(found, this));
@@ -48,18 +51,15 @@ public final class ObservedCalls {
   @SuppressWarnings("EnumOrdinal")
   private synchronized void ended(CallKind kind, long start, @Nullable Throwable failure) {
     long end = System.nanoTime();
+    outcomes.ended(kind, start / 1_000_000, end / 1_000_000, failure);
     calls[kind.ordinal()]++;
     if (failure == null) {
       if (kind == CallKind.WRITE) {
         commits.add((end - start) / 1e6);
       }
-    } else if (!isBusy(failure)) {
+    } else if (CallOutcomes.failed(failure)) {
       failures[kind.ordinal()]++;
     }
-  }
-
-  private static boolean isBusy(Throwable failure) {
-    return failure.getCause() == null && String.valueOf(failure.getMessage()).startsWith(LOCK_BUSY);
   }
 
   /** Adds the counters and the commit latency to a reply of {@code gossip.stats}. */

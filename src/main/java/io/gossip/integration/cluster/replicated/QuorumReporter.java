@@ -69,11 +69,7 @@ final class QuorumReporter {
       return;
     }
     DataConflict found = consensus.status().conflict();
-    // While other data is being served, the loss concerns this node and not the cluster.
-    boolean servedElsewhere =
-        found != null
-            && found.bodies().stream().anyMatch(body -> body.serving() && !body.followed());
-    QuorumLoss loss = servedElsewhere ? null : Voting.loss(consensus, host);
+    QuorumLoss loss = host.check().loss(consensus.status());
     lossReport.observe(loss == null ? null : loss.toJson());
     conflict = found == null ? null : throttled(Voting.conflict(found, host));
     conflictReport.observe(conflict == null ? null : conflict.toJson());

@@ -55,6 +55,7 @@ public final class RaftHost implements Host, NodeListener {
   private final ClusterNodes nodes;
   private final ReplicaIds ids;
   private final Settings settings;
+  private final SharedDataCheck check;
   private final Fragments parts = new Fragments();
   private final NodeLinks links = new NodeLinks();
   private final PendingDescriptions pending = new PendingDescriptions(this::now, links::extended);
@@ -72,6 +73,11 @@ public final class RaftHost implements Host, NodeListener {
     this.nodes = nodes;
     this.ids = new ReplicaIds(nodes::ids, nodes::ended, settings.client());
     this.settings = settings;
+    this.check = new SharedDataCheck(this, this::member, settings.limits().maxDataBytes());
+  }
+
+  public SharedDataCheck check() {
+    return check;
   }
 
   /** Opens the data directory, before the peer starts. */

@@ -12,7 +12,6 @@ import io.gossip.integration.cluster.raft.model.RoleTimes;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
 
 /** Who decides about maps, locks and counters, as {@code gossip.stats} and metrics tell it. */
 final class Voting {
@@ -29,7 +28,7 @@ final class Voting {
               .put("since", each.since()));
     }
     List<String> missing = missing(group, host);
-    QuorumLoss loss = loss(consensus, host);
+    QuorumLoss loss = host.check().ownLoss(consensus.status());
     RoleTimes roleTimes = consensus.status().roleTimes();
     JsonObject voting =
         new JsonObject()
@@ -53,6 +52,8 @@ final class Voting {
         .getJsonObject("gauges")
         .put("voting.voters", group.voters().size())
         .put("voting.missing", missing.size())
+        .put("voting.idle", consensus.status().idleVoters().size())
+        .put("voting.failures.tolerated", consensus.status().failuresTolerated())
         .put("voting.quorum", loss == null ? 1 : 0)
         .put("voting.recoveries", group.group().succession() - 1)
         .put("voting.durable", consensus.status().durable() ? 1 : 0)
@@ -65,19 +66,6 @@ final class Voting {
           .put("data.bytes", inventory.bytes())
           .put("data.max.bytes", host.maxDataBytes());
     }
-  }
-
-  /** Returns {@code null} unless this node has lost the quorum. */
-  static @Nullable QuorumLoss loss(Consensus consensus, RaftHost host) {
-    GroupView view = consensus.status().effectiveView();
-    String problem = consensus.status().problem();
-    return problem == null
-        ? null
-        : new QuorumLoss(
-            host.member(host.self()),
-            view == null ? List.of() : members(view.voterNodes(), host),
-            view == null ? List.of() : missing(view, host),
-            problem);
   }
 
   static SharedDataConflict conflict(DataConflict conflict, RaftHost host) {

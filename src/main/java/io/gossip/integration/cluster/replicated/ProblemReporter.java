@@ -1,0 +1,100 @@
+package io.gossip.integration.cluster.replicated;
+
+import io.gossip.bus.internal.DataProblem;
+import io.gossip.bus.internal.DataReport;
+import io.gossip.integration.cluster.calls.CallOutcomes;
+import io.gossip.integration.cluster.eventbus.InnerPeer;
+import io.gossip.integration.cluster.raft.Consensus;
+import io.gossip.member.Printable;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Runs the {@link SharedDataCheck} of a node with any backend, and logs and publishes its result.
+ * Used on the peer's event loop only.
+ */
+public final class ProblemReporter {
+  private static final Logger LOG =
+      LoggerFactory.getLogger("io.gossip.integration.cluster.GossipClusterManager");
+  private static final long CHECK_MILLIS = 500;
+  private static final long DISK_MILLIS = 2_000;
+
+  private final InnerPeer peer;
+  private final RaftHost host;
+  private final CallOutcomes calls;
+  private final PublishedReport published;
+  private List<String> logged = List.of();
+  private @Nullable DiskSpace disk;
+  private boolean measuring;
+
+  public ProblemReporter(InnerPeer peer, RaftHost host, CallOutcomes calls) {
+    this.peer = peer;
+    this.host = host;
+    this.calls = calls;
+    published = new PublishedReport(peer.node().state(), DataReport.KEY);
+  }
+
+  /** The timers end with the peer's Vert.x instance. */
+  public void start() {
+    peer.vertx().setPeriodic(CHECK_MILLIS, timer -> check());
+    if (host.directory() != null) {
+      peer.vertx().setPeriodic(1, DISK_MILLIS, timer -> measureDisk());
+    }
+  }
+
+  /** A hanging disk occupies one worker at most. */
+  private void measureDisk() {
+    DataDirectory directory = host.directory();
+    if (directory != null && !measuring) {
+      measuring = true;
+      peer.vertx()
+          .executeBlocking(() -> DiskSpace.of(directory.path()), false)
+          .onComplete(
+              (space, failure) -> {
+                disk = space;
+                measuring = false;
+              });
+    }
+  }
+
+  private void check() {
+    if (!peer.member()) {
+      published.observe(null);
+      return;
+    }
+    Consensus consensus = RaftHost.ENGINE ? host.inUse() : null;
+    DataReport report =
+        host.check().next(consensus == null ? null : consensus.status(), disk, calls);
+    log(report.problems());
+    published.observe(report.equals(DataReport.NONE) ? null : report.toJson());
+  }
+
+  private void log(List<DataProblem> problems) {
+    for (DataProblem problem : problems) {
+      if (!logged.contains(problem.code())) {
+        LOG.warn(
+            "{}. {}",
+            Printable.of(problem.text() + cause(problem)),
+            Printable.of(problem.advice()));
+      }
+    }
+    List<String> codes = problems.stream().map(DataProblem::code).toList();
+    logged.stream()
+        .filter(code -> !codes.contains(code))
+        .forEach(code -> LOG.info("The shared data problem '{}' has ended", code));
+    logged = codes;
+  }
+
+  /** The message of a failure, if the report leaves it out. */
+  private String cause(DataProblem problem) {
+    return calls
+        .failing(host.now())
+        .filter(failing -> problem.code().equals(DataProblem.CALLS))
+        .map(failing -> failing.cause().getMessage())
+        .filter(message -> !problem.text().contains(message))
+        .map(message -> " (" + message + ")")
+        .orElse("");
+  }
+}

@@ -1,0 +1,352 @@
+package io.gossip.integration.cluster.replicated;
+
+import io.gossip.bus.QuorumLoss;
+import io.gossip.bus.internal.DataProblem;
+import io.gossip.bus.internal.DataReport;
+import io.gossip.integration.cluster.calls.CallOutcomes;
+import io.gossip.integration.cluster.raft.ConsensusStatus;
+import io.gossip.integration.cluster.raft.data.Inventory;
+import io.gossip.integration.cluster.raft.model.DataConflict;
+import io.gossip.integration.cluster.raft.model.GroupView;
+import io.gossip.integration.cluster.raft.model.Host;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Derives one node's reports about the shared data from the work that it has observed. It does no
+ * I/O and reads only the clock of its {@link Host}, so it also runs in the simulator.
+ *
+ * <p>The way to a health result has three steps:
+ *
+ * <ol>
+ *   <li>Twice a second, each clustered node calls {@link #loss} and {@link #next}, and publishes
+ *       the results in its shared state ({@link QuorumReporter}, {@link ProblemReporter}).
+ *   <li>Each member, also a plain agent, adds the reports of the present members to its statistics:
+ *       {@link DataReport#addTo}, and {@link QuorumLoss#addTo} for its own loss or else any other.
+ *   <li>{@code Health.of} turns the statistics into findings. The history records their changes.
+ * </ol>
+ */
+public final class SharedDataCheck {
+  private static final long SLOW_FLUSH_MILLIS = 500;
+  private static final long HANGING_FLUSH_MILLIS = 5_000;
+  private static final double NEARLY_FULL = 0.9;
+
+  /** The manual asks for this many times {@code maxDataBytes} of disk space. */
+  private static final int DISK_FACTOR = 3;
+
+  /** The maps are full for this long after a refusal. */
+  private static final long REFUSAL_MILLIS = 5_000;
+
+  /** The same if no entry has been removed since. */
+  private static final long UNRELIEVED_MILLIS = 60_000;
+
+  /** Handovers, elections and single slow flushes are shorter. */
+  private static final long TRANSIENT_MILLIS = 2_000;
+
+  private static final List<String> OFTEN_TRANSIENT =
+      List.of(DataProblem.TOLERANCE, DataProblem.DISK_SLOW, DataProblem.LEADER_LINK);
+
+  /** Each change of a report goes to all members, so its figures are updated only this often. */
+  private static final long FIGURES_MILLIS = 30_000;
+
+  private record Seen(DataProblem problem, long since, long wordedAt) {}
+
+  private record Refusal(long at, long time, long bytes) {}
+
+  private final Host host;
+  private final UnaryOperator<String> names;
+  private final long maxDataBytes;
+  private Map<String, Seen> seen = Map.of();
+  private long refusals = -1;
+  private @Nullable Refusal refusal;
+
+  /**
+   * Creates the check of one node.
+   *
+   * @param names gives the member name for a node ID
+   */
+  public SharedDataCheck(Host host, UnaryOperator<String> names, long maxDataBytes) {
+    this.host = host;
+    this.names = names;
+    this.maxDataBytes = maxDataBytes;
+  }
+
+  /** Why nothing can commit, as far as that concerns the whole cluster; otherwise {@code null}. */
+  public @Nullable QuorumLoss loss(ConsensusStatus status) {
+    DataConflict conflict = status.conflict();
+    // While other data is being served, the loss concerns this node and not the cluster.
+    boolean servedElsewhere =
+        conflict != null
+            && conflict.bodies().stream().anyMatch(body -> body.serving() && !body.followed());
+    return servedElsewhere ? null : ownLoss(status);
+  }
+
+  /** Why the group that this node follows cannot commit; {@code null} if it can. */
+  @Nullable QuorumLoss ownLoss(ConsensusStatus status) {
+    String problem = status.problem();
+    if (problem == null) {
+      return null;
+    }
+    GroupView view = status.effectiveView();
+    List<String> voters = view == null ? List.of() : view.voterNodes();
+    List<String> present = host.nodes();
+    return new QuorumLoss(
+        self(),
+        members(voters.stream()),
+        members(voters.stream().filter(node -> !present.contains(node))),
+        problem,
+        members(status.idleVoters().stream().filter(present::contains)),
+        status.durable());
+  }
+
+  /**
+   * The current report. Call it about twice a second.
+   *
+   * @param status {@code null} if this node does not use Raft
+   * @param disk {@code null} without a data directory
+   */
+  public DataReport next(
+      @Nullable ConsensusStatus status, @Nullable DiskSpace disk, CallOutcomes calls) {
+    Inventory copy = status == null ? null : status.inventory();
+    watchRefusals(copy);
+    Stream<Optional<DataProblem>> found = Stream.of(calls(status, calls));
+    if (status != null) {
+      found =
+          Stream.concat(
+              found,
+              Stream.of(tolerance(status), link(status), flushes(status), maps(status, copy)));
+    }
+    if (disk != null && disk.total() > 0) {
+      long bytes = copy == null ? 0 : copy.bytes();
+      found = Stream.concat(found, Stream.of(freeSpace(disk, bytes), diskSize(disk)));
+    }
+    return new DataReport(
+        steady(found.flatMap(Optional::stream).toList()), calls.calling(host.now()));
+  }
+
+  /** When this node last saw the maps refuse a write, in epoch milliseconds; 0 for never. */
+  public long refusedAt() {
+    return refusal == null ? 0 : refusal.time();
+  }
+
+  private List<DataProblem> steady(List<DataProblem> found) {
+    long now = host.now();
+    Map<String, Seen> current = new HashMap<>();
+    for (DataProblem problem : found) {
+      Seen old = seen.get(problem.code());
+      boolean unchanged =
+          old != null
+              && now - old.wordedAt() < FIGURES_MILLIS
+              && old.problem().critical() == problem.critical()
+              && old.problem().members().equals(problem.members());
+      current.put(
+          problem.code(),
+          unchanged ? old : new Seen(problem, old == null ? now : old.since(), now));
+    }
+    seen = current;
+    return DataProblem.CODES.stream()
+        .flatMap(code -> Stream.ofNullable(current.get(code)))
+        .filter(
+            each ->
+                !OFTEN_TRANSIENT.contains(each.problem().code())
+                    || now - each.since() >= TRANSIENT_MILLIS)
+        .map(Seen::problem)
+        .toList();
+  }
+
+  private Optional<DataProblem> calls(@Nullable ConsensusStatus status, CallOutcomes calls) {
+    String unanswered = status == null ? null : status.callProblem();
+    if (unanswered != null) {
+      return own(
+          DataProblem.CALLS,
+          true,
+          "Calls on " + self() + " get no answer: " + unanswered,
+          "Check the network between this node and the Raft voters with 'gossip doctor'.");
+    }
+    return calls
+        .failing(host.now())
+        .flatMap(
+            failing ->
+                own(
+                    DataProblem.CALLS,
+                    failing.all(),
+                    "%s %s calls on %s fail: %s"
+                        .formatted(
+                            failing.all() ? "All" : "Some",
+                            failing.kind().text(),
+                            self(),
+                            failing.publicCause()),
+                    "See the other findings and the log of " + self() + " for the cause."));
+  }
+
+  /** A group whose voters all work is as tolerant as its size allows, even with one voter. */
+  private Optional<DataProblem> tolerance(ConsensusStatus status) {
+    GroupView view = status.effectiveView();
+    if (view == null
+        || !view.voterNodes().contains(host.self())
+        || status.problem() != null
+        || status.failuresTolerated() > 0
+        || status.idleVoters().isEmpty()) {
+      return Optional.empty();
+    }
+    List<String> idle = status.idleVoters();
+    List<String> absent = members(idle.stream().filter(node -> !host.nodes().contains(node)));
+    String remedy;
+    if (absent.size() < idle.size()) {
+      remedy = "Check the disk, log and network of each voter that does not acknowledge writes.";
+    } else if (status.durable()) {
+      remedy =
+          "Start %s with %s."
+              .formatted(
+                  String.join(" and ", absent),
+                  absent.size() == 1 ? "its data directory" : "their data directories");
+    } else {
+      remedy = "Restart " + String.join(" and ", absent) + ", or add a node.";
+    }
+    int voters = view.voters().size();
+    return Optional.of(
+        new DataProblem(
+            DataProblem.TOLERANCE,
+            false,
+            members(idle.stream()),
+            "Only "
+                + (voters - idle.size())
+                + " of "
+                + voters
+                + " Raft voters acknowledge writes. If another one fails, maps, locks and counters become unavailable",
+            remedy + " Do not stop another voter until then."));
+  }
+
+  private Optional<DataProblem> link(ConsensusStatus status) {
+    String problem = status.linkProblem();
+    return problem == null
+        ? Optional.empty()
+        : own(
+            DataProblem.LEADER_LINK,
+            false,
+            "On " + self() + ": " + problem,
+            "Calls still work, but take longer. Test the link in both directions with 'gossip doctor'.");
+  }
+
+  private Optional<DataProblem> flushes(ConsensusStatus status) {
+    String failure = status.storageProblem();
+    if (failure != null) {
+      return own(
+          DataProblem.DISK_FAILED,
+          false,
+          failure,
+          "Free some space or repair the disk, then restart the node.");
+    }
+    long millis = status.flushMillis();
+    if (millis >= HANGING_FLUSH_MILLIS) {
+      return own(
+          DataProblem.DISK_HANGING,
+          false,
+          "A write to the data directory of %s has taken more than %s seconds"
+              .formatted(self(), HANGING_FLUSH_MILLIS / 1_000),
+          "Check the disk or volume. The node acknowledges no writes while it waits.");
+    }
+    // The lower limit keeps a disk near the threshold from raising the warning again and again.
+    long limit =
+        seen.containsKey(DataProblem.DISK_SLOW) ? SLOW_FLUSH_MILLIS / 2 : SLOW_FLUSH_MILLIS;
+    return millis < limit
+        ? Optional.empty()
+        : own(
+            DataProblem.DISK_SLOW,
+            false,
+            "Writes to the data directory of " + self() + " take about " + millis + " ms",
+            "Use a faster disk, or move other load off it. Writes and elections wait for it.");
+  }
+
+  /** The count is replicated and survives restarts, so only an increase is news. */
+  private void watchRefusals(@Nullable Inventory copy) {
+    if (copy != null && refusals >= 0 && copy.refusedWrites() > refusals) {
+      refusal = new Refusal(host.now(), host.time(), copy.bytes());
+    }
+    refusals = copy == null ? -1 : copy.refusedWrites();
+  }
+
+  /** Only the leader's limit applies. */
+  private Optional<DataProblem> maps(ConsensusStatus status, @Nullable Inventory copy) {
+    if (copy == null || !status.leader().equals(host.self())) {
+      return Optional.empty();
+    }
+    boolean nearlyFull = copy.bytes() >= NEARLY_FULL * maxDataBytes;
+    boolean refusing =
+        refusal != null
+            && host.now() - refusal.at()
+                < (nearlyFull && copy.bytes() >= refusal.bytes()
+                    ? UNRELIEVED_MILLIS
+                    : REFUSAL_MILLIS);
+    if (!refusing && !nearlyFull) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        new DataProblem(
+            refusing ? DataProblem.MAPS_FULL : DataProblem.MAPS_NEARLY_FULL,
+            refusing,
+            List.of(),
+            "The maps use %s of %s (maxDataBytes)%s"
+                .formatted(
+                    size(copy.bytes()),
+                    size(maxDataBytes),
+                    refusing ? ", and writes that add data are refused" : ""),
+            "Remove entries, or raise maxDataBytes on all nodes. The Cluster page lists the largest maps."));
+  }
+
+  /** A snapshot needs room for another copy. A tenth of a large disk may be more than enough. */
+  private Optional<DataProblem> freeSpace(DiskSpace disk, long dataBytes) {
+    double reserve = Math.min(disk.total() * (1 - NEARLY_FULL), neededBytes());
+    return disk.free() >= Math.max(reserve, (double) dataBytes)
+        ? Optional.empty()
+        : own(
+            DataProblem.DISK_NEARLY_FULL,
+            false,
+            "The disk of %s has %s of %s free"
+                .formatted(self(), size(disk.free()), size(disk.total())),
+            "Free some space or enlarge the volume. A node with a full disk stops voting.");
+  }
+
+  private Optional<DataProblem> diskSize(DiskSpace disk) {
+    return disk.total() >= neededBytes()
+        ? Optional.empty()
+        : own(
+            DataProblem.DISK_TOO_SMALL,
+            false,
+            "The disk of %s holds %s, but a maxDataBytes of %s needs %s"
+                .formatted(self(), size(disk.total()), size(maxDataBytes), size(neededBytes())),
+            "Enlarge the volume or lower maxDataBytes. Otherwise the disks can fill up before a write is refused.");
+  }
+
+  private long neededBytes() {
+    return DISK_FACTOR * Math.min(maxDataBytes, Long.MAX_VALUE / DISK_FACTOR);
+  }
+
+  private Optional<DataProblem> own(String code, boolean critical, String text, String advice) {
+    return Optional.of(new DataProblem(code, critical, List.of(self()), text, advice));
+  }
+
+  private String self() {
+    return names.apply(host.self());
+  }
+
+  private List<String> members(Stream<String> nodes) {
+    return nodes.map(names).toList();
+  }
+
+  private static String size(long bytes) {
+    List<String> units = List.of("KiB", "MiB", "GiB", "TiB");
+    double value = bytes / 1024.0;
+    int unit = 0;
+    for (; value >= 1024 && unit < units.size() - 1; unit++) {
+      value /= 1024;
+    }
+    return String.format(Locale.ROOT, "%.1f %s", value, units.get(unit));
+  }
+}

@@ -1,0 +1,137 @@
+package io.gossip.web;
+
+import static io.gossip.web.QuorumCluster.await;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.gossip.bus.Schemas;
+import io.gossip.integration.cluster.Agreement;
+import io.gossip.integration.cluster.GossipClusterManager;
+import io.gossip.integration.cluster.Managers;
+import io.gossip.node.GossipVerticle;
+import io.gossip.node.Waiting;
+import io.gossip.storage.StorageOptions;
+import io.vertx.core.Future;
+import io.vertx.core.Vertx;
+import io.vertx.core.VertxOptions;
+import io.vertx.core.json.JsonObject;
+import io.vertx.core.shareddata.AsyncMap;
+import io.vertx.core.shareddata.Counter;
+import io.vertx.core.shareddata.Lock;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Predicate;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The way from a node's calls and disk to health, metrics and history, on real members. */
+@Timeout(180)
+class FailingCallsTest {
+  private final Managers managers = new Managers();
+  private final Vertx agent = Vertx.vertx();
+  private final List<Vertx> started = new ArrayList<>(List.of(agent));
+  private volatile boolean down = true;
+  @TempDir private Path folder;
+
+  /** A backend whose locks fail while {@link #down} is set. */
+  private final class Backend implements Agreement {
+    @Override
+    public <K, V> Future<AsyncMap<K, V>> map(String name) {
+      return Future.failedFuture("unused");
+    }
+
+    @Override
+    public Future<Lock> lock(String name, long timeoutMillis) {
+      return down
+          ? Future.failedFuture(new IllegalStateException("private detail"))
+          : Future.succeededFuture(() -> {});
+    }
+
+    @Override
+    public Future<Counter> counter(String name) {
+      return Future.failedFuture("unused");
+    }
+  }
+
+  @AfterEach
+  void close() throws Exception {
+    await(Future.join(started.stream().map(Vertx::close).toList()));
+  }
+
+  private Vertx start(GossipClusterManager manager) throws Exception {
+    Vertx node = await(Managers.start(manager, new VertxOptions()));
+    started.add(node);
+    return node;
+  }
+
+  private String awaitBody(Site site, String path, Predicate<String> condition) throws Exception {
+    return Waiting.until(
+        agent, 60, () -> agent.executeBlocking(() -> site.get(path).body()), condition);
+  }
+
+  @Test
+  void aFailingBackendShowsOnEveryMemberUntilItWorksAgain() throws Exception {
+    StorageOptions store = new StorageOptions().setFile(folder.resolve("node.db").toString());
+    Vertx node =
+        start(
+            new GossipClusterManager(managers.options().setStorage(store))
+                .agreement(new Backend()));
+    await(agent.deployVerticle(new GossipVerticle(managers.options().getGossip())));
+    // The node's history comes from its store, and the agent's from memory.
+    List<Site> sites = List.of(Site.on(node, "gossip"), Site.on(agent, "gossip"));
+    node.setPeriodic(100, timer -> node.sharedData().getLock("l"));
+
+    for (Site site : sites) {
+      awaitBody(site, "/api/v1/history", body -> body.contains("All lock calls on node-1 fail"));
+      JsonObject health = site.get("/api/v1/health").json();
+      assertEquals("critical", health.getString("status"));
+      assertFalse(health.encode().contains("private detail"), health::encode);
+      Schemas.assertValid("stats", site.get("/api/v1/stats").json());
+      assertTrue(site.get("/metrics").body().contains("gossip_data_problems{code=\"calls\"} 1"));
+    }
+
+    down = false;
+    for (Site site : sites) {
+      String history = awaitBody(site, "/api/v1/history", body -> body.contains("Resolved after"));
+      Schemas.assertValid("history", new JsonObject(history));
+      awaitBody(site, "/api/v1/health", body -> body.contains("\"status\":\"ok\""));
+    }
+  }
+
+  @Test
+  void aDurableNodeMeasuresItsCallsAndItsDisk() throws Exception {
+    Vertx node =
+        start(
+            new GossipClusterManager(
+                managers
+                    .options()
+                    .setDataDirectory(folder.resolve("raft").toString())
+                    .setMaxValueBytes(100)
+                    .setMaxDataBytes(1L << 60)));
+    AsyncMap<String, String> map = await(node.sharedData().getAsyncMap("m"));
+    await(map.put("a", "v"));
+    await(map.put("b", "v"));
+    await(map.get("a"));
+    await(map.put("c", "v".repeat(200)).otherwiseEmpty());
+
+    String metrics =
+        awaitBody(
+            Site.on(node, "gossip"),
+            "/metrics",
+            body -> body.contains("gossip_data_problems{code=\"disk-too-small\"} 1"));
+    for (String sample :
+        List.of(
+            "gossip_data_calls_total{kind=\"write\"} 3.0",
+            "gossip_data_calls_total{kind=\"read\"} 1.0",
+            "gossip_data_failures_total{kind=\"write\"} 1.0",
+            "gossip_data_commit_seconds_count 2")) {
+      assertTrue(metrics.lines().anyMatch(sample::equals), () -> sample + " is not in " + metrics);
+    }
+    assertTrue(
+        metrics.lines().anyMatch(line -> line.matches("gossip_data_flush_seconds_count [1-9].*")));
+  }
+}
