@@ -12,7 +12,7 @@ groups:
         annotations:
           summary: "Failed members: {{ $value }}. Run gossip why NAME, or gossip force-leave NAME for a decommissioned member"
       - alert: GossipClusterCritical
-        expr: max by (job, code) (gossip_cluster_findings{severity="critical", code!~"failed|quorum|data-conflict"}) > 0
+        expr: max by (job, code) (gossip_cluster_findings{severity="critical", code!~"failed|quorum|data-conflict|maps-full|calls"}) > 0
         for: 2m
         annotations:
           summary: "Critical health finding: {{ $labels.code }}. See /api/v1/health or gossip top"
@@ -20,7 +20,7 @@ groups:
         expr: min by (job) (gossip_voting_quorum) == 0
         for: 30s
         annotations:
-          summary: "Raft quorum lost: maps, locks and counters are unavailable. Reconnect the voters, or see gossip recover --help"
+          summary: "Raft quorum lost: maps, locks and counters are unavailable. See /api/v1/health for the cause and the next step"
       - alert: GossipQuorumRecovered
         # A new node's counter may already be 1 at its first scrape.
         expr: count by (job) (increase(gossip_recoveries_total[1h]) > 0 or (gossip_recoveries_total unless gossip_recoveries_total offset 1h) > 0)
@@ -35,6 +35,46 @@ groups:
         expr: count by (job) (increase(gossip_discards_total[1h]) > 0 or (gossip_discards_total unless gossip_discards_total offset 1h) > 0)
         annotations:
           summary: "Nodes gave up their maps, locks and counters in favor of other data. See the History page or the log"
+      - alert: GossipMapsFull
+        expr: max by (job, code) (gossip_data_problems{code="maps-full"}) == 1
+        for: 30s
+        annotations:
+          summary: "The maps have reached maxDataBytes and refuse writes. Remove entries or raise the limit"
+      - alert: GossipCallsFail
+        expr: max by (job, code) (gossip_data_problems{code="calls"}) == 1
+        for: 30s
+        annotations:
+          summary: "Calls to maps, locks or counters keep failing. See /api/v1/health for the nodes and the cause"
+      - alert: GossipDiskFailed
+        expr: max by (job, code) (gossip_data_problems{code=~"disk-failed|disk-hanging"}) == 1
+        for: 30s
+        annotations:
+          summary: "A data directory cannot be written ({{ $labels.code }}). See /api/v1/health for the node"
+      - alert: GossipNoFailureTolerated
+        expr: max by (job, code) (gossip_data_problems{code="tolerance"}) == 1
+        for: 5m
+        annotations:
+          summary: "One more failed Raft voter makes maps, locks and counters unavailable. See /api/v1/health for the voter to restore"
+      - alert: GossipDiskSlow
+        expr: max by (job, code) (gossip_data_problems{code="disk-slow"}) == 1
+        for: 5m
+        annotations:
+          summary: "A data directory takes 500 ms or more per write. See gossip_data_flush_seconds for the node"
+      - alert: GossipDiskSpace
+        expr: max by (job, code) (gossip_data_problems{code=~"disk-nearly-full|disk-too-small"}) == 1
+        for: 5m
+        annotations:
+          summary: "A data directory needs more space ({{ $labels.code }}). See /api/v1/health for the node"
+      - alert: GossipMapsNearlyFull
+        expr: max by (job, code) (gossip_data_problems{code="maps-nearly-full"}) == 1
+        for: 5m
+        annotations:
+          summary: "The maps use 90% of maxDataBytes. Remove entries or raise the limit"
+      - alert: GossipLeaderLinkBroken
+        expr: max by (job, code) (gossip_data_problems{code="leader-link"}) == 1
+        for: 5m
+        annotations:
+          summary: "A node reaches the Raft leader only through another node. Run gossip doctor between them"
       - alert: GossipViewsDiffer
         expr: gossip_agreement_differing > 0
         for: 5m

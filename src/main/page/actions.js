@@ -159,7 +159,7 @@ function StateOf(name) {
 const Objection = (name) => ["alive", "suspect", "leaving"].includes(members.value.get(name)?.state)
   ? P("This member has ", h("strong", "not failed"), ". If it is running, it will refute this and remain in the cluster.") : null;
 
-const VoterWarning = (name) => quorumLoss()?.missing.includes(name)
+const VoterWarning = (name) => quorumLoss()?.missing.includes(name) && !quorumLoss().durable
   ? P("It is a Raft voter and the quorum is lost, so this can start a recovery. ", h("strong", "The latest writes may be lost"),
     ". If it is still running behind a network partition, recovery causes a split brain.") : null;
 

@@ -56,14 +56,15 @@ function Figures({ raft, data }) {
     raft.durable == null ? null : Figure("durability", "Durability", raft.durable ? "On disk" : "In memory",
       raft.durable ? "Survives a restart of all nodes" : "Lost if all nodes stop"),
     data ? Figure("size", data.stale ? "Map data (stale)" : "Map data", size(data.bytes), [
-      `${percent(used)} of ${size(data.maxBytes)}`, data.refusedWrites ? `, ${count(data.refusedWrites, "write")} refused` : "", Share(used),
+      `${percent(used)} of ${size(data.maxBytes)}`, data.refusedAt ? `, last write refused at ${shortTime(data.refusedAt)}` : "", Share(used),
     ], used >= NEARLY_FULL ? "suspect" : "") : null,
   ]);
 }
 
-const QuorumLost = (missing) => Notice("lost", "Quorum lost", "Maps, locks and counters are unavailable until a majority of the voters is reachable and has the data. ",
+const QuorumLost = (missing, durable) => Notice("lost", "Quorum lost", "Maps, locks and counters are unavailable until a majority of the voters is reachable and has the data. ",
   missing.length ? ["Unreachable: ", h(Names, { names: missing }), ". "] : "",
   signals.dataConflict ? "Resolve the data conflict first."
+    : durable ? missing.length ? "Start the missing voters with their data directories; no data is lost." : "See the Overview page for the cause; no data is lost."
     : [missing.length ? "If they are permanently down" : "If the quorum does not return", ", use Recover on the Overview page or run ", Code("gossip recover"), "."]);
 
 const DataConflict = ({ data }) => [
@@ -83,7 +84,7 @@ const DataConflict = ({ data }) => [
 function RaftNotices({ raft, data }) {
   const leaving = namesIn(raft.replicas, "leaving");
   return [
-    raft.state === "lost" ? QuorumLost(namesIn(raft.replicas.filter(({ voter }) => voter), "unreachable")) : null,
+    raft.state === "lost" ? QuorumLost(namesIn(raft.replicas.filter(({ voter }) => voter), "unreachable"), raft.durable) : null,
     raft.state === "electing" ? Notice("electing", "No Raft leader", "Calls to maps, locks and counters wait until the voters have elected a leader.") : null,
     leaving.length && raft.state !== "lost" ? Notice("info", "Handover in progress", h(Names, { names: leaving }),
       ` ${leaving.length === 1 ? "is" : "are"} shutting down. Wait for the handover to finish before stopping other nodes.`) : null,
@@ -108,7 +109,7 @@ function BackendNotice(sharedData) {
         Code("io.microraft:microraft"), " or set an ", Code("Agreement"), ".");
     default:
       return [
-        quorumLoss() ? QuorumLost(quorumLoss().missing) : null,
+        quorumLoss() ? QuorumLost(quorumLoss().missing, quorumLoss().durable) : null,
         Notice("stale", "Shared data status unknown", "The Vert.x nodes did not respond or run an older version."),
       ];
   }

@@ -13,6 +13,7 @@ import { Mark } from "./marks.js";
 import { signals } from "./signals.js";
 import { askSession, refusalOf } from "./session.js";
 import { Ago, clock, exact, peerNow, shortTime } from "./time.js";
+import { quorumLoss } from "./voting.js";
 
 const LISTED = 3; // failed members with a row of their own
 const TONES = { ok: "alive", notice: "leaving", warning: "suspect", critical: "failed" };
@@ -38,7 +39,7 @@ const Since = (at) => h("span", { class: "since", title: exact(at) }, ["since ",
 
 /** What the page offers next to the advice, by the code of the finding. */
 const CONTROLS = {
-  quorum: () => signals.dataConflict ? null : Act("Recover…", Recover),
+  quorum: () => signals.dataConflict || quorumLoss()?.durable ? null : Act("Recover…", Recover),
   "data-conflict": () => h("a", { href: "?page=cluster", onClick: (event) => turn(event, "cluster") }, "Compare the data"),
   alone: () => Act("Join a cluster…", Join),
   agreement: () => h("a", { href: "?page=views", onClick: (event) => turn(event, "views") }, "Compare views"),

@@ -70,7 +70,7 @@ tests:
         eval_time: 92m
         exp_alerts:
           - exp_labels: {job: shop}
-            exp_annotations: {summary: "Raft quorum lost: maps, locks and counters are unavailable. Reconnect the voters, or see gossip recover --help"}
+            exp_annotations: {summary: "Raft quorum lost: maps, locks and counters are unavailable. See /api/v1/health for the cause and the next step"}
       - {alertname: GossipQuorumLost, eval_time: 102m}
       - {alertname: GossipQuorumRecovered, eval_time: 92m}
       - alertname: GossipQuorumRecovered
@@ -128,3 +128,80 @@ tests:
         exp_alerts:
           - exp_labels: {job: gossip, instance: a}
             exp_annotations: {summary: "The TLS certificate of a expires within a week or has expired. Renew it"}
+  # One member's report raises one alert for the cluster.
+  - interval: 1m
+    input_series:
+      - {series: 'gossip_data_problems{job="shop",instance="a",code="maps-full"}', values: "0 0 1x10 0x10"}
+      - {series: 'gossip_data_problems{job="shop",instance="a",code="calls"}', values: "0 0 1x10 0x10"}
+      - {series: 'gossip_data_problems{job="shop",instance="a",code="disk-failed"}', values: "0 0 1x10 0x10"}
+      - {series: 'gossip_data_problems{job="shop",instance="a",code="disk-hanging"}', values: "0 0 1x10 0x10"}
+      - {series: 'gossip_data_problems{job="shop",instance="a",code="tolerance"}', values: "0 0 1x10 0x10"}
+      - {series: 'gossip_data_problems{job="shop",instance="a",code="disk-slow"}', values: "0 0 1x10 0x10"}
+      - {series: 'gossip_data_problems{job="shop",instance="a",code="disk-nearly-full"}', values: "0 0 1x10 0x10"}
+      - {series: 'gossip_data_problems{job="shop",instance="a",code="disk-too-small"}', values: "0 0 1x10 0x10"}
+      - {series: 'gossip_data_problems{job="shop",instance="a",code="maps-nearly-full"}', values: "0 0 1x10 0x10"}
+      - {series: 'gossip_data_problems{job="shop",instance="a",code="leader-link"}', values: "0 0 1x10 0x10"}
+      - {series: 'gossip_data_problems{job="shop",instance="b",code="calls"}', values: "0 0 1x10 0x10"}
+      - {series: 'gossip_cluster_findings{job="shop",instance="a",code="calls",severity="critical"}', values: "1x12"}
+    alert_rule_test:
+      - {alertname: GossipClusterCritical, eval_time: 10m}
+      - {alertname: GossipMapsFull, eval_time: 1m}
+      - alertname: GossipMapsFull
+        eval_time: 10m
+        exp_alerts:
+          - exp_labels: {job: shop, code: maps-full}
+            exp_annotations: {summary: "The maps have reached maxDataBytes and refuse writes. Remove entries or raise the limit"}
+      - {alertname: GossipMapsFull, eval_time: 15m}
+      - {alertname: GossipCallsFail, eval_time: 1m}
+      - alertname: GossipCallsFail
+        eval_time: 10m
+        exp_alerts:
+          - exp_labels: {job: shop, code: calls}
+            exp_annotations: {summary: "Calls to maps, locks or counters keep failing. See /api/v1/health for the nodes and the cause"}
+      - {alertname: GossipCallsFail, eval_time: 15m}
+      - {alertname: GossipDiskFailed, eval_time: 1m}
+      - alertname: GossipDiskFailed
+        eval_time: 10m
+        exp_alerts:
+          - exp_labels: {job: shop, code: disk-failed}
+            exp_annotations: {summary: "A data directory cannot be written (disk-failed). See /api/v1/health for the node"}
+          - exp_labels: {job: shop, code: disk-hanging}
+            exp_annotations: {summary: "A data directory cannot be written (disk-hanging). See /api/v1/health for the node"}
+      - {alertname: GossipDiskFailed, eval_time: 15m}
+      - {alertname: GossipNoFailureTolerated, eval_time: 1m}
+      - alertname: GossipNoFailureTolerated
+        eval_time: 10m
+        exp_alerts:
+          - exp_labels: {job: shop, code: tolerance}
+            exp_annotations: {summary: "One more failed Raft voter makes maps, locks and counters unavailable. See /api/v1/health for the voter to restore"}
+      - {alertname: GossipNoFailureTolerated, eval_time: 15m}
+      - {alertname: GossipDiskSlow, eval_time: 1m}
+      - alertname: GossipDiskSlow
+        eval_time: 10m
+        exp_alerts:
+          - exp_labels: {job: shop, code: disk-slow}
+            exp_annotations: {summary: "A data directory takes 500 ms or more per write. See gossip_data_flush_seconds for the node"}
+      - {alertname: GossipDiskSlow, eval_time: 15m}
+      - {alertname: GossipDiskSpace, eval_time: 1m}
+      - alertname: GossipDiskSpace
+        eval_time: 10m
+        exp_alerts:
+          - exp_labels: {job: shop, code: disk-nearly-full}
+            exp_annotations: {summary: "A data directory needs more space (disk-nearly-full). See /api/v1/health for the node"}
+          - exp_labels: {job: shop, code: disk-too-small}
+            exp_annotations: {summary: "A data directory needs more space (disk-too-small). See /api/v1/health for the node"}
+      - {alertname: GossipDiskSpace, eval_time: 15m}
+      - {alertname: GossipMapsNearlyFull, eval_time: 1m}
+      - alertname: GossipMapsNearlyFull
+        eval_time: 10m
+        exp_alerts:
+          - exp_labels: {job: shop, code: maps-nearly-full}
+            exp_annotations: {summary: "The maps use 90% of maxDataBytes. Remove entries or raise the limit"}
+      - {alertname: GossipMapsNearlyFull, eval_time: 15m}
+      - {alertname: GossipLeaderLinkBroken, eval_time: 1m}
+      - alertname: GossipLeaderLinkBroken
+        eval_time: 10m
+        exp_alerts:
+          - exp_labels: {job: shop, code: leader-link}
+            exp_annotations: {summary: "A node reaches the Raft leader only through another node. Run gossip doctor between them"}
+      - {alertname: GossipLeaderLinkBroken, eval_time: 15m}

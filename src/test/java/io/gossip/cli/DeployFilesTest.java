@@ -265,7 +265,11 @@ class DeployFilesTest {
     String manual = Files.readString(Path.of("src/main/asciidoc/deploy.adoc"));
     for (String expression : expressions) {
       List<String> names =
-          METRIC.matcher(expression).results().map(match -> match.group()).toList();
+          METRIC
+              .matcher(expression)
+              .results()
+              .map(match -> match.group().replaceFirst("_bucket$", ""))
+              .toList();
       assertFalse(names.isEmpty(), expression);
       names.forEach(name -> assertTrue(manual.contains("`" + name + "`"), name));
     }

@@ -15,6 +15,7 @@ import io.gossip.storage.StorageOptions;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.VertxOptions;
+import io.vertx.core.eventbus.EventBusOptions;
 import io.vertx.core.json.JsonObject;
 import io.vertx.core.shareddata.AsyncMap;
 import io.vertx.core.shareddata.Counter;
@@ -22,6 +23,7 @@ import io.vertx.core.shareddata.Lock;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Predicate;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -63,14 +65,32 @@ class FailingCallsTest {
   }
 
   private Vertx start(GossipClusterManager manager) throws Exception {
-    Vertx node = await(Managers.start(manager, new VertxOptions()));
+    Vertx node =
+        await(
+            Vertx.builder()
+                .with(
+                    new VertxOptions()
+                        .setEventBusOptions(new EventBusOptions().setHost("127.0.0.1")))
+                .withClusterManager(manager)
+                .buildClustered());
     started.add(node);
     return node;
   }
 
   private String awaitBody(Site site, String path, Predicate<String> condition) throws Exception {
     return Waiting.until(
-        agent, 60, () -> agent.executeBlocking(() -> site.get(path).body()), condition);
+        agent,
+        60,
+        () -> Future.fromCompletionStage(CompletableFuture.supplyAsync(() -> body(site, path))),
+        condition);
+  }
+
+  private static String body(Site site, String path) {
+    try {
+      return site.get(path).body();
+    } catch (Exception e) {
+      throw new IllegalStateException(e);
+    }
   }
 
   @Test
@@ -110,13 +130,13 @@ class FailingCallsTest {
                 managers
                     .options()
                     .setDataDirectory(folder.resolve("raft").toString())
-                    .setMaxValueBytes(100)
+                    .setMaxValueBytes(1_024)
                     .setMaxDataBytes(1L << 60)));
     AsyncMap<String, String> map = await(node.sharedData().getAsyncMap("m"));
     await(map.put("a", "v"));
     await(map.put("b", "v"));
     await(map.get("a"));
-    await(map.put("c", "v".repeat(200)).otherwiseEmpty());
+    await(map.put("c", "v".repeat(2_000)).otherwiseEmpty());
 
     String metrics =
         awaitBody(

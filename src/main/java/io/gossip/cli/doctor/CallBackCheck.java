@@ -62,7 +62,7 @@ final class CallBackCheck {
       findings.failed(
           QUORUM,
           "the Raft quorum is lost: maps, locks and counters are unavailable",
-          "Reconnect the unreachable voters; 'gossip top' lists them. If they are permanently down, run 'gossip recover'. The latest writes may be lost.");
+          "'gossip top' names the voters and the cause. Reconnecting them, or starting them with their data directories, loses no data. Run 'gossip recover' only if their data is gone for good; the latest writes may then be lost.");
     } else if (status == QuorumStatus.CONFLICT) {
       findings.failed(
           QUORUM,

@@ -302,7 +302,7 @@ public final class SharedDataCheck {
 
   /** A snapshot needs room for another copy. A tenth of a large disk may be more than enough. */
   private Optional<DataProblem> freeSpace(DiskSpace disk, long dataBytes) {
-    double reserve = Math.min(disk.total() * (1 - NEARLY_FULL), neededBytes());
+    double reserve = Math.min(disk.total() * (1 - NEARLY_FULL), (double) neededBytes());
     return disk.free() >= Math.max(reserve, (double) dataBytes)
         ? Optional.empty()
         : own(
