@@ -286,8 +286,11 @@ class DurabilityProceduresIT {
     cluster.startDurable(seed, second, third);
     for (Machine machine : List.of(seed, second, third)) {
       await(machine + " to join", () -> machine.nodes() == 3);
+      await(
+          machine + " to report the loss", () -> "lost".equals(machine.raft().getString("state")));
       assertFalse(machine.ready(), machine + " is ready without a quorum");
     }
+    await("health to be critical", () -> seed.health().getString("status").equals("critical"));
     try (ManualSection section = section("recover")) {
       section.runNext(seed);
     }

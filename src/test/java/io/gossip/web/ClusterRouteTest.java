@@ -66,7 +66,8 @@ class ClusterRouteTest {
       assertEquals("", at(status, "/sharedData/raft/leader"));
       assertEquals("0", text(status, "/sharedData/raft/failuresTolerated"));
       assertEquals(true, at(status, "/sharedData/data/stale"));
-      assertEquals("node-3", at(status, "/sharedData/data/source"));
+      // The fourth node receives a copy if the leader outlives the other voter for long enough.
+      assertTrue(List.of("node-3", "node-4").contains(text(status, "/sharedData/data/source")));
       assertEquals("12", text(status, "/sharedData/data/maps/items/0/entries"));
     }
   }
