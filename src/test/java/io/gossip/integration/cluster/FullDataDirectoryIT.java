@@ -16,6 +16,7 @@ import io.vertx.core.shareddata.AsyncMap;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -65,7 +66,10 @@ public class FullDataDirectoryIT {
     Path filler = Files.write(disk.resolve("filler"), new byte[6 << 20]);
     Vertx first = start(disk);
     AtomicInteger acknowledged = new AtomicInteger();
-    fill(first.sharedData().<Integer, byte[]>getAsyncMap("m").await(), acknowledged);
+    AtomicBoolean filling = new AtomicBoolean(true);
+    AsyncMap<Integer, byte[]> running =
+        first.sharedData().<Integer, byte[]>getAsyncMap("m").await();
+    Future<Void> filled = fill(running, acknowledged, filling);
     JsonObject stats =
         Waiting.until(
             first,
@@ -73,20 +77,29 @@ public class FullDataDirectoryIT {
             () -> GossipClient.create(first).stats(),
             all -> all.containsKey("problems"));
     String problems = stats.getJsonArray("problems").encode();
-    assertTrue(problems.contains("raft.db is full. Fix the cause and restart the node"), problems);
+    assertTrue(problems.contains("raft.db is full. The node tries again"), problems);
+
+    // Once there is space, the write that found the disk full completes without a restart.
+    filling.set(false);
+    Files.delete(filler);
+    filled.await();
+    running.put(acknowledged.getAndIncrement(), new byte[20_000]).await();
+    Waiting.until(
+        first, 60, () -> GossipClient.create(first).stats(), all -> !all.containsKey("problems"));
     first.close().await();
 
-    Files.delete(filler);
     AsyncMap<Integer, byte[]> map =
         start(disk).sharedData().<Integer, byte[]>getAsyncMap("m").await();
     assertTrue(acknowledged.get() > 10, acknowledged + " writes");
     assertEquals(acknowledged.get(), map.size().await());
   }
 
-  private static Future<Void> fill(AsyncMap<Integer, byte[]> map, AtomicInteger acknowledged) {
+  private static Future<Void> fill(
+      AsyncMap<Integer, byte[]> map, AtomicInteger acknowledged, AtomicBoolean filling) {
     return map.put(acknowledged.get(), new byte[20_000])
         .onSuccess(done -> acknowledged.incrementAndGet())
-        .compose(done -> fill(map, acknowledged));
+        .compose(
+            done -> filling.get() ? fill(map, acknowledged, filling) : Future.succeededFuture());
   }
 
   private static Vertx start(Path disk) {

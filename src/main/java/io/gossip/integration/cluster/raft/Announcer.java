@@ -16,6 +16,7 @@ import io.gossip.integration.cluster.raft.model.Settings;
 import io.gossip.integration.cluster.raft.store.Persistence;
 import io.gossip.member.Bytes;
 import java.util.Objects;
+import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -43,6 +44,7 @@ final class Announcer {
   private final LocalReplica local;
   private final Quorum quorum;
   private final Reports reports;
+  private final Availability availability;
   private @Nullable NodeReport report;
   private @Nullable GroupView reportedView;
   private @Nullable NodeReport announced;
@@ -52,6 +54,7 @@ final class Announcer {
   private long tokenFloor;
   private long verdictUntil;
   private long announcedAt;
+  private long publishedVersion;
   private long leaderlessSince = Long.MAX_VALUE;
   private long leadingAt = Long.MAX_VALUE;
   private long staleUntil = Long.MIN_VALUE;
@@ -64,7 +67,9 @@ final class Announcer {
       ViewTracker views,
       LocalReplica local,
       Quorum quorum,
-      Reports reports) {
+      Reports reports,
+      Availability availability) {
+    this.availability = availability;
     this.host = host;
     this.settings = settings;
     this.persistence = persistence;
@@ -112,6 +117,7 @@ final class Announcer {
         local.leads()
             || meeting
             || quorum.missing()
+            || current.stalled()
             || (current.endedReplica() >= 0
                 && view.voterNodes().contains(host.self())
                 && local.replica() == null);
@@ -123,6 +129,8 @@ final class Announcer {
   private NodeReport refresh(GroupView view, boolean meeting) {
     verdict = host.now() < verdictUntil ? verdict : null;
 
+    // What a stalled disk has not stored is no copy that others may rely on.
+    boolean stalled = persistence.stalled();
     NodeReport last = report;
     NodeReport next =
         new NodeReport(
@@ -132,10 +140,12 @@ final class Announcer {
             service(),
             views.durable(),
             settings.dataId() != 0,
-            local.holdsCopy(),
+            local.holdsCopy() && !stalled,
             endedReplica(view),
             tokenFloor,
-            meeting ? local.summary() : null,
+            stalled,
+            availability.observedIdle(),
+            (meeting && !stalled) ? local.summary() : null,
             verdict);
     if (!next.equals(last) || !view.equals(reportedView)) {
       next = next.with(next.version() + 1, next.data());
@@ -176,7 +186,7 @@ final class Announcer {
     boolean led = !local.leader().isEmpty();
     views.working(led);
     leaderlessSince = led ? Long.MAX_VALUE : Math.min(leaderlessSince, now);
-    if (local.leads()) {
+    if (local.leads() && !persistence.stalled()) {
       return Service.LEADING;
     }
     return !led && Math.min(now - leaderlessSince, views.followedForMillis()) >= LEADERLESS_MILLIS
@@ -204,18 +214,25 @@ final class Announcer {
     announcedView = view;
     announcedAt = host.now();
     ByteWriter out = new ByteWriter();
-    // After a failed write, the view may rest on an entry that never reached a majority.
-    (persistence.writeFailed() ? GroupView.of(view.group()) : view).write(out);
+    // Without a flush, the view may rest on an entry that never reached a majority.
+    (current.stalled() ? GroupView.of(view.group()) : view).write(out);
     views.roleTimes().write(out);
     current.write(out.flag(views.resigned(view)));
     Bytes announcement = out.done();
-    persistence.whenFlushed().execute(() -> host.announce(announcement));
+    Executor gate = current.stalled() ? Runnable::run : persistence.whenFlushed();
+    gate.execute(
+        () -> {
+          if (current.version() >= publishedVersion) {
+            publishedVersion = current.version();
+            host.announce(announcement);
+          }
+        });
   }
 
   /** Sends the view and the report to one node. */
   void sendView(String node) {
     GroupView view = views.known();
-    if (view != null && !persistence.writeFailed() && !node.equals(host.self())) {
+    if (view != null && !node.equals(host.self())) {
       mustSpeak = true;
       outbox.send(
           node,

@@ -15,6 +15,7 @@ import io.gossip.integration.cluster.raft.message.ControlMessage;
 import io.gossip.integration.cluster.raft.message.NodeReport;
 import io.gossip.integration.cluster.raft.message.Outbox;
 import io.gossip.integration.cluster.raft.message.RaftCodec;
+import io.gossip.integration.cluster.raft.message.Routes;
 import io.gossip.integration.cluster.raft.model.ByteReader;
 import io.gossip.integration.cluster.raft.model.Endpoint;
 import io.gossip.integration.cluster.raft.model.Group;
@@ -31,6 +32,7 @@ import io.gossip.integration.cluster.raft.store.Persistence;
 import io.gossip.integration.cluster.raft.store.Storage;
 import io.gossip.integration.cluster.raft.store.StoredState;
 import io.gossip.member.Bytes;
+import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
@@ -55,6 +57,8 @@ public final class Consensus {
   private final Host host;
   private final Settings settings;
   private final Persistence persistence;
+  private final Disks disks;
+  private final Routes routes;
   private final Outbox outbox;
   private final Reports reports;
   private final Roster roster;
@@ -66,6 +70,7 @@ public final class Consensus {
   private final Requests requests;
   private final RequestRouter router;
   private final LockClient locks;
+  private final Availability availability;
   private final Announcer announcer;
   private final OlderMerge merge;
   private final Situation situation;
@@ -80,29 +85,50 @@ public final class Consensus {
   private long clockSyncAt = Long.MIN_VALUE;
   private boolean ticking;
   private boolean tickDue;
+  private boolean unavailable;
   private boolean closed;
 
   /** Creates it. With a storage, {@link #restore} must be the first call. */
   public Consensus(Host host, Settings settings, @Nullable Storage storage) {
     this.host = host;
     this.settings = settings;
-    persistence = new Persistence(host.self(), host::now, storage, this::diskFailed);
-    outbox = new Outbox(host, persistence.whenFlushed(), message -> deliver(host.self(), message));
+    persistence = new Persistence(host.self(), host::now, storage, error -> tickSoon());
+    disks = new Disks(host, persistence);
+    routes = new Routes(host, new RouteOwner());
+    outbox =
+        new Outbox(
+            host,
+            routes::send,
+            persistence.whenFlushed(),
+            persistence::stalled,
+            message -> deliver(host.self(), message));
     reports = new Reports(host);
     roster = new Roster(host, reports);
     quorum = new Quorum(host, settings, roster, reports);
     views = new ViewTracker(host, persistence);
-    leaderTasks = new LeaderTasks(host, settings, outbox, roster, this::tickSoon);
+    leaderTasks = new LeaderTasks(host, settings, outbox, routes, roster, this::tickSoon);
     check = new RestartCheck(host, outbox);
     local =
         new LocalReplica(
-            host, settings, persistence, outbox, views, roster, leaderTasks, check, this::tickSoon);
+            host,
+            settings,
+            persistence,
+            outbox,
+            views,
+            roster,
+            leaderTasks,
+            check,
+            disks,
+            this::tickSoon);
     requests =
         new Requests(
             host.run(host.self()), settings.limits(), host.random().nextLong(CALL_NUMBERS));
     router = new RequestRouter(host, local, outbox, requests);
     locks = new LockClient(host, this::ask, requests);
-    announcer = new Announcer(host, settings, persistence, outbox, views, local, quorum, reports);
+    availability = new Availability(host, views, local, requests, quorum, reports);
+    announcer =
+        new Announcer(
+            host, settings, persistence, outbox, views, local, quorum, reports, availability);
     merge = new OlderMerge(host, local, announcer, outbox, this::created);
     situation =
         new Situation(host, settings, persistence, views, local, quorum, reports, merge::offering);
@@ -133,11 +159,24 @@ public final class Consensus {
             bootstrap,
             merge,
             this::tickSoon);
-    recovery = new RecoveryCommand(host, local, quorum, announcer, situation, bootstrap);
     transfer =
         new CopyTransfer(host, local, announcer, outbox, node -> roster.able().contains(node));
     status =
-        new ConsensusStatus(host, settings, persistence, views, local, roster, quorum, situation);
+        new ConsensusStatus(
+            host,
+            settings,
+            persistence,
+            views,
+            local,
+            roster,
+            quorum,
+            situation,
+            availability,
+            disks,
+            routes,
+            bootstrap);
+    recovery =
+        new RecoveryCommand(host, local, quorum, announcer, situation, bootstrap, status::problem);
     departure =
         new Departure(
             host,
@@ -165,11 +204,32 @@ public final class Consensus {
             leaderTasks,
             router,
             locks,
+            persistence,
             this::tickSoon);
   }
 
-  private void diskFailed(String cause) {
-    local.fail(cause);
+  private final class RouteOwner implements Routes.Owner {
+    @Override
+    public List<String> voters() {
+      GroupView view = views.known();
+      return view == null ? List.of() : view.voterNodes();
+    }
+
+    @Override
+    public long flushMillis() {
+      return persistence.recentFlushMillis();
+    }
+
+    @Override
+    public void flushMillisOf(String node, long millis) {
+      disks.heard(node, millis);
+    }
+
+    @Override
+    public void rerouted(String node) {
+      router.retry(node.equals(router.target()));
+      tickSoon();
+    }
   }
 
   private void created(Group group) {
@@ -313,10 +373,16 @@ public final class Consensus {
 
   /** Handles a message that another node passed to {@link Host#send}. */
   public void received(Bytes message) {
+    if (!closed) {
+      routes.received(message, this::arrived);
+    }
+  }
+
+  private void arrived(Bytes message) {
     ControlMessage.Envelope envelope = ControlMessage.decode(message);
     if (envelope == null) {
       LOG.debug("Ignoring a message of unknown type {}", message.at(0));
-    } else if (!closed) {
+    } else {
       outbox.acknowledge(envelope.from(), message);
       deliver(envelope.from(), envelope.message());
     }
@@ -398,6 +464,10 @@ public final class Consensus {
         || !requests.isEmpty()
         || bootstrap.wanted()
         || announcer.pending()
+        || availability.pending()
+        || disks.pending()
+        || unavailable
+        || !routes.detours(0).isEmpty()
         || quorum.missingFor(0)
         || (view != null
             && (view.term() == 0
@@ -411,6 +481,11 @@ public final class Consensus {
     }
     keepTicking();
     roster.update();
+    routes.tick();
+    disks.tick();
+    if (persistence.stalled()) {
+      roster.markStalled(host.self());
+    }
     requests.expire(host.now(), this::timeoutCause);
     Replica replica = local.replica();
     if (replica != null && !replica.over()) {
@@ -418,7 +493,7 @@ public final class Consensus {
     }
     GroupView view = local.effectiveView();
     if (view != null) {
-      quorum.update(view, () -> String.valueOf(status.problem()));
+      quorum.update(view);
       recovery.tick(view);
       merge.offer(view);
       merge.decide(view.group());
@@ -427,6 +502,7 @@ public final class Consensus {
         view.voterNodes().stream().filter(host.nodes()::contains).forEach(announcer::sendView);
       }
     }
+    observe();
     control.step(
         !requests.isEmpty()
             || bootstrap.wanted()
@@ -434,7 +510,25 @@ public final class Consensus {
     router.retry(false);
   }
 
+  private void observe() {
+    if (availability.needsProbe()) {
+      Later.ignore(router.submit(RaftCodec.newTerm(), Long.MAX_VALUE));
+    }
+    if (!requests.isEmpty()) {
+      routes.watch(router.target());
+    }
+    availability.tick();
+    boolean failing = quorum.missing() || availability.state() != Availability.State.WORKING;
+    if (failing && !unavailable) {
+      LOG.error("Maps, locks and counters are unavailable: {}", timeoutCause());
+    } else if (unavailable && !failing) {
+      LOG.info("Maps, locks and counters are available again");
+    }
+    unavailable = failing;
+  }
+
   private void tick(Replica replica) {
+    replica.scaleTimeouts();
     check.tick(replica.effectiveView());
     Endpoint leader = replica.leader();
     if (replica.leads()) {
@@ -442,14 +536,17 @@ public final class Consensus {
       if (!replica.view().equals(views.known())) {
         control.advance(replica.view());
       }
-      leaderTasks.exceedFenceBase(replica, reports.tokenFloor(replica.group()));
-      leaderTasks.run(replica);
+      if (!persistence.stalled()) {
+        leaderTasks.exceedFenceBase(replica, reports.tokenFloor(replica.group()));
+        leaderTasks.run(replica);
+      }
     } else if (leader != null) {
       if (!leader.equals(missedLeader)
           && (roster.vanished(leader.node()) || !replica.view().has(leader))) {
         missedLeader = leader;
         replica.leaderGone();
       }
+      routes.watch(leader.node());
       router.follow(leader.node());
       if (replica.needsTimeEntry() && host.now() >= clockSyncAt) {
         clockSyncAt = host.now() + CLOCK_SYNC_MILLIS;

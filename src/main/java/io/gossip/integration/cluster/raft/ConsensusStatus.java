@@ -11,6 +11,7 @@ import io.gossip.integration.cluster.raft.leader.ReplicaStatus;
 import io.gossip.integration.cluster.raft.leader.ReplicaSurvey;
 import io.gossip.integration.cluster.raft.leader.Roster;
 import io.gossip.integration.cluster.raft.message.NodeReport.Service;
+import io.gossip.integration.cluster.raft.message.Routes;
 import io.gossip.integration.cluster.raft.message.TermWitness;
 import io.gossip.integration.cluster.raft.model.DataConflict;
 import io.gossip.integration.cluster.raft.model.GroupView;
@@ -35,6 +36,12 @@ public final class ConsensusStatus {
    */
   public record Taken(String name, String node, long fence, long since) {}
 
+  private static final String CHECK_VOTERS =
+      ". Check the disks of the voters, and the network between them";
+
+  /** A lost ping can cause a short detour. */
+  private static final long DETOUR_MILLIS = 3_000;
+
   private final Host host;
   private final Settings settings;
   private final Persistence persistence;
@@ -43,6 +50,10 @@ public final class ConsensusStatus {
   private final Roster roster;
   private final Quorum quorum;
   private final Situation situation;
+  private final Availability availability;
+  private final Disks disks;
+  private final Routes routes;
+  private final Bootstrap bootstrap;
 
   ConsensusStatus(
       Host host,
@@ -52,7 +63,15 @@ public final class ConsensusStatus {
       LocalReplica local,
       Roster roster,
       Quorum quorum,
-      Situation situation) {
+      Situation situation,
+      Availability availability,
+      Disks disks,
+      Routes routes,
+      Bootstrap bootstrap) {
+    this.availability = availability;
+    this.disks = disks;
+    this.routes = routes;
+    this.bootstrap = bootstrap;
     this.host = host;
     this.settings = settings;
     this.persistence = persistence;
@@ -73,37 +92,49 @@ public final class ConsensusStatus {
     return local.effectiveView();
   }
 
-  /** Why the group has no quorum and what to do about it; {@code null} if nothing is wrong. */
+  /** Why nothing can commit, and what to do about it; {@code null} if nothing is wrong. */
   public @Nullable String problem() {
     GroupView view = effectiveView();
-    if (view == null) {
-      return settings.dataId() == 0
-          ? null
-          : "no reachable node holds the data "
-              + settings.dataId()
-              + " (dataId). Start the nodes that hold it, or correct the option";
+    if (view == null && settings.dataId() != 0) {
+      return "no reachable node holds the data "
+          + settings.dataId()
+          + " (dataId). Start the nodes that hold it, or correct the option";
     }
-    return quorum.present(view)
-        ? null
-        : quorum.describe(view, views.durable(), GroupRules.recoverable(situation.now()));
+    if (view != null && !quorum.present(view)) {
+      return quorum.describe(view, views.durable(), GroupRules.recoverable(situation.now()));
+    }
+    return switch (availability.state()) {
+      case WORKING, CUT_OFF -> null;
+      case NO_COMMITS -> "the leader " + host.self() + " cannot commit writes" + CHECK_VOTERS;
+      case NO_LEADER ->
+          view == null
+              ? bootstrap.describe()
+              : "the voters " + view.voterNodes() + " have not elected a leader" + CHECK_VOTERS;
+    };
   }
 
-  /** Why this node's calls get no answer although the group commits; {@code null} if they do. */
+  /** Why this node's calls get no answer although the group has a leader; else {@code null}. */
   public @Nullable String callProblem() {
-    return null;
+    GroupView view = views.known();
+    return view == null || availability.state() != Availability.State.CUT_OFF || problem() != null
+        ? null
+        : "the leader "
+            + view.leader()
+            + " does not answer, neither directly nor through another node";
   }
 
   /** Which nodes this one reaches only through another node; {@code null} if there are none. */
   public @Nullable String linkProblem() {
-    return null;
+    List<String> nodes = routes.detours(DETOUR_MILLIS);
+    return nodes.isEmpty()
+        ? null
+        : "the direct connection to " + nodes + " does not work, so other nodes relay the messages";
   }
 
   /** The nodes of the voters that are absent or do not acknowledge writes. */
   public List<String> idleVoters() {
-    return replicas().stream()
-        .filter(each -> each.voter() && !each.votes())
-        .map(ReplicaStatus::node)
-        .toList();
+    GroupView view = effectiveView();
+    return view == null ? List.of() : availability.idle(view);
   }
 
   /** How many more voters may fail before nothing can commit. */
@@ -119,9 +150,9 @@ public final class ConsensusStatus {
     return persistence.flushMillis();
   }
 
-  /** Why this node's data directory is not in use; {@code null} if nothing is wrong. */
+  /** Why this node cannot write to its data directory; {@code null} if nothing is wrong. */
   public @Nullable String storageProblem() {
-    return persistence.fault();
+    return disks.problem();
   }
 
   /** The bodies of data between which an operator must choose; {@code null} if there are none. */
@@ -185,7 +216,7 @@ public final class ConsensusStatus {
     if (view == null) {
       return settings.dataId() == 0 && settings.enoughToCreate(host);
     }
-    if (persistence.fault() != null
+    if (persistence.stalled()
         || !host.nodes().contains(view.leader())
         || !quorum.present(view)
         || situation.undecided()) {
@@ -230,7 +261,7 @@ public final class ConsensusStatus {
     GroupView view = effectiveView();
     return view == null
         ? List.of()
-        : new ReplicaSurvey(host, roster, leads() ? local.replica() : null).of(view);
+        : new ReplicaSurvey(host, roster, leads() ? local.replica() : null, idleVoters()).of(view);
   }
 
   /** The contents of this node's most advanced copy; {@code null} if it has none. */

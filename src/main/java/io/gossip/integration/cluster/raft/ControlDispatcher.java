@@ -12,6 +12,7 @@ import io.gossip.integration.cluster.raft.model.Endpoint;
 import io.gossip.integration.cluster.raft.model.Group;
 import io.gossip.integration.cluster.raft.model.GroupView;
 import io.gossip.integration.cluster.raft.model.Host;
+import io.gossip.integration.cluster.raft.store.Persistence;
 import org.jspecify.annotations.Nullable;
 
 /** Passes each {@link ControlMessage} to the part of the node that handles it. */
@@ -30,6 +31,7 @@ final class ControlDispatcher implements ControlMessage.Receiver {
   private final LeaderTasks leaderTasks;
   private final RequestRouter router;
   private final LockClient locks;
+  private final Persistence persistence;
   private final Runnable changed;
   private boolean standbyReady;
 
@@ -48,7 +50,9 @@ final class ControlDispatcher implements ControlMessage.Receiver {
       LeaderTasks leaderTasks,
       RequestRouter router,
       LockClient locks,
+      Persistence persistence,
       Runnable changed) {
+    this.persistence = persistence;
     this.host = host;
     this.outbox = outbox;
     this.views = views;
@@ -111,7 +115,7 @@ final class ControlDispatcher implements ControlMessage.Receiver {
     } else if (replica == null || !replica.leads()) {
       Endpoint leader = replica == null ? null : replica.leader();
       outbox.send(from, new ControlMessage.Redirect(leader == null ? "" : leader.node()));
-    } else if (!merge.deciding()) {
+    } else if (!merge.deciding() && !persistence.stalled()) {
       leaderTasks.serve(replica, from, message);
     }
   }
@@ -139,7 +143,9 @@ final class ControlDispatcher implements ControlMessage.Receiver {
 
   @Override
   public void onPropose(String from, ControlMessage.Propose message) {
-    if (local.canHost()) {
+    if (persistence.stalled()) {
+      outbox.send(from, new ControlMessage.Unable(true));
+    } else if (local.canHost()) {
       bootstrap.onPropose(from, message);
     } else {
       outbox.send(from, new ControlMessage.Unable());
@@ -179,7 +185,11 @@ final class ControlDispatcher implements ControlMessage.Receiver {
 
   @Override
   public void onUnable(String from, ControlMessage.Unable message) {
-    roster.markUnable(from);
+    if (message.stalled()) {
+      roster.markStalled(from);
+    } else {
+      roster.markUnable(from);
+    }
     bootstrap.proceed();
   }
 

@@ -55,7 +55,7 @@ record Departure(
 
   /** See {@code Consensus.decommission}. */
   CompletableFuture<Void> decommission(long timeoutMillis) {
-    String refusal = status.problem();
+    String refusal = persistence.stalled() ? status.storageProblem() : status.problem();
     if (refusal == null
         && local.replica() != null
         && List.of(host.self()).containsAll(roster.staying())) {

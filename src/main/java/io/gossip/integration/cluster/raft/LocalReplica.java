@@ -37,6 +37,7 @@ final class LocalReplica implements CallerContext {
   private final Roster roster;
   private final LeaderTasks leaderTasks;
   private final RestartCheck check;
+  private final Disks disks;
   private final Runnable changed;
 
   /** Whether an earlier process has used this node's ID. */
@@ -56,7 +57,9 @@ final class LocalReplica implements CallerContext {
       Roster roster,
       LeaderTasks leaderTasks,
       RestartCheck check,
+      Disks disks,
       Runnable changed) {
+    this.disks = disks;
     this.host = host;
     this.settings = settings;
     this.persistence = persistence;
@@ -112,7 +115,15 @@ final class LocalReplica implements CallerContext {
   private void run(Replica.Start start) {
     leaderTasks.reset();
     replica =
-        new Replica(start, host, settings.limits(), outbox, check::allows, changed, this::granted);
+        new Replica(
+            start,
+            host,
+            settings.limits(),
+            outbox,
+            check::allows,
+            disks::quorumFlushMillis,
+            changed,
+            this::granted);
   }
 
   private void granted(DataStateMachine.Waiting lock) {
@@ -144,19 +155,6 @@ final class LocalReplica implements CallerContext {
     }
     check.end();
     spare = later(data, spare);
-  }
-
-  /** Stops for good, because the disk has failed. */
-  void fail(String cause) {
-    if (persistence.fault() == null) {
-      persistence.fail(cause);
-      LOG.error("This node cannot store maps, locks and counters: {}", cause);
-      roster.markUnable(host.self());
-      stop();
-      outbox.discardDelayed();
-      spare = null;
-      changed.run();
-    }
   }
 
   /**

@@ -9,6 +9,7 @@ import io.gossip.integration.cluster.raft.rules.GroupRules;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** An operator's {@code recover}: chooses between bodies of data, and replaces a lost quorum. */
@@ -23,6 +24,7 @@ final class RecoveryCommand {
   private final Announcer announcer;
   private final Situation situation;
   private final Bootstrap bootstrap;
+  private final Supplier<@Nullable String> problems;
   private @Nullable Open open;
 
   RecoveryCommand(
@@ -31,7 +33,9 @@ final class RecoveryCommand {
       Quorum quorum,
       Announcer announcer,
       Situation situation,
-      Bootstrap bootstrap) {
+      Bootstrap bootstrap,
+      Supplier<@Nullable String> problems) {
+    this.problems = problems;
     this.host = host;
     this.local = local;
     this.quorum = quorum;
@@ -63,7 +67,13 @@ final class RecoveryCommand {
               "keep must be one of the data IDs " + ids + ", was " + keep));
     }
     if (conflict.isEmpty() && quorum.present(view)) {
-      return refuse("Nothing to recover: the voters have a quorum");
+      String problem = problems.get();
+      return refuse(
+          problem == null
+              ? "Nothing to recover: the voters have a quorum"
+              : "Cannot recover while a majority of the voters is running: "
+                  + problem
+                  + ". To give up some voters, stop them first");
     }
     Group kept = view.group();
     if (!conflict.isEmpty()) {

@@ -46,10 +46,11 @@ final class ViewTracker {
       attached = false;
       promised = 0;
     }
+    boolean elected = known == null || known.term() != view.term();
     known = view;
     recordedDurable = durable();
     persistence.saveView(view);
-    roleTimes = roleTimes.with(view, host.time());
+    roleTimes = roleTimes.with(view, elected, host.time());
   }
 
   /** Takes what a node with the same view has added to it. */

@@ -43,6 +43,7 @@ final class RaftDatabase implements AutoCloseable {
   private final Connection connection;
   private final Map<String, PreparedStatement> statements = new HashMap<>();
   private @Nullable Position written;
+  private boolean checkpointed;
 
   private RaftDatabase(Path file, Connection connection) {
     this.file = file;
@@ -260,21 +261,33 @@ final class RaftDatabase implements AutoCloseable {
 
   /** Flushes the changes as one transaction. After an error, only closing is allowed. */
   Position commit(List<Change> changes) throws Damage, SQLException {
-    boolean first = written == null;
     Position position = transact(changes, true);
-    if (first) {
+    if (!checkpointed) {
       // From now on, the file itself shows that it is incomplete without its log.
       execute("PRAGMA wal_checkpoint(FULL)");
+      checkpointed = true;
     }
     return position;
   }
 
-  /** Records that the file needs no log. Only closing may follow. */
-  void seal() throws Damage, SQLException {
-    // A failed write can leave unusable statements, and its transaction open.
+  /** A failed write can leave unusable statements, and its transaction open. */
+  void rollBack() throws SQLException {
+    List<PreparedStatement> used = List.copyOf(statements.values());
     statements.clear();
+    for (PreparedStatement each : used) {
+      each.close();
+    }
     execute("SAVEPOINT pending");
     execute("ROLLBACK");
+  }
+
+  boolean closed() throws SQLException {
+    return connection.isClosed();
+  }
+
+  /** Records that the file needs no log. Only closing may follow. */
+  void seal() throws Damage, SQLException {
+    rollBack();
     Position last = position();
     if (last != null && last.open()) {
       transact(List.of(), false);

@@ -48,6 +48,9 @@ public final class SqliteDisk implements Disk {
   private final Histogram flushes = Histogram.ofLatencies();
   private RaftDatabase database;
 
+  /** Whether the latest write has failed. Used on the writing thread only. */
+  private boolean failed;
+
   private SqliteDisk(Path file, DirectoryClaim claim, Executor completions)
       throws IOException, SQLException {
     this.file = file;
@@ -183,6 +186,10 @@ public final class SqliteDisk implements Disk {
 
   private @Nullable String commit(List<Change> changes) {
     try {
+      if (failed) {
+        repair();
+      }
+      failed = true;
       int end = nextSetAside(changes, 0);
       acknowledged.write(database.commit(changes.subList(0, end)));
       while (end < changes.size()) {
@@ -190,6 +197,7 @@ public final class SqliteDisk implements Disk {
         end = nextSetAside(changes, start);
         replaceWith(changes.subList(start, end));
       }
+      failed = false;
       return null;
     } catch (SQLException e) {
       return StorageErrors.explain(file, e).getMessage();
@@ -197,6 +205,19 @@ public final class SqliteDisk implements Disk {
       return "cannot write " + file + ": " + DataDirectory.describe(e);
     } catch (RuntimeException | OutOfMemoryError e) {
       return "cannot write " + file + ": " + e;
+    }
+  }
+
+  /**
+   * Prepares to repeat a write. That stores all its pages again, so nothing relies on what the
+   * operating system has kept of them after a failed flush.
+   */
+  private void repair() throws IOException, SQLException {
+    Replacement.resume(file);
+    if (database.closed()) {
+      database = RaftDatabase.open(file);
+    } else {
+      database.rollBack();
     }
   }
 

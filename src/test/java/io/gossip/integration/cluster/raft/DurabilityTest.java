@@ -274,7 +274,7 @@ class DurabilityTest {
     fill(leader, 10, 20, 10);
     cluster.network.run(30_000);
     assertEquals(
-        "the disk is full. Fix the cause and restart the node",
+        "the disk is full. The node tries again every second",
         leader.consensus.status().storageProblem());
     assertEquals(stored, leader.disk.contents());
     assertEquals(ids(nodes), voters(leader));

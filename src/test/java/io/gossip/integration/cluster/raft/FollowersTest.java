@@ -30,8 +30,9 @@ class FollowersTest {
   private static final Group GROUP = new Group(1, 2, 0, "a", List.of("a", "b"));
 
   private final Node host = new SimulatedCluster(1).start(1).get(0);
-  private final Outbox outbox = new Outbox(host, Runnable::run, message -> {});
-  private final Followers followers = new Followers(host, outbox);
+  private final Outbox outbox =
+      new Outbox(host, host::send, Runnable::run, () -> false, message -> {});
+  private final Followers followers = new Followers(host, outbox, () -> 0);
   private final SnapshotChunk snapshot =
       RestoredLog.seeded(GROUP, new DataStateMachine(0, lock -> {}), 0).snapshot().get(0);
   private final List<LogEntry> entries =

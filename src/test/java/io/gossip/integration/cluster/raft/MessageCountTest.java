@@ -33,7 +33,12 @@ class MessageCountTest {
     List<Node> nodes = cluster.settled(count, 1);
     cluster.ask(nodes.get(0), GET);
     cluster.network.delay = 1;
-    cluster.network.observer = bytes -> sent.add(ControlMessage.decode(bytes).message());
+    cluster.network.observer =
+        bytes -> {
+          // Pings are no control messages, but they count.
+          ControlMessage.Envelope envelope = ControlMessage.decode(bytes);
+          sent.add(envelope == null ? null : envelope.message());
+        };
     return nodes;
   }
 

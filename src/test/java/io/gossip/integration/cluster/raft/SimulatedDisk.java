@@ -27,6 +27,8 @@ final class SimulatedDisk implements Disk {
   boolean flushes = true;
 
   boolean full;
+  boolean hangs;
+  long minLatency = 1;
   long maxLatency = 5;
   long transactions;
   long writtenBytes;
@@ -76,7 +78,11 @@ final class SimulatedDisk implements Disk {
   @Override
   public void write(List<Change> changes, Consumer<String> done) {
     SimulatedNodes.Node writer = user;
-    long latency = 1 + network.random.nextLong(maxLatency);
+    if (hangs) {
+      writer.after(100, () -> write(changes, done));
+      return;
+    }
+    long latency = minLatency + network.random.nextLong(maxLatency);
     if (full) {
       writer.after(latency, () -> done.accept("the disk is full"));
       return;

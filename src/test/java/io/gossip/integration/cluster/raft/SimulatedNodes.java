@@ -51,6 +51,10 @@ public final class SimulatedNodes {
   private final Map<String, Node> holders = new HashMap<>();
 
   private final Set<String> cutOff = new HashSet<>();
+
+  /** Senders and receivers between which messages are lost. Gossip finds other paths. */
+  private final Set<List<Node>> brokenLinks = new HashSet<>();
+
   private final Settings settings;
   private long now = 1_000_000;
   private long order;
@@ -184,6 +188,20 @@ public final class SimulatedNodes {
     some.forEach(node -> cutOff.add(node.id));
     nodes.values().forEach(node -> node.cutAt = now);
     after(SILENT_MILLIS + 1, this::changed);
+  }
+
+  /** Loses the messages in one direction. */
+  void breakLink(Node from, Node to) {
+    brokenLinks.add(List.of(from, to));
+  }
+
+  void breakBothWays(Node one, Node other) {
+    breakLink(one, other);
+    breakLink(other, one);
+  }
+
+  void repairLinks() {
+    brokenLinks.clear();
   }
 
   void heal() {
@@ -430,7 +448,9 @@ public final class SimulatedNodes {
               inTransit -= message.length();
               // A restarted durable node also receives what was sent to its predecessor.
               Node other = holders.get(to);
-              if (connected(this, other) && (up || downAt >= sentAt)) {
+              if (connected(this, other)
+                  && !brokenLinks.contains(List.of(this, other))
+                  && (up || downAt >= sentAt)) {
                 other.does(() -> other.consensus.received(message));
               }
             });

@@ -33,18 +33,33 @@ public final class RequestRouter {
 
   public CompletableFuture<Outcome> submit(Operation operation, long timeoutMillis) {
     CompletableFuture<Outcome> outcome = requests.add(operation, host.now(), timeoutMillis);
-    requests.advance(host.now(), this::send);
+    advance();
     return outcome;
   }
 
   public void answered(ControlMessage.Response response) {
     requests.answered(host.now(), response.life(), response.number(), response.outcome());
-    requests.advance(host.now(), this::send);
+    advance();
+  }
+
+  /** New calls do not overtake those that must be sent again. */
+  private void advance() {
+    if (resendDue) {
+      retry(false);
+    } else {
+      requests.advance(host.now(), this::send);
+    }
+  }
+
+  /** The node to which calls are sent; empty if there is none. */
+  public String target() {
+    return leader;
   }
 
   public void redirected(String from, String hint) {
     if (from.equals(leader)) {
       leader = "";
+      resendDue = true;
       if (!hint.equals(from)) {
         follow(hint);
       }
@@ -54,6 +69,7 @@ public final class RequestRouter {
   /** Forgets the leader of a group that this node has left. */
   public void reset() {
     leader = "";
+    resendAt = Long.MIN_VALUE;
   }
 
   /** Switches to a new leader, if it is present. */
@@ -67,8 +83,11 @@ public final class RequestRouter {
   /** Resends overdue calls, and soon all unanswered ones if the leader has changed. */
   public void retry(boolean leaderChanged) {
     resendDue = (resendDue || leaderChanged) && !requests.isEmpty();
-    boolean all = resendDue && host.now() >= resendAt;
+    boolean all = resendDue;
     if (all) {
+      if (host.now() < resendAt && !context.leads()) {
+        return;
+      }
       resendDue = false;
       resendAt = host.now() + RESEND_MILLIS;
     }
@@ -93,6 +112,7 @@ public final class RequestRouter {
       leader = voters.isEmpty() ? "" : voters.get(host.random().nextInt(voters.size()));
     }
     if (leader.isEmpty()) {
+      resendDue = true;
       return false;
     }
     TermWitness witness = operation.kind().reads() ? context.witness() : null;

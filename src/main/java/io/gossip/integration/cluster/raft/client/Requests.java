@@ -98,6 +98,7 @@ public final class Requests {
   private long last;
   private long sends;
   private boolean advancing;
+  private long waitingSince = Long.MAX_VALUE;
 
   Requests(String self, Limits limits) {
     this(self, limits, 0);
@@ -114,6 +115,14 @@ public final class Requests {
     return open.isEmpty();
   }
 
+  /**
+   * Since when calls have been waiting without any of them being answered, including calls that
+   * have timed out since; {@link Long#MAX_VALUE} if none is.
+   */
+  public long waitingSince() {
+    return waitingSince;
+  }
+
   private Lane lane(Operation operation) {
     return operation.kind().concernsLock() ? locks : data;
   }
@@ -126,6 +135,7 @@ public final class Requests {
       return CompletableFuture.failedFuture(refusal);
     }
     Lane lane = lane(operation);
+    waitingSince = Math.min(waitingSince, now);
     open.put(call.number, call);
     lane.queue.put(call.number, call);
     lane.bytes += operation.size();
@@ -222,6 +232,7 @@ public final class Requests {
       return;
     }
     Lane lane = lane(call.operation);
+    waitingSince = open.size() == 1 ? Long.MAX_VALUE : now;
     lane.answeredAt = now;
     lane.answeredSend = Math.max(lane.answeredSend, call.firstSend);
     lane.possiblyAnsweredSend = Math.max(lane.possiblyAnsweredSend, call.lastSend);

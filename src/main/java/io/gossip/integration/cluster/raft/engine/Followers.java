@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.OptionalLong;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -56,11 +57,14 @@ public final class Followers {
 
   private final Host host;
   private final Outbox outbox;
+  private final LongSupplier diskMillis;
   private final Map<RaftEndpoint, Follower> followers = new HashMap<>();
 
   private @Nullable Endpoint added;
 
-  public Followers(Host host, Outbox outbox) {
+  /** Creates it, with the time that disks add to a response. */
+  public Followers(Host host, Outbox outbox, LongSupplier diskMillis) {
+    this.diskMillis = diskMillis;
     this.outbox = outbox;
     this.host = host;
   }
@@ -84,7 +88,7 @@ public final class Followers {
   }
 
   public boolean silent(Endpoint member) {
-    return host.now() - of(member).respondedAt > SILENT_MILLIS;
+    return host.now() - of(member).respondedAt > SILENT_MILLIS + diskMillis.getAsLong();
   }
 
   /** How far the replica is behind the index; empty while its position is unknown. */

@@ -22,13 +22,33 @@ final class RaftClock extends Clock {
 
   private static final int MAX_DOUBLINGS = 3;
 
+  /** Slower disks cannot serve calls within their timeout anyway. */
+  private static final long MAX_FLUSH_MILLIS = 2_000;
+
+  /** A response may wait for the flush in progress, then for its own, on both nodes. */
+  private static final int FLUSHES_PER_ROUND = 4;
+
+  private static final long BASE_TIMEOUT_MILLIS = LEADER_TIMEOUT_SECONDS * 1_000 / SPEED;
+
   private final Host host;
+  private long flushMillis;
   private long readAt;
-  private long millis = OVERDUE_MILLIS;
+  private double millis = OVERDUE_MILLIS;
 
   RaftClock(Host host) {
     this.host = host;
     this.readAt = host.now();
+  }
+
+  /** Scales the timeouts to the time that a majority of the voters takes to flush. */
+  void scale(long quorumFlushMillis) {
+    advance();
+    flushMillis = Math.min(MAX_FLUSH_MILLIS, quorumFlushMillis);
+  }
+
+  /** The longest time that disks add to a request and its response. */
+  long roundMillis() {
+    return FLUSHES_PER_ROUND * flushMillis;
   }
 
   void skipLeaderTimeout() {
@@ -39,10 +59,13 @@ final class RaftClock extends Clock {
    * Converts a delay to the host's time. MicroRaft's election timeout is nearly constant, so no
    * candidate would win while votes take longer than that. It grows here with each failed term.
    */
-  long hostDelay(long delay, TimeUnit unit, int termsWithoutLeader) {
+  long hostDelay(long delay, TimeUnit unit, int termsWithoutLeader, boolean candidate) {
     advance();
     long scaled = Math.max(1, unit.toMillis(delay) / SPEED);
     boolean election = unit == TimeUnit.MILLISECONDS && delay >= ELECTION_MILLIS;
+    if (election && candidate) {
+      scaled += roundMillis() + (flushMillis == 0 ? 0 : host.random().nextLong(roundMillis()));
+    }
     return election && termsWithoutLeader > 1
         ? scaled + host.random().nextLong(scaled << Math.min(MAX_DOUBLINGS, termsWithoutLeader - 1))
         : scaled;
@@ -50,14 +73,15 @@ final class RaftClock extends Clock {
 
   private void advance() {
     long now = host.now();
-    millis += SPEED * Math.min(MAX_STEP_MILLIS, now - readAt);
+    double pace = (double) BASE_TIMEOUT_MILLIS / (BASE_TIMEOUT_MILLIS + roundMillis());
+    millis += SPEED * pace * Math.min(MAX_STEP_MILLIS, now - readAt);
     readAt = now;
   }
 
   @Override
   public long millis() {
     advance();
-    return millis;
+    return (long) millis;
   }
 
   @Override

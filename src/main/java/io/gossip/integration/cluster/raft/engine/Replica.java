@@ -35,8 +35,10 @@ import io.microraft.RaftNode;
 import io.microraft.RaftNodeStatus;
 import io.microraft.exception.CannotReplicateException;
 import io.microraft.executor.RaftNodeExecutor;
+import io.microraft.impl.task.LeaderElectionTimeoutTask;
 import io.microraft.model.log.SnapshotChunk;
 import io.microraft.model.message.InstallSnapshotRequest;
+import io.microraft.model.message.PreVoteRequest;
 import io.microraft.model.message.PreVoteResponse;
 import io.microraft.model.message.RaftMessage;
 import io.microraft.report.RaftGroupMembers;
@@ -56,6 +58,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 
 /** One replica of the state in MicroRaft's hands. Ends with its node, or when it is replaced. */
@@ -88,6 +91,7 @@ public final class Replica {
   private long snapshotAt;
 
   private final RaftClock raftClock;
+  private final ToLongFunction<List<String>> flushMillis;
   private final Limits limits;
   private final LogClock clock;
   private final RetainedLog log;
@@ -104,6 +108,12 @@ public final class Replica {
   private @Nullable DataCopy replayed;
   private boolean started;
   private int lastLedTerm;
+  private int reportedTerm;
+  private boolean led;
+
+  /** When the latest leader was lost, or the latest term without one began. */
+  private long leaderlessSince;
+
   private int followersTerm;
 
   /** The latest term in which MicroRaft served a read, and so had applied all earlier terms. */
@@ -135,6 +145,7 @@ public final class Replica {
    * Starts it. One of the first voters looks for a leader; any other waits to be taken in.
    *
    * @param mayContact whether messages may be sent to a node
+   * @param flushMillis how long a majority of the given voters takes to flush
    * @param changed told when leader or members may have changed
    * @param granted hears who gets a lock that it had to wait for
    */
@@ -144,6 +155,7 @@ public final class Replica {
       Limits limits,
       Outbox outbox,
       Predicate<String> mayContact,
+      ToLongFunction<List<String>> flushMillis,
       Runnable changed,
       Consumer<Waiting> granted) {
     Group group = start.group;
@@ -152,9 +164,11 @@ public final class Replica {
     this.state = new DataStateMachine(group, granted);
     this.tail = new LogTail(start.log);
     this.raftClock = new RaftClock(host);
+    this.flushMillis = flushMillis;
+    this.leaderlessSince = host.now();
     this.limits = limits;
     this.log = new RetainedLog(limits.logBytes());
-    this.followers = new Followers(host, outbox);
+    this.followers = new Followers(host, outbox, raftClock::roundMillis);
     this.batches = new WriteBatches(host, group, this::replicate);
     this.store = start.store;
     this.clock = start.clock == null ? new LogClock(host) : start.clock;
@@ -187,7 +201,8 @@ public final class Replica {
                     if (ended
                         || failure != null
                         || !(to instanceof Endpoint target)
-                        || !mayContact.test(target.node())) {
+                        || !mayContact.test(target.node())
+                        || (message instanceof PreVoteRequest && !mayStand())) {
                       return;
                     }
                     if (store != null && soleVoter()) {
@@ -250,6 +265,11 @@ public final class Replica {
     if (report.getTerm().getLeaderEndpoint() != null) {
       lastLedTerm = report.getTerm().getTerm();
     }
+    if (led || report.getTerm().getTerm() != reportedTerm) {
+      leaderlessSince = host.now();
+    }
+    led = report.getTerm().getLeaderEndpoint() != null;
+    reportedTerm = report.getTerm().getTerm();
     followers.retain(report.getEffectiveMembers().getMembers());
     if (report.getReason() == RaftNodeReport.RaftNodeReportReason.TAKE_SNAPSHOT
         || report.getReason() == RaftNodeReport.RaftNodeReportReason.INSTALL_SNAPSHOT) {
@@ -259,6 +279,29 @@ public final class Replica {
     if (report.getReason() == RaftNodeReport.RaftNodeReportReason.TAKE_SNAPSHOT) {
       LogHead.repair(raft);
     }
+  }
+
+  /**
+   * Whether it is this voter's turn to ask for votes. A candidate is invisible during its flush, so
+   * voters that start together would split the votes.
+   */
+  private boolean mayStand() {
+    long turn =
+        effectiveView().voterNodes().stream()
+            .filter(node -> node.compareTo(self.node()) < 0 && host.nodes().contains(node))
+            .count();
+    long running = raft.getTerm().getTerm() > lastLedTerm && lastLedTerm > 0 ? 1 : 0;
+    return host.now() - leaderlessSince >= (turn + running) * raftClock.roundMillis() * 3 / 4;
+  }
+
+  /** Adjusts the timeouts to the disks of the voters. Call it regularly. */
+  public void scaleTimeouts() {
+    raftClock.scale(flushMillis.applyAsLong(effectiveView().voterNodes()));
+  }
+
+  /** The longest time that disks add to a request and its response. */
+  public long roundMillis() {
+    return raftClock.roundMillis();
   }
 
   /** Its data, or {@code null} if it has not received any yet. */
@@ -399,7 +442,7 @@ public final class Replica {
     }
     if (message instanceof PreVoteResponse refusal
         && !refusal.isGranted()
-        && refusal.getTerm() > raft.getTerm().getTerm()) {
+        && refusal.getTerm() > raft.getTerm().getTerm() + 1) {
       raft.handle(newer(refusal));
     }
     boolean ownTerm = leads() && message.getTerm() == raft.getTerm().getTerm();
@@ -409,7 +452,8 @@ public final class Replica {
   /**
    * MicroRaft 0.9 does not take over the term of who refuses it, and would go on asking for one
    * that has passed, although nobody else can win. A request of that term, which is not granted,
-   * tells it.
+   * tells it. The next term does not count, because a refusal may repeat the one that was asked
+   * for.
    */
   private RaftMessage newer(PreVoteResponse refusal) {
     return RaftCodec.MODEL
@@ -655,7 +699,11 @@ public final class Replica {
     @Override
     public void schedule(Runnable task, long delay, TimeUnit unit) {
       host.after(
-          raftClock.hostDelay(delay, unit, raft.getTerm().getTerm() - lastLedTerm),
+          raftClock.hostDelay(
+              delay,
+              unit,
+              raft.getTerm().getTerm() - lastLedTerm,
+              task instanceof LeaderElectionTimeoutTask),
           () -> {
             if (!ended) {
               execute(task);

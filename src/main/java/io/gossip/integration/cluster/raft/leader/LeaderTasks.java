@@ -10,6 +10,7 @@ import io.gossip.integration.cluster.raft.leader.Membership.Status;
 import io.gossip.integration.cluster.raft.message.ControlMessage;
 import io.gossip.integration.cluster.raft.message.Outbox;
 import io.gossip.integration.cluster.raft.message.RaftCodec;
+import io.gossip.integration.cluster.raft.message.Routes;
 import io.gossip.integration.cluster.raft.model.Endpoint;
 import io.gossip.integration.cluster.raft.model.Group;
 import io.gossip.integration.cluster.raft.model.GroupView;
@@ -37,9 +38,18 @@ public final class LeaderTasks {
 
   private static final long LOCK_CHECK_MILLIS = 2_000;
 
+  /** A lock holder that answers none of this many pings, one per second, loses its locks. */
+  private static final int HOLDER_PINGS = 15;
+
+  private static final long HOLDER_PING_MILLIS = 1_000;
+
+  /** An idle group commits an entry this often, which shows that it still can. */
+  private static final long PROBE_MILLIS = 5_000;
+
   private final Host host;
   private final Settings settings;
   private final Outbox outbox;
+  private final Routes routes;
   private final Roster roster;
   private final Runnable changed;
   private final ClockSurvey clocks;
@@ -49,10 +59,14 @@ public final class LeaderTasks {
   private final List<String> newcomers = new ArrayList<>();
 
   private CompletableFuture<?> change = CompletableFuture.completedFuture(null);
+  private long probeAt = Long.MAX_VALUE;
+  private long probeIndex;
   private long lockCheckAt = Long.MIN_VALUE;
   private long probedLeaveAt = Long.MIN_VALUE;
 
-  public LeaderTasks(Host host, Settings settings, Outbox outbox, Roster roster, Runnable changed) {
+  public LeaderTasks(
+      Host host, Settings settings, Outbox outbox, Routes routes, Roster roster, Runnable changed) {
+    this.routes = routes;
     this.host = host;
     this.settings = settings;
     this.outbox = outbox;
@@ -117,8 +131,14 @@ public final class LeaderTasks {
     if (!leader.knowsTime()) {
       return;
     }
+    if (probeIndex != leader.commitIndex()) {
+      probeIndex = leader.commitIndex();
+      probeAt = host.now() + PROBE_MILLIS;
+    }
     // After a leave is announced, an entry shows at once which replicas still respond.
-    if (leader.state().nextEnd() <= leader.time() || probedLeaveAt != roster.lastLeaveAt()) {
+    if (leader.state().nextEnd() <= leader.time()
+        || probedLeaveAt != roster.lastLeaveAt()
+        || host.now() >= probeAt) {
       probedLeaveAt = roster.lastLeaveAt();
       ignore(leader.write(RaftCodec.newTerm()));
     }
@@ -129,6 +149,7 @@ public final class LeaderTasks {
             evict(leader, node, life);
           }
         });
+    evictSilentHolders(leader, lives);
     GroupView view = leader.view();
     if (view.group().succession() > 1 && host.now() >= lockCheckAt) {
       lockCheckAt = host.now() + LOCK_CHECK_MILLIS;
@@ -147,6 +168,15 @@ public final class LeaderTasks {
           .next()
           .ifPresent(step -> apply(leader, step));
     }
+  }
+
+  /** Gossip keeps a member alive that reaches no voter, as long as some other member reaches it. */
+  private void evictSilentHolders(Replica leader, Map<String, Long> lives) {
+    leader.state().held().stream()
+        .map(lock -> lock.owner().node())
+        .distinct()
+        .filter(run -> routes.silence(roster.nodeOf(run), HOLDER_PING_MILLIS) > HOLDER_PINGS)
+        .forEach(run -> evict(leader, run, lives.getOrDefault(run, 0L)));
   }
 
   private static void evict(Replica leader, String node, long life) {
@@ -206,7 +236,7 @@ public final class LeaderTasks {
     if (!host.durable(node)) {
       return overdue ? Status.OVERDUE : Status.ABSENT;
     }
-    // A present node has a failed disk, which it does not use again before a restart.
+    // A present node cannot write.
     boolean replaceable =
         (overdue || host.nodes().contains(node))
             && roster.staying().stream().filter(host::durable).count()

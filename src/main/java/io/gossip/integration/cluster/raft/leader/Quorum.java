@@ -3,23 +3,17 @@ package io.gossip.integration.cluster.raft.leader;
 import io.gossip.integration.cluster.raft.model.Endpoint;
 import io.gossip.integration.cluster.raft.model.GroupView;
 import io.gossip.integration.cluster.raft.model.Host;
-import io.gossip.integration.cluster.raft.model.LogCategory;
 import io.gossip.integration.cluster.raft.model.Settings;
 import java.util.List;
-import java.util.function.Supplier;
 import java.util.stream.Stream;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Whether the group has a quorum, and what is known about the voters that are missing. */
 public final class Quorum {
-  private static final Logger LOG = LoggerFactory.getLogger(LogCategory.RAFT);
-
   /** A non-voter that vanished this long before the quorum did cannot have inherited it. */
   private static final long UNRELATED_MILLIS = 10_000;
 
-  /** Views lag behind membership, so a shorter absence of the quorum is not logged. */
-  private static final long REPORT_MILLIS = 1_000;
+  /** Views lag behind membership, so a shorter absence of the quorum means nothing. */
+  private static final long CERTAIN_MILLIS = 1_000;
 
   private final Host host;
   private final Settings settings;
@@ -27,7 +21,7 @@ public final class Quorum {
   private final Reports reports;
   private long missingSince = Long.MAX_VALUE;
 
-  private boolean reported;
+  private boolean missing;
 
   public Quorum(Host host, Settings settings, Roster roster, Reports reports) {
     this.reports = reports;
@@ -36,11 +30,15 @@ public final class Quorum {
     this.roster = roster;
   }
 
-  /** The voters whose nodes are absent, or no longer run their replicas. */
+  /** The voters whose nodes are absent, cannot write, or no longer run their replicas. */
   public List<String> absent(GroupView view) {
     List<String> nodes = host.nodes();
     return view.voters().stream()
-        .filter(voter -> !nodes.contains(voter.node()) || reports.vacated(view, voter))
+        .filter(
+            voter ->
+                !nodes.contains(voter.node())
+                    || reports.stalled(voter.node())
+                    || reports.vacated(view, voter))
         .map(Endpoint::node)
         .toList();
   }
@@ -49,21 +47,15 @@ public final class Quorum {
     return 2 * absent(view).size() < view.voters().size();
   }
 
-  /** Tracks and logs the state of the quorum. */
-  public void update(GroupView view, Supplier<String> problem) {
+  /** Notes whether the quorum is missing. */
+  public void update(GroupView view) {
     missingSince = present(view) ? Long.MAX_VALUE : Math.min(missingSince, host.now());
-    boolean missing = missingFor(REPORT_MILLIS);
-    if (missing && !reported) {
-      LOG.error("Maps, locks and counters are unavailable: {}", problem.get());
-    } else if (reported && !missing) {
-      LOG.info("Maps, locks and counters have a quorum again");
-    }
-    reported = missing;
+    missing = missingFor(CERTAIN_MILLIS);
   }
 
   /** Whether the quorum has been missing for long enough to act on it. */
   public boolean missing() {
-    return reported;
+    return missing;
   }
 
   /** Whether the latest update found the quorum missing, and for at least this long. */
@@ -97,9 +89,23 @@ public final class Quorum {
 
   /** Explains a missing quorum and its remedy. */
   public String describe(GroupView view, boolean durable, boolean recovering) {
+    List<String> stalled =
+        absent(view).stream().filter(host.nodes()::contains).filter(reports::stalled).toList();
+    List<String> others = absent(view).stream().filter(node -> !stalled.contains(node)).toList();
+    if (!stalled.isEmpty()) {
+      return "no majority of the voters "
+          + view.voterNodes()
+          + " can write: the disks of "
+          + stalled
+          + " are full, failing or hanging"
+          + (others.isEmpty() ? "" : ", and " + others + " are missing")
+          + ". Repair the disks"
+          + (others.isEmpty() ? "" : " or start the missing nodes with their data directories")
+          + "; no data is lost";
+    }
     String cause =
         "no majority of the voters is reachable (missing "
-            + absent(view)
+            + others
             + " of "
             + view.voterNodes()
             + "). ";

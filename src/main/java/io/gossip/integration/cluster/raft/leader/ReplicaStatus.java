@@ -9,7 +9,7 @@ import java.util.OptionalLong;
  * @param lag committed log entries that it has not acknowledged; known only on the leader
  */
 public record ReplicaStatus(String node, boolean voter, State state, OptionalLong lag) {
-  /** Only the leader can detect {@link #CATCHING_UP} and {@link #UNRESPONSIVE}. */
+  /** Only the leader can tell {@link #CATCHING_UP} from {@link #UNRESPONSIVE}. */
   public enum State {
     ONLINE,
     CATCHING_UP,

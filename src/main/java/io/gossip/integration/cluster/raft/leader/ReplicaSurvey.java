@@ -15,8 +15,9 @@ import org.jspecify.annotations.Nullable;
  * Determines the status of each replica.
  *
  * @param leader the local replica if it leads
+ * @param idle the nodes of the voters that are known not to acknowledge writes
  */
-public record ReplicaSurvey(Host host, Roster roster, @Nullable Replica leader) {
+public record ReplicaSurvey(Host host, Roster roster, @Nullable Replica leader, List<String> idle) {
   public List<ReplicaStatus> of(GroupView view) {
     return Stream.concat(
             view.voters().stream().map(each -> status(each, true)),
@@ -34,7 +35,7 @@ public record ReplicaSurvey(Host host, Roster roster, @Nullable Replica leader) 
     }
     Followers followers =
         leader == null || leader.self().equals(member) ? null : leader.followers();
-    if (followers != null && followers.silent(member)) {
+    if (followers == null ? idle.contains(member.node()) : followers.silent(member)) {
       return State.UNRESPONSIVE;
     }
     if (roster.leaving(member.node())) {

@@ -48,6 +48,20 @@ public final class Reports {
         .orElse(0);
   }
 
+  /** Whether a present node has said that its disk has failed or hangs. */
+  public boolean stalled(String node) {
+    Entry entry = of(node);
+    return entry != null && entry.report.stalled();
+  }
+
+  /** The voters that do not acknowledge writes, according to the leader of the view. */
+  public List<String> idle(GroupView view) {
+    Entry entry = of(view.leader());
+    return entry == null || !entry.view.group().equals(view.group())
+        ? List.of()
+        : entry.report.idle();
+  }
+
   /** Whether a present node has said that it follows another group. */
   boolean followsOther(String node, Group group) {
     Entry entry = of(node);

@@ -12,6 +12,9 @@ import org.jspecify.annotations.Nullable;
 public final class Roster {
   private record Leave(String run, boolean canWait) {}
 
+  /** How long a refusal of a node with a stalled disk holds. Only a group has reports. */
+  private static final long STALLED_MILLIS = 3_000;
+
   private final Host host;
   private final Presence nodes;
   private final Presence runs;
@@ -19,6 +22,7 @@ public final class Roster {
   /** The value is the run that has reported it. */
   private final Map<String, String> unable = Newest.added(Presence.MAX_ABSENT);
 
+  private final Map<String, Long> stalledAt = Newest.added(Presence.MAX_ABSENT);
   private final Map<String, Leave> leaving = Newest.added(Presence.MAX_ABSENT);
   private final Map<String, Boolean> abandoned = Newest.added(Presence.MAX_ABSENT);
   private final Reports reports;
@@ -93,6 +97,15 @@ public final class Roster {
     unable.put(node, host.run(node));
   }
 
+  public void markStalled(String node) {
+    stalledAt.put(node, host.now());
+  }
+
+  private boolean stalled(String node) {
+    return reports.stalled(node)
+        || stalledAt.getOrDefault(node, Long.MIN_VALUE) > host.now() - STALLED_MILLIS;
+  }
+
   public void markLeaving(String node, boolean canWait) {
     if (!leaving.containsKey(node)) {
       lastLeaveAt = host.now();
@@ -117,7 +130,7 @@ public final class Roster {
   /** The present nodes that can host a replica, and do not follow another group. */
   public List<String> able() {
     return host.nodes().stream()
-        .filter(node -> !unable.containsKey(node) && !host.client(node))
+        .filter(node -> !unable.containsKey(node) && !host.client(node) && !stalled(node))
         .filter(node -> group == null || !reports.followsOther(node, group))
         .toList();
   }

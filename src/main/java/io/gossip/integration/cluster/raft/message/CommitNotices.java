@@ -44,10 +44,6 @@ public final class CommitNotices {
     return true;
   }
 
-  void discard() {
-    delayed.clear();
-  }
-
   private void schedule(long millis) {
     if (!scheduled) {
       scheduled = true;

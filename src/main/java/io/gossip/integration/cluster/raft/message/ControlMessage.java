@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Older nodes ignore unknown types and trailing bytes, so a message may only grow at its end. A
  * missing trailing field identifies an older sender. Nested values have no length prefix and must
- * not change.
+ * not change. Types 26 to 28 belong to {@link Routes}.
  */
 public sealed interface ControlMessage {
   int type();
@@ -27,6 +27,11 @@ public sealed interface ControlMessage {
   default void write(ByteWriter out) {}
 
   void deliver(String from, Receiver to);
+
+  /** Whether it may reveal state that must be on disk first. */
+  default boolean awaitsFlush() {
+    return true;
+  }
 
   /** Handles every message type. */
   interface Receiver {
@@ -126,7 +131,7 @@ public sealed interface ControlMessage {
           case View.TYPE -> new View(GroupView.read(in), NodeReport.readTrailing(in));
           case Leaving.TYPE -> new Leaving(in.trailingFlag());
           case ReplicaGone.TYPE -> new ReplicaGone(in.number());
-          case Unable.TYPE -> new Unable();
+          case Unable.TYPE -> new Unable(in.trailingFlag());
           case LockCheck.TYPE ->
               new LockCheck(new Held(in.text(), in.number(), in.number(), in.number()));
           case Receipt.TYPE -> new Receipt((int) in.number());
@@ -185,6 +190,11 @@ public sealed interface ControlMessage {
       implements ControlMessage {
     static final int TYPE = 2;
 
+    @Override
+    public boolean awaitsFlush() {
+      return false;
+    }
+
     /** Whether the sender understands refusals because of {@code maxDataBytes}. */
     public boolean refusable() {
       return origin != 0;
@@ -241,6 +251,11 @@ public sealed interface ControlMessage {
     static final int TYPE = 4;
 
     @Override
+    public boolean awaitsFlush() {
+      return false;
+    }
+
+    @Override
     public int type() {
       return TYPE;
     }
@@ -279,6 +294,11 @@ public sealed interface ControlMessage {
   /** Asks the receiver to bootstrap a group. */
   record GroupWanted() implements ControlMessage {
     static final int TYPE = 6;
+
+    @Override
+    public boolean awaitsFlush() {
+      return false;
+    }
 
     @Override
     public int type() {
@@ -411,9 +431,27 @@ public sealed interface ControlMessage {
     }
   }
 
-  /** The sender cannot host a replica because it lacks MicroRaft. */
-  record Unable() implements ControlMessage {
+  /**
+   * The sender cannot host a replica.
+   *
+   * @param stalled whether that lasts only until its disk works again
+   */
+  record Unable(boolean stalled) implements ControlMessage {
     static final int TYPE = 12;
+
+    public Unable() {
+      this(false);
+    }
+
+    @Override
+    public boolean awaitsFlush() {
+      return !stalled;
+    }
+
+    @Override
+    public void write(ByteWriter out) {
+      out.trailingFlag(stalled);
+    }
 
     @Override
     public int type() {
@@ -449,6 +487,11 @@ public sealed interface ControlMessage {
   /** A large message with this hash code has arrived. */
   record Receipt(int hash) implements ControlMessage {
     static final int TYPE = 14;
+
+    @Override
+    public boolean awaitsFlush() {
+      return false;
+    }
 
     @Override
     public int type() {
@@ -663,6 +706,11 @@ public sealed interface ControlMessage {
   /** The sender's wall clock, in epoch milliseconds. */
   record Time(long survey, long time) implements ControlMessage {
     static final int TYPE = 25;
+
+    @Override
+    public boolean awaitsFlush() {
+      return false;
+    }
 
     @Override
     public int type() {

@@ -15,6 +15,8 @@ import org.jspecify.annotations.Nullable;
  * @param pinned whether the node has the option {@code dataId}
  * @param endedReplica the node's replicas up to this number no longer run; -1 for none
  * @param tokenFloor the highest fencing token of the groups that the node has left
+ * @param stalled whether the node's disk has failed or hangs
+ * @param idle the nodes of the voters that do not acknowledge writes; only a leader knows them
  * @param data present only while the node sees another group, and then kept up to date
  */
 public record NodeReport(
@@ -27,6 +29,8 @@ public record NodeReport(
     boolean holdsCopy,
     long endedReplica,
     long tokenFloor,
+    boolean stalled,
+    List<String> idle,
     @Nullable DataSummary data,
     @Nullable Verdict verdict) {
   /** Whether a group works, in ascending order. */
@@ -65,6 +69,8 @@ public record NodeReport(
         holdsCopy,
         endedReplica,
         tokenFloor,
+        stalled,
+        idle,
         newData,
         verdict);
   }
@@ -72,6 +78,7 @@ public record NodeReport(
   public void write(ByteWriter out) {
     out.text(node).text(run).number(version).number(service.code);
     out.flag(durable).flag(pinned).flag(holdsCopy).number(endedReplica + 1).number(tokenFloor);
+    out.flag(stalled).all(idle, ByteWriter::text);
     out.flag(data != null);
     if (data != null) {
       data.write(out);
@@ -96,6 +103,8 @@ public record NodeReport(
             in.flag(),
             in.number() - 1,
             in.number(),
+            in.flag(),
+            in.all(ByteReader::text),
             in.flag() ? DataSummary.read(in) : null,
             in.flag() ? new Verdict(in.number(), in.all(ByteReader::number), in.flag()) : null);
   }

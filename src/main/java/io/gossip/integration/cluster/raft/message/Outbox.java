@@ -12,6 +12,8 @@ import java.util.Map;
 import java.util.NavigableMap;
 import java.util.TreeMap;
 import java.util.concurrent.Executor;
+import java.util.function.BiConsumer;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
 /** Sends control messages, and paces large responses to the speed of the network. */
@@ -38,14 +40,29 @@ public final class Outbox {
   private final Map<String, Long> transitMillis = Newest.added(MAX_NODES);
 
   private final Host host;
+  private final BiConsumer<String, Bytes> network;
   private final Executor whenFlushed;
+  private final BooleanSupplier stalled;
   private final Consumer<ControlMessage> local;
   private final CommitNotices notices;
 
   /** By node and request number. Until encoded, responses only refer to stored values. */
   private final Map<String, NavigableMap<Long, ControlMessage>> delayed = new HashMap<>();
 
-  public Outbox(Host host, Executor whenFlushed, Consumer<ControlMessage> local) {
+  /**
+   * Creates it.
+   *
+   * @param stalled whether the disk has stopped flushing. Messages that would have to wait for it
+   *     are then dropped.
+   */
+  public Outbox(
+      Host host,
+      BiConsumer<String, Bytes> network,
+      Executor whenFlushed,
+      BooleanSupplier stalled,
+      Consumer<ControlMessage> local) {
+    this.network = network;
+    this.stalled = stalled;
     this.whenFlushed = whenFlushed;
     this.host = host;
     this.local = local;
@@ -62,14 +79,11 @@ public final class Outbox {
     }
   }
 
-  /** After a failed write, delayed messages could reveal a commit that counted on it. */
-  public void discardDelayed() {
-    notices.discard();
-    delayed.values().forEach(Map::clear);
-  }
-
   private void sendNow(String node, ControlMessage message) {
-    Executor gate = message instanceof ControlMessage.Request ? Runnable::run : whenFlushed;
+    if (message.awaitsFlush() && stalled.getAsBoolean()) {
+      return;
+    }
+    Executor gate = message.awaitsFlush() ? whenFlushed : Runnable::run;
     if (node.equals(host.self())) {
       gate.execute(() -> local.accept(message));
     } else {
@@ -85,7 +99,7 @@ public final class Outbox {
                 host.now(),
                 host.now() + Math.min(MAX_RECEIPT_MILLIS, allowed)));
       }
-      gate.execute(() -> host.send(node, bytes));
+      gate.execute(() -> network.accept(node, bytes));
     }
   }
 

@@ -15,10 +15,11 @@ public record RoleTimes(String leader, long leads, Map<String, Long> votes) {
   public static final RoleTimes NONE = new RoleTimes("", 0, Map.of());
 
   /** Assigns the given time to the roles that are new in the view. */
-  public RoleTimes with(GroupView view, long time) {
+  public RoleTimes with(GroupView view, boolean newTerm, long time) {
     Map<String, Long> all = new LinkedHashMap<>();
     view.voterNodes().forEach(node -> all.put(node, votes.getOrDefault(node, time)));
-    return new RoleTimes(view.leader(), view.leader().equals(leader) ? leads : time, all);
+    return new RoleTimes(
+        view.leader(), (view.leader().equals(leader) && !newTerm) ? leads : time, all);
   }
 
   public void write(ByteWriter out) {

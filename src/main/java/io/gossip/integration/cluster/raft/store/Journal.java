@@ -16,7 +16,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Raft expects a flush to block. Here it returns at once, and everything that the node sends or
  * answers afterwards waits in {@link #execute}. Other nodes cannot tell the difference, and input
- * that arrives in the meantime joins the next transaction.
+ * that arrives in the meantime joins the next transaction. A transaction that fails is a flush that
+ * has not completed: output keeps waiting until {@link #retry} succeeds.
  */
 final class Journal implements Executor {
   private static final int TRANSACTION_BYTES = 4 << 20;
@@ -29,6 +30,10 @@ final class Journal implements Executor {
 
   private record Output(long afterUnits, Runnable action) {}
 
+  private record Transaction(List<Change> changes, int units) {}
+
+  private record Failure(Transaction transaction, String error) {}
+
   private final FlushTimes times;
   private final Consumer<String> failed;
   private final Deque<Unit> queue = new ArrayDeque<>();
@@ -40,12 +45,14 @@ final class Journal implements Executor {
   private long added;
   private long required;
   private boolean writing;
+  private @Nullable Failure failure;
+  private boolean retrying;
 
   /**
    * Creates a journal.
    *
    * @param disk {@code null} to store nothing and delay nothing
-   * @param failed must stop the replica; its pending output is discarded
+   * @param failed is told the error of each failed attempt
    */
   Journal(@Nullable Disk disk, FlushTimes times, Consumer<String> failed) {
     this.times = times;
@@ -78,6 +85,10 @@ final class Journal implements Executor {
     background.addAll(units);
     afterBackground = then;
     write();
+  }
+
+  boolean busy() {
+    return writing;
   }
 
   boolean hasBackground() {
@@ -120,8 +131,25 @@ final class Journal implements Executor {
         afterBackground.run();
       }
     }
+    attempt(target, new Transaction(changes, units));
+  }
+
+  private void attempt(Disk target, Transaction transaction) {
     times.started();
-    target.write(changes, error -> completed(units, error));
+    target.write(transaction.changes, error -> completed(transaction, error));
+  }
+
+  /** The error of the transaction that is waiting for a retry; {@code null} if there is none. */
+  @Nullable String error() {
+    return failure == null ? null : failure.error;
+  }
+
+  /** Repeats the transaction that has failed, if any. */
+  void retry() {
+    if (disk != null && failure != null && !retrying) {
+      retrying = true;
+      attempt(disk, failure.transaction);
+    }
   }
 
   private static long take(Deque<Unit> units, List<Change> changes, long used, int limit) {
@@ -135,20 +163,19 @@ final class Journal implements Executor {
     return bytes;
   }
 
-  private void completed(int units, @Nullable String error) {
+  private void completed(Transaction transaction, @Nullable String error) {
     times.completed();
+    retrying = false;
     if (disk == null) {
       return;
     }
     if (error != null) {
-      // Output that stopping the replica produces must be discarded too.
-      required = Long.MAX_VALUE;
+      failure = new Failure(transaction, error);
       failed.accept(error);
-      close();
-      required = written;
       return;
     }
-    written += units;
+    failure = null;
+    written += transaction.units;
     try {
       while (!held.isEmpty() && held.element().afterUnits <= written) {
         held.remove().action.run();

@@ -16,6 +16,9 @@ import org.jspecify.annotations.Nullable;
 public final class Persistence {
   private static final int MAX_GROUPS = 16;
 
+  /** A disk that takes longer for one flush counts as hanging. */
+  private static final long STALL_MILLIS = 5_000;
+
   private final String self;
   private final Journal journal;
   private final FlushTimes flushes;
@@ -27,8 +30,6 @@ public final class Persistence {
   /** Whether the stored data may be deleted when a replica of another group takes its place. */
   private boolean dispensable;
 
-  private @Nullable String fault;
-  private boolean writeFailed;
   private boolean decommissioned;
   private long generation;
 
@@ -37,14 +38,7 @@ public final class Persistence {
     this.self = self;
     flushes = new FlushTimes(clock);
     durable = storage != null;
-    journal =
-        new Journal(
-            storage == null ? null : storage.disk(),
-            flushes,
-            error -> {
-              writeFailed = true;
-              failed.accept(error + ". Fix the cause and restart the node");
-            });
+    journal = new Journal(storage == null ? null : storage.disk(), flushes, failed);
     if (storage != null) {
       StoredState stored = storage.contents();
       savedView = stored.view();
@@ -77,25 +71,37 @@ public final class Persistence {
 
   /** Whether the disk holds the data of a replica. */
   public boolean stores() {
-    return storedGroup != null && fault == null;
+    return storedGroup != null;
   }
 
   /** Whether this node may start replicas at all. */
   public boolean canHost() {
-    return fault == null && !decommissioned;
+    return !decommissioned;
   }
 
-  /** Why the disk cannot be used until the node restarts. */
-  public @Nullable String fault() {
-    return fault;
+  /** The error of the latest write; {@code null} if it has succeeded. */
+  public @Nullable String error() {
+    return journal.error();
   }
 
-  public void fail(String cause) {
-    fault = cause;
+  /** Whether a write has failed or hangs, so that nothing can be acknowledged for now. */
+  public boolean stalled() {
+    return journal.error() != null || flushes.pendingMillis() >= STALL_MILLIS;
   }
 
-  public boolean writeFailed() {
-    return writeFailed;
+  /** Whether a write has not succeeded yet. */
+  public boolean busy() {
+    return journal.busy();
+  }
+
+  /** Repeats the write that has failed, if any. */
+  public void retry() {
+    journal.retry();
+  }
+
+  /** The time of the flushes that have completed recently. */
+  public long recentFlushMillis() {
+    return flushes.recentMillis();
   }
 
   public void decommission() {
