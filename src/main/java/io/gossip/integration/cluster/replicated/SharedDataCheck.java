@@ -241,7 +241,7 @@ public final class SharedDataCheck {
           DataProblem.DISK_FAILED,
           false,
           failure,
-          "Free some space or repair the disk, then restart the node.");
+          "Free some space or repair the disk. The node then continues by itself.");
     }
     long millis = status.flushMillis();
     if (millis >= HANGING_FLUSH_MILLIS) {

@@ -28,6 +28,10 @@ final class SimulatedDisk implements Disk {
 
   boolean full;
   boolean hangs;
+
+  /** The share of the flushes that report an error, although their data may be on the disk. */
+  double failing;
+
   long minLatency = 1;
   long maxLatency = 5;
   long transactions;
@@ -97,7 +101,8 @@ final class SimulatedDisk implements Disk {
             cached.remove(0).forEach(this::apply);
           }
         });
-    writer.after(latency, () -> done.accept(null));
+    boolean fails = failing > 0 && network.random.nextDouble() < failing;
+    writer.after(latency, () -> done.accept(fails ? "input/output error" : null));
   }
 
   private void apply(Change change) {

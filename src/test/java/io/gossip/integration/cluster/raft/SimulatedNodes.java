@@ -17,6 +17,7 @@ import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BiPredicate;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
@@ -53,7 +54,7 @@ public final class SimulatedNodes {
   private final Set<String> cutOff = new HashSet<>();
 
   /** Senders and receivers between which messages are lost. Gossip finds other paths. */
-  private final Set<List<Node>> brokenLinks = new HashSet<>();
+  private final List<BiPredicate<Node, Node>> brokenLinks = new ArrayList<>();
 
   private final Settings settings;
   private long now = 1_000_000;
@@ -192,7 +193,13 @@ public final class SimulatedNodes {
 
   /** Loses the messages in one direction. */
   void breakLink(Node from, Node to) {
-    brokenLinks.add(List.of(from, to));
+    breakLinks((sender, receiver) -> sender.equals(from) && receiver.equals(to));
+  }
+
+  /** Loses the messages from each sender to each receiver that match. Returns the repair. */
+  Runnable breakLinks(BiPredicate<Node, Node> links) {
+    brokenLinks.add(links);
+    return () -> brokenLinks.remove(links);
   }
 
   void breakBothWays(Node one, Node other) {
@@ -449,7 +456,7 @@ public final class SimulatedNodes {
               // A restarted durable node also receives what was sent to its predecessor.
               Node other = holders.get(to);
               if (connected(this, other)
-                  && !brokenLinks.contains(List.of(this, other))
+                  && brokenLinks.stream().noneMatch(link -> link.test(this, other))
                   && (up || downAt >= sentAt)) {
                 other.does(() -> other.consensus.received(message));
               }
