@@ -10,7 +10,6 @@ import io.gossip.integration.cluster.Agreement;
 import io.gossip.integration.cluster.GossipClusterManager;
 import io.gossip.integration.cluster.Managers;
 import io.gossip.node.GossipVerticle;
-import io.gossip.node.Waiting;
 import io.gossip.storage.StorageOptions;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
@@ -23,8 +22,6 @@ import io.vertx.core.shareddata.Lock;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
-import java.util.function.Predicate;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -77,22 +74,6 @@ class FailingCallsTest {
     return node;
   }
 
-  private String awaitBody(Site site, String path, Predicate<String> condition) throws Exception {
-    return Waiting.until(
-        agent,
-        60,
-        () -> Future.fromCompletionStage(CompletableFuture.supplyAsync(() -> body(site, path))),
-        condition);
-  }
-
-  private static String body(Site site, String path) {
-    try {
-      return site.get(path).body();
-    } catch (Exception e) {
-      throw new IllegalStateException(e);
-    }
-  }
-
   @Test
   void aFailingBackendShowsOnEveryMemberUntilItWorksAgain() throws Exception {
     StorageOptions store = new StorageOptions().setFile(folder.resolve("node.db").toString());
@@ -106,7 +87,8 @@ class FailingCallsTest {
     node.setPeriodic(100, timer -> node.sharedData().getLock("l"));
 
     for (Site site : sites) {
-      awaitBody(site, "/api/v1/history", body -> body.contains("All lock calls on node-1 fail"));
+      site.awaitBody(
+          agent, "/api/v1/history", body -> body.contains("All lock calls on node-1 fail"));
       JsonObject health = site.get("/api/v1/health").json();
       assertEquals("critical", health.getString("status"));
       assertFalse(health.encode().contains("private detail"), health::encode);
@@ -116,9 +98,10 @@ class FailingCallsTest {
 
     down = false;
     for (Site site : sites) {
-      String history = awaitBody(site, "/api/v1/history", body -> body.contains("Resolved after"));
+      String history =
+          site.awaitBody(agent, "/api/v1/history", body -> body.contains("Resolved after"));
       Schemas.assertValid("history", new JsonObject(history));
-      awaitBody(site, "/api/v1/health", body -> body.contains("\"status\":\"ok\""));
+      site.awaitBody(agent, "/api/v1/health", body -> body.contains("\"status\":\"ok\""));
     }
   }
 
@@ -139,10 +122,11 @@ class FailingCallsTest {
     await(map.put("c", "v".repeat(2_000)).otherwiseEmpty());
 
     String metrics =
-        awaitBody(
-            Site.on(node, "gossip"),
-            "/metrics",
-            body -> body.contains("gossip_data_problems{code=\"disk-too-small\"} 1"));
+        Site.on(node, "gossip")
+            .awaitBody(
+                agent,
+                "/metrics",
+                body -> body.contains("gossip_data_problems{code=\"disk-too-small\"} 1"));
     for (String sample :
         List.of(
             "gossip_data_calls_total{kind=\"write\"} 3.0",

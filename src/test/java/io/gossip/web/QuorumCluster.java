@@ -37,8 +37,15 @@ final class QuorumCluster {
   }
 
   void start(Path folder, int expectNodes) throws Exception {
+    start(folder, expectNodes, false);
+  }
+
+  void start(Path folder, int expectNodes, boolean durable) throws Exception {
     for (int i = 1; i <= 3; i++) {
       GossipClusterOptions options = managers.options().setExpectNodes(expectNodes);
+      if (durable) {
+        options.setDataDirectory(folder.resolve("raft-" + i).toString());
+      }
       if (i == 3) {
         options.setStorage(store(folder, "node.db"));
       }

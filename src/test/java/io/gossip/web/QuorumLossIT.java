@@ -60,6 +60,28 @@ class QuorumLossIT extends InTheBrowser {
     }
   }
 
+  @Test
+  void aDurableClusterIsAdvisedToStartItsVoters() throws Exception {
+    cluster.start(folder, 1, true);
+    Site site = Site.on(cluster.agent, "gossip");
+    try (Dashboard dashboard = new Dashboard(chromium, site)) {
+      dashboard.asOwner();
+      cluster.crashMajority();
+      assertThat(dashboard.find(".is-quorum .next"))
+          .containsText("with their data directories; no data is lost");
+      assertThat(dashboard.find(".is-quorum")).not().containsText("ecover");
+      dashboard.shots("quorum-lost-durable");
+
+      dashboard.at("?page=cluster");
+      assertThat(dashboard.find(".notice", "Quorum lost")).containsText("no data is lost");
+
+      site.awaitBody(cluster.agent, "/api/v1/history", body -> body.contains("Quorum lost"));
+      dashboard.at("?page=history");
+      assertThat(dashboard.find("[data-kind=critical]", "Quorum lost").first()).isVisible();
+      dashboard.shots("quorum-history-durable");
+    }
+  }
+
   private static void assertHistory(Dashboard dashboard) {
     dashboard.at("?page=history");
     assertThat(dashboard.find("[data-kind=recovery]", "The latest writes may be lost")).hasCount(1);

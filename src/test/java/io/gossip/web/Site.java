@@ -1,5 +1,6 @@
 package io.gossip.web;
 
+import io.gossip.node.Waiting;
 import io.vertx.core.Future;
 import io.vertx.core.MultiMap;
 import io.vertx.core.Vertx;
@@ -12,7 +13,9 @@ import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.PoolOptions;
 import io.vertx.core.json.JsonObject;
 import java.util.Arrays;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
 
 /** A deployed {@link WebVerticle} and a client that asks it. Headers are given as name, value. */
 public final class Site {
@@ -164,5 +167,22 @@ public final class Site {
       request.putHeader(headers[i], headers[i + 1]);
     }
     return request;
+  }
+
+  /** Reads a path until its body meets the condition, and returns that body. */
+  String awaitBody(Vertx timers, String path, Predicate<String> condition) throws Exception {
+    return Waiting.until(
+        timers,
+        60,
+        () -> Future.fromCompletionStage(CompletableFuture.supplyAsync(() -> bodyOf(path))),
+        condition);
+  }
+
+  private String bodyOf(String path) {
+    try {
+      return get(path).body();
+    } catch (Exception e) {
+      throw new IllegalStateException(e);
+    }
   }
 }

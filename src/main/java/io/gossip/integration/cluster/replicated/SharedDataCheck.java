@@ -9,6 +9,7 @@ import io.gossip.integration.cluster.raft.data.Inventory;
 import io.gossip.integration.cluster.raft.model.DataConflict;
 import io.gossip.integration.cluster.raft.model.GroupView;
 import io.gossip.integration.cluster.raft.model.Host;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
@@ -100,7 +101,7 @@ public final class SharedDataCheck {
         self(),
         members(voters.stream()),
         members(voters.stream().filter(node -> !present.contains(node))),
-        problem,
+        withNames(problem, status),
         members(status.idleVoters().stream().filter(present::contains)),
         status.durable());
   }
@@ -162,11 +163,11 @@ public final class SharedDataCheck {
 
   private Optional<DataProblem> calls(@Nullable ConsensusStatus status, CallOutcomes calls) {
     String unanswered = status == null ? null : status.callProblem();
-    if (unanswered != null) {
+    if (status != null && unanswered != null) {
       return own(
           DataProblem.CALLS,
           true,
-          "Calls on " + self() + " get no answer: " + unanswered,
+          "Calls on " + self() + " get no answer: " + withNames(unanswered, status),
           "Check the network between this node and the Raft voters with 'gossip doctor'.");
     }
     return calls
@@ -230,7 +231,7 @@ public final class SharedDataCheck {
         : own(
             DataProblem.LEADER_LINK,
             false,
-            "On " + self() + ": " + problem,
+            "On " + self() + ": " + withNames(problem, status),
             "Calls still work, but take longer. Test the link in both directions with 'gossip doctor'.");
   }
 
@@ -334,6 +335,21 @@ public final class SharedDataCheck {
 
   private String self() {
     return names.apply(host.self());
+  }
+
+  /** Raft words its problems with node IDs, which operators do not know. */
+  private String withNames(String text, ConsensusStatus status) {
+    GroupView view = status.effectiveView();
+    List<String> longestFirst =
+        Stream.concat(
+                host.nodes().stream(), view == null ? Stream.empty() : view.voterNodes().stream())
+            .sorted(Comparator.comparingInt(String::length).reversed())
+            .toList();
+    String named = text;
+    for (String node : longestFirst) {
+      named = named.replace(node, names.apply(node));
+    }
+    return named;
   }
 
   private List<String> members(Stream<String> nodes) {
