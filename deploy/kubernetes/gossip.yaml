@@ -100,10 +100,12 @@ spec:
         - name: gossip
           image: vertx-gossip
           imagePullPolicy: IfNotPresent
-          args: [agent, --config, /etc/gossip/agent.json]
+          # The Secret provides the first key. The keyring on the volume keeps rotated keys.
+          args: [agent, --config, /etc/gossip/agent.json, --keyring, /data/keyring]
           env:
             - name: GOSSIP_NAME
               valueFrom: {fieldRef: {fieldPath: metadata.name}}
+            # Append no port: an IPv6 address would then need brackets.
             - name: GOSSIP_ADVERTISE
               valueFrom: {fieldRef: {fieldPath: status.podIP}}
             - name: GOSSIP_ENCRYPT

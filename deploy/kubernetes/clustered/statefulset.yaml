@@ -6,6 +6,7 @@
 # Use --server-side: client-side apply mishandles changes to a port that has both TCP and UDP entries.
 # After the first deployment, and after restoring a snapshot, set "dataId" in the config map. A pod
 # with an empty volume then waits for the existing data instead of starting without it.
+# A change to the pod template takes effect when you run "rollout.sh orders", which is next to this file.
 # Before you reduce replicas, run "gossip decommission" on each pod that will be removed.
 apiVersion: v1
 kind: ConfigMap
@@ -23,6 +24,7 @@ data:
         "storage": false
       },
       "dataDirectory": "/var/lib/orders/raft",
+      "maxDataBytes": 536870912,
       "expectNodes": 2,
       "web": {"port": 8081}
     }
@@ -49,23 +51,25 @@ metadata:
 spec:
   serviceName: orders-cluster
   replicas: 3
-  minReadySeconds: 5
   # With OrderedReady, the first pod would wait for a quorum and the others would never start.
-  # Updates still replace one pod at a time.
   podManagementPolicy: Parallel
+  # A rolling update ignores the disruption budget, and would stop a voter while another one is down.
+  updateStrategy: {type: OnDelete}
   selector:
     matchLabels: {app.kubernetes.io/name: orders}
   template:
     metadata:
       labels: {app.kubernetes.io/name: orders}
     spec:
+      # Keeps Kubernetes from setting variables such as GOSSIP_PORT.
+      enableServiceLinks: false
       # The application closes Vert.x on SIGTERM. The node keeps its seat in the Raft group.
       terminationGracePeriodSeconds: 30
       securityContext:
         runAsNonRoot: true
         runAsUser: 10001
         runAsGroup: 10001
-        # Lets the node create its directory on a new volume.
+        # Lets the node create its directory on a new volume, and read the keyring.
         fsGroup: 10001
         # The default policy would make the owner-only files group-writable on every start.
         fsGroupChangePolicy: OnRootMismatch
@@ -81,7 +85,11 @@ spec:
         - name: orders
           image: orders
           env:
-            - {name: JAVA_TOOL_OPTIONS, value: -Dvertx.gossip.config=/etc/vertx/cluster.json}
+            - name: JAVA_TOOL_OPTIONS
+              value: -Dvertx.gossip.config=/etc/vertx/cluster.json -XX:MaxRAMPercentage=50
+            # Append no port: an IPv6 address would then need brackets.
+            - name: GOSSIP_ADVERTISE
+              valueFrom: {fieldRef: {fieldPath: status.podIP}}
           ports:
             # The event bus also listens on a free port, unless EventBusOptions specifies one.
             - {name: gossip-tcp, containerPort: 7946, protocol: TCP}
@@ -91,6 +99,10 @@ spec:
           readinessProbe:
             httpGet: {path: /ready, port: http}
             periodSeconds: 2
+          # The heap is half of the limit, and maxDataBytes is half of the heap.
+          resources:
+            requests: {cpu: 250m, memory: 2Gi}
+            limits: {memory: 2Gi}
           securityContext:
             allowPrivilegeEscalation: false
             capabilities: {drop: [ALL]}
@@ -102,7 +114,7 @@ spec:
         - name: config
           configMap: {name: orders}
         - name: keyring
-          secret: {secretName: orders-gossip}
+          secret: {secretName: orders-gossip, defaultMode: 0440}
   volumeClaimTemplates:
     - metadata:
         name: data
@@ -110,9 +122,71 @@ spec:
       spec:
         accessModes: [ReadWriteOnce]
         resources:
+          # At least three times maxDataBytes.
           requests: {storage: 2Gi}
 ---
-# A stopped voter keeps its seat, so three voters tolerate only one eviction at a time.
+# An agent that is ready only while a voter can stop without costing the quorum. It uses up the
+# disruption budget when a voter runs but cannot write or is cut off, while that pod stays in service.
+apiVersion: apps/v1
+kind: Deployment
+metadata:
+  name: orders-guard
+  labels: {app.kubernetes.io/name: orders-guard}
+spec:
+  replicas: 1
+  # A second guard would add to the budget.
+  strategy: {type: Recreate}
+  selector:
+    matchLabels: {app.kubernetes.io/name: orders-guard}
+  template:
+    metadata:
+      labels: {app.kubernetes.io/name: orders-guard}
+    spec:
+      enableServiceLinks: false
+      automountServiceAccountToken: false
+      securityContext:
+        runAsNonRoot: true
+        runAsUser: 10001
+        runAsGroup: 10001
+        fsGroup: 10001
+        seccompProfile: {type: RuntimeDefault}
+      containers:
+        - name: guard
+          image: vertx-gossip
+          imagePullPolicy: IfNotPresent
+          args:
+            - agent
+            - --name=orders-guard
+            - --join=orders-cluster:7946
+            - --keyring=/etc/gossip/keyring
+            - --db=none
+            - --web=127.0.0.1:8080
+          env:
+            - name: GOSSIP_ADVERTISE
+              valueFrom: {fieldRef: {fieldPath: status.podIP}}
+          readinessProbe:
+            exec:
+              command: [wget, -q, -O, /dev/null, "http://127.0.0.1:8080/health/redundancy"]
+            periodSeconds: 2
+            timeoutSeconds: 6
+            failureThreshold: 1
+          resources:
+            requests: {cpu: 50m, memory: 192Mi}
+            limits: {memory: 384Mi}
+          securityContext:
+            allowPrivilegeEscalation: false
+            readOnlyRootFilesystem: true
+            capabilities: {drop: [ALL]}
+          volumeMounts:
+            - {name: keyring, mountPath: /etc/gossip, readOnly: true}
+            - {name: tmp, mountPath: /tmp}
+      volumes:
+        - name: keyring
+          secret: {secretName: orders-gossip, defaultMode: 0440}
+        - name: tmp
+          emptyDir: {sizeLimit: 64Mi}
+---
+# A ready pod can be evicted only while all pods and the guard are ready.
 apiVersion: policy/v1
 kind: PodDisruptionBudget
 metadata:
@@ -120,5 +194,8 @@ metadata:
   labels: {app.kubernetes.io/name: orders}
 spec:
   maxUnavailable: 1
+  # A pod that is down also makes the guard unready, and could otherwise never be evicted.
+  unhealthyPodEvictionPolicy: AlwaysAllow
   selector:
-    matchLabels: {app.kubernetes.io/name: orders}
+    matchExpressions:
+      - {key: app.kubernetes.io/name, operator: In, values: [orders, orders-guard]}

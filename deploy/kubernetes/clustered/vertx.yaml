@@ -18,6 +18,7 @@ data:
         "keyring": "/etc/gossip/keyring",
         "storage": false
       },
+      "maxDataBytes": 536870912,
       "expectNodes": 2
     }
 ---
@@ -51,8 +52,13 @@ spec:
     metadata:
       labels: {app.kubernetes.io/name: shop}
     spec:
+      # Keeps Kubernetes from setting variables such as GOSSIP_PORT.
+      enableServiceLinks: false
       # The application closes Vert.x on SIGTERM. Keep this above handoverMillis (20 s by default).
       terminationGracePeriodSeconds: 30
+      securityContext:
+        # Lets any user of the image read the keyring.
+        fsGroup: 10001
       # Two voters on one host would lose the quorum together.
       topologySpreadConstraints:
         - maxSkew: 1
@@ -64,7 +70,11 @@ spec:
         - name: shop
           image: shop
           env:
-            - {name: JAVA_TOOL_OPTIONS, value: -Dvertx.gossip.config=/etc/vertx/cluster.json}
+            - name: JAVA_TOOL_OPTIONS
+              value: -Dvertx.gossip.config=/etc/vertx/cluster.json -XX:MaxRAMPercentage=50
+            # Append no port: an IPv6 address would then need brackets.
+            - name: GOSSIP_ADVERTISE
+              valueFrom: {fieldRef: {fieldPath: status.podIP}}
           ports:
             # The event bus also listens on a free port, unless EventBusOptions specifies one.
             - {name: gossip-tcp, containerPort: 7946, protocol: TCP}
@@ -74,6 +84,10 @@ spec:
           readinessProbe:
             httpGet: {path: /ready, port: http}
             periodSeconds: 2
+          # The heap is half of the limit, and maxDataBytes is half of the heap.
+          resources:
+            requests: {cpu: 250m, memory: 2Gi}
+            limits: {memory: 2Gi}
           volumeMounts:
             - {name: config, mountPath: /etc/vertx, readOnly: true}
             - {name: keyring, mountPath: /etc/gossip, readOnly: true}
@@ -81,7 +95,7 @@ spec:
         - name: config
           configMap: {name: shop}
         - name: keyring
-          secret: {secretName: shop-gossip}
+          secret: {secretName: shop-gossip, defaultMode: 0440}
 ---
 apiVersion: policy/v1
 kind: PodDisruptionBudget

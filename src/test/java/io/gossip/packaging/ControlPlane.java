@@ -142,10 +142,19 @@ final class ControlPlane implements AutoCloseable {
 
   /** Runs a line of a shell in which {@code kubectl} speaks to this control plane. */
   InstalledProgram.Result shell(String line) throws IOException, InterruptedException {
+    return InstalledProgram.run(bash(line), 60);
+  }
+
+  /** Like {@link #shell}, in the background. */
+  Process start(String line, Path output) throws IOException {
+    return bash(line).redirectErrorStream(true).redirectOutput(output.toFile()).start();
+  }
+
+  private ProcessBuilder bash(String line) {
     ProcessBuilder builder = new ProcessBuilder("bash", "-c", "set -euo pipefail; " + line);
     builder.environment().put("KUBECONFIG", config().toString());
     builder.environment().merge("PATH", programs + ":", (path, first) -> first + path);
-    return InstalledProgram.run(builder, 60);
+    return builder;
   }
 
   @Override

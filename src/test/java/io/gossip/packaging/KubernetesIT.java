@@ -3,16 +3,20 @@ package io.gossip.packaging;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.gossip.interop.InstalledProgram;
+import io.gossip.node.LoopbackPeers;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
+import io.vertx.core.json.pointer.JsonPointer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
@@ -35,6 +39,8 @@ class KubernetesIT {
   private static final String GROUP = "deploy/kubernetes";
   private static final String CLUSTERED = "deploy/kubernetes/clustered/vertx.yaml";
   private static final String DURABLE = "deploy/kubernetes/clustered/statefulset.yaml";
+
+  private static final Set<String> ORDERS = Set.of("orders-0", "orders-1", "orders-2");
 
   @TempDir private static Path folder;
   private static ControlPlane cluster;
@@ -112,10 +118,151 @@ class KubernetesIT {
     kubectl("create namespace orders");
     kubectl("label namespace orders pod-security.kubernetes.io/enforce=restricted");
     apply("orders", DURABLE);
-    await(Set.of("orders-0", "orders-1", "orders-2"), () -> names("orders", "pods"));
+    await(ORDERS, () -> names("orders", "pods -l app.kubernetes.io/name=orders"));
     assertEquals(
         Set.of("data-orders-0", "data-orders-1", "data-orders-2"),
         names("orders", "persistentvolumeclaims"));
+  }
+
+  /** The test plays the kubelet. {@code ClientIncidentsIT} tests the guard's probe itself. */
+  @Test
+  void rolloutsAndEvictionsWaitWhileTheyWouldCostTheQuorum() throws Exception {
+    kubectl("create namespace rollout");
+    apply("rollout", DURABLE);
+    await(4, () -> names("rollout", "pods").size());
+    String guard =
+        names("rollout", "pods -l app.kubernetes.io/name=orders-guard").iterator().next();
+    setReady(true, "orders-0", "orders-1", "orders-2", guard);
+    awaitBudget(4, 1);
+
+    // A voter cannot write: its pod stays in service.
+    setReady(false, guard);
+    awaitBudget(3, 0);
+    assertEvictionWaits("orders-1");
+
+    // A voter is down when the rollout begins, and the guard has not noticed yet.
+    setReady(false, "orders-0");
+    setReady(true, guard);
+    awaitBudget(3, 0);
+    assertEvictionWaits("orders-2");
+    kubectl("rollout restart statefulset/orders");
+    Path log = folder.resolve("rollout.log");
+    Process rollout = cluster.start("exec deploy/kubernetes/clustered/rollout.sh orders", log);
+    try {
+      awaitRollout(log, "orders-0", "one of: orders-1 orders-2");
+
+      // The new pod is ready, but its voter does not count yet.
+      setReady(false, guard);
+      setReady(true, "orders-0");
+      awaitBudget(3, 0);
+      assertEvictionWaits("orders-1");
+
+      setReady(true, guard);
+      awaitRollout(log, "orders-0 orders-1", "one of: orders-2");
+      setReady(true, "orders-1");
+      awaitRollout(log, "orders-0 orders-1 orders-2", "become ready");
+      setReady(true, "orders-2");
+      assertTrue(rollout.waitFor(60, TimeUnit.SECONDS), Files.readString(log));
+      assertEquals(0, rollout.exitValue(), Files.readString(log));
+    } finally {
+      rollout.destroyForcibly();
+    }
+  }
+
+  private static void setReady(boolean ready, String... pods) throws Exception {
+    String patch =
+        "status: {phase: Running, conditions: [{type: Ready, status: \"%s\"}]}"
+            .formatted(ready ? "True" : "False");
+    kubectl(
+        "patch pod %s --subresource=status --type=merge -p '%s'"
+            .formatted(String.join(" ", pods), patch));
+  }
+
+  private static void awaitBudget(int healthy, int allowed) throws Exception {
+    String status = "'jsonpath={.status.currentHealthy} {.status.disruptionsAllowed}'";
+    await(healthy + " " + allowed, () -> kubectl("get pdb orders -o " + status));
+  }
+
+  private static void assertEvictionWaits(String pod) throws Exception {
+    JsonObject eviction =
+        JsonObject.of(
+            "apiVersion", "policy/v1", "kind", "Eviction", "metadata", JsonObject.of("name", pod));
+    String answer =
+        cluster
+            .shell(
+                "kubectl create --raw /api/v1/namespaces/rollout/pods/%s/eviction -f - <<<'%s'"
+                    .formatted(pod, eviction.encode()))
+            .output();
+    assertTrue(answer.contains("would violate the pod's disruption budget"), answer);
+  }
+
+  /** Waits until the script is waiting, and exactly these pods have been replaced. */
+  private static void awaitRollout(Path log, String replaced, String waitingFor) throws Exception {
+    await(true, () -> Files.readString(log).strip().endsWith(waitingFor));
+    String restarted =
+        "'go-template={{range .items}}{{if .metadata.annotations}}{{.metadata.name}} {{end}}{{end}}'";
+    await(replaced, () -> kubectl("get pods -o " + restarted).strip());
+  }
+
+  @Test
+  void theManualsKeyRotationKeepsRestartedAndRunningPeersConnected() throws Exception {
+    kubectl("create namespace keys");
+    String keyring = apply("keys", DURABLE).getString("keyring");
+    String oldKey = new JsonArray(keyring).getString(0);
+    String newKey = Base64.getEncoder().encodeToString(new byte[32]);
+    try (LoopbackPeers peers = new LoopbackPeers()) {
+      KeyRotation pods = new KeyRotation(peers, folder);
+      pods.rollOut(keyring);
+      for (String line : Files.readAllLines(Path.of("src/main/asciidoc/deploy.adoc"))) {
+        if (line.startsWith("kubectl patch secret")) {
+          run(
+              line.replace("\"NEW\\", "\"" + newKey + "\\")
+                  .replace("\"OLD\\", "\"" + oldKey + "\\"));
+          keyring = secret("keys").getString("keyring");
+          pods.rollOut(keyring);
+        }
+      }
+    }
+    assertEquals(JsonArray.of(newKey), new JsonArray(keyring));
+  }
+
+  @Test
+  void theDataFitsInTheHeapAndOnTheVolumeAndOnlyThePodReadsItsKeyring() throws Exception {
+    kubectl("create namespace sizes");
+    apply("sizes", DURABLE);
+    run("kubectl apply --server-side -f " + CLUSTERED);
+    for (JsonObject workload : items("sizes", "statefulsets,deployments").toList()) {
+      String name = workload.getJsonObject("metadata").getString("name");
+      assertEquals(10001, at(workload, "/spec/template/spec/securityContext/fsGroup"), name);
+      Object mode =
+          ((JsonArray) at(workload, "/spec/template/spec/volumes"))
+              .stream()
+                  .map(volume -> JsonPointer.from("/secret/defaultMode").queryJson(volume))
+                  .filter(Objects::nonNull)
+                  .findFirst()
+                  .orElseThrow();
+      assertEquals(Integer.parseInt("440", 8), mode, name);
+      if (!name.endsWith("-guard")) {
+        String config = kubectl("get configmap " + name + " -o 'jsonpath={.data.cluster\\.json}'");
+        long data = new JsonObject(config).getLong("maxDataBytes");
+        long memory =
+            gibibytes(workload, "/spec/template/spec/containers/0/resources/limits/memory");
+        assertTrue(workload.encode().contains("-XX:MaxRAMPercentage=50"), name);
+        assertTrue(data <= memory / 4, name);
+        if (name.equals("orders")) {
+          String size = "/spec/volumeClaimTemplates/0/spec/resources/requests/storage";
+          assertTrue(3 * data <= gibibytes(workload, size));
+        }
+      }
+    }
+  }
+
+  private static Object at(JsonObject object, String pointer) {
+    return Objects.requireNonNull(JsonPointer.from(pointer).queryJson(object), pointer);
+  }
+
+  private static long gibibytes(JsonObject object, String pointer) {
+    return Long.parseLong(at(object, pointer).toString().replace("Gi", "")) << 30;
   }
 
   /** A client that merges by port numbers loses one of TCP and UDP. */
@@ -149,6 +296,10 @@ class KubernetesIT {
       String said = run(command);
       assertFalse(said.contains("Warning"), said);
     }
+    return secret(namespace);
+  }
+
+  private static JsonObject secret(String namespace) throws Exception {
     JsonObject secret =
         items(namespace, "secrets").findFirst().orElseThrow().getJsonObject("data").copy();
     secret.forEach(

@@ -47,10 +47,10 @@ final class RestPage {
       xref:contract.adoc[event bus API], and also 401 (authentication required), 403 (permission denied), 405 (method
       not allowed), 415 (the body is not `application/json`), 421 (the Host header is not allowed) and 429 (too many
       failed logins or concurrent history reads; `retry-after` gives the delay). There are two exceptions: `/health` and
-      `/health/ready` return their own body with 503, and an HTTP/2 request with oversized headers is rejected without a body.
+      the checks below it return their own body with 503, and an HTTP/2 request with oversized headers is rejected without a body.
 
       Access control:: Read requests need no authentication unless the `reading` option is `login`. In that case, every path
-      except `/health`, `/health/live`, `/health/ready` and `GET /api/v1/session` requires it. `POST /api/v1/film/explain`
+      except `/health`, the checks below it and `GET /api/v1/session` requires it. `POST /api/v1/film/explain`
       is a read request. Changes are `POST` requests with an
       `application/json` body of at most 64 KiB (8 KiB for a login, 385 KiB for `state/set`).
       The `actions` option controls who can send them;

@@ -1,5 +1,6 @@
 package io.gossip.web.api;
 
+import io.gossip.bus.internal.Operation;
 import io.gossip.health.Health;
 import io.gossip.web.http.Problem;
 import io.vertx.core.json.JsonArray;
@@ -35,6 +36,7 @@ public final class HealthRoutes {
     router.get("/health").handler(this::cluster);
     router.get("/health/live").handler(HealthRoutes::up);
     router.get("/health/ready").handler(this::ready);
+    router.get("/health/redundancy").handler(this::redundancy);
   }
 
   /** Adds the same result to the API, where readers are authenticated if that is required. */
@@ -74,6 +76,20 @@ public final class HealthRoutes {
     JsonArray problems = stats.getJsonArray("problems", new JsonArray()).copy();
     monitor.serverFindings().forEach(finding -> problems.add(finding.text()));
     rc.json(told && !problems.isEmpty() ? up.put("problems", problems) : up);
+  }
+
+  private void redundancy(RoutingContext rc) {
+    peer.forward(Operation.CLUSTER, new JsonObject())
+        .map(Redundancy::problem)
+        .otherwise(Problem::text)
+        .onSuccess(
+            problem -> {
+              if (problem.isEmpty()) {
+                up(rc);
+              } else {
+                down(rc, problem);
+              }
+            });
   }
 
   private static void up(RoutingContext rc) {
