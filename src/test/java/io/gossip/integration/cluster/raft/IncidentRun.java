@@ -1,5 +1,6 @@
 package io.gossip.integration.cluster.raft;
 
+import java.util.EnumSet;
 import static io.gossip.integration.cluster.raft.SimulatedCluster.put;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -104,8 +105,9 @@ final class IncidentRun {
   }
 
   private Fault draw() {
-    int first = durable ? 0 : Fault.LINK.ordinal();
-    return Fault.values()[first + random.nextInt(Fault.values().length - first)];
+    List<Fault> possible =
+        List.copyOf(EnumSet.range(durable ? Fault.FULL_DISK : Fault.LINK, Fault.FULL_MAPS));
+    return possible.get(random.nextInt(possible.size()));
   }
 
   private boolean tolerable(Fault fault) {
