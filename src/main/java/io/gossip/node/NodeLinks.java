@@ -43,6 +43,11 @@ public final class NodeLinks implements NodeListener {
     return !left && outbound != null && address != null && outbound.send(member, address, message);
   }
 
+  /** Whether the connection to the member is known not to work at the moment. */
+  public boolean failing(String member) {
+    return outbound != null && outbound.failing(member);
+  }
+
   /** Whether a member is known to be a vertx-gossip peer, as opposed to Serf or memberlist. */
   public boolean extended(String member) {
     return node != null && node.extended(member);

@@ -15,8 +15,10 @@ import io.vertx.core.net.NetClientOptions;
 import io.vertx.core.net.NetSocket;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -48,6 +50,7 @@ public final class OutboundLinks {
   private record Route(String member, boolean bulk) {}
 
   private final Map<Route, Link> links = new HashMap<>();
+  private final Set<Route> failing = new HashSet<>();
   private final Context context;
   private final WireOptions wire;
   private final StreamCodec streams;
@@ -93,7 +96,7 @@ public final class OutboundLinks {
         link.flush();
         link.close();
       }
-      link = new Link(member, address);
+      link = new Link(route, address);
       links.put(route, link);
       link.connect();
       ticker.start();
@@ -101,9 +104,15 @@ public final class OutboundLinks {
     return link.offer(message);
   }
 
+  /** Whether the link for small messages has stalled or been refused, and has not worked since. */
+  public boolean failing(String member) {
+    return failing.contains(new Route(member, false));
+  }
+
   /** Closes the links to a member. */
   public void close(String member) {
     for (boolean bulk : new boolean[] {false, true}) {
+      failing.remove(new Route(member, bulk));
       Link link = links.remove(new Route(member, bulk));
       if (link != null) {
         link.flush();
@@ -129,6 +138,7 @@ public final class OutboundLinks {
   }
 
   private final class Link {
+    private final Route route;
     private final MemberAddress address;
     private final LinkHandshake handshake;
     private final Buffer challenge = Buffer.buffer();
@@ -145,9 +155,10 @@ public final class OutboundLinks {
 
     private boolean ended;
 
-    Link(String member, MemberAddress address) {
+    Link(Route route, MemberAddress address) {
+      this.route = route;
       this.address = address;
-      this.handshake = LinkHandshake.start(wire, self, member);
+      this.handshake = LinkHandshake.start(wire, self, route.member);
     }
 
     boolean outdated(MemberAddress current) {
@@ -192,6 +203,9 @@ public final class OutboundLinks {
         } catch (DecodeException e) {
           fail("links.refused");
         }
+      }
+      if (!ended) {
+        failing.remove(route);
       }
       unacknowledged = false;
       silentTicks = 0;
@@ -249,6 +263,9 @@ public final class OutboundLinks {
         fail("links.timeout");
         return false;
       }
+      if (silentTicks >= STALLED_TICKS) {
+        failing.add(route);
+      }
       if (idleTicks >= IDLE_TICKS) {
         close();
       }
@@ -258,6 +275,9 @@ public final class OutboundLinks {
     private void fail(String counter) {
       if (!ended) {
         counters.add(counter);
+        if (frames == null) {
+          failing.add(route);
+        }
         close();
       }
     }

@@ -396,6 +396,11 @@ public final class RaftHost implements Host, NodeListener {
     }
   }
 
+  @Override
+  public boolean connected(String node) {
+    return !links.failing(member(node));
+  }
+
   private void sendFailed(String node, Throwable cause) {
     LOG.debug("Cannot send to {}: {}", node, cause.getMessage());
     if (leaving && consensus != null && cause instanceof IllegalStateException) {

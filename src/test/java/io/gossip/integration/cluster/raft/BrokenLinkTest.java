@@ -17,6 +17,7 @@ import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Links between nodes fail while gossip keeps all members alive. */
 class BrokenLinkTest {
@@ -62,6 +63,36 @@ class BrokenLinkTest {
     network.repairLinks();
     network.run(2_000);
     nodes.forEach(each -> assertNull(each.consensus.status().linkProblem()));
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {1, 4})
+  void largeMessagesTakeADetourIfOnlyTcpIsBlocked(int index) {
+    Node node = nodes.get(index);
+    Runnable repair =
+        network.breakStreams((from, to) -> List.of(from, to).containsAll(List.of(node, leader)));
+
+    for (int second = 0; second < 10; second++) {
+      cluster.ask(node, put("large", 10_000));
+      assertEquals(10_000, cluster.ask(node, onKey(Kind.GET, "large")).value().length());
+      network.run(1_000);
+    }
+    assertEquals(1, leader.consensus.status().failuresTolerated());
+
+    repair.run();
+    network.run(2_000);
+    nodes.forEach(each -> assertNull(each.consensus.status().linkProblem()));
+  }
+
+  @Test
+  void smallCallsStillWorkIfNoDetourHasTcp() {
+    network.breakStreams((from, to) -> to.equals(leader));
+
+    for (int second = 0; second < 10; second++) {
+      nodes.forEach(node -> cluster.await(node.consensus.ask(INCREMENT, 500)));
+      network.run(1_000);
+    }
+    assertTrue(leader.consensus.status().leads());
   }
 
   @Test

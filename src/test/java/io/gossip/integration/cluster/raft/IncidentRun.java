@@ -1,6 +1,5 @@
 package io.gossip.integration.cluster.raft;
 
-import java.util.EnumSet;
 import static io.gossip.integration.cluster.raft.SimulatedCluster.put;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -11,6 +10,7 @@ import io.gossip.integration.cluster.raft.model.Operation.Kind;
 import io.gossip.integration.cluster.raft.model.Settings;
 import io.gossip.member.Bytes;
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
@@ -34,7 +34,9 @@ final class IncidentRun {
     /** This one and the following need no disk. */
     LINK,
     ONE_WAY_LINK,
+    TCP_LINK,
     PAUSED_NODE,
+    BLOCKED_TCP_PORT,
     BLOCKED_PORT,
     BLOCKED_PORTS,
     FULL_MAPS
@@ -54,6 +56,9 @@ final class IncidentRun {
   /** The machines whose applications use shared data. */
   private final List<Integer> callers;
 
+  /** Makes the calls of some runs too large for a datagram, without filling the maps. */
+  private final Bytes padding;
+
   private long writes;
   private int active;
 
@@ -66,6 +71,7 @@ final class IncidentRun {
     health = new SimulatedHealth(network);
     oracle = new IncidentOracle(network, health, checks);
     durable = random.nextInt(4) > 0;
+    padding = Bytes.wrap(new byte[seed % 3 == 0 ? 2_000 : 0]);
     int size = random.nextInt(6) == 0 ? 1 + random.nextInt(2) : voters + random.nextInt(3);
     machines = new ArrayList<>(durable ? cluster.durable(size, 1) : cluster.settled(size, 1));
     if (random.nextBoolean()) {
@@ -125,7 +131,7 @@ final class IncidentRun {
 
   private void step() {
     for (Node client : clients()) {
-      oracle.watch(client, health.ask(client, put("w" + writes++, 10)));
+      oracle.watch(client, health.ask(client, put("w" + writes++, 10).expecting(padding)));
     }
     network.run(STEP_MILLIS);
     oracle.check(clients());
@@ -182,6 +188,8 @@ final class IncidentRun {
         List<Node> link = random.nextBoolean() ? List.of(node, other) : List.of(other, node);
         yield network.breakLinks((from, to) -> link.equals(List.of(from, to)));
       }
+      case TCP_LINK -> network.breakStreams((from, to) -> from.equals(node) && to.equals(other));
+      case BLOCKED_TCP_PORT -> network.breakStreams((from, to) -> to.equals(node));
       case PAUSED_NODE -> {
         if (network.now() >= node.pausedUntil) {
           node.pause(millis);

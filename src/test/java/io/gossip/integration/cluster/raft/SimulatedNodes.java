@@ -56,6 +56,9 @@ public final class SimulatedNodes {
   /** Senders and receivers between which messages are lost. Gossip finds other paths. */
   private final List<BiPredicate<Node, Node>> brokenLinks = new ArrayList<>();
 
+  /** Senders and receivers between which only datagrams arrive. */
+  private final List<BiPredicate<Node, Node>> brokenStreams = new ArrayList<>();
+
   private final Settings settings;
   private long now = 1_000_000;
   private long order;
@@ -200,6 +203,12 @@ public final class SimulatedNodes {
   Runnable breakLinks(BiPredicate<Node, Node> links) {
     brokenLinks.add(links);
     return () -> brokenLinks.remove(links);
+  }
+
+  /** Like {@link #breakLinks}, for the messages that need TCP. */
+  Runnable breakStreams(BiPredicate<Node, Node> links) {
+    brokenStreams.add(links);
+    return () -> brokenStreams.remove(links);
   }
 
   void breakBothWays(Node one, Node other) {
@@ -387,7 +396,8 @@ public final class SimulatedNodes {
       if (now < other.pausedUntil && now - other.pausedAt > SILENT_MILLIS) {
         return false;
       }
-      return connected(this, other) || now - Math.max(cutAt, other.cutAt) < SILENT_MILLIS;
+      return SimulatedNodes.this.connected(this, other)
+          || now - Math.max(cutAt, other.cutAt) < SILENT_MILLIS;
     }
 
     @Override
@@ -438,6 +448,9 @@ public final class SimulatedNodes {
     @Override
     public void send(String to, Bytes message) {
       observer.accept(message);
+      if (message.length() > DATAGRAM_BYTES && !connected(to)) {
+        return;
+      }
       if (holders.containsKey(to) && random.nextDouble() >= loss) {
         long transfer = 0;
         if (message.length() > DATAGRAM_BYTES) {
@@ -455,13 +468,21 @@ public final class SimulatedNodes {
               inTransit -= message.length();
               // A restarted durable node also receives what was sent to its predecessor.
               Node other = holders.get(to);
-              if (connected(this, other)
+              if (SimulatedNodes.this.connected(this, other)
                   && brokenLinks.stream().noneMatch(link -> link.test(this, other))
                   && (up || downAt >= sentAt)) {
                 other.does(() -> other.consensus.received(message));
               }
             });
       }
+    }
+
+    @Override
+    public boolean connected(String to) {
+      Node other = holders.get(to);
+      return other == null
+          || (brokenStreams.stream().noneMatch(link -> link.test(this, other))
+              && brokenLinks.stream().noneMatch(link -> link.test(this, other)));
     }
 
     @Override
@@ -472,7 +493,7 @@ public final class SimulatedNodes {
         SimulatedNodes.this.after(
             10 + random.nextLong(20),
             () -> {
-              if (connected(this, other)) {
+              if (SimulatedNodes.this.connected(this, other)) {
                 other.learn(this);
               }
             });

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * Carries messages around broken links. A node that stays silent is pinged, first directly and then
  * also through other nodes. Messages take a detour once a ping has returned that way, and until one
  * returns directly. A node that receives a message over a detour answers the same way, which covers
- * loss in one direction.
+ * loss in one direction. A path that carries only datagrams is used if there is no other.
  */
 public final class Routes {
   private static final int PING = 26;
@@ -53,6 +53,7 @@ public final class Routes {
     long pingedAt = Long.MIN_VALUE;
     long retestAt = Long.MIN_VALUE;
     long directAt = Long.MIN_VALUE;
+    long relayedAt = Long.MIN_VALUE;
     int unanswered;
     int nextRelay;
   }
@@ -113,10 +114,12 @@ public final class Routes {
     }
     long now = host.now();
     route.waitingSince = Math.min(route.waitingSince, now);
-    if (now - route.waitingSince >= intervalMillis && route.pingedAt <= now - intervalMillis) {
+    boolean silent = now - route.waitingSince >= intervalMillis;
+    if (route.pingedAt <= now - intervalMillis && (silent || !host.connected(node))) {
       route.pingedAt = now;
       ping(node, DIRECT);
-      if (route.unanswered++ > 0) {
+      route.unanswered += silent ? 1 : 0;
+      if (route.unanswered > 1 || !host.connected(node)) {
         List<String> relays = relays(node);
         for (int i = 0; i < Math.min(RELAYS_PER_PING, relays.size()); i++) {
           ping(node, relays.get(Math.floorMod(route.nextRelay++, relays.size())));
@@ -200,11 +203,8 @@ public final class Routes {
       case PING -> send(from, via, header(PONG).number(owner.flushMillis()).done(), MAX_HOPS);
       case PONG -> {
         owner.flushMillisOf(from, in.number());
-        if (route != null && via.equals(DIRECT)) {
-          route.via = DIRECT;
-          route.directAt = host.now();
-        } else {
-          detour(from, route, via);
+        if (route != null) {
+          returned(from, route, via);
         }
       }
       case RELAYED -> {
@@ -219,12 +219,30 @@ public final class Routes {
     }
   }
 
+  private void returned(String node, Route route, String via) {
+    if (!via.equals(DIRECT)) {
+      route.relayedAt = host.now();
+      detour(node, route, via);
+    } else if (host.connected(node)) {
+      route.via = DIRECT;
+      route.directAt = host.now();
+    } else if (route.relayedAt < host.now() - DIRECT_MILLIS) {
+      route.via = DIRECT;
+    }
+  }
+
   private void relay(String from, String to, int hops, Bytes message, Consumer<Bytes> receiver) {
     if (to.equals(host.self())) {
       received(message, from, receiver);
     } else if (hops > 0 && answersPings(to)) {
       String via = expect(to, PING_MILLIS);
-      host.send(via.equals(DIRECT) || via.equals(from) ? to : via, wrap(to, message, hops - 1));
+      String next = via.equals(DIRECT) || via.equals(from) ? to : via;
+      if (host.connected(next)) {
+        host.send(next, wrap(to, message, hops - 1));
+      } else {
+        // Only traffic shows when the connection works again.
+        watch(next);
+      }
     }
   }
 

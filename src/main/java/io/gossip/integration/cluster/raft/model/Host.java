@@ -73,6 +73,11 @@ public interface Host {
   /** Sends a message, which may get lost, come late or twice. */
   void send(String node, Bytes message);
 
+  /** False while the connection to the node fails, so that at most small messages arrive. */
+  default boolean connected(String node) {
+    return true;
+  }
+
   /** Tells all nodes, and those that come later, instead of what was told before. */
   void announce(Bytes told);
 

@@ -8,9 +8,13 @@ final class FlushTimes {
   /** The median of three ignores a single outlier, and follows a change after two flushes. */
   private static final int SAMPLES = 3;
 
+  /** A replica flushes more often than this, even in an idle group. */
+  private static final long CURRENT_MILLIS = 15_000;
+
   private final LongSupplier clock;
   private final long[] samples = new long[SAMPLES];
   private int next;
+  private long completedAt = Long.MIN_VALUE;
   private long startedAt = Long.MAX_VALUE;
 
   FlushTimes(LongSupplier clock) {
@@ -25,6 +29,13 @@ final class FlushTimes {
     samples[next] = pendingMillis();
     next = (next + 1) % SAMPLES;
     startedAt = Long.MAX_VALUE;
+    completedAt = clock.getAsLong();
+  }
+
+  /** The time of the recent flushes or of the one in progress; 0 for a disk that is not in use. */
+  long currentMillis() {
+    boolean used = completedAt > clock.getAsLong() - CURRENT_MILLIS;
+    return Math.max(used ? recentMillis() : 0, pendingMillis());
   }
 
   /** The median of the latest completed flushes. */

@@ -66,7 +66,7 @@ public final class Persistence {
 
   /** The time of the recent flushes, including one in progress. */
   public long flushMillis() {
-    return Math.max(flushes.recentMillis(), flushes.pendingMillis());
+    return flushes.currentMillis();
   }
 
   /** Whether the disk holds the data of a replica. */
