@@ -4,6 +4,7 @@ import io.gossip.bus.HistoryNote;
 import io.gossip.health.Step.Kind;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
@@ -45,6 +46,19 @@ final class FindingFacts {
       }
     }
     return facts;
+  }
+
+  /** One sentence per kind of finding that became critical, whether or not it has ended. */
+  static List<Sentence> summary(List<HistoryNote> notes) {
+    Map<String, String> titles = new LinkedHashMap<>();
+    notes.stream()
+        .flatMap(each -> FindingNote.of(each).stream())
+        .map(FindingNote::finding)
+        .filter(finding -> finding.severity() == Severity.CRITICAL)
+        .forEach(finding -> titles.put(finding.code(), finding.title()));
+    return titles.values().stream()
+        .map(title -> Sentence.of("Health became critical with “" + title + "”."))
+        .toList();
   }
 
   private static Sentence describe(Finding finding) {

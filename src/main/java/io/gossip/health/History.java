@@ -66,7 +66,8 @@ public record History(
           Sentence.about(earlier)
               .words(" had failed before this period and had not come back by its end."));
     }
-    for (Kind kind : List.of(Kind.CRITICAL, Kind.DATA_DISCARDED, Kind.RECOVERY)) {
+    summary.addAll(FindingFacts.summary(notes));
+    for (Kind kind : List.of(Kind.DATA_DISCARDED, Kind.RECOVERY)) {
       steps.stream()
           .filter(step -> step.kind() == kind)
           .reduce((first, second) -> second)

@@ -36,9 +36,7 @@ final class SharedDataFindings {
     return (!reason.isEmpty() && problem.endsWith(reason))
         || (conflict.isPresent() && problem.endsWith(SharedDataConflict.ADVICE))
         || DataProblem.in(stats).stream()
-            .anyMatch(
-                each ->
-                    each.code().equals(DataProblem.DISK_FAILED) && problem.endsWith(each.text()));
+            .anyMatch(each -> each.code().startsWith("disk-") && problem.endsWith(each.text()));
   }
 
   List<Finding> current() {

@@ -49,7 +49,8 @@ class FindingHistoryTest {
             "86000 resolved Resolved after 85 seconds: Title."),
         steps());
     assertEquals(
-        "Title (b and c). Text.", History.of(film(), notes, List.of()).summary().get(1).toString());
+        "Health became critical with “Title”.",
+        History.of(film(), notes, List.of()).summary().get(1).toString());
   }
 
   @Test

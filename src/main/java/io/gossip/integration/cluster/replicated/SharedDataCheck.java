@@ -14,6 +14,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
@@ -237,21 +238,24 @@ public final class SharedDataCheck {
 
   private Optional<DataProblem> flushes(ConsensusStatus status) {
     String failure = status.storageProblem();
+    // A node without a replica no longer writes, so its last flush times say nothing.
+    boolean writes =
+        failure != null
+            || status.replicas().stream().anyMatch(each -> each.node().equals(host.self()));
+    long millis = writes ? status.flushMillis() : 0;
+    if (millis >= HANGING_FLUSH_MILLIS) {
+      return own(
+          DataProblem.DISK_HANGING,
+          false,
+          Objects.requireNonNullElse(failure, "writes to the disk take " + millis + " ms"),
+          "Check the disk or volume. The node acknowledges no writes while it waits.");
+    }
     if (failure != null) {
       return own(
           DataProblem.DISK_FAILED,
           false,
           failure,
           "Free some space or repair the disk. The node then continues by itself.");
-    }
-    long millis = status.flushMillis();
-    if (millis >= HANGING_FLUSH_MILLIS) {
-      return own(
-          DataProblem.DISK_HANGING,
-          false,
-          "A write to the data directory of %s has taken more than %s seconds"
-              .formatted(self(), HANGING_FLUSH_MILLIS / 1_000),
-          "Check the disk or volume. The node acknowledges no writes while it waits.");
     }
     // The lower limit keeps a disk near the threshold from raising the warning again and again.
     long limit =
@@ -311,7 +315,7 @@ public final class SharedDataCheck {
             false,
             "The disk of %s has %s of %s free"
                 .formatted(self(), size(disk.free()), size(disk.total())),
-            "Free some space or enlarge the volume. A node with a full disk stops voting.");
+            "Free some space or enlarge the volume. A node with a full disk cannot vote.");
   }
 
   private Optional<DataProblem> diskSize(DiskSpace disk) {

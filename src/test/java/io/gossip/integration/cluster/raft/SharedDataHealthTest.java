@@ -119,21 +119,42 @@ class SharedDataHealthTest {
   }
 
   @Test
+  void aFullDiskAndAStoppedVoterAreCriticalUntilTheDiskWorks() {
+    List<Node> nodes = cluster.durable(3, 1);
+    nodes.get(1).disk.full = true;
+    repeat(5, nodes.get(0), INCREMENT);
+    cluster.leave(List.of(nodes.get(2)));
+    network.run(10_000);
+    assertEverywhere("critical quorum", "warning disk-failed");
+    assertEquals(
+        "1 of 3 Raft voters is unreachable. The voter "
+            + name(nodes.get(1))
+            + " is running but does not acknowledge writes.",
+        worst().text());
+
+    nodes.get(1).disk.full = false;
+    network.run(10_000);
+    assertEverywhere("warning tolerance");
+  }
+
+  @Test
   void aSlowDiskIsAWarningUntilItIsFastAgain() {
     List<Node> nodes = cluster.durable(3, 1);
-    nodes.get(1).disk.maxLatency = 2_000;
+    nodes.get(1).disk.minLatency = 600;
     repeat(30, nodes.get(0), INCREMENT);
     assertEquals("warning disk-slow", codes(health.onAgent()).get(0));
 
-    nodes.get(1).disk.maxLatency = 5;
-    repeat(40, nodes.get(0), INCREMENT);
+    // No call follows, so the warning must not wait for the application's next write.
+    network.run(10_000);
+    nodes.get(1).disk.minLatency = 1;
+    network.run(60_000);
     assertEverywhere();
   }
 
   @Test
   void aHangingDiskIsAWarning() {
     List<Node> nodes = cluster.durable(3, 1);
-    nodes.get(1).disk.maxLatency = Integer.MAX_VALUE;
+    nodes.get(1).disk.hangs = true;
     repeat(12, nodes.get(0), INCREMENT);
     assertEverywhere("warning disk-hanging", "warning tolerance");
   }
