@@ -61,6 +61,7 @@ public record Metric(String name, Map<String, String> labels) {
           new Rule("watches.", "gossip.watches.ended", Map.of(), "reason"),
           new Rule("user-events.missed", "gossip.user.events.missed", Map.of(), ""),
           new Rule("events.", "gossip.member.events", Map.of(), "type"),
+          new Rule("eventbus.messages.", "gossip.eventbus.messages", Map.of(), "kind"),
           new Rule("drops.", "gossip.drops", Map.of(), "reason"),
           new Rule("refused.", "gossip.refused", Map.of(), "reason"),
           new Rule("foreign.", "gossip.foreign", Map.of(), "kind"),
@@ -73,6 +74,7 @@ public record Metric(String name, Map<String, String> labels) {
       List.of(
           new Rule("members.", "gossip.members", Map.of(), "state"),
           new Rule("data.problems.", "gossip.data.problems", Map.of(), "code"),
+          new Rule("blocked.", "gossip.blocked.members", Map.of(), "transport"),
           new Rule("queue", "gossip.queue.size", Map.of(), ""),
           new Rule("sizes.", "gossip.table.size", Map.of(), "table"),
           new Rule("streams.in", "gossip.streams.open", IN, ""),

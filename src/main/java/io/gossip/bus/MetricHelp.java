@@ -34,6 +34,10 @@ final class MetricHelp {
     say("clock.set", "System clock changes detected");
     say("probes.late", "Direct pings that timed out");
     say("probes.failed", "Probes that received no direct or indirect ack");
+    say("blocked.members", "Running members that this peer cannot reach over a transport");
+    say("eventbus.unreachable", "Running nodes whose event bus port this node cannot reach");
+    say("eventbus.unreachable.from", "Nodes that cannot reach this node's event bus port");
+    say("eventbus.messages", "Event bus messages of this node's application");
     say("routing.avoided", "Members that requests are currently routed away from");
     say("routing.avoidances", "Times that requests were routed away from a member");
     say("suspicions.false", "Suspicions that were refuted");

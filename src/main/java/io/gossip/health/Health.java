@@ -62,8 +62,7 @@ public record Health(
     }
     boolean agreed =
         seen.stats().getJsonObject("agreement", new JsonObject()).getBoolean("agreed", false);
-    return "All "
-        + Words.number(counts.alive())
+    return (counts.alive() == 2 ? "Both" : "All " + Words.number(counts.alive()))
         + " members are alive"
         + (agreed ? " and agree." : ".");
   }

@@ -62,14 +62,17 @@ final class PeerFindings {
 
   /** One finding per problem. A problem without a code, as from an earlier release, is kept too. */
   List<Finding> problems() {
-    Map<String, String> codes = new HashMap<>();
-    ConditionJson.of(stats).forEach(condition -> codes.put(condition.text(), condition.code()));
+    Map<String, Condition> conditions = new HashMap<>();
+    ConditionJson.of(stats).forEach(condition -> conditions.put(condition.text(), condition));
     SharedDataFindings sharedData = new SharedDataFindings(seen);
     List<Finding> findings = new ArrayList<>();
     for (String problem : texts(stats, "problems")) {
-      String code = codes.getOrDefault(problem, isStorage(problem) ? "storage" : "problem");
+      Optional<Condition> condition = Optional.ofNullable(conditions.get(problem));
+      String code =
+          condition.map(Condition::code).orElse(isStorage(problem) ? "storage" : "problem");
       if (!sharedData.covers(problem) && !code.equals(Condition.PARTITION)) {
-        findings.add(problem(code, problem));
+        findings.add(
+            condition.flatMap(NetworkFindings::of).orElseGet(() -> problem(code, problem)));
       }
     }
     String notReady = stats.getString("notReady", "");
@@ -100,8 +103,15 @@ final class PeerFindings {
       default ->
           text.equals(object(stats, "agreement").getString("why"))
               ? critical(code, "This peer's view may be wrong", text, UNRELIABLE)
-              : Finding.of(code, Severity.WARNING, "This peer has a problem", text);
+              : uncoded(code, text);
     };
+  }
+
+  /** A problem without a title of its own: its first clause is the title. */
+  private static Finding uncoded(String code, String text) {
+    String[] parts = text.split("[.:] ", 2);
+    String title = Words.sentence(parts[0]).replaceFirst("\\.$", "");
+    return Finding.of(code, Severity.WARNING, title, parts.length > 1 ? parts[1] : "");
   }
 
   private static Finding critical(String code, String title, String text, String advice) {

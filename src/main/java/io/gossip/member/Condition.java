@@ -7,8 +7,7 @@ import java.util.List;
  *
  * @param code the kind of problem
  * @param text its line in the {@code problems} of {@code gossip.stats}
- * @param members the members on the other side of a partition, or the member whose signing key is
- *     rejected; otherwise empty
+ * @param members the other members concerned; may be empty
  * @param since epoch milliseconds of the start; 0 if unknown
  */
 public record Condition(String code, String text, List<String> members, long since) {
@@ -19,6 +18,11 @@ public record Condition(String code, String text, List<String> members, long sin
   public static final String SEED = "seed";
   public static final String SIGNING_KEY = "signing-key";
   public static final String PARTITION = "partition";
+  public static final String FIREWALL = "firewall";
+  public static final String UDP_BLOCKED = "udp-blocked";
+  public static final String TCP_BLOCKED = "tcp-blocked";
+  public static final String EVENT_BUS_UNREACHABLE = "event-bus-unreachable";
+  public static final String EVENT_BUS_PORT = "event-bus-port";
 
   public Condition {
     members = List.copyOf(members);

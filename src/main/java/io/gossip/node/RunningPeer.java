@@ -19,6 +19,7 @@ import io.gossip.peer.PeerConfig;
 import io.gossip.peer.PeerEffects;
 import io.gossip.peer.ViewAgreement;
 import io.gossip.protocol.Ties;
+import io.gossip.protocol.Transport;
 import io.gossip.serf.IncomingQuery;
 import io.gossip.wire.MessageCodec;
 import io.gossip.wire.SerfCodec;
@@ -263,6 +264,8 @@ final class RunningPeer {
             .put("members.left", counts.left())
             .put("members.failed", counts.failed())
             .put("routing.avoided", avoiding.size())
+            .put("blocked.udp", peer.blocked(Transport.UDP).size())
+            .put("blocked.tcp", peer.blocked(Transport.TCP).size())
             .put("seq", peer.seq())
             .put("packets.out.largest", parts.packets().largest())
             .put("queries.asked", parts.asked().size())

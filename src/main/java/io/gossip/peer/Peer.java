@@ -19,6 +19,7 @@ import io.gossip.message.Versions;
 import io.gossip.protocol.Identity;
 import io.gossip.protocol.StreamFailure;
 import io.gossip.protocol.Swim;
+import io.gossip.protocol.Transport;
 import io.gossip.protocol.Wakeup;
 import io.gossip.serf.DialectRules;
 import io.gossip.serf.Keys;
@@ -444,6 +445,11 @@ public final class Peer {
   /** The same problems as {@link #problems}, each with its code. */
   public List<Condition> conditions(long now) {
     return standing.conditions(now, partitions);
+  }
+
+  /** The sorted names of the running members that this peer cannot reach over a transport. */
+  public List<String> blocked(Transport transport) {
+    return swim.blocked(transport);
   }
 
   /** Members of the previous run that are not accounted for yet, sorted by name. */

@@ -11,6 +11,7 @@ import io.gossip.protocol.MemberRecord;
 import io.gossip.protocol.NotListed;
 import io.gossip.protocol.RejectedKey;
 import io.gossip.protocol.Swim;
+import io.gossip.protocol.Transport;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
@@ -27,7 +28,9 @@ import org.jspecify.annotations.Nullable;
  * whether all hold the same. It changes nothing; it only looks and says.
  */
 final class Standing {
-  private static final String FIREWALL = "firewall";
+  /** Views still converge in spite of these problems. */
+  private static final Set<String> PATH_TOPICS =
+      Set.of(Condition.FIREWALL, Condition.UDP_BLOCKED, Condition.TCP_BLOCKED);
 
   /** Probe intervals without any answer after which that is worth saying. */
   private static final int SILENT_PROBES = 8;
@@ -77,7 +80,11 @@ final class Standing {
    *
    * @param after what is said when it has ended
    */
-  private record Trouble(String topic, String text, String after) {
+  private record Trouble(String topic, String text, String after, List<String> members) {
+    Trouble(String topic, String text, String after) {
+      this(topic, text, after, List.of());
+    }
+
     boolean affectsView() {
       return !topic.startsWith("seed ") && !topic.startsWith(KEY_TOPIC);
     }
@@ -228,7 +235,7 @@ final class Standing {
                   trouble.text(),
                   List.of(topic.substring(KEY_TOPIC.length())),
                   0)
-              : new Condition(code(topic), trouble.text(), List.of(), 0));
+              : new Condition(code(topic), trouble.text(), trouble.members(), 0));
     }
     if (!partitions.there().isEmpty() && !swim.leaving()) {
       String text =
@@ -270,7 +277,9 @@ final class Standing {
               "this peer is isolated: it considers "
                   + (counts.failed() == 1
                       ? "the only other member"
-                      : "all " + counts.failed() + " other members")
+                      : counts.failed() == 2
+                          ? "both other members"
+                          : "all " + counts.failed() + " other members")
                   + " failed. It tries to reconnect at least every "
                   + seconds(rejoinMillis),
               "this peer is no longer isolated"));
@@ -282,13 +291,16 @@ final class Standing {
     if (!rejecting.isEmpty()) {
       troubles.add(
           new Trouble(
-              FIREWALL,
+              Condition.FIREWALL,
               "connections to "
                   + names(rejecting)
                   + " were refused although "
                   + (rejecting.size() == 1 ? "it was" : "they were")
                   + " running. Check that no firewall rejects this peer on the gossip port",
               "no running member refuses connections from this peer"));
+    }
+    for (Transport transport : Transport.values()) {
+      blocked(transport, rejecting, troubles);
     }
     if (rival != null && now - rivalAt <= RIVAL_MILLIS) {
       troubles.add(
@@ -316,6 +328,26 @@ final class Standing {
           }
         });
     return troubles;
+  }
+
+  private void blocked(Transport transport, List<String> reported, List<Trouble> troubles) {
+    List<String> members =
+        swim.blocked(transport).stream().filter(name -> !reported.contains(name)).toList();
+    if (!members.isEmpty()) {
+      boolean udp = transport == Transport.UDP;
+      troubles.add(
+          new Trouble(
+              udp ? Condition.UDP_BLOCKED : Condition.TCP_BLOCKED,
+              (udp ? "UDP pings to " : "TCP connections to ")
+                  + names(members)
+                  + (udp ? " get no response, although " : " fail, although ")
+                  + (members.size() == 1 ? "it is" : "they are")
+                  + " running. Allow "
+                  + transport
+                  + " on the gossip port in both directions",
+              transport + " is no longer blocked to any running member",
+              members));
+    }
   }
 
   private static Trouble rejectedKey(RejectedKey claim) {
@@ -400,7 +432,7 @@ final class Standing {
           }
         });
     List<Trouble> troubles = troubles(now);
-    troubles.removeIf(trouble -> trouble.topic().equals(FIREWALL)); // views still converge
+    troubles.removeIf(trouble -> PATH_TOPICS.contains(trouble.topic()));
     String why;
     if (swim.leaving()) {
       why = "this peer has left the cluster";

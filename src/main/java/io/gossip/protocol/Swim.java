@@ -170,7 +170,8 @@ public final class Swim {
   }
 
   public void received(long now, Origin origin, GossipMessage message, Effects out) {
-    if (message instanceof Ack ack && responsiveness.acked(now, ack.seqNo())) {
+    if (message instanceof Ack ack
+        && (responsiveness.acked(now, ack.seqNo()) || rules.paths().acked(ack.seqNo()))) {
       return;
     }
     core.health().messageReceived(now);
@@ -403,6 +404,11 @@ public final class Swim {
   /** The names of the running members whose firewall rejects this peer's connections, sorted. */
   public List<String> rejecting() {
     return rules.rejectedPorts().names();
+  }
+
+  /** The sorted names of the running members that this peer cannot reach over a transport. */
+  public List<String> blocked(Transport transport) {
+    return rules.paths().names(transport);
   }
 
   /** What we hold, as two numbers that peers with the same view share. */

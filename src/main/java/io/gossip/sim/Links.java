@@ -32,6 +32,7 @@ final class Links {
   private final Map<MemberAddress, Conditions> outOf = new HashMap<>();
   private final List<ZoneRule> zoneRules = new ArrayList<>();
   private final Set<MemberAddress> removed = new HashSet<>();
+  private final Set<Pair> withoutUdp = new HashSet<>();
   private final Firewalls firewalls = new Firewalls();
   private Conditions everywhere;
 
@@ -89,6 +90,15 @@ final class Links {
     removed.add(address);
   }
 
+  /** Drops all datagrams in one direction, and leaves TCP as it is. */
+  void blockUdp(MemberAddress from, MemberAddress to) {
+    withoutUdp.add(new Pair(from, to));
+  }
+
+  boolean blocksUdp(MemberAddress from, MemberAddress to) {
+    return !withoutUdp.isEmpty() && withoutUdp.contains(new Pair(from, to));
+  }
+
   Firewalls firewalls() {
     return firewalls;
   }
@@ -96,6 +106,7 @@ final class Links {
   /** Ends partitions, firewalls and all that was said of single links and edges; zones stay. */
   void heal() {
     firewalls.clear();
+    withoutUdp.clear();
     sides.clear();
     cuts.clear();
     single.clear();

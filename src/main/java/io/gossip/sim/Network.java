@@ -124,7 +124,7 @@ final class Network {
           // A cut that began meanwhile takes what is under way with it.
           if (links.firewalls().rejects(from, to)) {
             links.firewalls().responds(timeline.now(), from, to);
-          } else if (peer != null && links.of(from, to).loss() < 1) {
+          } else if (peer != null && links.of(from, to).loss() < 1 && !links.blocksUdp(from, to)) {
             peer.datagram(from, datagram);
           }
         });

@@ -56,7 +56,7 @@ class HealthTest {
   @Test
   void membersThatLeftAreNotCounted() {
     members.add(member("old", MemberState.LEFT));
-    assertEquals(new Health(Severity.OK, "All 2 members are alive.", 2, 2, List.of()), health());
+    assertEquals(new Health(Severity.OK, "Both members are alive.", 2, 2, List.of()), health());
     members.add(member("c", MemberState.DEAD));
     assertEquals("1 of 3 members has failed", health().headline());
   }

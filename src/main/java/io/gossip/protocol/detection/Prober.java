@@ -15,6 +15,7 @@ import io.gossip.message.Source;
 import io.gossip.message.Suspect;
 import io.gossip.protocol.Effects;
 import io.gossip.protocol.StreamFailure;
+import io.gossip.protocol.Transport;
 import io.gossip.protocol.Wakeup;
 import io.gossip.protocol.context.Contacts;
 import io.gossip.protocol.context.OwnWord;
@@ -44,6 +45,7 @@ public final class Prober {
   private final Agreement agreement;
   private final Inquests inquests;
   private final Contacts contacts;
+  private final BlockedPaths paths;
   private Entry urgent;
   private Probe probe;
   private int next;
@@ -56,7 +58,9 @@ public final class Prober {
       Streams streams,
       Agreement agreement,
       Inquests inquests,
-      Contacts contacts) {
+      Contacts contacts,
+      BlockedPaths paths) {
+    this.paths = paths;
     this.core = core;
     this.packer = packer;
     this.suspectRule = suspectRule;
@@ -177,6 +181,8 @@ public final class Prober {
             || !ack.announcement().fields().isEmpty();
     if (own) {
       contacts.heard(probe.target, ack.announcement().announced());
+    } else {
+      paths.failed(probe.target.address(), Transport.UDP);
     }
     final boolean direct = own && now - probe.started <= core.config().probing().timeoutMillis();
     if (direct) {
@@ -225,6 +231,7 @@ public final class Prober {
       return;
     }
     if (probe.tcpAnswered) {
+      paths.failed(probe.target.address(), Transport.UDP);
       succeed(Way.TCP, now - probe.started);
       return;
     }

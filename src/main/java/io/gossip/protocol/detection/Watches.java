@@ -10,6 +10,7 @@ import io.gossip.message.Watch;
 import io.gossip.protocol.Detection;
 import io.gossip.protocol.Effects;
 import io.gossip.protocol.Ties;
+import io.gossip.protocol.Transport;
 import io.gossip.protocol.Wakeup;
 import io.gossip.protocol.context.Contacts;
 import io.gossip.protocol.context.OwnWord;
@@ -48,6 +49,7 @@ public final class Watches {
   private final Map<String, Outgoing> outgoing = new HashMap<>();
   private final Map<String, Long> incoming = new HashMap<>();
   private final Contacts contacts;
+  private final BlockedPaths paths;
   private boolean gathering;
 
   /** Whether somebody whom we should watch has not told us yet that it is one of ours. */
@@ -70,7 +72,13 @@ public final class Watches {
   }
 
   public Watches(
-      SwimContext core, Streams streams, Inquests inquests, Prober prober, Contacts contacts) {
+      SwimContext core,
+      Streams streams,
+      Inquests inquests,
+      Prober prober,
+      Contacts contacts,
+      BlockedPaths paths) {
+    this.paths = paths;
     this.contacts = contacts;
     this.core = core;
     this.streams = streams;
@@ -238,6 +246,10 @@ public final class Watches {
     watch.notBefore = now + pause / 2 + core.random().nextLong(pause);
     reviewAfter(now, watch.notBefore - now, out);
     Entry entry = core.members().get(name);
+    // A member declines the first attempt if it does not know this peer yet.
+    if (entry != null && watch.failures > 2) {
+      paths.failed(entry.address(), Transport.TCP);
+    }
     if (!stood || entry == null || !entry.present() || entry.is(Entry.Mark.LEAVING)) {
       return;
     }

@@ -11,6 +11,7 @@ import io.gossip.protocol.context.Maintenance;
 import io.gossip.protocol.context.Packer;
 import io.gossip.protocol.context.Streams;
 import io.gossip.protocol.context.SwimContext;
+import io.gossip.protocol.detection.BlockedPaths;
 import io.gossip.protocol.detection.Inquests;
 import io.gossip.protocol.detection.Prober;
 import io.gossip.protocol.detection.Relays;
@@ -48,6 +49,7 @@ public final class Rules {
   private final Maintenance maintenance;
   private final Relays relays;
   private final Prober prober;
+  private final BlockedPaths paths;
   private final Packer packer;
   private final EagerPush eagerPush;
   private final ClaimVerifier claimVerifier;
@@ -99,8 +101,11 @@ public final class Rules {
     inquests = new Inquests(core, streams, suspectRule, deadRule, rejectedPorts);
     NameGuard nameGuard = new NameGuard(core, streams, pushPulls);
     reconnector = new Reconnector(core, streams, nameGuard);
-    prober = new Prober(core, packer, suspectRule, reaper, streams, agreement, inquests, contacts);
-    watches = new Watches(core, streams, inquests, prober, contacts);
+    paths = new BlockedPaths(core, streams);
+    prober =
+        new Prober(
+            core, packer, suspectRule, reaper, streams, agreement, inquests, contacts, paths);
+    watches = new Watches(core, streams, inquests, prober, contacts, paths);
     rejoiner = new Rejoiner(core, streams, pushPulls, nameGuard, reconnector, seeds);
     unseen = new UnseenMembers(core, streams);
     leaver = new Leaver(core, deadRule, streams, packer);
@@ -118,7 +123,8 @@ public final class Rules {
             rejoiner,
             reconnector,
             unseen,
-            claimVerifier);
+            claimVerifier,
+            paths);
   }
 
   public void start(Effects out) {
@@ -135,6 +141,7 @@ public final class Rules {
       rejectedPorts.due(now, out);
       reconnector.pingOverUdp(out);
       unseen.due(now, out);
+      paths.due(out);
     } else if (wakeup instanceof Wakeup.PingLate late) {
       prober.pingLate(now, late.seqNo(), out);
     } else if (wakeup instanceof Wakeup.ProbeOver over) {
@@ -197,6 +204,10 @@ public final class Rules {
     if (claim != null) {
       aliveRule.takeOver(now, claim, out);
     }
+  }
+
+  public BlockedPaths paths() {
+    return paths;
   }
 
   public Streams streams() {

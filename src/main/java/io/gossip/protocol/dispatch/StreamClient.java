@@ -9,8 +9,10 @@ import io.gossip.message.Source;
 import io.gossip.message.ViewMessage;
 import io.gossip.protocol.Effects;
 import io.gossip.protocol.StreamFailure;
+import io.gossip.protocol.Transport;
 import io.gossip.protocol.context.Contacts;
 import io.gossip.protocol.context.Streams;
+import io.gossip.protocol.detection.BlockedPaths;
 import io.gossip.protocol.detection.Inquests;
 import io.gossip.protocol.detection.Prober;
 import io.gossip.protocol.membership.ClaimVerifier;
@@ -36,6 +38,7 @@ public final class StreamClient {
   private final Reconnector reconnector;
   private final UnseenMembers unseen;
   private final ClaimVerifier claimVerifier;
+  private final BlockedPaths paths;
 
   StreamClient(
       Streams streams,
@@ -49,7 +52,9 @@ public final class StreamClient {
       Rejoiner rejoiner,
       Reconnector reconnector,
       UnseenMembers unseen,
-      ClaimVerifier claimVerifier) {
+      ClaimVerifier claimVerifier,
+      BlockedPaths paths) {
+    this.paths = paths;
     this.unseen = unseen;
     this.claimVerifier = claimVerifier;
     this.rejoiner = rejoiner;
@@ -67,6 +72,7 @@ public final class StreamClient {
   public void answered(long now, long token, GossipMessage answer, Effects out) {
     Streams.Open stream = streams.close(token);
     if (stream == null) {
+      paths.streamAnswered(token);
       return;
     }
     if (stream.purpose().guards()) {
@@ -127,6 +133,7 @@ public final class StreamClient {
   public void failed(long now, long token, StreamFailure why, Effects out) {
     Streams.Open stream = streams.close(token);
     if (stream != null) {
+      paths.failed(stream.to(), Transport.TCP);
       if (stream.purpose().guards()) {
         rejoiner.failed(now, token, why, out);
       } else if (stream.purpose() == Streams.Purpose.RECONNECT) {
