@@ -7,6 +7,7 @@ import { ClusterPage } from "./clusterpage.js";
 import { ActionDialog, act } from "./dialog.js";
 import { Entrance } from "./entrance.js";
 import { follow, link, linkState, pause } from "./feed.js";
+import { RaftSummary } from "./figures.js";
 import { addressOf, filter, hrefOfPage, PAGES, rows, turn } from "./filter.js";
 import { ROUND_TRIPS } from "./groups.js";
 import { findings, Health, HealthLine } from "./health.js";
@@ -104,7 +105,7 @@ const drawing = (title, kept, what, Drawing, ...more) => h("section", { class: "
 ]);
 
 const PARTS = {
-  "": () => [h(Health), h("div", { class: "columns" }, [h(Members), h(Events)])],
+  "": () => [h(Health), h(RaftSummary), h("div", { class: "columns" }, [h(Members), h(Events)])],
   members: () => h(Members, { whole: true }),
   map: () => drawing("Map", filter.by !== ROUND_TRIPS, "round-trip times", Topology, h(GroupChoice, { withSpace: true })),
   latency: () => drawing("Latency", false, "round-trip times", Matrix, h(GroupChoice), SaveRoundTrips()),

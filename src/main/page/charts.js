@@ -17,7 +17,7 @@ const LINES_AT_MOST = 6;
 const SPANS = [["5 min", 300_000], ["15 min", 900_000], ["1 h", 3_600_000]];
 
 const one = (key, label) => ({ key, label });
-const KINDS = { "push-pull": "push/pull", "indirect-ping": "indirect ping", user: "user and Serf" };
+const KINDS = { "push-pull": "push/pull", "indirect-ping": "indirect ping", user: "user and Serf", wave: "tree broadcast", offer: "IHAVE and IWANT" };
 
 /** All rows of a prefix, those with the most first; what is beyond the last line goes together. */
 const kinds = (prefix) => (rows) => {
@@ -33,7 +33,21 @@ const kinds = (prefix) => (rows) => {
 const measured = (pattern) => (rows) => [...rows.keys()].filter((key) => /^p(50|99):/.test(key) && pattern.test(key))
   .map((key) => one(key, `${key.slice(0, 3) === "p50" ? "median" : "p99"} ${key.slice(4).replaceAll(/[.-]/g, " ")}`));
 
+const latency = (name) => () => [one(`p50:${name}`, "median"), one(`p99:${name}`, "p99")];
+const CALL_KINDS = ["read", "write", "lock"];
+
 const CHARTS = [
+  {
+    id: "calls", title: "Shared data calls", unit: "/s", optional: true,
+    lines: () => [...CALL_KINDS.map((kind) => one(`rates:data.calls.${kind}`, `${kind}s`)),
+      { keys: CALL_KINDS.map((kind) => `rates:data.failures.${kind}`), label: "failed", tone: "failed" }],
+  },
+  { id: "commit", title: "Commit latency", unit: "ms", lines: latency("data.commit"), optional: true },
+  { id: "flush", title: "Flush latency", unit: "ms", lines: latency("data.flush"), optional: true },
+  {
+    id: "bus", title: "Event bus messages", unit: "/s", optional: true,
+    lines: () => ["sent", "published", "received"].map((kind) => one(`rates:eventbus.messages.${kind}`, kind)),
+  },
   { id: "packets", title: "Packets", unit: "/s", lines: () => [one("rates:packets.out", "sent"), one("rates:packets.in", "received")] },
   {
     id: "bytes", title: "Bytes", unit: "B/s",

@@ -1,17 +1,18 @@
 // The Cluster page: the Raft group, shared data and event bus addresses of a clustered Vert.x.
 import { h, onMounted, ref, shallowRef, watch } from "./lib/vue.js";
 import { get, whileLookedAt } from "./feed.js";
-import { LANGUAGE } from "./language.js";
+import { count, Figures, number, percent, size } from "./figures.js";
+import { findings, withCommands } from "./health.js";
 import { About, MemberLink, Names } from "./links.js";
 import { NotKept } from "./machine.js";
 import { Mark } from "./marks.js";
+import { visible } from "./names.js";
 import { signals } from "./signals.js";
 import { Ago, clock, Dash, exact, shortTime, timeOfDay } from "./time.js";
 import { quorumLoss } from "./voting.js";
 
 const REFRESH_MILLIS = 2000;
 const MAX_FILTER_LENGTH = 200;
-const NEARLY_FULL = 0.9;
 
 /** The label of each replica state, and the member state whose mark and colour it uses. */
 const REPLICA_STATES = {
@@ -22,50 +23,17 @@ const REPLICA_STATES = {
   unreachable: ["Unreachable", "failed"],
 };
 
-const number = (value) => value.toLocaleString(LANGUAGE);
-const count = (value, noun) => `${number(value)} ${noun}${value === 1 ? "" : "s"}`;
-
-function size(bytes) {
-  const power = Math.min(3, Math.floor(Math.log2(Math.max(1, bytes)) / 10));
-  return `${(bytes / 1024 ** power).toLocaleString(LANGUAGE, { maximumFractionDigits: 1 })} ${["B", "KiB", "MiB", "GiB"][power]}`;
-}
-
-const percent = (share) => share > 0 && share < 0.001 ? "<0.1%" : share.toLocaleString(LANGUAGE, { style: "percent", maximumFractionDigits: 1 });
-const Share = (share) => h("span", { class: "usage", "aria-hidden": "true" }, h("span", { style: { width: `${Math.min(100, 100 * share)}%` } }));
 const Member = (name) => h(MemberLink, { name });
 const Code = (text) => h("code", text);
 const Notice = (kind, title, ...content) => h("p", { class: ["notice", `is-${kind}`], role: "status", key: title }, [h("strong", `${title}. `), ...content]);
 const namesIn = (replicas, state) => replicas.filter((replica) => replica.state === state).map(({ name }) => name);
 
-const Figure = (key, label, value, detail, tone) => h("div", { class: ["figure", `is-${key}`, tone && `tone-${tone}`], key }, [
-  h("dt", label),
-  h("dd", [h("span", { class: "value" }, [value]), h("span", { class: "detail" }, detail)]),
-]);
-
-function Figures({ raft, data }) {
-  const voters = raft.replicas.filter(({ voter }) => voter);
-  const reachable = voters.filter(({ state }) => state !== "unreachable" && state !== "unresponsive").length;
-  const lost = raft.state === "lost" ? "failed" : "";
-  const used = data && data.bytes / data.maxBytes;
-  return h("dl", { class: "figures" }, [
-    Figure("leader", "Raft leader", raft.leader ? Member(raft.leader) : "None",
-      `Term ${number(raft.term)}${raft.leaderSince ? `, since ${shortTime(raft.leaderSince)}` : ""}`, lost || (raft.leader ? "" : "suspect")),
-    Figure("voters", "Voters reachable", `${reachable} of ${voters.length}`, `Quorum: ${raft.quorum}`, lost || (reachable < voters.length ? "suspect" : "")),
-    Figure("tolerance", "Failure tolerance", number(raft.failuresTolerated),
-      lost ? "Quorum lost" : raft.failuresTolerated ? `${count(raft.failuresTolerated, "more voter")} can fail` : "No voter can fail", lost || (raft.failuresTolerated ? "" : "suspect")),
-    raft.durable == null ? null : Figure("durability", "Durability", raft.durable ? "On disk" : "In memory",
-      raft.durable ? "Survives a restart of all nodes" : "Lost if all nodes stop"),
-    data ? Figure("size", data.stale ? "Map data (stale)" : "Map data", size(data.bytes), [
-      `${percent(used)} of ${size(data.maxBytes)}`, data.refusedAt ? `, last write refused at ${shortTime(data.refusedAt)}` : "", Share(used),
-    ], used >= NEARLY_FULL ? "suspect" : "") : null,
-  ]);
+/** The advice is the server's, because it depends on whether the voters have data directories. */
+function QuorumLost(missing) {
+  const finding = findings.value.find(({ code }) => code === "quorum");
+  return Notice("lost", "Quorum lost", "Maps, locks and counters are unavailable until a majority of the voters acknowledges writes. ",
+    missing.length ? ["Unreachable: ", h(Names, { names: missing }), ". "] : "", finding ? withCommands(finding.advice) : "");
 }
-
-const QuorumLost = (missing, durable) => Notice("lost", "Quorum lost", "Maps, locks and counters are unavailable until a majority of the voters is reachable and has the data. ",
-  missing.length ? ["Unreachable: ", h(Names, { names: missing }), ". "] : "",
-  signals.dataConflict ? "Resolve the data conflict first."
-    : durable ? missing.length ? "Start the missing voters with their data directories; no data is lost." : "See the Overview page for the cause; no data is lost."
-    : [missing.length ? "If they are permanently down" : "If the quorum does not return", ", use Recover on the Overview page or run ", Code("gossip recover"), "."]);
 
 const DataConflict = ({ data }) => [
   Notice("lost", "Data conflict", "Nodes use different maps, locks and counters. Each set is intact. Back up each with ", Code("gossip snapshot save"),
@@ -84,7 +52,7 @@ const DataConflict = ({ data }) => [
 function RaftNotices({ raft, data }) {
   const leaving = namesIn(raft.replicas, "leaving");
   return [
-    raft.state === "lost" ? QuorumLost(namesIn(raft.replicas.filter(({ voter }) => voter), "unreachable"), raft.durable) : null,
+    raft.state === "lost" ? QuorumLost(namesIn(raft.replicas.filter(({ voter }) => voter), "unreachable")) : null,
     raft.state === "electing" ? Notice("electing", "No Raft leader", "Calls to maps, locks and counters wait until the voters have elected a leader.") : null,
     leaving.length && raft.state !== "lost" ? Notice("info", "Handover in progress", h(Names, { names: leaving }),
       ` ${leaving.length === 1 ? "is" : "are"} shutting down. Wait for the handover to finish before stopping other nodes.`) : null,
@@ -109,7 +77,7 @@ function BackendNotice(sharedData) {
         Code("io.microraft:microraft"), " or set an ", Code("Agreement"), ".");
     default:
       return [
-        quorumLoss() ? QuorumLost(quorumLoss().missing, quorumLoss().durable) : null,
+        quorumLoss() ? QuorumLost(quorumLoss().missing) : null,
         Notice("stale", "Shared data status unknown", "The Vert.x nodes did not respond or run an older version."),
       ];
   }
@@ -133,7 +101,7 @@ function Part(key, title, { total, matching = total, items }, columns, empty, st
   ]);
 }
 
-const nameCell = ({ name }) => name ? h("bdi", name) : h("em", "(empty name)");
+const nameCell = ({ name }) => name ? h("bdi", visible(name)) : h("em", "(empty name)");
 
 function ReplicaState({ state }) {
   const [label, tone] = REPLICA_STATES[state] ?? [state, "left"];

@@ -39,12 +39,14 @@ const isTime = (value) => isNumber(value) && value <= LATEST_DATE;
 const every = (list, test) => Array.isArray(list) && list.every((item) => isPlain(item) && test(item));
 const isNames = (list) => Array.isArray(list) && list.every(isString);
 
+const isTags = (tags) => tags === undefined || (isPlain(tags) && Object.values(tags).every(isString));
+
 const isHealth = (health) => isPlain(health) && isString(health.headline) && isNumber(health.alive) && isNumber(health.expected)
   && every(health.findings, (finding) => [finding.code, finding.title, finding.text, finding.advice].every(isString)
-    && isNames(finding.members) && isNumber(finding.count) && isTime(finding.since ?? 0));
+    && isNames(finding.members) && isNumber(finding.count) && isTime(finding.since ?? 0) && isTags(finding.tags));
 
 const isSentence = (sentence) => isString(sentence?.text) && Array.isArray(sentence.parts)
-  && sentence.parts.every((part) => isString(part) || isNames(part) || isString(part?.quote));
+  && sentence.parts.every((part) => isString(part) || isNames(part) || (isString(part?.quote) && isTags(part.tags)));
 
 const isHistory = (history) => isPlain(history) && isTime(history.from) && isTime(history.until) && every(history.summary, isSentence)
   && every(history.incidents, ({ at, sentences }) => isTime(at) && every(sentences, isSentence))

@@ -10,18 +10,25 @@ import { LANGUAGE } from "./language.js";
 import { MemberLink, Names } from "./links.js";
 import { machine } from "./machine.js";
 import { Mark } from "./marks.js";
+import { tagsText, visible } from "./names.js";
 import { signals } from "./signals.js";
 import { askSession, refusalOf } from "./session.js";
 import { Ago, clock, exact, peerNow, shortTime } from "./time.js";
-import { quorumLoss } from "./voting.js";
 
 const LISTED = 3; // failed members with a row of their own
 const TONES = { ok: "alive", notice: "leaving", warning: "suspect", critical: "failed" };
 
 const toneOf = (severity) => TONES[severity] ?? "left";
 
+/** The server keeps tag values out of its texts, because they may be secret, and sends them separately. */
+function textOf({ text, tags = {} }) {
+  const [key] = Object.keys(tags);
+  const reference = key && [`the same ${key} tags`, `the same ${key} tag`].find((words) => text.includes(words));
+  return visible(reference ? text.replace(reference, () => tagsText(tags)) : text);
+}
+
 /** Worst first. */
-export const findings = computed(() => (signals.health?.findings ?? []).map((finding) => ({ ...finding, id: finding.code, tone: toneOf(finding.severity) })));
+export const findings = computed(() => (signals.health?.findings ?? []).map((finding) => ({ ...finding, text: textOf(finding), id: finding.code, tone: toneOf(finding.severity) })));
 
 /** `{ tone, text }`: the headline, which is never green without a result. */
 export const verdict = computed(() => {
@@ -39,17 +46,17 @@ const Since = (at) => h("span", { class: "since", title: exact(at) }, ["since ",
 
 /** What the page offers next to the advice, by the code of the finding. */
 const CONTROLS = {
-  quorum: () => signals.dataConflict || quorumLoss()?.durable ? null : Act("Recover…", Recover),
+  quorum: (advice) => advice.includes("gossip recover") ? Act("Recover…", Recover) : null,
   "data-conflict": () => h("a", { href: "?page=cluster", onClick: (event) => turn(event, "cluster") }, "Compare the data"),
   alone: () => Act("Join a cluster…", Join),
   agreement: () => h("a", { href: "?page=views", onClick: (event) => turn(event, "views") }, "Compare views"),
 };
 
 /** The server puts commands in single quotes. */
-const withCommands = (text) => text.split(/'(gossip [^']+)'/).map((part, i) => i % 2 ? h("code", part) : part);
+export const withCommands = (text) => visible(text).split(/'(gossip [^']+)'/).map((part, i) => i % 2 ? h("code", part) : part);
 
 const Advice = ({ code, advice }) => advice ? h("p", { class: "next" }, [
-  h("span", { class: "arrow", "aria-hidden": "true" }, "→"), h("span", [...withCommands(advice), " ", CONTROLS[code]?.()]),
+  h("span", { class: "arrow", "aria-hidden": "true" }, "→"), h("span", [...withCommands(advice), " ", CONTROLS[code]?.(advice)]),
 ]) : null;
 
 function FailedMembers({ members: names, count }) {

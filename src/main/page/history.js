@@ -9,6 +9,7 @@ import { LANGUAGE } from "./language.js";
 import { About, Names } from "./links.js";
 import { elsewhere, machine, recording } from "./machine.js";
 import { Mark } from "./marks.js";
+import { tagsText, visible } from "./names.js";
 import { askSession, session } from "./session.js";
 import { clock, dayOf, exact, longTime, peerNow } from "./time.js";
 
@@ -43,7 +44,7 @@ const Moment = (label, at, begin, put) => h("label", { class: "moment-field" }, 
 })]);
 
 const Sentence = ({ parts }) => parts.map((part, i) => Array.isArray(part) ? h(Names, { key: i, names: part, most: 5 })
-  : typeof part === "string" ? part : h("strong", { key: i }, h("bdi", part.quote)));
+  : typeof part === "string" ? part : h("strong", { key: i }, h("bdi", part.tags ? tagsText(part.tags) : visible(part.quote))));
 
 const Sentences = (list) => list.flatMap((sentence) => [Sentence(sentence), " "]);
 

@@ -9,7 +9,7 @@ import { addressOf, filter, turn, rttOf } from "./filter.js";
 import { LANGUAGE } from "./language.js";
 import { elsewhere, pastOf } from "./machine.js";
 import { eventLook, Mark } from "./marks.js";
-import { Name } from "./names.js";
+import { Name, visible } from "./names.js";
 import { MemberActions } from "./panel.js";
 import { besideKeys, ofThePeer, SharedKeys, written } from "./shared.js";
 import { differing, signals } from "./signals.js";
@@ -84,7 +84,7 @@ const Facts = (member) => h("dl", { class: "facts" }, [
   Fact("Incarnation", member.incarnation.toLocaleString(LANGUAGE), "Increases when the member restarts (by up to 1,000), changes its tags or refutes a suspicion"),
   Fact("Protocol", member.dialect === "serf" ? "Serf" : member.dialect),
   Vote(partOf(member.name, signals.voting ?? undefined)),
-  Object.entries(member.tags ?? {}).sort().map(([key, value]) => Fact(h("bdi", key), [h("bdi", value || "(empty)"), " ", h(Copy, { text: value, what: `tag ${key}` })], null, `tag ${key}`)),
+  Object.entries(member.tags ?? {}).sort().map(([key, value]) => Fact(h("bdi", visible(key)), [h("bdi", visible(value) || "(empty)"), " ", h(Copy, { text: value, what: `tag ${key}` })], null, `tag ${key}`)),
 ]);
 
 /** `{ tone, text, next }`: the answer to "what is the matter with it?". */
@@ -175,7 +175,7 @@ const Heading = {
   setup(props) {
     const heading = ref(null);
     onMounted(() => nextTick(() => document.activeElement === document.body && heading.value?.focus({ preventScroll: true })));
-    return () => h("h2", { id: "member", ref: heading, tabindex: -1 }, h("bdi", props.name));
+    return () => h("h2", { id: "member", ref: heading, tabindex: -1 }, h("bdi", visible(props.name)));
   },
 };
 

@@ -12,6 +12,7 @@ import { About, rowLink } from "./links.js";
 import { NotKept } from "./machine.js";
 import { Mark } from "./marks.js";
 import { Menu } from "./menu.js";
+import { visible } from "./names.js";
 import { differing } from "./signals.js";
 import { Ago, clock, Dash, exact, isoOf, peerNow } from "./time.js";
 
@@ -54,7 +55,7 @@ const NameCell = (member) => [
 ];
 
 const TagCell = (tag) => (member) => member.tags?.[tag] == null ? h(Dash)
-  : [h("span", { class: "key" }, `${tag}=`), h("bdi", { title: `${tag}=${member.tags[tag]}` }, member.tags[tag] || "(empty)")];
+  : [h("span", { class: "key" }, `${tag}=`), h("bdi", { title: `${tag}=${member.tags[tag]}` }, visible(member.tags[tag]) || "(empty)")];
 
 /** Those without a column: how many, and on hover which. */
 function Others(member) {

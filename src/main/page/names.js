@@ -6,7 +6,14 @@ const WHOLE = 12; // letters that fit everywhere
 const TAIL = 9;
 const PLAIN = /^[ -~]*$/;
 const WIDE = /[\u1100-\u115f\u2e80-\ua4cf\uac00-\ud7a3\uf900-\ufaff\uff01-\uff60]|\p{Extended_Pictographic}/u;
+const INVISIBLE = /[\p{Cc}\p{Zl}\p{Zp}\u202a-\u202e\u2066-\u2069]/gu;
 const segmenter = Intl.Segmenter ? new Intl.Segmenter() : null;
+
+/** Shows control characters as escapes: a direction override would reverse the rest of the text. */
+export const visible = (text) => text.replace(INVISIBLE, (control) => `\\u${control.charCodeAt(0).toString(16).padStart(4, "0")}`);
+
+/** Tags as `key=value`. */
+export const tagsText = (tags) => visible(Object.entries(tags).map(([key, value]) => `${key}=${value}`).join(", "));
 
 /** As people see them: several characters may be one. */
 const lettersOf = (name) => PLAIN.test(name) || !segmenter ? Array.from(name) : Array.from(segmenter.segment(name), ({ segment }) => segment);
@@ -29,7 +36,8 @@ export function partsOf(name) {
   return [letters.slice(0, from).join(""), letters.slice(from).join("")];
 }
 
-export function Name({ name }) {
+export function Name(props) {
+  const name = visible(props.name);
   const [start, end] = partsOf(name);
   return end ? h("bdi", { class: "id cut", title: name, "data-start": start, "data-end": end }, [h("span", { class: "start" }, start), h("span", { class: "end" }, end)])
     : h("bdi", { class: "id" }, name);

@@ -36,8 +36,9 @@ function joined(known, answer) {
   const rows = new Map();
   const came = new Map(GROUPS.flatMap((group) => Object.entries(page[group] ?? {}).map(([name, row]) => [`${group}:${name}`, row])));
   for (const key of new Set([...known.rows.keys(), ...came.keys()])) {
-    const before = known.rows.get(key)?.slice(drop) ?? old.map(() => 0);
-    rows.set(key, before.concat(came.get(key) ?? page.times.map(() => 0)));
+    const absent = () => /^p(50|99):/.test(key) ? null : 0; // no measurement is not a latency of 0
+    const before = known.rows.get(key)?.slice(drop) ?? old.map(absent);
+    rows.set(key, before.concat(came.get(key) ?? page.times.map(absent)));
   }
   return { times: old.concat(page.times), rows, problem: "", asked: true };
 }

@@ -5,6 +5,7 @@ import { act } from "./dialog.js";
 import { Export } from "./exports.js";
 import { Choose, Lines, Text } from "./fields.js";
 import { LANGUAGE } from "./language.js";
+import { visible } from "./names.js";
 import { post, session } from "./session.js";
 import { Ago, clock, Dash, exact, isoOf, peerNow, span, timeOfDay } from "./time.js";
 
@@ -133,7 +134,7 @@ export function SharedKeys(name, entries) {
       own ? h("th", { scope: "col", class: "number" }, h("span", { class: "unseen" }, "Actions")) : null,
     ])),
     h("tbody", entries.map((entry) => h("tr", { key: entry.key }, [
-      h("th", { scope: "row" }, [entry.key, Badges(entry)]),
+      h("th", { scope: "row" }, [visible(entry.key), Badges(entry)]),
       h("td", { class: "value" }, h("code", JSON.stringify(entry.value))),
       h("td", { class: "number" }, entry.since ? h(Ago, { at: entry.since }) : h(Dash)),
       own ? h("td", { class: "number change" }, Change(entry)) : null,

@@ -2,6 +2,7 @@
 import { h } from "./lib/vue.js";
 import { LANGUAGE } from "./language.js";
 import { MemberLink, Names } from "./links.js";
+import { visible } from "./names.js";
 import { signals } from "./signals.js";
 import { Ago, exact, shortTime } from "./time.js";
 
@@ -15,7 +16,7 @@ export const quorumLoss = () => signals.quorumLoss ?? (signals.voting && undecid
 export const recoverable = () => Boolean(quorumLoss()) && !signals.dataConflict;
 
 const Lock = ({ name, member, fence, since }) => h("tr", { key: name }, [
-  h("th", { scope: "row" }, h("bdi", name)),
+  h("th", { scope: "row" }, h("bdi", visible(name))),
   h("td", h(MemberLink, { name: member })),
   h("td", { title: exact(since) }, h(Ago, { at: since })),
   h("td", { class: "number" }, String(fence)),

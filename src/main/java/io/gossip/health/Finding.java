@@ -4,6 +4,8 @@ import io.gossip.member.SomeNames;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 
 /**
  * One thing that affects the health of the cluster.
@@ -14,6 +16,8 @@ import java.util.List;
  * @param advice what the operator should do; may be empty
  * @param members the members concerned
  * @param since epoch milliseconds of the start; 0 if unknown
+ * @param tags the tags that the title or text refers to. Their values may be secret and appear
+ *     nowhere else.
  */
 public record Finding(
     String code,
@@ -22,11 +26,25 @@ public record Finding(
     String text,
     String advice,
     List<String> members,
-    long since) {
+    long since,
+    Map<String, String> tags) {
   private static final int NAMES_PER_LINE = 8;
 
   public Finding {
     members = List.copyOf(members);
+    tags = Map.copyOf(tags);
+  }
+
+  /** A finding that refers to no tag. */
+  public Finding(
+      String code,
+      Severity severity,
+      String title,
+      String text,
+      String advice,
+      List<String> members,
+      long since) {
+    this(code, severity, title, text, advice, members, since, Map.of());
   }
 
   /** A finding about this peer itself, from a log-style message. */
@@ -50,10 +68,16 @@ public record Finding(
             .put("advice", advice)
             .put("members", new JsonArray(members.stream().limit(maxMembers).toList()))
             .put("count", members.size());
+    if (!tags.isEmpty()) {
+      json.put("tags", new JsonObject(new TreeMap<String, Object>(tags)));
+    }
     return since > 0 ? json.put("since", since) : json;
   }
 
   static Finding ofJson(JsonObject json) {
+    Map<String, String> tags = new TreeMap<>();
+    json.getJsonObject("tags", new JsonObject())
+        .forEach(tag -> tags.put(tag.getKey(), String.valueOf(tag.getValue())));
     return new Finding(
         json.getString("code"),
         Severity.ofText(json.getString("severity")),
@@ -61,6 +85,7 @@ public record Finding(
         json.getString("text"),
         json.getString("advice"),
         Words.texts(json.getJsonArray("members")),
-        json.getLong("since", 0L));
+        json.getLong("since", 0L),
+        tags);
   }
 }

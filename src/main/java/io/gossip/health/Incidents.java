@@ -125,9 +125,9 @@ final class Incidents {
             .words(draft.partition ? ", during a suspected network partition." : "."));
     List<Member> listed =
         all.stream().filter(member -> draft.members.containsKey(member.name())).toList();
-    String shared = listed.size() == n ? SharedTags.describe(listed, all) : "";
+    Sentence shared = listed.size() == n ? SharedTags.describe(listed, all) : Sentence.EMPTY;
     if (!shared.isEmpty()) {
-      sentences.add(Sentence.of(shared));
+      sentences.add(shared);
     }
     boolean recovered = draft.members.values().stream().allMatch(Outcome.BACK::equals);
     OptionalLong millis =

@@ -162,11 +162,10 @@ final class MemberFacts {
           Fact.UNKNOWN,
           Sentence.of(away > event.at() ? " started" : " ended"));
     }
-    List<String> changes = changes(before, member);
+    Sentence changes = changes(before, member);
     if (!changes.isEmpty()) {
-      Sentence detail = Sentence.of(": ").quote(String.join(", ", changes));
       facts.add(
-          new Fact(Kind.CHANGED, event.at(), List.of(member.name()), Fact.UNKNOWN, detail, true));
+          new Fact(Kind.CHANGED, event.at(), List.of(member.name()), Fact.UNKNOWN, changes, true));
     }
   }
 
@@ -180,21 +179,25 @@ final class MemberFacts {
     }
   }
 
-  private static List<String> changes(Member before, Member after) {
-    List<String> changes = new ArrayList<>();
+  private static Sentence changes(Member before, Member after) {
+    Sentence changes = Sentence.EMPTY;
     Set<String> keys = new TreeSet<>(before.tags().keySet());
     keys.addAll(after.tags().keySet());
     for (String key : keys) {
       String old = before.tags().getOrDefault(key, "(unset)");
       String current = after.tags().getOrDefault(key, "(unset)");
       if (!old.equals(current)) {
-        changes.add("tag " + key + " " + old + " → " + current);
+        changes = next(changes).tag("tag " + key, key, old + " → " + current);
       }
     }
     if (!before.address().samePlace(after.address())) {
-      changes.add("address " + before.address() + " → " + after.address());
+      changes = next(changes).quote("address " + before.address() + " → " + after.address());
     }
     return changes;
+  }
+
+  private static Sentence next(Sentence list) {
+    return list.words(list.isEmpty() ? ": " : ", ");
   }
 
   private long duration(@Nullable Member before, MemberEvent event) {

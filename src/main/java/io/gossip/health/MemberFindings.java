@@ -70,7 +70,7 @@ final class MemberFindings {
         "maintenance",
         Severity.NOTICE,
         title,
-        "",
+        Sentence.EMPTY,
         "No action is needed until the maintenance window ends.",
         away);
   }
@@ -109,15 +109,16 @@ final class MemberFindings {
                     unreachable(member) && zones.containsKey(member.tags().getOrDefault(key, "")));
         String title =
             "Outage in "
-                + key
-                + " "
-                + String.join(", ", zones.keySet())
+                + (zones.size() == 1 ? "one zone" : zones.size() + " zones")
                 + ": "
                 + share(lost)
                 + Words.choose(lost.size(), " is", " are")
                 + " unreachable";
-        String text =
-            "They stopped responding at about the same time, which suggests a network or power failure.";
+        Sentence text =
+            Sentence.of("All members with ")
+                .tag("the same " + key + " tag", key, String.join(" or ", zones.keySet()))
+                .words(
+                    " stopped responding at about the same time, which suggests a network or power failure.");
         add("outage", Severity.CRITICAL, title, text, CHECK_NETWORK, lost);
         return;
       }
@@ -149,7 +150,7 @@ final class MemberFindings {
 
   private void failed(List<Member> failed) {
     int n = failed.size();
-    String shared = shared(failed);
+    Sentence shared = shared(failed);
     String advice =
         !shared.isEmpty()
             ? "Look for a common cause first. The members rejoin automatically when they are reachable."
@@ -197,14 +198,15 @@ final class MemberFindings {
       String code,
       Severity severity,
       String title,
-      String text,
+      Sentence text,
       String advice,
       List<Member> members) {
     if (!members.isEmpty()) {
       List<String> names = members.stream().map(Member::name).toList();
       long since = members.stream().mapToLong(Member::since).min().orElse(0);
       reported.addAll(names);
-      findings.add(new Finding(code, severity, title, text, advice, names, since));
+      findings.add(
+          new Finding(code, severity, title, text.toString(), advice, names, since, text.tags()));
     }
   }
 
@@ -230,7 +232,7 @@ final class MemberFindings {
     return Words.share(members.size(), expected);
   }
 
-  private String shared(List<Member> members) {
+  private Sentence shared(List<Member> members) {
     return SharedTags.describe(members, seen.members());
   }
 

@@ -17,16 +17,16 @@ final class SharedTags {
   private SharedTags() {}
 
   /** One sentence, or empty if the members have nothing distinctive in common. */
-  static String describe(List<Member> affected, Collection<Member> all) {
+  static Sentence describe(List<Member> affected, Collection<Member> all) {
     if (affected.size() < 2) {
-      return "";
+      return Sentence.EMPTY;
     }
     Set<String> names = affected.stream().map(Member::name).collect(Collectors.toSet());
     List<Member> others =
         all.stream()
             .filter(member -> member.state() != MemberState.LEFT && !names.contains(member.name()))
             .toList();
-    String partial = "";
+    Sentence partial = Sentence.EMPTY;
     for (String key : keysOfAll(affected)) {
       Set<String> values = new TreeSet<>();
       affected.forEach(member -> values.add(member.tags().getOrDefault(key, "")));
@@ -35,11 +35,11 @@ final class SharedTags {
               .filter(member -> values.contains(member.tags().getOrDefault(key, "")))
               .count();
       if (spared == 0 && !others.isEmpty() && 2 * values.size() <= affected.size()) {
-        return "This includes every member with " + pairs(key, values) + ".";
+        return about("This includes every member with ", key, values);
       }
       boolean minority = 2 * (affected.size() + spared) <= affected.size() + others.size();
       if (partial.isEmpty() && values.size() == 1 && minority) {
-        partial = "All of them have " + pairs(key, values) + ".";
+        partial = about("All of them have ", key, values);
       }
     }
     return partial;
@@ -61,7 +61,8 @@ final class SharedTags {
         : PLACES.size() + (key.equals("role") ? 0 : 1);
   }
 
-  private static String pairs(String key, Set<String> values) {
-    return values.stream().map(value -> key + "=" + value).collect(Collectors.joining(" or "));
+  private static Sentence about(String start, String key, Set<String> values) {
+    String text = "the same " + key + Words.choose(values.size(), " tag", " tags");
+    return Sentence.of(start).tag(text, key, String.join(" or ", values)).words(".");
   }
 }

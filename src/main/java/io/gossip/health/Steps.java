@@ -16,7 +16,7 @@ final class Steps {
   /** Kinds whose facts bring their whole sentence. Only identical sentences are combined. */
   private static final Set<Kind> WORDED = EnumSet.range(Kind.PARTITION, Kind.NO_ACTION);
 
-  private record Similar(Kind kind, boolean timed, String detail) {}
+  private record Similar(Kind kind, boolean timed, String detail, Map<String, String> tags) {}
 
   private Steps() {}
 
@@ -27,7 +27,11 @@ final class Steps {
     Map<String, Integer> lastOfMember = new HashMap<>();
     for (Fact fact : facts) {
       Similar similar =
-          new Similar(fact.kind(), fact.millis() != Fact.UNKNOWN, fact.detail().toString());
+          new Similar(
+              fact.kind(),
+              fact.millis() != Fact.UNKNOWN,
+              fact.detail().toString(),
+              fact.detail().tags());
       int last = open.getOrDefault(similar, -1);
       boolean joins =
           last >= 0

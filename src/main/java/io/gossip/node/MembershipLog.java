@@ -107,7 +107,8 @@ final class MembershipLog {
 
   private record Change(String what, Member member, String reason) {
     String line() {
-      String why = reason.isEmpty() || reason.equals(what) ? "" : ": " + Printable.of(reason);
+      String detail = reason.equals(what) ? "" : reason.replaceFirst("^is back(, |$)", "");
+      String why = detail.isEmpty() ? "" : ": " + Printable.of(detail);
       return Printable.of(member.name()) + " (" + member.address() + ") " + what + why;
     }
   }

@@ -1,6 +1,7 @@
 package io.gossip.storage;
 
 import io.gossip.bus.FailureCode;
+import io.gossip.member.Printable;
 import java.util.Optional;
 
 /**
@@ -46,7 +47,10 @@ record Identity(String name, long reserved, String signingKey) {
                         "name is required because the store is new and has no name yet"));
     if (stored.isPresent() && !stored.get().name().equals(name)) {
       throw FailureCode.CONFLICT.failure(
-          "this store belongs to " + stored.get().name() + ", not to " + name);
+          "this store belongs to "
+              + Printable.of(stored.get().name())
+              + ", not to "
+              + Printable.of(name));
     }
     long next = stored.map(Identity::reserved).orElse(0L) + 1;
     if (next > MAX_INCARNATION) {

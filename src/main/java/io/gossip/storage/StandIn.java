@@ -5,6 +5,7 @@ import io.gossip.bus.Disagreement;
 import io.gossip.bus.HistoryNote;
 import io.gossip.member.Member;
 import io.gossip.member.MemberEvent;
+import io.gossip.member.Printable;
 import io.gossip.member.StateEntry;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
@@ -170,7 +171,10 @@ final class StandIn implements PeerStore {
     return found.isPresent() && kept.isPresent() && !found.get().name().equals(kept.get().name())
         ? Future.failedFuture(
             new IOException(
-                "it belongs to " + found.get().name() + ", not to " + kept.get().name()))
+                "it belongs to "
+                    + Printable.of(found.get().name())
+                    + ", not to "
+                    + Printable.of(kept.get().name())))
         : Future.succeededFuture();
   }
 

@@ -41,7 +41,7 @@ class MembershipLogTest {
           log.changed(event(MemberEventType.SUSPECT, "b", "no answer"));
           log.changed(event(MemberEventType.ALIVE, "b", "refuted its suspicion"));
           log.changed(event(MemberEventType.FAILED, "b", "no answer, its port refuses"));
-          log.changed(event(MemberEventType.ALIVE, "b", ""));
+          log.changed(event(MemberEventType.ALIVE, "b", "is back"));
           log.changed(event(MemberEventType.LEAVE, "b", ""));
           log.close();
         });

@@ -72,8 +72,7 @@ class GroupViewIT extends NineOnThePage {
     for (String name : List.of("api-2", "api-5", "api-8", "store-6", "api-7")) {
       fail(name);
     }
-    assertThat(look.find(".verdict"))
-        .hasText("Outage in zone eu-3: 3 of 9 members are unreachable");
+    assertThat(look.find(".verdict")).hasText("Outage in one zone: 3 of 9 members are unreachable");
     assertThat(finding("failed").locator(".lost")).hasCount(2);
     assertThat(finding("failed").locator(".next")).hasCount(1);
     JsonObject parted = partition("suspected");
@@ -109,8 +108,7 @@ class GroupViewIT extends NineOnThePage {
     }
     assertThat(look.find(".verdict")).hasText("2 of 9 members have failed");
     fail("api-8");
-    assertThat(look.find(".verdict"))
-        .hasText("Outage in zone eu-3: 3 of 9 members are unreachable");
+    assertThat(look.find(".verdict")).hasText("Outage in one zone: 3 of 9 members are unreachable");
     assertThat(finding("outage")).containsText("suggests a network or power failure");
     assertThat(finding("outage").locator(".next")).containsText("firewalls");
     assertThat(finding("failed")).hasCount(0);
