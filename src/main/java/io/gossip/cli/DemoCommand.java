@@ -32,6 +32,7 @@ import picocli.CommandLine.Spec;
     mixinStandardHelpOptions = true)
 final class DemoCommand implements Callable<Integer> {
   private static final int MAX_PEERS = 200;
+  private static final int MAX_NODES = 9;
   private static final int MAX_SIMULATED = 5_000;
   private static final int START_SECONDS = 60;
 
@@ -60,9 +61,58 @@ final class DemoCommand implements Callable<Integer> {
       description = "Run N simulated peers instead of real ones, 2 to " + MAX_SIMULATED + ".")
   private int simulated;
 
+  @Option(
+      names = "--clustered",
+      description =
+          "Run the peers as clustered Vert.x nodes, at most "
+              + MAX_NODES
+              + ", with an application that uses maps, counters, locks and the event bus.")
+  private boolean clustered;
+
   @Override
   public Integer call() throws Exception {
+    if (clustered) {
+      return clustered();
+    }
     return simulated == 0 ? onSockets() : simulated();
+  }
+
+  private int clustered() throws Exception {
+    if (simulated != 0) {
+      throw new WrongUsage("--clustered and --simulated cannot be combined");
+    }
+    if (count < 1 || count > MAX_NODES) {
+      throw new WrongUsage(
+          "--peers must be between 1 and " + MAX_NODES + " with --clustered, was " + count);
+    }
+    HostAndPort at = HostPort.parse("--web", web);
+    say(
+        "starting "
+            + count
+            + (count == 1 ? " clustered node" : " clustered nodes")
+            + " on this machine");
+    Vertx vertx = SmallVertx.create(1);
+    Path folder = TemporaryFolder.create("gossip-demo");
+    DemoNodes nodes = new DemoNodes(folder);
+    Lifetime.endsWith(vertx, () -> nodes.stop().eventually(() -> delete(vertx, folder)));
+    serveDashboard(nodes.start(), at);
+    for (int i = 1; i < count; i++) {
+      nodes.start();
+    }
+    nodes.deployShop().await(START_SECONDS, TimeUnit.SECONDS);
+    say("all nodes started; press Ctrl-C to stop the demo");
+    Lifetime.untilStopped();
+    return 0;
+  }
+
+  private void serveDashboard(Vertx vertx, HostAndPort at) throws Exception {
+    WebVerticle page = new WebVerticle(new WebOptions().setHost(at.host()).setPort(at.port()));
+    try {
+      vertx.deployVerticle(page).await(START_SECONDS, TimeUnit.SECONDS);
+    } catch (Exception e) { // Vert.x throws the cause as it is, checked or not.
+      throw taken(at, e);
+    }
+    say("dashboard " + page.url());
   }
 
   private int simulated() throws Exception {
@@ -78,13 +128,7 @@ final class DemoCommand implements Callable<Integer> {
     SimulatedGroup group =
         new SimulatedGroup(simulated, Addresses.DEFAULT_PREFIX, System.nanoTime());
     vertx.deployVerticle(group).await(START_SECONDS, TimeUnit.SECONDS);
-    WebVerticle page = new WebVerticle(new WebOptions().setHost(at.host()).setPort(at.port()));
-    try {
-      vertx.deployVerticle(page).await(START_SECONDS, TimeUnit.SECONDS);
-    } catch (Exception e) { // Vert.x throws the cause as it is, checked or not.
-      throw taken(at, e);
-    }
-    say("dashboard " + page.url());
+    serveDashboard(vertx, at);
     say("press Ctrl-C to stop the demo");
     Lifetime.untilStopped();
     return 0;

@@ -63,17 +63,19 @@ final class DemoPeers {
         .map(peer);
   }
 
+  static Map<String, String> tags(int index, String role) {
+    return Map.of(
+        "role",
+        role,
+        "zone",
+        "zone-" + "abc".charAt(index % 3),
+        "version",
+        VERSIONS.get(index % VERSIONS.size()));
+  }
+
   private AgentSettings settings(int index, Optional<HostAndPort> web, List<String> seeds) {
     String role = ROLES.get(index % ROLES.size());
     String name = role + "-" + (index / ROLES.size() + 1);
-    Map<String, String> tags =
-        Map.of(
-            "role",
-            role,
-            "zone",
-            "zone-" + "abc".charAt(index % 3),
-            "version",
-            VERSIONS.get(index % VERSIONS.size()));
     GossipOptions options =
         new GossipOptions()
             .setName(name)
@@ -82,7 +84,7 @@ final class DemoPeers {
             .setPort(0)
             .setProfile("local")
             .setSeeds(seeds)
-            .setTags(tags);
+            .setTags(tags(index, role));
     Optional<Path> db = Optional.of(folder.resolve(name + ".db"));
     StorageOptions storage = new StorageOptions().setAddress(options.getAddress());
     db.ifPresent(file -> storage.setFile(file.toString()));

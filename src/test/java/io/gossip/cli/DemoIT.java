@@ -1,6 +1,7 @@
 package io.gossip.cli;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.vertx.core.json.JsonObject;
@@ -14,6 +15,7 @@ import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -47,6 +49,30 @@ class DemoIT {
   }
 
   @Test
+  void clusteredDemoFillsTheClusterPageAndLeavesNothingBehind() throws Exception {
+    ProcessBuilder builder =
+        Jar.process(folder, "demo", "--clustered", "--peers", "3", "--web", "127.0.0.1:0");
+    builder.command().add(1, "-Djava.io.tmpdir=" + folder);
+    Process demo = builder.redirectError(ProcessBuilder.Redirect.DISCARD).start();
+    try (BufferedReader out = demo.inputReader()) {
+      assertEquals("starting 3 clustered nodes on this machine", out.readLine());
+      String url = out.readLine().replace("dashboard ", "") + "/api/v1/cluster";
+      assertEquals("all nodes started; press Ctrl-C to stop the demo", out.readLine());
+      List<String> names = List.of("sessions", "visits", "billing-run", "orders.place");
+      while (!names.stream().allMatch(get(url).body()::contains)) {
+        assertFalse(demo.waitFor(200, TimeUnit.MILLISECONDS), "the demo keeps running");
+      }
+      demo.destroy();
+      assertTrue(demo.waitFor(30, TimeUnit.SECONDS), "ends when it is told to");
+    } finally {
+      demo.destroyForcibly();
+    }
+    try (Stream<Path> left = Files.list(folder)) {
+      assertEquals(0, left.filter(file -> file.toString().contains("gossip-demo")).count());
+    }
+  }
+
+  @Test
   void saysHowToChooseAnotherPortWhenItIsTaken() throws Exception {
     try (ServerSocket other = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
       String web = "127.0.0.1:" + other.getLocalPort();
@@ -58,13 +84,14 @@ class DemoIT {
     }
   }
 
-  private static long alive(String url) throws Exception {
+  private static HttpResponse<String> get(String url) throws Exception {
     HttpRequest request =
-        HttpRequest.newBuilder(URI.create(url + "/api/v1/members"))
-            .timeout(Duration.ofSeconds(5))
-            .build();
-    HttpResponse<String> answer =
-        HttpClient.newHttpClient().send(request, HttpResponse.BodyHandlers.ofString());
+        HttpRequest.newBuilder(URI.create(url)).timeout(Duration.ofSeconds(20)).build();
+    return HttpClient.newHttpClient().send(request, HttpResponse.BodyHandlers.ofString());
+  }
+
+  private static long alive(String url) throws Exception {
+    HttpResponse<String> answer = get(url + "/api/v1/members");
     if (answer.statusCode() != 200) {
       return 0; // the first peer has not started yet
     }

@@ -10,6 +10,7 @@ public final class LogSetup {
   private static final String PREFIX = "org.slf4j.simpleLogger.";
 
   private static final String PEERS = PREFIX + "log.io.gossip.node.GossipNode";
+  private static final String RAFT = PREFIX + "log.io.microraft";
 
   private static final Map<String, String> SETTINGS =
       Map.of(
@@ -35,6 +36,9 @@ public final class LogSetup {
   public static void apply(String command) {
     if (!command.equals("agent") && System.getProperty(PEERS) == null) {
       System.setProperty(PEERS, "warn");
+    }
+    if (command.equals("demo") && System.getProperty(RAFT) == null) {
+      System.setProperty(RAFT, "error");
     }
     SETTINGS.forEach(
         (name, value) -> {

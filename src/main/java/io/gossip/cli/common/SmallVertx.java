@@ -19,16 +19,20 @@ public final class SmallVertx {
    * @param eventLoops 1 is enough for one peer
    */
   public static Vertx create(int eventLoops) {
-    return Vertx.vertx(
-        new VertxOptions()
-            .setEventLoopPoolSize(eventLoops)
-            .setWorkerPoolSize(WORKERS)
-            .setInternalBlockingPoolSize(WORKERS)
-            .setBlockedThreadCheckInterval(BLOCKED_CHECK_MILLIS)
-            // It reads no file of the jar, so it needs no folder for copies.
-            .setFileSystemOptions(
-                new FileSystemOptions()
-                    .setFileCachingEnabled(false)
-                    .setClassPathResolvingEnabled(false)));
+    return Vertx.vertx(options(eventLoops));
+  }
+
+  /** The options of {@link #create}. */
+  public static VertxOptions options(int eventLoops) {
+    return new VertxOptions()
+        .setEventLoopPoolSize(eventLoops)
+        .setWorkerPoolSize(WORKERS)
+        .setInternalBlockingPoolSize(WORKERS)
+        .setBlockedThreadCheckInterval(BLOCKED_CHECK_MILLIS)
+        // It reads no file of the jar, so it needs no folder for copies.
+        .setFileSystemOptions(
+            new FileSystemOptions()
+                .setFileCachingEnabled(false)
+                .setClassPathResolvingEnabled(false));
   }
 }
