@@ -80,6 +80,16 @@ groups:
         for: 5m
         annotations:
           summary: "{{ $labels.instance }} has a different view of the cluster than {{ $value }} members. Run gossip doctor between them"
+      - alert: GossipTransportBlocked
+        expr: gossip_blocked_members > 0
+        for: 1m
+        annotations:
+          summary: "{{ $labels.instance }} cannot reach running members over {{ $labels.transport }}. Allow UDP and TCP on the gossip port; /api/v1/health names the members"
+      - alert: GossipEventBusUnreachable
+        expr: gossip_eventbus_unreachable > 0 or gossip_eventbus_unreachable_from > 0
+        for: 30s
+        annotations:
+          summary: "Event bus connections from or to {{ $labels.instance }} fail. Allow TCP to the event bus port; /api/v1/health names the nodes"
       - alert: GossipPeerSlow
         expr: avg_over_time(gossip_health_score[10m]) > 2
         annotations:

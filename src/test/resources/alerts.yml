@@ -2,6 +2,29 @@
 rule_files: [../../../deploy/prometheus/alerts.yml]
 
 tests:
+  - interval: 1m
+    input_series:
+      - {series: 'gossip_blocked_members{instance="a",transport="udp"}', values: "0x4 2x5 0x5"}
+      - {series: 'gossip_blocked_members{instance="a",transport="tcp"}', values: "0x16"}
+      - {series: 'gossip_eventbus_unreachable{instance="a"}', values: "0x4 1x5 0x5"}
+      - {series: 'gossip_eventbus_unreachable{instance="b"}', values: "0x16"}
+      - {series: 'gossip_eventbus_unreachable_from{instance="b"}', values: "0x4 1x5 0x5"}
+    alert_rule_test:
+      - alertname: GossipTransportBlocked
+        eval_time: 7m
+        exp_alerts:
+          - exp_labels: {instance: a, transport: udp}
+            exp_annotations: {summary: "a cannot reach running members over udp. Allow UDP and TCP on the gossip port; /api/v1/health names the members"}
+      - alertname: GossipEventBusUnreachable
+        eval_time: 7m
+        exp_alerts:
+          - exp_labels: {instance: a}
+            exp_annotations: {summary: "Event bus connections from or to a fail. Allow TCP to the event bus port; /api/v1/health names the nodes"}
+          - exp_labels: {instance: b}
+            exp_annotations: {summary: "Event bus connections from or to b fail. Allow TCP to the event bus port; /api/v1/health names the nodes"}
+      - {alertname: GossipTransportBlocked, eval_time: 12m}
+      - {alertname: GossipEventBusUnreachable, eval_time: 12m}
+
   # The series of a step begins with its first fault.
   - interval: 1m
     input_series:

@@ -6,6 +6,7 @@ import static io.gossip.web.BusyCluster.figure;
 import static io.gossip.web.QuorumCluster.await;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
+import com.microsoft.playwright.assertions.LocatorAssertions.HasTextOptions;
 import io.gossip.integration.cluster.GossipClusterManager;
 import io.gossip.integration.cluster.GossipClusterOptions;
 import io.gossip.integration.cluster.Managers;
@@ -16,6 +17,7 @@ import io.vertx.core.http.HttpVersion;
 import io.vertx.core.shareddata.Counter;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -38,7 +40,13 @@ class ClusterPageIT extends InTheBrowser {
     application.start(new WebOptions(), HttpVersion.HTTP_1_1, router -> {});
     try (Dashboard dashboard =
         new Dashboard(chromium, "http://127.0.0.1:" + application.port() + "/gossip")) {
-      dashboard.at("").find(".pages a", "Cluster").click();
+      dashboard.at("");
+      assertThat(dashboard.find(".raft-summary dt"))
+          .hasText(new String[] {"Raft leader", "Failure tolerance", "Map data"});
+      assertThat(dashboard.find(".raft-summary .is-tolerance .value")).hasText("1");
+      dashboard.isAccessible();
+      dashboard.shots("overview-raft");
+      dashboard.find(".pages a", "Cluster").click();
       assertHealthy(dashboard);
       String leader = dashboard.find(".is-leader .value").textContent();
       Node leaving = cluster.node(leader.equals("node-1") ? "node-2" : "node-1");
@@ -55,8 +63,23 @@ class ClusterPageIT extends InTheBrowser {
             Vertx.builder().withClusterManager(new GossipClusterManager(options)).buildClustered());
     try (Dashboard dashboard = new Dashboard(chromium, Site.on(node, "gossip").verticle.url())) {
       await(node.sharedData().getCounter("orders").compose(Counter::incrementAndGet));
+      await(
+          node.sharedData().getAsyncMap("invoice\u202efdp.exe").compose(map -> map.put("k", "v")));
+      node.eventBus().consumer("news", message -> {});
+      node.setPeriodic(
+          200,
+          due -> {
+            node.eventBus().publish("news", "");
+            node.sharedData().getCounter("orders").compose(Counter::incrementAndGet);
+          });
       dashboard.at("").find(".pages a", "Cluster").click();
       assertThat(dashboard.find(".is-durability .value")).hasText("On disk");
+      assertThat(dashboard.find(".is-maps tbody th")).hasText("invoice\\u202efdp.exe");
+      dashboard.find(".pages a", "Metrics").click();
+      for (String chart : List.of("calls", "commit", "flush", "bus")) {
+        assertThat(dashboard.find("[data-chart=" + chart + "] .legend .number").first())
+            .hasText(Pattern.compile("\\d"), new HasTextOptions().setTimeout(60_000));
+      }
     } finally {
       await(node.close());
     }

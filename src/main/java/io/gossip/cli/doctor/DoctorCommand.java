@@ -28,7 +28,8 @@ import picocli.CommandLine.Spec;
     description = {
       "Test connectivity to and from a running member without joining its cluster, and suggest a"
           + " fix for each problem.",
-      "With --web, also includes the health report of that agent.",
+      "With --web, also includes the health report of that agent, and connects to the event bus"
+          + " port of each clustered Vert.x node.",
       "Exits with 1 if a check fails. Warnings do not affect the exit code."
     },
     mixinStandardHelpOptions = true)
@@ -80,16 +81,21 @@ public final class DoctorCommand implements Callable<Integer> {
     check();
     // GOSSIP_WEB alone does not count: it may name a different agent than --peer.
     boolean web = command.commandLine().getParseResult().hasMatchedOption("--web");
-    Findings findings = examine(asked, !web);
-    if (web) {
-      reportHealth(new HealthCheck(findings));
-    }
+    Findings findings = examine(asked, web);
     answer.print(findings.json(asked.toString()), findings.words());
     List<String> failures = findings.failures();
     if (!failures.isEmpty()) {
       throw new CommandFailed("checks failed for " + asked + ": " + String.join(", ", failures));
     }
     return 0;
+  }
+
+  private void checkEventBus(Vertx vertx, EventBusCheck check) throws InterruptedException {
+    try {
+      check.run(vertx, agent.get("cluster", Map.of()), timeout);
+    } catch (CommandFailed e) {
+      check.unavailable(String.valueOf(e.getMessage()));
+    }
   }
 
   private void reportHealth(HealthCheck check) throws InterruptedException {
@@ -100,12 +106,18 @@ public final class DoctorCommand implements Callable<Integer> {
     }
   }
 
-  private Findings examine(HostAndPort asked, boolean estimateHealth) throws Exception {
+  private Findings examine(HostAndPort asked, boolean web) throws Exception {
     RemoteOptions options = group.applyTo(RemoteOptions.plain(timeout.toMillis()));
     Vertx vertx = SmallVertx.create(1);
     try {
-      return new Doctor(vertx, options, group, new OwnPlace(advertise, port, name))
-          .examine(asked, estimateHealth);
+      Findings findings =
+          new Doctor(vertx, options, group, new OwnPlace(advertise, port, name))
+              .examine(asked, !web);
+      if (web) {
+        checkEventBus(vertx, new EventBusCheck(findings));
+        reportHealth(new HealthCheck(findings));
+      }
+      return findings;
     } finally {
       vertx.close().await(1, TimeUnit.MINUTES);
     }

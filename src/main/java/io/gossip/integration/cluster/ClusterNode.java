@@ -1,6 +1,7 @@
 package io.gossip.integration.cluster;
 
 import io.gossip.bus.VertxNode;
+import io.gossip.integration.cluster.eventbus.BusMonitor;
 import io.gossip.integration.cluster.eventbus.BusProbe;
 import io.gossip.integration.cluster.eventbus.CallbackThread;
 import io.gossip.integration.cluster.eventbus.ClusterNodes;
@@ -35,6 +36,7 @@ final class ClusterNode {
   private final OwnRegistrations own;
   private final RaftHost raft;
   private final Routing routing;
+  private final BusMonitor monitor;
   private final Drain drain;
   private final SelectorUpdates updates;
   private final CallbackThread callbacks;
@@ -45,11 +47,13 @@ final class ClusterNode {
       ClusterNodes nodes,
       RaftHost raft,
       Routing routing,
+      BusMonitor monitor,
       SelectorUpdates updates,
       CallbackThread callbacks) {
     this.updates = updates;
     this.callbacks = callbacks;
     this.routing = routing;
+    this.monitor = monitor;
     this.drain = new Drain(peer.options().getDrainMillis());
     this.raft = raft;
     this.peer = peer;
@@ -73,7 +77,8 @@ final class ClusterNode {
     ClusterNodes nodes = new ClusterNodes(updates, new CallbackThread("gossip-node-listener"));
     RaftHost raft = new RaftHost(nodes, options.toSettings());
     Routing routing = new Routing(nodes, options.getMaxAvoidedPercent());
-    InnerPeer peer = new InnerPeer(options, List.of(routing, nodes, raft));
+    BusMonitor monitor = new BusMonitor(nodes);
+    InnerPeer peer = new InnerPeer(options, List.of(routing, monitor, nodes, raft));
     Future<ClusterNode> joined =
         raft.open(peer)
             .compose(opened -> peer.start(before))
@@ -82,7 +87,8 @@ final class ClusterNode {
                     peer.call(
                         () -> {
                           ClusterNode node =
-                              new ClusterNode(peer, nodes, raft, routing, updates, callbacks);
+                              new ClusterNode(
+                                  peer, nodes, raft, routing, monitor, updates, callbacks);
                           nodes.joined(peer.node().name(), node.id);
                           return raft.joined(peer, node.id).map(node);
                         }))
@@ -113,6 +119,10 @@ final class ClusterNode {
 
   ClusterNodes nodes() {
     return nodes;
+  }
+
+  BusMonitor monitor() {
+    return monitor;
   }
 
   CallbackThread callbacks() {
@@ -170,30 +180,36 @@ final class ClusterNode {
     return peer.call(() -> own.remove(address, handler));
   }
 
-  /** Starts to route around unreachable nodes, and to drain when the application closes. */
+  /**
+   * Starts to report and route around unreachable nodes, and to drain when the application closes.
+   */
   void intercept(Context application, BusProbe probe) {
     EventBus bus = application.owner().eventBus();
     if (routing.enabled()) {
       routing.start(peer, id, probe);
     }
+    monitor.start(peer, id, probe);
+    bus.addInboundInterceptor(monitor::receiving);
     bus.addOutboundInterceptor(new TransparentInterceptor(application.owner(), this::sending));
     if (drain.enabled()) {
       bus.addInboundInterceptor(drain::receiving);
-      // Vert.x waits for its close hooks before it undeploys verticles.
-      ((VertxInternal) application.owner())
-          .addCloseHook(
-              done -> {
-                if (active() && nodes.ids().size() > 1) {
-                  drain.run(application, this::consumedElsewhere, this::withdraw).onComplete(done);
-                } else {
-                  done.succeed();
-                }
-              });
     }
+    // Vert.x waits for its close hooks before it undeploys verticles.
+    ((VertxInternal) application.owner())
+        .addCloseHook(
+            done -> {
+              monitor.stop();
+              if (drain.enabled() && active() && nodes.ids().size() > 1) {
+                drain.run(application, this::consumedElsewhere, this::withdraw).onComplete(done);
+              } else {
+                done.succeed();
+              }
+            });
   }
 
   private void sending(DeliveryContext<Object> delivery) {
     routing.sending(delivery);
+    monitor.sending(delivery);
     drain.sending(delivery);
     updates.beforeSending(delivery.message().address());
   }

@@ -142,7 +142,8 @@ public final class GossipClusterManager implements ClusterManager {
   }
 
   private GossipRelay newRelay() {
-    return new GossipRelay(node().peer(), node().callbacks(), () -> agreement, calls);
+    return new GossipRelay(
+        node().peer(), node().callbacks(), () -> agreement, calls, node().monitor());
   }
 
   /**

@@ -7,6 +7,7 @@ import io.gossip.bus.Why;
 import io.gossip.bus.WhyRequest;
 import io.gossip.bus.internal.Operation;
 import io.gossip.integration.cluster.calls.ObservedCalls;
+import io.gossip.integration.cluster.eventbus.BusMonitor;
 import io.gossip.integration.cluster.eventbus.CallbackThread;
 import io.gossip.integration.cluster.eventbus.InnerPeer;
 import io.gossip.integration.cluster.replicated.RaftAgreement;
@@ -36,6 +37,7 @@ final class GossipRelay extends VerticleBase {
   private final CallbackThread callbacks;
   private final Supplier<@Nullable Agreement> agreement;
   private final ObservedCalls calls;
+  private final BusMonitor monitor;
   private final List<MessageConsumer<?>> consumers = new ArrayList<>();
   private Runnable end = () -> {};
 
@@ -50,7 +52,9 @@ final class GossipRelay extends VerticleBase {
       InnerPeer peer,
       CallbackThread callbacks,
       Supplier<@Nullable Agreement> agreement,
-      ObservedCalls calls) {
+      ObservedCalls calls,
+      BusMonitor monitor) {
+    this.monitor = monitor;
     this.calls = calls;
     this.peer = peer;
     this.callbacks = callbacks;
@@ -139,6 +143,7 @@ final class GossipRelay extends VerticleBase {
       Addresses of, String address, @Nullable Object body, JsonObject answer) {
     if (address.equals(of.stats())) {
       calls.addTo(answer);
+      monitor.addTo(answer);
     }
     if (agreement.get() instanceof RaftAgreement raft) {
       if (address.equals(of.stats())) {

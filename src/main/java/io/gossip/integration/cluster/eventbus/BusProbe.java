@@ -5,11 +5,15 @@ import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.eventbus.DeliveryOptions;
+import io.vertx.core.eventbus.ReplyException;
+import io.vertx.core.eventbus.ReplyFailure;
 import io.vertx.core.json.JsonObject;
 import io.vertx.core.spi.cluster.RegistrationListener;
 import io.vertx.core.spi.cluster.RegistrationUpdateEvent;
 import io.vertx.core.tracing.TracingPolicy;
 import java.util.List;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Checks that a node can be reached over the event bus. Vert.x keeps its connections during an
@@ -28,6 +32,7 @@ public final class BusProbe {
 
   private final Context application;
   private final RegistrationListener selector;
+  private volatile Consumer<String> repliesLost = node -> {};
 
   public BusProbe(Context application, RegistrationListener selector) {
     this.application = application;
@@ -53,11 +58,36 @@ public final class BusProbe {
 
   /** Starts to respond to probes. The event bus must be running. */
   public void respondAs(String id) {
-    application.owner().eventBus().consumer(PREFIX + id, probe -> probe.reply(null));
+    application
+        .owner()
+        .eventBus()
+        .consumer(
+            PREFIX + id,
+            probe -> {
+              if (probe.body() instanceof String sender) {
+                repliesLost.accept(sender);
+              }
+              probe.reply(null);
+            });
+  }
+
+  /** Sets what is called with the id of a node that gets no response to its probes. */
+  void onRepliesLost(Consumer<String> listener) {
+    repliesLost = listener;
   }
 
   /** Succeeds if the node responds in time. */
   Future<Void> send(String id) {
+    return send(id, null);
+  }
+
+  /**
+   * Succeeds if the node responds in time, even if one of its interceptors rejects the probe.
+   *
+   * @param sender this node's id, if earlier probes got no response. The reply needs a connection
+   *     in the opposite direction, which only the other node can check.
+   */
+  Future<Void> send(String id, @Nullable String sender) {
     String address = PREFIX + id;
     DeliveryOptions options =
         new DeliveryOptions().setSendTimeout(TIMEOUT_MILLIS).setTracingPolicy(TracingPolicy.IGNORE);
@@ -67,8 +97,14 @@ public final class BusProbe {
           application
               .owner()
               .eventBus()
-              .request(address, null, options)
+              .request(address, sender, options)
               .<Void>mapEmpty()
+              .recover(
+                  cause ->
+                      cause instanceof ReplyException reply
+                              && reply.failureType() == ReplyFailure.RECIPIENT_FAILURE
+                          ? Future.succeededFuture()
+                          : Future.failedFuture(cause))
               .onComplete(done);
           // Otherwise Vert.x would cache the address after the node has gone.
           selector.registrationsUpdated(new RegistrationUpdateEvent(address, List.of()));

@@ -77,6 +77,7 @@ public final class ClusterNodes implements io.gossip.node.NodeListener {
   private final Map<String, Boolean> probeable = Newest.added(MAX_PROBEABLE);
 
   private final Map<String, NodeInfo> infos = new ConcurrentHashMap<>();
+  private final Set<String> localOnly = ConcurrentHashMap.newKeySet();
   private final Consumers consumers = new Consumers();
   private final RegistrationListener selector;
   private final Executor notifications;
@@ -139,6 +140,20 @@ public final class ClusterNodes implements io.gossip.node.NodeListener {
 
   public List<String> consumerNodes(String address) {
     return consumers.nodes(address);
+  }
+
+  /** Whether an address has a consumer that other nodes can send to. */
+  boolean clusterWide(String address) {
+    return consumers.nodes(address).size() > (localOnly.contains(address) ? 1 : 0);
+  }
+
+  /** Records whether this node consumes an address, but only locally. */
+  void localOnly(String address, boolean only) {
+    if (only) {
+      localOnly.add(address);
+    } else {
+      localOnly.remove(address);
+    }
   }
 
   Set<String> avoidedNodes(String address) {

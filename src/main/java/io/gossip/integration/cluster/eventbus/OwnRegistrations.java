@@ -109,6 +109,7 @@ public final class OwnRegistrations {
     Set<RegistrationInfo> all = byAddress.getOrDefault(address, Set.of());
     nodes.own(id, address, all.size());
     int shared = (int) all.stream().filter(info -> !info.localOnly()).count();
+    nodes.localOnly(address, shared == 0 && !all.isEmpty());
     TreeMap<String, Integer> told =
         byKey.computeIfAbsent(Registrations.key(address), first -> new TreeMap<>());
     if (shared == 0) {
