@@ -1,12 +1,14 @@
 # Prints the summary of deploy/test.sh and decides its exit code.
 # Input: lines of "outcome<TAB>name<TAB>detail". Variables: install (true or false), seconds.
-BEGIN { FS = "\t"; MAX_FLAKY = 3; WIDTH = 100 }
+BEGIN { FS = "\t"; MAX_FLAKY = 3; SLOWEST = 10; WIDTH = 100 }
 
 function fail(problem) { problems = problems "  " problem "\n" }
 
 $1 == "passed" || $1 == "FAILED" { stages = stages sprintf("  %s %7s  %s\n", $1, $3, $2) }
 $1 == "FAILED" { fail("stage failed: " $2) }
 $1 == "flaky" { flaky++; retried = retried "  " $2 "\n    " $3 "\n" }
+
+$1 == "time" { time[$2] += $3 }
 
 $1 == "skipped" {
   single = split($2, name, "#") > 1 # a test, not a whole class or stage
@@ -24,6 +26,13 @@ $1 == "skipped" {
 
 END {
   printf "\nStages:\n%s", stages
+  for (rank = 1; rank <= SLOWEST; rank++) {
+    slowest = ""
+    for (class in time) if (slowest == "" || time[class] > time[slowest]) slowest = class
+    if (slowest == "") break
+    printf "%s  %5d s  %s\n", (rank == 1 ? "\nSlowest classes:\n" : ""), time[slowest], slowest
+    delete time[slowest]
+  }
   if (reasonCount) print "\nSkipped (a number counts tests; no number means the whole suite):"
   for (r = 1; r <= reasonCount; r++) {
     reason = reasons[r]

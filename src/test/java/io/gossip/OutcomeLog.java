@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
 import org.junit.platform.engine.TestExecutionResult;
 import org.junit.platform.engine.TestSource;
 import org.junit.platform.engine.support.descriptor.ClassSource;
@@ -19,14 +20,15 @@ import org.junit.platform.launcher.TestIdentifier;
 import org.junit.platform.launcher.TestPlan;
 
 /**
- * Records skipped and flaky tests for the summary of {@code deploy/test.sh}, in the directory that
- * {@code test.outcomes} names. Surefire's reports are not enough: they omit classes that are
- * skipped during setup, and later stages overwrite them.
+ * Records skipped and flaky tests, and the time of each class, for the summary of {@code
+ * deploy/test.sh}, in the directory that {@code test.outcomes} names. Surefire's reports are not
+ * enough: they omit classes that are skipped during setup, and later stages overwrite them.
  */
 public final class OutcomeLog implements TestExecutionListener {
   /** Static, because a retry may use a new launcher with new listeners. */
   private static final Map<String, String> FAILURES = new ConcurrentHashMap<>();
 
+  private final Map<String, Long> startedAt = new ConcurrentHashMap<>();
   private Optional<Path> directory = Optional.empty();
 
   @Override
@@ -40,7 +42,20 @@ public final class OutcomeLog implements TestExecutionListener {
   }
 
   @Override
+  public void executionStarted(TestIdentifier test) {
+    if (test.getSource().orElse(null) instanceof ClassSource type
+        && !type.getClassName().contains("$")) {
+      startedAt.put(test.getUniqueId(), System.nanoTime());
+    }
+  }
+
+  @Override
   public void executionFinished(TestIdentifier test, TestExecutionResult result) {
+    Long start = startedAt.remove(test.getUniqueId());
+    if (start != null) {
+      append(
+          "time", test, Long.toString(TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - start)));
+    }
     Optional<Throwable> thrown = result.getThrowable();
     switch (result.getStatus()) {
       case ABORTED ->

@@ -173,7 +173,7 @@ class AlertmanagerIT {
             request ->
                 request.putHeader("Content-Type", "application/json").send(alerts.toBuffer()))
         .compose(response -> response.body().map(body -> response.statusCode()))
-        .onSuccess(code -> assertEquals(200, code));
+        .expecting(code -> code == 200);
   }
 
   private static JsonArray alerts() {
