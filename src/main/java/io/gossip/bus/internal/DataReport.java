@@ -83,7 +83,8 @@ public record DataReport(List<DataProblem> problems, boolean calling) {
   }
 
   private static boolean allCallersBlocked(Map<String, DataReport> reports) {
-    List<DataReport> callers = reports.values().stream().filter(DataReport::calling).toList();
+    List<DataReport> callers =
+        reports.values().stream().filter(each -> each.calling || each.blocked()).toList();
     return !callers.isEmpty() && callers.stream().allMatch(DataReport::blocked);
   }
 

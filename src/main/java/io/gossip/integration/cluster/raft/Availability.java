@@ -105,7 +105,8 @@ final class Availability {
       return State.WORKING;
     }
     if (local.leads()) {
-      return writingSince <= limit ? State.NO_COMMITS : State.WORKING;
+      boolean waits = Math.min(writingSince, requests.waitingSince()) <= limit;
+      return waits ? State.NO_COMMITS : State.WORKING;
     }
     GroupView view = views.known();
     boolean led =

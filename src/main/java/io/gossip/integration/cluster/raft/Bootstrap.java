@@ -30,6 +30,14 @@ final class Bootstrap {
   /** For this long only the node with the lowest id proposes; then any waiting node may. */
   private static final long PATIENCE_MILLIS = 1_000;
 
+  /** A round that takes longer, apart from its flushes, has lost messages or has been preempted. */
+  private static final long ROUND_MILLIS = 300;
+
+  /** Both phases wait for flushes of the proposer and of the other nodes. */
+  private static final int FLUSHES_PER_ROUND = 6;
+
+  private static final int MAX_DOUBLINGS = 4;
+
   private final Host host;
   private final Settings settings;
   private final Persistence persistence;
@@ -44,6 +52,7 @@ final class Bootstrap {
   private final BootstrapPaxos paxos;
   private final Map<String, DataCopy.Position> copies = new HashMap<>();
   private boolean commanded;
+  private int rounds;
   private long waitingSince = Long.MAX_VALUE;
   private long wantedUntil = Long.MIN_VALUE;
 
@@ -149,7 +158,7 @@ final class Bootstrap {
       return;
     }
     waitingSince = Math.min(waitingSince, now);
-    boolean impatient = now - waitingSince > PATIENCE_MILLIS;
+    boolean impatient = now - waitingSince > PATIENCE_MILLIS + diskMillis();
     if (paxos.asks(now)) {
       propose(nodes.stream().filter(node -> !paxos.agrees(node)).toList());
       proceed();
@@ -157,12 +166,23 @@ final class Bootstrap {
         || nodes.get(0).equals(host.self())
         || (impatient && (!settings.client() || views.known() != null))) {
       GroupView view = views.known();
-      paxos.begin(view == null ? 1 : view.group().succession() + 1, now);
+      paxos.begin(view == null ? 1 : view.group().succession() + 1, now + nextRoundMillis());
       propose(nodes);
     } else {
       (impatient ? nodes : nodes.subList(0, 1))
           .forEach(node -> outbox.send(node, new ControlMessage.GroupWanted()));
     }
+  }
+
+  private long diskMillis() {
+    return FLUSHES_PER_ROUND * persistence.recentFlushMillis();
+  }
+
+  /** Rounds grow by a random amount, so that slow nodes do not keep preempting each other. */
+  private long nextRoundMillis() {
+    long base = ROUND_MILLIS + diskMillis();
+    int doublings = Math.min(MAX_DOUBLINGS, rounds++);
+    return doublings == 0 ? base : base + host.random().nextLong(ROUND_MILLIS << doublings);
   }
 
   private void propose(List<String> nodes) {
@@ -223,6 +243,7 @@ final class Bootstrap {
   /** Ends the current round, because a newer view has arrived. */
   void reset() {
     waitingSince = Long.MAX_VALUE;
+    rounds = 0;
     paxos.done();
     copies.clear();
   }

@@ -8,7 +8,9 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gossip.integration.cluster.raft.SimulatedNodes.Node;
+import io.gossip.integration.cluster.raft.model.Outcome;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -118,6 +120,26 @@ class DiskFaultTest {
     nodes.get(0).disk.full = true;
 
     assertEquals(1, cluster.ask(nodes.get(0), INCREMENT).number());
+  }
+
+  @ParameterizedTest(name = "{0} ms per flush, and {1} ms per message")
+  @CsvSource({"100, 1", "600, 1", "1200, 1", "1, 200", "300, 200"})
+  void slowNodesThatAllCallAtOnceAgreeOnAFirstGroup(long flushMillis, long networkMillis) {
+    for (long seed = 0; seed < 10; seed++) {
+      SimulatedCluster slow = new SimulatedCluster(seed);
+      slow.network.minDelay = networkMillis;
+      for (int i = 0; i < 3; i++) {
+        SimulatedDisk disk = new SimulatedDisk(slow.network);
+        disk.minLatency = flushMillis;
+        slow.startOn(disk);
+      }
+      long timeout = 25 * flushMillis + 50 * networkMillis;
+
+      List<CompletableFuture<Outcome>> calls =
+          slow.network.up().stream().map(node -> node.consensus.ask(INCREMENT, timeout)).toList();
+
+      assertEquals(1 + 2 + 3, calls.stream().mapToLong(call -> slow.await(call).number()).sum());
+    }
   }
 
   /** A vote takes two flushes, the first entry of the term one, and the write one more. */

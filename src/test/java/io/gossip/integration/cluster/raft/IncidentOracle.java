@@ -58,7 +58,7 @@ final class IncidentOracle {
             });
   }
 
-  /** A paused process experiences nothing. */
+  /** Starts anew, because the client is paused or another of its calls has succeeded. */
   void forget(Node client) {
     waitingSince.remove(client);
   }

@@ -232,7 +232,8 @@ final class IncidentRun {
       Operation filler =
           Operation.of(Kind.PUT, "filler", Bytes.ofText("k" + bytes))
               .with(Bytes.wrap(new byte[bytes]));
-      CompletableFuture<?> unused = node.consensus.ask(filler, 1_000);
+      CompletableFuture<?> unused =
+          node.consensus.ask(filler, 1_000).thenRun(() -> oracle.forget(node));
     }
     return this::emptyMaps;
   }

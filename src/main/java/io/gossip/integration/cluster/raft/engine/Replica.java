@@ -225,6 +225,7 @@ public final class Replica {
                   changed.run();
                 })
             .build();
+    scaleTimeouts();
     ignore(raft.start());
     started = true;
   }
@@ -288,9 +289,10 @@ public final class Replica {
   private boolean mayStand() {
     long turn =
         effectiveView().voterNodes().stream()
-            .filter(node -> node.compareTo(self.node()) < 0 && host.nodes().contains(node))
+            .takeWhile(node -> !node.equals(self.node()))
+            .filter(host.nodes()::contains)
             .count();
-    long running = raft.getTerm().getTerm() > lastLedTerm && lastLedTerm > 0 ? 1 : 0;
+    long running = raft.getTerm().getTerm() > lastLedTerm ? 1 : 0;
     return host.now() - leaderlessSince >= (turn + running) * raftClock.roundMillis() * 3 / 4;
   }
 

@@ -15,9 +15,6 @@ import org.jspecify.annotations.Nullable;
  * two groups cannot be created.
  */
 public final class BootstrapPaxos {
-  /** A round that takes longer has lost messages or has been preempted. */
-  private static final long ROUND_MILLIS = 300;
-
   /**
    * Identifies a round.
    *
@@ -72,7 +69,7 @@ public final class BootstrapPaxos {
   private Vote best = own;
   private @Nullable Group proposal;
   private final Set<String> agree = new TreeSet<>();
-  private long since = Long.MIN_VALUE / 2;
+  private long deadline = Long.MIN_VALUE;
 
   public BootstrapPaxos(String self, int expectNodes) {
     this.self = self;
@@ -115,18 +112,18 @@ public final class BootstrapPaxos {
 
   /** Whether a round of this node is under way. */
   public boolean asks(long now) {
-    return now - since < ROUND_MILLIS;
+    return now < deadline;
   }
 
-  /** Begins a round. */
-  public void begin(long succession, long now) {
+  /** Begins a round, which is given up at the deadline. */
+  public void begin(long succession, long roundDeadline) {
     Ballot highest = latest.compareTo(own.promised) > 0 ? latest : own.promised;
     long number = highest.succession == succession ? highest.number + 1 : 1;
     asking = new Ballot(succession, number, self);
     best = new Vote(Ballot.NONE, Ballot.NONE, null);
     proposal = null;
     agree.clear();
-    since = now;
+    deadline = roundDeadline;
   }
 
   /** Handles a response. */
@@ -174,7 +171,7 @@ public final class BootstrapPaxos {
 
   /** Ends the round, because a group exists. */
   public void done() {
-    since = Long.MIN_VALUE / 2;
+    deadline = Long.MIN_VALUE;
     proposal = null;
     agree.clear();
   }

@@ -26,6 +26,9 @@ final class FlushTimes {
   }
 
   void completed() {
+    if (completedAt == Long.MIN_VALUE) {
+      Arrays.fill(samples, pendingMillis());
+    }
     samples[next] = pendingMillis();
     next = (next + 1) % SAMPLES;
     startedAt = Long.MAX_VALUE;

@@ -25,6 +25,7 @@ public final class Persistence {
   private final Map<Group, Long> latestReplicas = Newest.added(MAX_GROUPS);
   private final boolean durable;
   private @Nullable GroupView savedView;
+  private BootstrapPaxos.@Nullable Vote savedVote;
   private @Nullable Group storedGroup;
 
   /** Whether the stored data may be deleted when a replica of another group takes its place. */
@@ -123,7 +124,10 @@ public final class Persistence {
   }
 
   public void saveVote(BootstrapPaxos.Vote vote) {
-    journal.save(StoredState.voteRow(vote));
+    if (!vote.equals(savedVote)) {
+      savedVote = vote;
+      journal.save(StoredState.voteRow(vote));
+    }
   }
 
   /** Returns the store of the replica that was found on disk. */
@@ -183,6 +187,7 @@ public final class Persistence {
       journal.add(StoredState::eraseReplica);
       journal.flush();
     } else {
+      savedVote = null;
       journal.save(new Disk.SetAside(), StoredState.idRow(self), formerRow());
       if (savedView != null) {
         journal.save(StoredState.viewRow(savedView));
