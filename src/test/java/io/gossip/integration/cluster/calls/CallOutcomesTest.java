@@ -10,7 +10,7 @@ import java.util.concurrent.TimeoutException;
 import org.junit.jupiter.api.Test;
 
 class CallOutcomesTest {
-  private static final Exception REFUSED = new ConnectException("Connection refused");
+  private final Exception refused = new ConnectException("Connection refused");
 
   private final CallOutcomes calls = new CallOutcomes();
 
@@ -28,7 +28,7 @@ class CallOutcomesTest {
   @Test
   void isolatedFailuresAreNotReported() {
     for (int second = 0; second < 60; second++) {
-      call(WRITE, second, second % 10 == 0 ? REFUSED : null);
+      call(WRITE, second, second % 10 == 0 ? refused : null);
       assertEquals("", at(second));
     }
   }
@@ -36,7 +36,7 @@ class CallOutcomesTest {
   @Test
   void successfulReadsDoNotHideFailingWrites() {
     for (int second = 0; second <= 3; second++) {
-      call(WRITE, second, REFUSED);
+      call(WRITE, second, refused);
       call(READ, second, null);
     }
     assertEquals("all WRITE: Connection refused", at(3));
@@ -48,7 +48,7 @@ class CallOutcomesTest {
   @Test
   void recurringFailuresAmongSuccessesAreReported() {
     for (int second = 0; second <= 4; second++) {
-      call(WRITE, second, second % 2 == 0 ? REFUSED : null);
+      call(WRITE, second, second % 2 == 0 ? refused : null);
     }
     assertEquals("some WRITE: Connection refused", at(4));
   }
@@ -76,7 +76,7 @@ class CallOutcomesTest {
         LOCK,
         10_000,
         20_000,
-        new TimeoutException("Timed out waiting to get lock l").initCause(REFUSED));
+        new TimeoutException("Timed out waiting to get lock l").initCause(refused));
     assertEquals("all LOCK: Timed out waiting to get lock l", at(20));
   }
 
