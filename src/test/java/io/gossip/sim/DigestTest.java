@@ -78,7 +78,8 @@ class DigestTest {
     sim.runFor(60 * SECOND);
     long streams = sim.traffic().streams();
     sim.runFor(300 * SECOND);
-    long digests = sim.traffic().streams() - streams;
-    assertTrue(digests <= 3, digests + " streams in 5 minutes");
+    long tcpChecks = 32 * 5;
+    long exchanges = sim.traffic().streams() - streams - tcpChecks;
+    assertTrue(0 <= exchanges && exchanges <= 3, exchanges + " other streams in 5 minutes");
   }
 }
