@@ -21,7 +21,7 @@ class ArchitectureTest {
     assertEquals(Set.of("GossipVerticle"), classesWith("node", "vertx\\.createDatagramSocket\\("));
     assertEquals(Set.of(), classesWith("node", "DatagramChannel|datagram\\.impl|setAccessible"));
     // Looks up the default route, and sends nothing.
-    assertEquals(Set.of("AdvertisedAddress"), classesWith("node", "java\\.net\\.Datagram"));
+    assertEquals(Set.of("HostAddresses"), classesWith("node", "java\\.net\\.Datagram"));
   }
 
   /** ProtocolPeriodTest shows that no one-shot timer takes its place. */

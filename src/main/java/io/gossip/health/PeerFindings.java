@@ -95,6 +95,7 @@ final class PeerFindings {
       case Condition.ISOLATED -> critical(code, "This peer is isolated", text, UNRELIABLE);
       case Condition.NOT_JOINED -> critical(code, "This peer cannot join the cluster", text, "");
       case Condition.REFUSED -> critical(code, "The cluster refuses this peer", text, UNRELIABLE);
+      case Condition.ADDRESS -> critical(code, "This peer has no reachable address", text, "");
       case Condition.CONFLICT -> critical(code, "Name conflict", text, "");
       case Condition.SEED -> Finding.of(code, Severity.WARNING, "A seed cannot be resolved", text);
       case Condition.SIGNING_KEY ->

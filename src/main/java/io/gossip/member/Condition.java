@@ -15,6 +15,7 @@ public record Condition(String code, String text, List<String> members, long sin
   public static final String NOT_JOINED = "not-joined";
   public static final String REFUSED = "refused";
   public static final String CONFLICT = "conflict";
+  public static final String ADDRESS = "address";
   public static final String SEED = "seed";
   public static final String SIGNING_KEY = "signing-key";
   public static final String PARTITION = "partition";

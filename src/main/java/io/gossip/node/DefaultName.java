@@ -1,7 +1,10 @@
 package io.gossip.node;
 
+import java.io.IOException;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.Map;
 
 /**
@@ -31,7 +34,20 @@ public final class DefaultName {
    * @throws IllegalStateException if neither says anything
    */
   public static String host() {
-    return host(System.getenv(), () -> InetAddress.getLocalHost().getHostName());
+    return host(System.getenv(), DefaultName::systemName);
+  }
+
+  /** The JDK also resolves the name, which can fail before the network is up. */
+  private static String systemName() throws UnknownHostException {
+    try {
+      return InetAddress.getLocalHost().getHostName();
+    } catch (UnknownHostException unresolved) {
+      try {
+        return Files.readAllLines(Path.of("/proc/sys/kernel/hostname")).get(0);
+      } catch (IOException notLinux) {
+        throw unresolved;
+      }
+    }
   }
 
   static String of(String host, int port) {

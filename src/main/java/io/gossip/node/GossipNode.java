@@ -268,9 +268,17 @@ public final class GossipNode {
     return started == null ? null : started.name();
   }
 
-  /** Returns the advertised address, or {@code null} before the node has started. */
+  /**
+   * Returns the advertised address, or {@code null} before the node has started. An automatically
+   * selected address changes when the host's addresses do.
+   */
   public MemberAddress address() {
-    return started == null ? null : started.address();
+    return started == null ? null : parts.advertised().current();
+  }
+
+  /** Returns whether the host has lost the advertised address, so that no member can reach it. */
+  public boolean addressLost() {
+    return started != null && parts.advertised().gone();
   }
 
   /**

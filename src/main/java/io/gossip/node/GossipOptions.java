@@ -141,7 +141,8 @@ public final class GossipOptions extends ProtocolOptions<GossipOptions> {
   }
 
   /**
-   * Host name or IP address to listen on. {@code 0.0.0.0} and {@code ::} listen on all interfaces.
+   * Host name or IP address to listen on. {@code 0.0.0.0} and {@code ::} listen on all IPv4 and
+   * IPv6 addresses.
    */
   public GossipOptions setHost(String value) {
     host = Rule.host("host", Objects.requireNonNull(value, "host"));
@@ -164,8 +165,8 @@ public final class GossipOptions extends ProtocolOptions<GossipOptions> {
 
   /**
    * Host name or IP address advertised to other members. Required behind NAT. Defaults to the
-   * listen address or, when listening on all interfaces, to the first suitable address of this
-   * host.
+   * listen address or, when listening on all interfaces, to a suitable address of this host, which
+   * is selected again when the host's addresses change.
    */
   public GossipOptions setAdvertiseHost(String value) {
     advertiseHost = Rule.reachable("advertiseHost", value);

@@ -62,12 +62,18 @@ final class NodeEffects implements PeerEffects {
 
   @Override
   public void sendPacket(MemberAddress to, List<Encoded> messages, boolean checksummed) {
-    parts.faults().guard("sendPacket", () -> parts.packets().send(to, messages, checksummed));
+    if (parts.advertised().mayAnswer(to)) {
+      parts.faults().guard("sendPacket", () -> parts.packets().send(to, messages, checksummed));
+    }
   }
 
   @Override
   public void openStream(long token, MemberAddress to, GossipMessage request) {
-    parts.faults().guard("openStream", () -> parts.outbound().open(token, to, request));
+    if (parts.advertised().mayConnect(to)) {
+      parts.faults().guard("openStream", () -> parts.outbound().open(token, to, request));
+    } else {
+      parts.faults().guard("openStream", () -> parts.outbound().decline(token, to, request));
+    }
   }
 
   @Override
@@ -111,6 +117,7 @@ final class NodeEffects implements PeerEffects {
               LOG.debug("Cannot resolve seed {}: {}", seed, problem.toString());
             })
         .otherwise(List.of())
+        .compose(addresses -> parts.advertised().seedResolved(seed, addresses).map(addresses))
         .onSuccess(addresses -> parts.inputs().resolved(seed, addresses));
   }
 

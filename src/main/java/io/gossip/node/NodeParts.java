@@ -5,6 +5,7 @@ import io.gossip.node.stats.Faults;
 import io.gossip.node.stats.ForeignSources;
 import io.gossip.node.stats.MonotonicClock;
 import io.gossip.node.stats.Timings;
+import io.gossip.node.transport.AdvertisedAddress;
 import io.gossip.node.transport.InboundStreams;
 import io.gossip.node.transport.NodeResources;
 import io.gossip.node.transport.OutboundStreams;
@@ -45,6 +46,7 @@ record NodeParts(
     NodeListener listener,
     CarriedState carried,
     Timings timings,
+    AdvertisedAddress advertised,
     AddressMirror mirror,
     MembershipLog log,
     EvidenceCache testimonies,
@@ -101,6 +103,7 @@ record NodeParts(
         listener,
         new CarriedState(userState, faults),
         timings,
+        new AdvertisedAddress(context, clock),
         new AddressMirror(),
         new MembershipLog(vertx, LOG::info),
         new EvidenceCache(),
@@ -110,6 +113,7 @@ record NodeParts(
   /** Nothing comes in and nothing goes out any more; the ports stay to be closed. */
   void close() {
     inputs.detach();
+    advertised.close();
     wakeups.close();
     inbound.close();
     outbound.close();

@@ -4,8 +4,8 @@ import io.gossip.member.Dialect;
 import io.gossip.member.MemberAddress;
 import io.gossip.message.Signer;
 import io.gossip.message.TagCodec;
-import io.gossip.node.transport.AdvertisedAddress;
 import io.gossip.node.transport.NodeResources;
+import io.gossip.node.transport.PacketDoor;
 import io.gossip.node.transport.PortPair;
 import io.gossip.peer.PeerConfig;
 import io.gossip.protocol.ProtocolConfig;
@@ -14,6 +14,7 @@ import io.gossip.wire.SerfTags;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
+import io.vertx.core.net.NetSocket;
 import java.net.Inet4Address;
 import java.net.InetAddress;
 import java.util.List;
@@ -74,13 +75,16 @@ final class NodeStart {
     needOpen();
     binding =
         PortPair.bind(
-            vertx,
-            resources,
-            host,
-            options.getPort(),
-            parts.inbound()::accept,
-            parts.packets()::received);
+            vertx, resources, host, options.getPort(), this::accept, parts.packets()::received);
     return binding;
+  }
+
+  private void accept(NetSocket socket) {
+    if (parts.advertised().mayAnswer(PacketDoor.address(socket.remoteAddress()))) {
+      parts.inbound().accept(socket);
+    } else {
+      socket.close();
+    }
   }
 
   /** Ends the steps, wherever they are; the ports are free after it. */
@@ -119,22 +123,16 @@ final class NodeStart {
   }
 
   private Future<Started> describe(PortPair ports, InetAddress bound, SavedStateLoader memory) {
-    int port = options.getAdvertisePort() == null ? ports.port() : options.getAdvertisePort();
-    return advertised(bound)
+    return advertised(ports, bound)
         .compose(
-            host ->
+            address ->
                 remember(memory, Optional.ofNullable(options.getName()), ports.port())
                     .compose(
                         found ->
                             signer(found)
                                 .map(
                                     signer ->
-                                        new Started(
-                                            ports,
-                                            MemberAddress.of(host, port),
-                                            found.name(),
-                                            found,
-                                            signer))));
+                                        new Started(ports, address, found.name(), found, signer))));
   }
 
   /** What this peer signs with; nothing if it does not, or if its store has failed. */
@@ -155,10 +153,13 @@ final class NodeStart {
                 SigningKey.signer(file == null ? found.signingKey() : SigningKey.ofFile(file))));
   }
 
-  private Future<InetAddress> advertised(InetAddress bound) {
-    return options.getAdvertiseHost() == null
-        ? context.executeBlocking(() -> AdvertisedAddress.of(bound))
-        : parts.seeds().lookUp(options.getAdvertiseHost()).map(NodeStart::preferred);
+  private Future<MemberAddress> advertised(PortPair ports, InetAddress bound) {
+    int port = options.getAdvertisePort() == null ? ports.port() : options.getAdvertisePort();
+    Future<List<InetAddress>> configured =
+        options.getAdvertiseHost() == null
+            ? Future.succeededFuture(List.of())
+            : parts.seeds().lookUp(options.getAdvertiseHost());
+    return configured.compose(hosts -> parts.advertised().select(bound, ports, hosts, port));
   }
 
   /** What is remembered, with the name that this peer has from now on. */

@@ -4,6 +4,7 @@ import io.gossip.bus.ConditionJson;
 import io.gossip.bus.OthersAnswer;
 import io.gossip.bus.WatchesAnswer;
 import io.gossip.member.Bytes;
+import io.gossip.member.Condition;
 import io.gossip.member.HostAndPort;
 import io.gossip.member.Member;
 import io.gossip.member.MemberAddress;
@@ -49,7 +50,6 @@ final class RunningPeer {
   private final Peer peer;
   private final NodeEffects effects;
   private final EvidenceQueries witnesses;
-  private final MemberAddress advertised;
   private final String name;
   private final AvoidedMembers avoided;
 
@@ -64,7 +64,6 @@ final class RunningPeer {
       Consumer<IncomingQuery> askedWhy) {
     this.run = run;
     this.parts = parts;
-    this.advertised = config.address();
     this.name = config.name();
     this.avoided = new AvoidedMembers(parts.counters());
     this.effects = new NodeEffects(parts, nameLost, askedWhy);
@@ -82,6 +81,7 @@ final class RunningPeer {
     witnesses = new EvidenceQueries(peer, effects, parts);
     parts.inputs().attach(peer, effects);
     peer.start(now(), effects);
+    parts.advertised().watch(parts.inputs()::moved);
     parts.inbound().serveWaiting();
   }
 
@@ -203,7 +203,11 @@ final class RunningPeer {
     }
     List<Future<String>> attempts =
         addresses.stream()
-            .map(to -> parts.joins().start(() -> peer.join(now(), to, effects)))
+            .map(
+                to ->
+                    parts.advertised().mayConnect(to)
+                        ? parts.joins().start(() -> peer.join(now(), to, effects))
+                        : Future.succeededFuture(parts.advertised().reason()))
             .toList();
     return Joins.firstSuccess(attempts);
   }
@@ -278,16 +282,23 @@ final class RunningPeer {
         .put("state.keys", peer.state().totals().keys())
         .put("state.bytes", peer.state().totals().bytes());
     peer.sizes().forEach((table, size) -> gauges.put("sizes." + table.replace(' ', '-'), size));
-    String notReady = peer.notReady();
+    MemberAddress advertised = parts.advertised().current();
+    String unreachable = peer.leaving() ? "" : parts.advertised().problem();
+    String notReady = unreachable.isEmpty() ? peer.notReady() : unreachable;
     gauges.put("ready", notReady.isEmpty() ? 1 : 0);
     JsonObject stats =
         notReady.isEmpty() ? new JsonObject() : new JsonObject().put("notReady", notReady);
-    JsonArray problems = new JsonArray(new ArrayList<>(peer.problems(now())));
+    List<Condition> conditions = new ArrayList<>(peer.conditions(now()));
+    if (!unreachable.isEmpty()) {
+      conditions.add(0, new Condition(Condition.ADDRESS, unreachable, List.of(), 0));
+    }
+    JsonArray problems = new JsonArray();
+    conditions.forEach(condition -> problems.add(condition.text()));
     parts.mirror().problem(advertised).ifPresent(problems::add);
     if (!problems.isEmpty()) {
       stats.put("problems", problems);
     }
-    ConditionJson.addTo(stats, peer.conditions(now()));
+    ConditionJson.addTo(stats, conditions);
     if (!avoiding.isEmpty()) {
       stats.put("avoided", new JsonArray(avoiding));
     }

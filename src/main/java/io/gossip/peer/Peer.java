@@ -390,6 +390,11 @@ public final class Peer {
         });
   }
 
+  /** Advertises another address from now on, and rejoins the cluster with it. */
+  public void move(long now, MemberAddress address, PeerEffects out) {
+    inputs.run(now, out, door -> swim.move(now, address, door));
+  }
+
   /** All members that are shown, this one included, in no particular order. */
   public List<Member> members(long now) {
     return swim.members(now).stream().map(publisher::member).toList();

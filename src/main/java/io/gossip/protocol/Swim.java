@@ -325,6 +325,27 @@ public final class Swim {
     after(now, out);
   }
 
+  /** Advertises another address from now on, and rejoins the cluster with it. */
+  public void move(long now, MemberAddress address, Effects out) {
+    Entry own = core.self().entry();
+    MemberAddress before = own.address();
+    Identity said = core.identity(own.name(), address, own.meta(), own.versions());
+    core.moves().record(own, address);
+    if (core.self().leaving()) {
+      // A claim would bring this peer back. It announces the address when it rejoins.
+      core.members().claimed(own, own.incarnation(), said);
+      return;
+    }
+    core.queue().remove(before.toString()); // a refutation that names the old address
+    core.members().claimed(own, own.incarnation() + 1, said);
+    rules.refutation().announceMove(out);
+    String reason = "moved from " + before + " to " + address;
+    out.changed(new MemberChange(MemberEventType.UPDATE, own.record(now), reason));
+    rules.watches().reconnect(out);
+    rules.rejoiner().moved(out);
+    after(now, out);
+  }
+
   /** All members that are shown, in no particular order. */
   public List<MemberRecord> members(long now) {
     return core.members().shown().map(entry -> entry.record(now)).toList();

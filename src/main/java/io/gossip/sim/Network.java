@@ -43,8 +43,9 @@ final class Network {
     listening.put(peer.address(), peer);
   }
 
-  void close(MemberAddress address) {
-    listening.remove(address);
+  /** Releases all addresses of a peer. */
+  void close(SimPeer peer) {
+    listening.values().removeIf(listener -> listener == peer);
   }
 
   /** Who listens at an address, reachable or not; {@code null} for nobody. */

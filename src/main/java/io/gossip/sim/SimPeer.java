@@ -24,6 +24,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.Set;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -118,7 +119,7 @@ public final class SimPeer {
 
   /** Ends at once, without a word. */
   void crash() {
-    simulation.network().close(address);
+    simulation.network().close(this);
     watches.crashed();
     generation++;
     disk = others();
@@ -152,6 +153,18 @@ public final class SimPeer {
 
   void address(MemberAddress newAddress) {
     address = newAddress;
+  }
+
+  /** Changes its address while it runs. Connections of a removed address hang without an end. */
+  void move(MemberAddress newAddress, boolean keepOld) {
+    if (!keepOld) {
+      simulation.network().close(this);
+      simulation.network().links().cut(Set.of(address));
+      watches.abandon();
+    }
+    address = newAddress;
+    simulation.network().listen(this);
+    input(() -> peer.move(now(), newAddress, effects));
   }
 
   /** Stops all work for a while; a pause that runs already may become longer, not shorter. */

@@ -144,6 +144,17 @@ final class SimWatches {
     accepted.clear();
   }
 
+  /** The host has lost its address: the other ends never learn that these have ended. */
+  void abandon() {
+    for (Line line : opened.values()) {
+      if (line.server != null) {
+        line.server.watches().accepted.remove(line.serverToken, line);
+      }
+    }
+    opened.clear();
+    accepted.clear();
+  }
+
   private void tellServer(Line line) {
     SimPeer server = line.server;
     after(

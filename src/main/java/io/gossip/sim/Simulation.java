@@ -171,6 +171,15 @@ public final class Simulation {
   }
 
   /**
+   * Gives the host of a running peer an address that nobody had before.
+   *
+   * @param keepOld whether the previous address still leads to the peer
+   */
+  public void move(String name, boolean keepOld) {
+    peer(name).move(freshAddress(), keepOld);
+  }
+
+  /**
    * Stops a peer's work for a while, as a GC pause or an overloaded host does; what comes in
    * meanwhile is worked off late, and what its socket cannot hold is lost.
    */

@@ -43,7 +43,7 @@ public final class NetworkNamespaces implements AutoCloseable {
     String leg = "g" + ProcessHandle.current().pid(); // names have 15 letters at most
     ip("link", "add", leg, "type", "veth", "peer", "name", "leg", "netns", hub);
     ip("-n", hub, "link", "set", "leg", "master", "hub", "up");
-    ip("addr", "add", address, "dev", leg);
+    ip(addressArguments(List.of(), address, leg));
     ip("link", "set", leg, "up");
   }
 
@@ -61,8 +61,28 @@ public final class NetworkNamespaces implements AutoCloseable {
 
   /** Gives a host this address in place of what it had. */
   public void address(String name, String address) throws IOException, InterruptedException {
+    removeAddresses(name);
+    addAddress(name, address);
+  }
+
+  /** Removes all addresses of a host except the loopback and link-local ones. */
+  public void removeAddresses(String name) throws IOException, InterruptedException {
     ip("-n", prefix + "-" + name, "addr", "flush", "dev", "eth0", "scope", "global");
-    ip("-n", prefix + "-" + name, "addr", "add", address, "dev", "eth0");
+  }
+
+  /** Gives a host another address. */
+  public void addAddress(String name, String address) throws IOException, InterruptedException {
+    ip(addressArguments(List.of("-n", prefix + "-" + name), address, "eth0"));
+  }
+
+  /** Without duplicate address detection, an IPv6 address is usable at once. */
+  private static String[] addressArguments(List<String> options, String address, String device) {
+    List<String> arguments = new ArrayList<>(options);
+    arguments.addAll(List.of("addr", "add", address, "dev", device));
+    if (address.contains(":")) {
+      arguments.add("nodad");
+    }
+    return arguments.toArray(String[]::new);
   }
 
   /** A process on this host in place of ours: the same process, and so the same id. */

@@ -4,6 +4,7 @@ import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.datagram.DatagramPacket;
 import io.vertx.core.datagram.DatagramSocket;
+import io.vertx.core.datagram.DatagramSocketOptions;
 import java.net.InetAddress;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -29,9 +30,14 @@ public final class LoopbackDns {
 
   /** One that others ask at this address of ours. */
   public LoopbackDns(Vertx vertx, String host) throws Exception {
-    socket = vertx.createDatagramSocket();
+    this(vertx, host, 0);
+  }
+
+  /** One on a given port, such as 53 for resolv.conf. */
+  public LoopbackDns(Vertx vertx, String host, int port) throws Exception {
+    socket = vertx.createDatagramSocket(new DatagramSocketOptions().setIpV6(host.contains(":")));
     socket.handler(this::asked);
-    socket.listen(0, host).await(5, TimeUnit.SECONDS);
+    socket.listen(port, host).await(5, TimeUnit.SECONDS);
   }
 
   /** As the option {@code dnsServer} wants it. */
@@ -47,7 +53,7 @@ public final class LoopbackDns {
     return this;
   }
 
-  LoopbackDns service(String name, String target, int port) {
+  public LoopbackDns service(String name, String target, int port) {
     Buffer data = Buffer.buffer().appendShort((short) 1).appendShort((short) 1);
     add(name, SRV, data.appendShort((short) port).appendBuffer(encoded(target)));
     return this;

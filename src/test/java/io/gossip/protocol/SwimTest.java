@@ -130,7 +130,7 @@ class SwimTest {
     receive(alive("n", Fixture.FIRST, 5 + (1 << 21)));
     assertEquals(5 + (1 << 21), member("n").incarnation());
     receive(new Dead(1 << 21, "self", "n"));
-    assertEquals((1 << 21) + 1, member("self").incarnation());
+    assertEquals((1 << 21) + 8, member("self").incarnation(), "as after a restart");
     assertEquals(MemberState.ALIVE, member("self").state());
   }
 

@@ -226,6 +226,25 @@ class FirewallTest {
     others.forEach(name -> assertEquals(List.of(), problems(sim, name), name));
   }
 
+  @ParameterizedTest
+  @ValueSource(longs = {10, 30, 3_000})
+  void aMemberThatJoinsAgainWithoutAStoreIsNotDistrustedAfterAStall(long downMillis) {
+    for (long seed = 1; seed <= SEEDS; seed++) {
+      Simulation sim = cluster(seed, 5);
+      sim.crash(HOST);
+      sim.runFor(downMillis);
+      sim.peer(HOST).seeds(List.of(sim.peer("peer-1").address().toString()));
+      sim.restart(HOST, false);
+      sim.runFor(15 * SECOND);
+      sim.pause(HOST, 4 * SECOND);
+      for (int second = 0; second < 20; second++) {
+        sim.runFor(SECOND);
+        others(sim, seed).forEach(name -> assertEquals(List.of(), problems(sim, name), name));
+      }
+      assertCrashIsDetectedWithin(100, sim);
+    }
+  }
+
   @Test
   void refusalsCountAgainAfterARestartOrTenMinutes() {
     for (boolean restart : new boolean[] {false, true}) {
@@ -244,13 +263,22 @@ class FirewallTest {
   }
 
   @ParameterizedTest
-  @ValueSource(longs = {10, 30, 3_000})
-  void aProcessThatKeepsCrashingIsDetectedAtOnceAndNoFirewallIsReported(long downMillis) {
+  @CsvSource({
+    "10, true",
+    "30, true",
+    "3000, true",
+    "10, false",
+    "30, false",
+    "3000, false",
+    "60000, false"
+  })
+  void aProcessThatKeepsCrashingIsDetectedAtOnceAndNoFirewallIsReported(
+      long downMillis, boolean store) {
     Simulation sim = cluster(1, 5);
     for (int round = 0; round < 5; round++) {
       sim.crash(HOST);
       sim.runFor(downMillis);
-      sim.restart(HOST, true);
+      sim.restart(HOST, store);
       for (int second = 0; second < 15; second++) {
         sim.runFor(SECOND);
         others(sim, 1).forEach(name -> assertEquals(List.of(), problems(sim, name), name));

@@ -1,6 +1,7 @@
 package io.gossip.integration.cluster;
 
 import io.gossip.bus.VertxNode;
+import io.gossip.integration.cluster.eventbus.BusAddress;
 import io.gossip.integration.cluster.eventbus.BusMonitor;
 import io.gossip.integration.cluster.eventbus.BusProbe;
 import io.gossip.integration.cluster.eventbus.CallbackThread;
@@ -17,6 +18,7 @@ import io.vertx.core.Completable;
 import io.vertx.core.Context;
 import io.vertx.core.Deployable;
 import io.vertx.core.Future;
+import io.vertx.core.Promise;
 import io.vertx.core.eventbus.DeliveryContext;
 import io.vertx.core.eventbus.EventBus;
 import io.vertx.core.internal.VertxInternal;
@@ -40,6 +42,7 @@ final class ClusterNode {
   private final Drain drain;
   private final SelectorUpdates updates;
   private final CallbackThread callbacks;
+  private final BusAddress address;
   private volatile @Nullable NodeInfo info;
 
   private ClusterNode(
@@ -49,7 +52,9 @@ final class ClusterNode {
       Routing routing,
       BusMonitor monitor,
       SelectorUpdates updates,
-      CallbackThread callbacks) {
+      CallbackThread callbacks,
+      BusAddress address) {
+    this.address = address;
     this.updates = updates;
     this.callbacks = callbacks;
     this.routing = routing;
@@ -77,8 +82,9 @@ final class ClusterNode {
     ClusterNodes nodes = new ClusterNodes(updates, new CallbackThread("gossip-node-listener"));
     RaftHost raft = new RaftHost(nodes, options.toSettings());
     Routing routing = new Routing(nodes, options.getMaxAvoidedPercent());
+    BusAddress address = new BusAddress();
     BusMonitor monitor = new BusMonitor(nodes);
-    InnerPeer peer = new InnerPeer(options, List.of(routing, monitor, nodes, raft));
+    InnerPeer peer = new InnerPeer(options, List.of(routing, monitor, nodes, raft, address));
     Future<ClusterNode> joined =
         raft.open(peer)
             .compose(opened -> peer.start(before))
@@ -88,7 +94,7 @@ final class ClusterNode {
                         () -> {
                           ClusterNode node =
                               new ClusterNode(
-                                  peer, nodes, raft, routing, monitor, updates, callbacks);
+                                  peer, nodes, raft, routing, monitor, updates, callbacks, address);
                           nodes.joined(peer.node().name(), node.id);
                           return raft.joined(peer, node.id).map(node);
                         }))
@@ -139,17 +145,24 @@ final class ClusterNode {
     return peer.member() && !nodes.lost();
   }
 
+  /** The host to advertise for the event bus, unless its options name one. */
+  String publicHost() {
+    return address.offer();
+  }
+
   /** Where the own event bus listens; {@code null} until it does. */
   @Nullable NodeInfo info() {
     return info;
   }
 
   /** Tells where the own event bus listens; done when all other nodes know. */
-  void info(NodeInfo told, Completable<Void> done) {
-    info = told;
-    Bytes value = new VertxNode(run, told.host(), told.port(), told.metadata()).toBytes();
+  void info(NodeInfo given, Completable<Void> done) {
+    info = given;
     peer.<Void>call(
             () -> {
+              NodeInfo told = address.follow(given, same -> info(same, Promise.promise()));
+              info = told;
+              Bytes value = new VertxNode(run, told.host(), told.port(), told.metadata()).toBytes();
               nodes.own(id, told);
               return peer.write(Map.of(VertxNode.KEY, BusProbe.addTo(raft.describe(value))));
             })

@@ -160,11 +160,11 @@ public final class GossipClusterManager implements ClusterManager {
    * It becomes true once this node has joined, the Raft group has all its voters, and this node or
    * a newer one holds a copy, which the first call requests. If no group exists and {@code dataId}
    * is not set, {@code expectNodes} nodes other than clients must be present instead. It then stays
-   * true while the node is a member, so that a later loss of the quorum does not take every node
-   * out of service.
+   * true while the node is a member and its host has its address, so that a later loss of the
+   * quorum does not take every node out of service.
    */
   public Future<Boolean> ready() {
-    if (!isActive() || relay == null) {
+    if (!isActive() || relay == null || peer().addressLost()) {
       return Future.succeededFuture(false);
     }
     return agreement instanceof RaftAgreement raft ? raft.ready() : Future.succeededFuture(true);
@@ -295,7 +295,7 @@ public final class GossipClusterManager implements ClusterManager {
   @Override
   public @Nullable String clusterPublicHost() {
     ClusterNode joined = node;
-    return joined == null ? null : joined.peer().node().address().host();
+    return joined == null ? null : joined.publicHost();
   }
 
   @Override

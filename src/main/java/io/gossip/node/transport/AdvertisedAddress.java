@@ -1,118 +1,280 @@
 package io.gossip.node.transport;
 
-import java.io.UncheckedIOException;
-import java.net.DatagramSocket;
-import java.net.Inet4Address;
+import io.gossip.member.MemberAddress;
+import io.gossip.node.stats.MonotonicClock;
+import io.gossip.node.transport.AddressChoice.Family;
+import io.vertx.core.Context;
+import io.vertx.core.Future;
 import java.net.InetAddress;
-import java.net.InetSocketAddress;
-import java.net.NetworkInterface;
 import java.net.SocketException;
+import java.net.UnknownHostException;
 import java.util.Comparator;
+import java.util.EnumSet;
 import java.util.List;
-import java.util.Optional;
-import java.util.regex.Pattern;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Chooses the address that others are told when this host listens on all of its addresses. */
+/**
+ * The address that a peer advertises, kept in step with the addresses of its host.
+ *
+ * <p>While other hosts cannot reach that address, the peer exchanges nothing with them. Otherwise
+ * it would refute every failure and fail again. Used on the node's context, except where noted.
+ */
 public final class AdvertisedAddress {
   private static final Logger LOG = LoggerFactory.getLogger("io.gossip.node.GossipNode");
+  private static final long CHECK_MILLIS = 1_000;
 
-  /** Addresses for documentation (RFC 5737, RFC 3849): only the default route leads there. */
-  private static final List<String> ELSEWHERE = List.of("192.0.2.1", "2001:db8::1");
+  private final Context context;
+  private final MonotonicClock clock;
+  private final Set<Family> seedFamilies = EnumSet.noneOf(Family.class);
 
-  /** Networks within a host, for its containers and virtual machines. */
-  private static final Pattern INNER =
-      Pattern.compile("(docker|br-|veth|virbr|vmnet|vboxnet|podman|cni|lxc|lxdbr|flannel|cali).*");
+  /** The seeds that are on other hosts or cannot be resolved. */
+  private final Set<String> remoteSeeds = new TreeSet<>();
 
-  private AdvertisedAddress() {}
+  /** Null if the address is configured. */
+  private @Nullable AddressChoice choice;
 
-  /** An address of an interface. */
-  record Candidate(String networkInterface, InetAddress address) {}
+  private Family defaultFamily = Family.BOTH;
+  private Consumer<MemberAddress> moved = address -> {};
+  private @Nullable InetAddress ip;
+  private volatile @Nullable MemberAddress address;
+  private volatile boolean gone;
 
-  /**
-   * The address to advertise for a socket bound here. Reads the host's interfaces, so call it where
-   * blocking is allowed.
-   */
-  public static InetAddress of(InetAddress bound) throws SocketException {
-    if (!bound.isAnyLocalAddress()) {
-      return bound;
-    }
-    Optional<Candidate> best = best(candidates(), bound instanceof Inet4Address, routed());
-    if (best.isEmpty()) {
-      LOG.warn(
-          "No address other than loopback was found, so only members on this host can"
-              + " reach this peer; set advertiseHost to advertise another address");
-      return InetAddress.getLoopbackAddress();
-    }
-    LOG.debug(
-        "Advertising {} of interface {}",
-        best.get().address().getHostAddress(),
-        best.get().networkInterface());
-    return best.get().address();
+  /** False for loopback and for an address of another host, such as a NAT gateway. */
+  private boolean watched;
+
+  private long timer = -1;
+  private boolean closed;
+
+  public AdvertisedAddress(Context context, MonotonicClock clock) {
+    this.context = context;
+    this.clock = clock;
   }
 
   /**
-   * One of the interface that leads to other hosts, as memberlist does, and none of a network
-   * within this host if there is another. Among equals a private address, then an IPv4 address,
-   * then the host's own order.
+   * Sets the first address.
    *
-   * @param routed addresses from which packets leave by the default routes; empty if there is none
+   * @param host the address that the option {@code host} names
+   * @param configured the addresses of {@code advertiseHost}; empty if it is not set
+   * @return fails with an {@link IllegalArgumentException} if the socket can serve none of them
    */
-  static Optional<Candidate> best(
-      List<Candidate> candidates, boolean ipv4Only, List<InetAddress> routed) {
-    List<String> outward =
-        candidates.stream()
-            .filter(c -> routed.contains(c.address()))
-            .map(Candidate::networkInterface)
+  public Future<MemberAddress> select(
+      InetAddress host, PortPair ports, List<InetAddress> configured, int port) {
+    InetAddress bound = ports.socket().address().getAddress();
+    if (configured.isEmpty() && bound.isLoopbackAddress()) {
+      return Future.succeededFuture(use(bound, port));
+    }
+    return context
+        .executeBlocking(HostAddresses::read, false)
+        .map(
+            local -> {
+              if (configured.isEmpty() && bound.isAnyLocalAddress()) {
+                choice = new AddressChoice(served(bound));
+                defaultFamily = served(host);
+                watched = true;
+                InetAddress chosen = choice.choose(clock.now(), local, preferred());
+                if (chosen.isLoopbackAddress()) {
+                  LOG.warn(
+                      "This host has no address other than loopback, so only members on this host"
+                          + " can reach this peer until it gets one");
+                }
+                return use(chosen, port);
+              }
+              InetAddress fixed =
+                  configured.isEmpty()
+                      ? bound
+                      : servable(configured, bound, port == ports.port(), local);
+              watched = !fixed.isLoopbackAddress() && local.has(fixed);
+              return use(fixed, port);
+            });
+  }
+
+  private static Family served(InetAddress bound) {
+    Family family = Family.of(bound);
+    return family == Family.IPV6 && bound.isAnyLocalAddress() ? Family.BOTH : family;
+  }
+
+  /** Of the addresses that lead to the socket, prefers one of this host, and then IPv4. */
+  static InetAddress servable(
+      List<InetAddress> configured, InetAddress bound, boolean samePort, HostAddresses local) {
+    List<InetAddress> ordered =
+        configured.stream()
+            .sorted(
+                Comparator.comparing((InetAddress each) -> !local.has(each))
+                    .thenComparing(Family::of))
             .toList();
-    return candidates.stream()
-        .filter(c -> !ipv4Only || c.address() instanceof Inet4Address)
-        .filter(c -> !c.address().isLoopbackAddress() && !c.address().isLinkLocalAddress())
-        .min(
-            Comparator.comparing((Candidate c) -> !outward.contains(c.networkInterface()))
-                .thenComparing(c -> INNER.matcher(c.networkInterface()).matches())
-                .thenComparing(c -> !isPrivate(c.address()))
-                .thenComparing(c -> !(c.address() instanceof Inet4Address)));
+    for (InetAddress each : ordered) {
+      // Another port, or an address of another host, may be forwarded to the socket.
+      boolean bypassesSocket =
+          samePort
+              && !bound.isAnyLocalAddress()
+              && !each.equals(bound)
+              && !each.isLoopbackAddress()
+              && local.has(each);
+      if (served(bound).includes(each) && !bypassesSocket) {
+        return each;
+      }
+    }
+    throw new IllegalArgumentException(
+        "advertiseHost must be an address that leads to this peer, was "
+            + text(ordered.get(0))
+            + (bound.isAnyLocalAddress()
+                ? ": IPv6 is disabled on this host or by java.net.preferIPv4Stack"
+                : ": the peer listens only on "
+                    + text(bound)
+                    + ". Set host to 0.0.0.0 to listen on all IPv4 and IPv6 addresses"));
   }
 
-  /** Of a network that is not the Internet (RFC 1918, RFC 6598, RFC 4193). */
-  static boolean isPrivate(InetAddress address) {
-    byte[] bytes = address.getAddress();
-    return bytes.length == 4
-        ? address.isSiteLocalAddress() || (bytes[0] == 100 && (bytes[1] & 0xc0) == 0x40)
-        : (bytes[0] & 0xfe) == 0xfc;
+  private static String text(InetAddress address) {
+    return MemberAddress.of(address, 0).host();
   }
 
-  /** Connecting a datagram socket chooses the route and sends nothing. */
-  private static List<InetAddress> routed() {
-    return ELSEWHERE.stream().flatMap(to -> source(to).stream()).toList();
+  private MemberAddress use(InetAddress next, int port) {
+    MemberAddress used = MemberAddress.of(next, port);
+    ip = next;
+    address = used;
+    return used;
   }
 
-  private static Optional<InetAddress> source(String to) {
-    try (DatagramSocket socket = new DatagramSocket()) {
-      socket.connect(new InetSocketAddress(to, 9));
-      return Optional.of(socket.getLocalAddress()).filter(from -> !from.isAnyLocalAddress());
-    } catch (SocketException | UncheckedIOException none) {
-      return Optional.empty();
+  /** Starts to check the host's addresses, and reports each new address to the listener. */
+  public void watch(Consumer<MemberAddress> listener) {
+    moved = listener;
+    if (watched) {
+      checkLater();
     }
   }
 
-  private static List<Candidate> candidates() throws SocketException {
-    return NetworkInterface.networkInterfaces()
-        .filter(AdvertisedAddress::up)
-        .sorted(Comparator.comparingInt(NetworkInterface::getIndex))
-        .flatMap(
-            network ->
-                network.inetAddresses().map(address -> new Candidate(network.getName(), address)))
-        .toList();
+  private void checkLater() {
+    if (!closed) {
+      timer = context.owner().setTimer(CHECK_MILLIS, due -> check().onComplete(d -> checkLater()));
+    }
   }
 
-  private static boolean up(NetworkInterface network) {
+  /** A failed check, as when file descriptors run out, changes nothing. */
+  private Future<Void> check() {
+    InetAddress expected = Objects.requireNonNull(ip);
+    return context
+        .executeBlocking(() -> read(expected))
+        .onSuccess(this::update)
+        .onFailure(cause -> LOG.debug("Cannot read the addresses of this host", cause))
+        .<Void>mapEmpty()
+        .otherwiseEmpty();
+  }
+
+  /** The list is not read atomically, so it can omit an address while other interfaces change. */
+  private static HostAddresses read(InetAddress expected) throws SocketException {
+    HostAddresses local = HostAddresses.read();
+    return local.has(expected) ? local : HostAddresses.read();
+  }
+
+  private void update(HostAddresses local) {
+    if (closed) {
+      return;
+    }
+    MemberAddress before = Objects.requireNonNull(address);
+    InetAddress current = Objects.requireNonNull(ip);
+    InetAddress next = choice == null ? current : choice.choose(clock.now(), local, preferred());
+    boolean wasGone = gone;
+    gone = !next.isLoopbackAddress() && !local.has(next);
+    if (!next.equals(current)) {
+      MemberAddress after = use(next, before.port());
+      LOG.info("Advertising {} instead of {}", after, before);
+      moved.accept(after);
+    } else if (gone && !wasGone) {
+      LOG.warn("Not ready: {}", problem());
+    } else if (wasGone && !gone) {
+      LOG.info("This host has the address {} again", before.host());
+    }
+  }
+
+  /** The IP version of the seeds if they have only one, because the cluster evidently uses it. */
+  private Family preferred() {
+    return seedFamilies.size() == 1 ? seedFamilies.iterator().next() : defaultFamily;
+  }
+
+  /**
+   * Records the addresses of a seed, which are empty if it could not be resolved. Contact the seed
+   * only after the result completes: a Serf agent keeps the first address that it is told.
+   */
+  public Future<Void> seedResolved(String seed, List<MemberAddress> addresses) {
+    List<InetAddress> remote =
+        addresses.stream().map(AdvertisedAddress::inet).filter(each -> !local(each)).toList();
+    if (remote.size() == addresses.size()) {
+      remoteSeeds.add(seed);
+    } else {
+      remoteSeeds.remove(seed);
+    }
+    remote.forEach(each -> seedFamilies.add(Family.of(each)));
+    InetAddress current = ip;
+    boolean provisional =
+        choice != null && current != null && (confined() || !preferred().includes(current));
+    return provisional && !remote.isEmpty() ? check() : Future.succeededFuture();
+  }
+
+  /** The current address, or {@code null} before {@link #select}. From any thread. */
+  public @Nullable MemberAddress current() {
+    return address;
+  }
+
+  /** Whether the host has lost the address. From any thread. */
+  public boolean gone() {
+    return gone;
+  }
+
+  private boolean confined() {
+    return gone || (choice != null && ip != null && ip.isLoopbackAddress());
+  }
+
+  /** Whether the peer may send datagrams to this address and accept connections from it. */
+  public boolean mayAnswer(MemberAddress other) {
+    return !confined() || (other.dialable() && local(inet(other)));
+  }
+
+  /** Whether the peer may connect to this address, which may make it a member there. */
+  public boolean mayConnect(MemberAddress other) {
+    return !gone && mayAnswer(other);
+  }
+
+  /** Why the address keeps the peer from being ready; empty if it does not. */
+  public String problem() {
+    return gone || (confined() && !remoteSeeds.isEmpty()) ? reason() : "";
+  }
+
+  /** Why {@link #mayConnect} has returned false. */
+  public String reason() {
+    if (!gone) {
+      return "this host has no address other than loopback, so members on other hosts cannot reach"
+          + " this peer. It joins when the network is up; set advertiseHost to use a link-local"
+          + " address";
+    }
+    return "this host no longer has the advertised address "
+        + Objects.requireNonNull(address).host()
+        + (choice == null
+            ? ". Restore it, or correct host and advertiseHost and restart this peer"
+            : ", and no equivalent one. This peer rejoins when it has one; restart it to use"
+                + " another IP version or a container network");
+  }
+
+  private static boolean local(InetAddress address) {
+    return address.isLoopbackAddress() || address.isAnyLocalAddress();
+  }
+
+  private static InetAddress inet(MemberAddress address) {
     try {
-      return network.isUp();
-    } catch (SocketException gone) {
-      return false;
+      return InetAddress.getByAddress(address.ip().toArray());
+    } catch (UnknownHostException e) {
+      throw new IllegalArgumentException("not an IP address: " + address, e);
     }
+  }
+
+  /** Stops the checks. */
+  public void close() {
+    closed = true;
+    context.owner().cancelTimer(timer);
   }
 }

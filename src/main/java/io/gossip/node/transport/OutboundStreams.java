@@ -148,17 +148,23 @@ public final class OutboundStreams {
   }
 
   public void open(long token, MemberAddress to, GossipMessage request) {
-    Stream stream = new Stream(token, to, request);
-    boolean room = streams.size() < MOST && to.dialable();
-    streams.put(token, stream);
-    if (!room) {
-      vertx.runOnContext(later -> stream.fail(StreamFailure.RESET));
+    if (streams.size() >= MOST || !to.dialable()) {
+      decline(token, to, request);
       return;
     }
+    Stream stream = new Stream(token, to, request);
+    streams.put(token, stream);
     messagesOut.add(request);
     client
         .connect(to.port(), to.host())
         .onComplete(stream::connected, problem -> stream.fail(why(problem)));
+  }
+
+  /** Fails a stream without connecting, after the current input has ended. */
+  public void decline(long token, MemberAddress to, GossipMessage request) {
+    Stream stream = new Stream(token, to, request);
+    streams.put(token, stream);
+    vertx.runOnContext(later -> stream.fail(StreamFailure.RESET));
   }
 
   /** Closes all; none of them reports its end. */

@@ -82,7 +82,7 @@ public final class PacketDoor {
   }
 
   /** The sender as the socket names it: never looked up, IPv4 in 4 bytes. */
-  static MemberAddress address(SocketAddress sender) {
+  public static MemberAddress address(SocketAddress sender) {
     String host = sender.hostAddress();
     int scope = host.indexOf('%');
     String plain = scope < 0 ? host : host.substring(0, scope);

@@ -8,6 +8,7 @@ import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.datagram.DatagramSocket;
 import io.vertx.core.datagram.DatagramSocketOptions;
+import java.io.IOException;
 import java.net.Inet6Address;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -58,7 +59,17 @@ public final class PacketSocket {
               "io.netty.allocator.type must be adaptive or pooled, was unpooled: Vert.x does not"
                   + " release unpooled datagram buffers, so the peer would exhaust direct memory"));
     }
-    return new PacketSocket(vertx, resources, new InetSocketAddress(host, port), receiver).listen();
+    try {
+      // Like a TCP server, the socket serves both IP versions when it listens on 0.0.0.0.
+      InetAddress local =
+          host.isAnyLocalAddress() && HostAddresses.ipv6Available()
+              ? InetAddress.getByAddress(new byte[16])
+              : host;
+      return new PacketSocket(vertx, resources, new InetSocketAddress(local, port), receiver)
+          .listen();
+    } catch (IOException e) {
+      return Future.failedFuture(e);
+    }
   }
 
   private Future<PacketSocket> listen() {

@@ -91,6 +91,11 @@ public final class PeerInputs implements InboundStreams.Answerer, WatchStreams.O
     step("resolved", now -> peer.resolved(now, seed, addresses, effects));
   }
 
+  /** The peer advertises this address from now on. */
+  public void moved(MemberAddress address) {
+    step("moved", now -> peer.move(now, address, effects));
+  }
+
   private void step(String name, LongConsumer input) {
     if (peer == null) {
       counters.add("drops.not-running");

@@ -10,6 +10,7 @@ import io.vertx.core.dns.DnsClient;
 import io.vertx.core.dns.DnsClientOptions;
 import io.vertx.core.dns.DnsException;
 import io.vertx.core.dns.DnsResponseCode;
+import io.vertx.core.dns.SrvRecord;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.util.ArrayList;
@@ -24,7 +25,7 @@ import org.slf4j.LoggerFactory;
 /**
  * Turns {@code host:port} into all addresses it stands for, asked afresh each time. A name that
  * begins with an underscore, such as {@code _gossip._tcp.example.org}, is one of a service: its SRV
- * records say hosts and ports.
+ * records say hosts and ports, and it is completed with the system's {@link SearchDomains}.
  *
  * <p>The system's resolver is asked for hosts, on a worker thread: it knows the hosts file and the
  * search domains, which Vert.x's DNS client does not. The JVM keeps its answers for 30 s unless
@@ -156,7 +157,12 @@ public final class SeedNames {
   }
 
   private Future<List<MemberAddress>> service(String name) {
-    return ask(client -> client.resolveSRV(name))
+    Future<SearchDomains> search =
+        system
+            ? context.executeBlocking(SearchDomains::ofSystem, false)
+            : Future.succeededFuture(SearchDomains.NONE);
+    return search
+        .compose(domains -> firstRecords(domains.expand(name)))
         .compose(
             records ->
                 records.isEmpty()
@@ -165,6 +171,21 @@ public final class SeedNames {
                         records.stream()
                             .map(record -> at(withoutDot(record.target()), record.port()))
                             .toList()));
+  }
+
+  /** As in the system's resolver, an error response moves on to the next name; silence does not. */
+  private Future<List<SrvRecord>> firstRecords(List<String> names) {
+    return ask(client -> client.resolveSRV(names.get(0)))
+        .transform(
+            (records, problem) -> {
+              boolean none = problem == null ? records.isEmpty() : problem instanceof DnsException;
+              if (none && names.size() > 1) {
+                return firstRecords(names.subList(1, names.size()));
+              }
+              return problem == null
+                  ? Future.succeededFuture(records)
+                  : Future.failedFuture(problem);
+            });
   }
 
   private static String withoutDot(String name) {

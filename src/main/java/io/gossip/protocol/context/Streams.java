@@ -26,6 +26,8 @@ public final class Streams {
     PUSH_PULL,
     /** Asks a member what it says itself. */
     OWN_WORD,
+    /** Whether the member that responds at its old address has moved or has a namesake. */
+    OLD_ADDRESS,
     /** Asks a peer about a member of our previous run. */
     UNSEEN,
     /** An exchange of what differs. */

@@ -20,6 +20,7 @@ import io.gossip.protocol.queue.Lanes;
 import io.gossip.protocol.queue.Rumours;
 import io.gossip.protocol.table.Entry;
 import io.gossip.protocol.table.Members;
+import io.gossip.protocol.table.Moves;
 import io.gossip.protocol.table.Self;
 import io.gossip.protocol.table.Suspicion;
 import java.util.List;
@@ -35,6 +36,7 @@ public final class SwimContext {
 
   private final Self self;
   private final Members members;
+  private final Moves moves = new Moves();
   private final BroadcastQueue queue = new BroadcastQueue();
   private final Lanes lanes = new Lanes();
   private final LocalHealth health;
@@ -73,6 +75,10 @@ public final class SwimContext {
 
   public Members members() {
     return members;
+  }
+
+  public Moves moves() {
+    return moves;
   }
 
   public BroadcastQueue queue() {

@@ -13,6 +13,7 @@ import java.util.List;
 final class Probe {
   final long seqNo;
   final Entry target;
+  final MemberAddress address;
   final long started;
   final long startedNanos;
   final long endsAt;
@@ -37,6 +38,7 @@ final class Probe {
   Probe(long seqNo, Entry target, long started, long startedNanos, long endsAt) {
     this.seqNo = seqNo;
     this.target = target;
+    this.address = target.address();
     this.started = started;
     this.startedNanos = startedNanos;
     this.endsAt = endsAt;

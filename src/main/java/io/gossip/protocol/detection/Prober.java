@@ -235,6 +235,10 @@ public final class Prober {
       succeed(Way.TCP, now - probe.started);
       return;
     }
+    if (!probe.address.samePlace(probe.target.address())) {
+      probe = null; // the member has moved, and its new address was not probed
+      return;
+    }
     if (!core.health()
         .maySuspect(
             now, probe.target.name(), probe.started, probe.endsAt, !agreement.names().isEmpty())) {

@@ -3,6 +3,7 @@ package io.gossip.protocol.detection;
 import io.gossip.member.Evidence.Attempt;
 import io.gossip.member.Evidence.Outcome;
 import io.gossip.member.Evidence.Way;
+import io.gossip.member.MemberAddress;
 import io.gossip.message.Announcement;
 import io.gossip.message.Ping;
 import io.gossip.message.Source;
@@ -64,11 +65,16 @@ public final class Watches {
   private int plan;
 
   private static final class Outgoing {
+    final MemberAddress address;
     long token = -1;
     long openedAt;
     boolean open;
     int failures;
     long notBefore = Long.MIN_VALUE;
+
+    Outgoing(MemberAddress address) {
+      this.address = address;
+    }
   }
 
   public Watches(
@@ -115,7 +121,7 @@ public final class Watches {
     List<Entry> wanted =
         core.self().leaving() ? List.of() : Ring.successors(core, core.self().entry(), watchers);
     List<String> names = wanted.stream().map(Entry::name).toList();
-    closeOutgoing(names::contains, out);
+    closeOutgoing(name -> names.contains(name) && !moved(name), out);
     expecting = false;
     wanted.forEach(entry -> watch(now, entry, out));
     closeIncoming(out);
@@ -123,6 +129,17 @@ public final class Watches {
     if (watchers < Inquests.WATCHERS && core.config().detection().evidence()) {
       getToKnow(out);
     }
+  }
+
+  /** A connection to an address that is gone never ends, so it would not report a crash. */
+  private boolean moved(String name) {
+    return !outgoing.get(name).address.samePlace(core.members().get(name).address());
+  }
+
+  /** Replaces the connections that this peer opened from its previous address. */
+  public void reconnect(Effects out) {
+    closeOutgoing(name -> false, out);
+    changed(out);
   }
 
   private void planNext(long now, Effects out) {
@@ -189,7 +206,7 @@ public final class Watches {
       contacts.greet(entry, out);
       return;
     }
-    Outgoing watch = outgoing.computeIfAbsent(entry.name(), any -> new Outgoing());
+    Outgoing watch = outgoing.computeIfAbsent(entry.name(), any -> new Outgoing(entry.address()));
     if (watch.token < 0 && now >= watch.notBefore) {
       watch.token = streams.next();
       watch.openedAt = now;

@@ -73,7 +73,7 @@ public final class Rules {
     packer = new Packer(core);
     contacts = new Contacts(core);
     refutation = new Refutation(core);
-    addressCheck = new AddressCheck(core);
+    addressCheck = new AddressCheck(core, streams);
     reaper = new Reaper(core);
     maintenance = new Maintenance(core);
     claimVerifier = new ClaimVerifier(core, streams);
@@ -124,7 +124,9 @@ public final class Rules {
             reconnector,
             unseen,
             claimVerifier,
-            paths);
+            paths,
+            addressCheck,
+            aliveRule);
   }
 
   public void start(Effects out) {

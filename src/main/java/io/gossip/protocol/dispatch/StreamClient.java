@@ -1,6 +1,7 @@
 package io.gossip.protocol.dispatch;
 
 import io.gossip.message.Ack;
+import io.gossip.message.Alive;
 import io.gossip.message.ErrorReply;
 import io.gossip.message.GossipMessage;
 import io.gossip.message.NodeState;
@@ -15,6 +16,8 @@ import io.gossip.protocol.context.Streams;
 import io.gossip.protocol.detection.BlockedPaths;
 import io.gossip.protocol.detection.Inquests;
 import io.gossip.protocol.detection.Prober;
+import io.gossip.protocol.membership.AddressCheck;
+import io.gossip.protocol.membership.AliveRule;
 import io.gossip.protocol.membership.ClaimVerifier;
 import io.gossip.protocol.sync.Agreement;
 import io.gossip.protocol.sync.CatchUp;
@@ -39,6 +42,8 @@ public final class StreamClient {
   private final UnseenMembers unseen;
   private final ClaimVerifier claimVerifier;
   private final BlockedPaths paths;
+  private final AddressCheck addressCheck;
+  private final AliveRule aliveRule;
 
   StreamClient(
       Streams streams,
@@ -53,7 +58,11 @@ public final class StreamClient {
       Reconnector reconnector,
       UnseenMembers unseen,
       ClaimVerifier claimVerifier,
-      BlockedPaths paths) {
+      BlockedPaths paths,
+      AddressCheck addressCheck,
+      AliveRule aliveRule) {
+    this.addressCheck = addressCheck;
+    this.aliveRule = aliveRule;
     this.paths = paths;
     this.unseen = unseen;
     this.claimVerifier = claimVerifier;
@@ -87,6 +96,13 @@ public final class StreamClient {
       NodeState said = claimVerifier.answered(stream.to(), answer);
       if (said != null) {
         pushPulls.saidItself(now, said, stream.to(), out);
+      }
+      return;
+    }
+    if (stream.purpose() == Streams.Purpose.OLD_ADDRESS) {
+      Alive confirmed = addressCheck.answered(token, answer, out);
+      if (confirmed != null) {
+        aliveRule.takeOver(now, confirmed, out);
       }
       return;
     }
@@ -140,6 +156,8 @@ public final class StreamClient {
         reconnector.failed(token);
       } else if (stream.purpose() == Streams.Purpose.OWN_WORD) {
         claimVerifier.failed(stream.to());
+      } else if (stream.purpose() == Streams.Purpose.OLD_ADDRESS) {
+        addressCheck.failed(token, out);
       } else if (stream.purpose() == Streams.Purpose.TCP_PING) {
         prober.tcpFailed(now, stream.seqNo(), why, out);
       } else if (stream.purpose() == Streams.Purpose.INQUEST && why == StreamFailure.REFUSED) {

@@ -169,7 +169,11 @@ public final class AliveRule {
   private void compare(long now, Alive claim, Entry entry, MemberAddress from, Effects out) {
     boolean moved = !entry.address().samePlace(claim.address());
     boolean takeover = moved && reclaimable(now, entry);
-    if (moved && !takeover) {
+    if (moved
+        && !takeover
+        && core.moves().outdated(entry.name(), claim.address(), claim.incarnation())) {
+      out.refused(Refusal.STALE, from);
+    } else if (moved && !takeover) {
       conflict(now, claim, entry, from, out);
     } else if (core.self().is(claim.node())) {
       aboutUs(now, claim, entry, from, out);
@@ -224,6 +228,9 @@ public final class AliveRule {
         now, entry, claim.incarnation(), moved || before == LEFT, before != ALIVE);
     if (before == SUSPECT && !causedByAnother(now, entry)) {
       core.recordFlap(now, entry, false);
+    }
+    if (moved && claim.incarnation() > entry.incarnation()) {
+      core.moves().record(entry, claim.address());
     }
     entry.suspicion(null);
     core.members().claimed(entry, claim.incarnation(), said(now, claim, entry));

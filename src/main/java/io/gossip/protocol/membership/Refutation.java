@@ -10,6 +10,7 @@ import io.gossip.protocol.MemberChange;
 import io.gossip.protocol.context.MemberSignatures;
 import io.gossip.protocol.context.SwimContext;
 import io.gossip.protocol.table.Entry;
+import io.gossip.protocol.table.Self;
 import java.util.List;
 
 /** Answers claims about ourselves with a higher incarnation (SWIM §4.2). */
@@ -17,7 +18,11 @@ public final class Refutation {
   /** Members that are told directly: in a small group all of them. */
   private static final int TOLD_DIRECTLY = 8;
 
+  /** Claims about a previous run can still arrive for this long after the start. */
+  private static final long NEWCOMER_MILLIS = 5_000;
+
   private final SwimContext core;
+  private boolean refuted;
 
   public Refutation(SwimContext core) {
     this.core = core;
@@ -31,12 +36,28 @@ public final class Refutation {
    */
   void refute(long now, long accused, String reason, Evidence evidence, Effects out) {
     Entry own = core.self().entry();
-    core.members().claimed(own, Math.max(own.incarnation(), accused) + 1);
+    core.members().claimed(own, Math.max(own.incarnation(), accused) + step(now));
     core.health().adjustScore(1);
     // Queued under the address, so that it does not replace an earlier rumour under our name.
     core.broadcast(own.address().toString(), claim());
     tellDirectly(own, out);
     out.changed(new MemberChange(MemberEventType.ALIVE, own.record(now), reason, evidence));
+  }
+
+  /**
+   * A peer that restarts without a store begins at incarnation 1, and then refutes the failure of
+   * its previous run. If it rose by one, others would conclude that it had been running behind a
+   * firewall all along.
+   */
+  private long step(long now) {
+    Self self = core.self();
+    boolean newcomer =
+        self.startedAt() > 0 && (!self.arrived() || self.youngerThan(now, NEWCOMER_MILLIS));
+    boolean aboutPreviousRun = !refuted && newcomer;
+    refuted = true;
+    return aboutPreviousRun && core.config().detection().evidence()
+        ? RejectedPorts.RESTART_STEP
+        : 1;
   }
 
   /**
@@ -51,6 +72,21 @@ public final class Refutation {
     for (Entry other :
         core.members().pick(TOLD_DIRECTLY, entry -> entry != own && !entry.is(MemberState.LEFT))) {
       out.sendPacket(other.address(), claim, other.takesChecksum());
+    }
+  }
+
+  /**
+   * Announces a new address. Every peer checks the old one before it forwards the claim, so gossip
+   * alone would take a second per hop.
+   */
+  public void announceMove(Effects out) {
+    Entry own = core.self().entry();
+    core.broadcast(own.name(), claim());
+    List<Encoded> claim = List.of(core.encoder().encode(claim()));
+    for (Entry other : core.members().ring()) {
+      if (other != own && other.ours() && !other.is(MemberState.LEFT)) {
+        out.sendPacket(other.address(), claim, other.takesChecksum());
+      }
     }
   }
 

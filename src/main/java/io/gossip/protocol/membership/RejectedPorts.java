@@ -1,6 +1,7 @@
 package io.gossip.protocol.membership;
 
 import io.gossip.member.MemberAddress;
+import io.gossip.member.MemberState;
 import io.gossip.member.Newest;
 import io.gossip.message.Announcement;
 import io.gossip.message.Ping;
@@ -25,9 +26,12 @@ public final class RejectedPorts {
 
   /**
    * A refutation raises the incarnation by one, and this peer may have missed another. A restart
-   * raises it by a block from the store, or by the seconds since the previous start.
+   * raises it by a block from the store, or by {@link #RESTART_STEP}.
    */
   private static final long MAX_REFUTATION_STEP = 2;
+
+  /** How far a peer raises its incarnation above a claim about its previous run. */
+  static final long RESTART_STEP = 8;
 
   private enum State {
     /** Nothing suggests that a firewall is active now. */
@@ -141,6 +145,11 @@ public final class RejectedPorts {
         .removeIf(port -> now - port.refusedAt > DISTRUST_MILLIS && now >= port.distrustedUntil);
     ports.forEach(
         (name, port) -> {
+          if (port.state == State.REFUSED
+              && now - port.refusedAt > RECHECK_MILLIS
+              && context.members().get(name).is(MemberState.ALIVE)) {
+            port.state = State.CLEAR; // it restarted before anyone suspected it
+          }
           if (port.behindFirewall() && now >= port.recheckAt && present(name)) {
             recheck(now, name, port, out);
           }

@@ -95,7 +95,9 @@ public final class NameGuard {
       end(attempt, "this peer is leaving the cluster", out);
     } else if (answer instanceof PushPull exchange) {
       NodeState held = joinVerifier.named(exchange);
-      if (held == null || !JoinVerifier.present(held)) {
+      if (held == null
+          || !JoinVerifier.present(held)
+          || context.moves().outdated(held.name(), held.address(), held.incarnation())) {
         enter(attempt, out);
       } else if (!held.address().samePlace(context.self().address())) {
         ping(new Rival(attempt, held), out);

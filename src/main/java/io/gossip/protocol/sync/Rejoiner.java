@@ -121,6 +121,12 @@ public final class Rejoiner implements NameGuard.Attempts {
     out.wakeAfter(0, new Wakeup.RejoinDue(++round));
   }
 
+  /** This peer has a new address, which the seeds have yet to hear of. */
+  public void moved(Effects out) {
+    aliases.clear();
+    start(out);
+  }
+
   /** The clock was set forward: durations stay as they were. */
   public void clockSet(long by) {
     seekingSince += by;

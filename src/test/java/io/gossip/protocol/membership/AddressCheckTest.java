@@ -9,10 +9,13 @@ import io.gossip.member.MemberAddress;
 import io.gossip.member.MemberState;
 import io.gossip.message.Alive;
 import io.gossip.message.Announcement;
+import io.gossip.message.NodeState;
 import io.gossip.message.Ping;
+import io.gossip.message.PushPull;
 import io.gossip.protocol.Fixture;
 import io.gossip.protocol.ProtocolConfig;
 import io.gossip.protocol.RecordedEffects;
+import io.gossip.protocol.StreamFailure;
 import io.gossip.protocol.table.Entry;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -30,6 +33,15 @@ class AddressCheckTest {
     Alive claim =
         new Alive(incarnation, "n", address, Bytes.EMPTY, Fixture.PLAIN, Announcement.PLAIN);
     peer.rules.aliveRule().apply(peer.now, claim, address, out);
+  }
+
+  private void respondsThatItIsAt(MemberAddress address) {
+    assertEquals(old, out.streams.get(0).to());
+    Announcement itself = Announcement.of(new Announcement.Speaker());
+    NodeState state =
+        new NodeState("n", address, Bytes.EMPTY, 4, NodeState.ALIVE, Fixture.PLAIN, itself);
+    PushPull response = new PushPull(false, List.of(state), Bytes.EMPTY);
+    peer.rules.client().answered(peer.now, out.streams.get(0).token(), response, out);
   }
 
   private Ping asked() {
@@ -63,6 +75,7 @@ class AddressCheckTest {
     assertEquals(old, member.address());
     assertEquals(first, asked(), "an answer to either will do");
     assertTrue(peer.rules.addressCheck().acked(first.seqNo(), out));
+    respondsThatItIsAt(old);
     peer.rules.woken(peer.now + 1_000, out.wakeups.get(1).wakeup(), out);
     assertEquals(old, member.address());
     assertEquals(List.of("n"), out.conflicts);
@@ -87,10 +100,42 @@ class AddressCheckTest {
     claim(ELSEWHERE, 4);
     Ping ping = asked();
     assertTrue(peer.rules.addressCheck().acked(ping.seqNo(), out));
+    respondsThatItIsAt(old);
     assertEquals(List.of("n"), out.conflicts);
     peer.rules.woken(peer.now + 500, out.wakeups.get(0).wakeup(), out);
     assertEquals(old, member.address());
     assertFalse(peer.rules.addressCheck().acked(ping.seqNo(), out));
+  }
+
+  @Test
+  void aMemberThatRespondsAtItsOldAddressMayConfirmTheNewOne() {
+    claim(ELSEWHERE, 4);
+    peer.rules.addressCheck().acked(asked().seqNo(), out);
+    respondsThatItIsAt(ELSEWHERE);
+    assertEquals(ELSEWHERE, member.address());
+    assertEquals(List.of(), out.conflicts);
+  }
+
+  @Test
+  void anAckWithoutAResponseOverTcpIsAConflict() {
+    claim(ELSEWHERE, 4);
+    peer.rules.addressCheck().acked(asked().seqNo(), out);
+    peer.rules.client().failed(peer.now, out.streams.get(0).token(), StreamFailure.TIMEOUT, out);
+    assertEquals(old, member.address());
+    assertEquals(List.of("n"), out.conflicts);
+  }
+
+  /** Serf agents repeat the old address until they have forgotten the member. */
+  @Test
+  void theOldAddressIsAConflictOnlyWithANewerIncarnation() {
+    long before = member.incarnation();
+    claim(ELSEWHERE, 4);
+    peer.rules.addressCheck().acked(asked().seqNo(), out);
+    respondsThatItIsAt(ELSEWHERE);
+    claim(old, before);
+    assertEquals(List.of(), out.conflicts);
+    claim(old, before + 1);
+    assertEquals(List.of("n"), out.conflicts);
   }
 
   @Test

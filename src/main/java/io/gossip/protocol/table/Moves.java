@@ -1,0 +1,30 @@
+package io.gossip.protocol.table;
+
+import io.gossip.member.MemberAddress;
+import io.gossip.member.Newest;
+import java.util.Map;
+
+/**
+ * The addresses that members, including this peer, have moved away from. Serf agents keep reporting
+ * such an address until they have forgotten the member, and that is not a name conflict.
+ */
+public final class Moves {
+  private static final int MAX_MOVES = 1_024;
+
+  private record Place(String name, MemberAddress address) {}
+
+  /** The last incarnation that a member had at each former address. */
+  private final Map<Place, Long> former = Newest.added(MAX_MOVES);
+
+  /** Call this before the entry changes. */
+  public void record(Entry member, MemberAddress next) {
+    former.remove(new Place(member.name(), next.folded()));
+    former.put(new Place(member.name(), member.address().folded()), member.incarnation());
+  }
+
+  /** Whether a claim describes a member as it was before it moved. */
+  public boolean outdated(String name, MemberAddress address, long incarnation) {
+    Long last = former.get(new Place(name, address.folded()));
+    return last != null && incarnation <= last;
+  }
+}
