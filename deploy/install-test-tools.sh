@@ -25,6 +25,7 @@ missing_packages() {
   found promtool || echo prometheus
   found ip || echo iproute2
   found nft || echo nftables
+  found gcc || echo gcc libc6-dev
   for program in curl nginx openssl pgbouncer prometheus-alertmanager sqlite3 wget; do
     found "$program" || echo "$program"
   done

@@ -94,6 +94,11 @@ public final class FaultyNetwork implements AutoCloseable {
         reset ? List.of(from + " meta l4proto tcp reject with tcp reset", icmp) : List.of(icmp));
   }
 
+  /** Drops what a host receives on a TCP port. */
+  public void blockTcpPort(String host, int port) throws IOException, InterruptedException {
+    rules(host, List.of("tcp dport " + port + " drop"));
+  }
+
   /** Loses packets that come in at a host. */
   void lose(String host, int percent) throws IOException, InterruptedException {
     rules(host, List.of("ip saddr != " + LEG + " numgen random mod 100 < " + percent + " drop"));
