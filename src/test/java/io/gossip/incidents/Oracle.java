@@ -36,7 +36,7 @@ final class Oracle {
   static final int OBSERVATIONS = 3;
 
   /** Detects hangs only, so it is far above what a busy machine needs. */
-  private static final Duration TIMEOUT = Duration.ofSeconds(240);
+  private static final Duration TIMEOUT = Duration.ofMinutes(4);
 
   private static final long POLL_MILLIS = 400;
 

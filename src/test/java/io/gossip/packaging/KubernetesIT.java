@@ -210,7 +210,8 @@ class KubernetesIT {
     String keyring = apply("keys", DURABLE).getString("keyring");
     String oldKey = new JsonArray(keyring).getString(0);
     String newKey = Base64.getEncoder().encodeToString(new byte[32]);
-    try (LoopbackPeers peers = new LoopbackPeers()) {
+    LoopbackPeers peers = new LoopbackPeers();
+    try {
       KeyRotation pods = new KeyRotation(peers, folder);
       pods.rollOut(keyring);
       for (String line : Files.readAllLines(Path.of("src/main/asciidoc/deploy.adoc"))) {
@@ -222,6 +223,8 @@ class KubernetesIT {
           pods.rollOut(keyring);
         }
       }
+    } finally {
+      peers.close();
     }
     assertEquals(JsonArray.of(newKey), new JsonArray(keyring));
   }
