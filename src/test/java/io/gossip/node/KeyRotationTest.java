@@ -88,6 +88,25 @@ class KeyRotationTest {
     whole();
   }
 
+  /** The procedure for {@code deploy/kubernetes/gossip.yaml}, whose Secret sets {@code encrypt}. */
+  @Test
+  void aPeerCanRestartAtEveryStepIfEncryptChangesBeforeTheOldKeyIsRemoved() throws Exception {
+    GossipVerticle pod = peers.start(kept("a").setEncrypt(OLD));
+    assertEquals(1, await(peers.client("a").installKey(NEW)).obeyed());
+    pod = restart(pod, OLD);
+    assertEquals(1, await(peers.client("a").useKey(NEW)).obeyed());
+    pod = restart(restart(pod, OLD), NEW);
+    assertEquals(List.of(NEW, OLD), onDisk("a"));
+    assertEquals(1, await(peers.client("a").removeKey(OLD)).obeyed());
+    restart(pod, NEW);
+    assertEquals(Map.of(NEW, 1), keys());
+  }
+
+  private GossipVerticle restart(GossipVerticle peer, String encrypt) throws Exception {
+    await(peers.vertx().undeploy(peer.deploymentID()));
+    return peers.start(kept("a").setEncrypt(encrypt));
+  }
+
   @Test
   void theFileIsTheOwnersAloneAndTheKeyIsNotGivenTwice() throws Exception {
     GossipVerticle a = peers.start(kept("a").setEncrypt(OLD));
