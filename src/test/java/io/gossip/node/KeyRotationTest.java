@@ -99,7 +99,7 @@ class KeyRotationTest {
     assertEquals(List.of(NEW, OLD), onDisk("a"));
     assertEquals(1, await(peers.client("a").removeKey(OLD)).obeyed());
     restart(pod, NEW);
-    assertEquals(Map.of(NEW, 1), keys());
+    assertEquals(List.of(NEW), onDisk("a"));
   }
 
   private GossipVerticle restart(GossipVerticle peer, String encrypt) throws Exception {
