@@ -252,7 +252,11 @@ final class LocalReplica implements CallerContext {
     if (view == null) {
       return "";
     }
-    GroupView local = replica == null ? null : replica.view();
+    // A change of leader may have undone the addition of the replica, which then hears nothing.
+    GroupView local =
+        (replica == null || (replica.leader() == null && !view.has(replica.self())))
+            ? null
+            : replica.view();
     if (local != null && local.term() >= view.term()) {
       view = local;
     }

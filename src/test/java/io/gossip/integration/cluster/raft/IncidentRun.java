@@ -241,11 +241,11 @@ final class IncidentRun {
   /** The fault lasts until the entries are gone. */
   private void emptyMaps() {
     active++;
+    Node node = machines.get(random.nextInt(machines.size()));
     CompletableFuture<?> unused =
-        machines
-            .get(random.nextInt(machines.size()))
-            .consensus
+        node.consensus
             .ask(Operation.of(Kind.CLEAR, "filler", Bytes.EMPTY), 2_000)
+            .thenRun(() -> oracle.forget(node))
             .whenComplete(
                 (done, problem) ->
                     network.after(
