@@ -1232,14 +1232,33 @@
         </plugins>
       </build>
     </profile>
-    <!-- An application's own BOM decides its Vert.x, of which we use internals: deploy/test.sh runs the
-         classes as they were compiled with the newest one, too. -->
+    <!-- The library is built with the oldest supported Vert.x, and an application's BOM may select any
+         newer one. compiler:compile@newest-vertx checks that the sources compile with the newest.
+         surefire:test runs the tests marked @OnNewestVertx on it, with the classes of the normal build. -->
     <profile>
       <id>newest-vertx</id>
       <properties>
         <vertx.version>5.2.3</vertx.version>
         <vertx.core.version>${vertx.version}</vertx.core.version>
+        <groups>newest-vertx</groups>
+        <failIfNoTests>true</failIfNoTests>
       </properties>
+      <build>
+        <plugins>
+          <plugin>
+            <artifactId>maven-compiler-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>newest-vertx</id>
+                <configuration>
+                  <outputDirectory>${project.build.directory}/newest-vertx/classes</outputDirectory>
+                  <generatedSourcesDirectory>${project.build.directory}/newest-vertx/generated</generatedSourcesDirectory>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
     </profile>
     <!-- The session and discovery suites of Vert.x (src/suites/java). They are built separately because
          their test jars would replace the logging and the discovery backend of every other test. -->

@@ -75,10 +75,7 @@ full_stage Lint lint
 stage 'Unit and integration tests' maven verify "$namespaces" "-Dinvoker.test=$applications"
 full_stage 'Vert.x session and discovery suites' maven test -Pvertx-suites "$namespaces"
 full_stage 'README walkthrough' deploy/newcomer.sh
-full_stage 'Newest Vert.x' maven surefire:test -Pnewest-vertx "$namespaces" -Dtest="$(printf %s, \
-  'io.gossip.bus.*Test' GossipVerticleTest NativeTransportTest DnsSeedsTest StorageLifeTest WebVerticleTest \
-  ManagedRelayTest EventBusSendingTest PacketSocketTest PortClaimTest GossipDashboardTest \
-  MethodsTest PiecesTest GossipResolverTest GossipConfigTest NeedsTest ClusteringTest)GossipClusterManagerTest"
+full_stage 'Newest Vert.x' maven compiler:compile@newest-vertx surefire:test -Pnewest-vertx "$namespaces"
 
 jdks=$(newer_jdks)
 if [ -z "$jdks" ]; then

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.gossip.OnNewestVertx;
 import io.gossip.client.Leadership;
 import io.gossip.integration.cluster.GossipClusterManager;
 import io.gossip.integration.cluster.GossipClusterOptions;
@@ -46,6 +47,7 @@ import org.yaml.snakeyaml.constructor.SafeConstructor;
 
 /** The page "Clustering Vert.x" does what it says. */
 @Timeout(60)
+@OnNewestVertx
 class ClusteringTest {
   private final Managers managers = new Managers();
   private final List<Vertx> started = new ArrayList<>();

@@ -3,6 +3,7 @@ package examples;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.gossip.OnNewestVertx;
 import io.gossip.testing.FakeGossip;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
@@ -18,6 +19,7 @@ import org.junit.jupiter.api.Timeout;
 
 /** Runs the examples of common tasks in the manual. */
 @Timeout(60)
+@OnNewestVertx
 class NeedsTest {
   private final Vertx vertx = Vertx.vertx();
   private final FakeGossip gossip = FakeGossip.create(vertx);

@@ -3,6 +3,7 @@ package io.gossip.bus;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.gossip.OnNewestVertx;
 import io.gossip.member.Bytes;
 import io.gossip.member.Evidence;
 import io.gossip.member.Evidence.Attempt;
@@ -17,6 +18,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 /** What a peer tells of a member fits a packet, and the newest stays. */
+@OnNewestVertx
 class TestimonyTest {
   private static final List<Attempt> ATTEMPTS =
       IntStream.rangeClosed(1, 9)

@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.gossip.OnNewestVertx;
 import io.gossip.bus.Addresses;
 import io.gossip.bus.FailureCode;
 import io.gossip.bus.LocalBus;
@@ -29,6 +30,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Starts that are cut off, refused or fail: nothing stays locked, and nobody loses his lock. */
 @Timeout(120)
+@OnNewestVertx
 class StorageLifeTest {
   @TempDir Path folder;
 

@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.gossip.OnNewestVertx;
 import io.gossip.cli.Console;
 import io.gossip.member.MemberEventType;
 import io.gossip.member.MemberState;
@@ -44,6 +45,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 @Timeout(120)
+@OnNewestVertx
 class GossipDashboardTest {
   private static final String API = "/gossip/api/v1/";
 

@@ -4,6 +4,7 @@ import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
+import io.gossip.OnNewestVertx;
 import io.gossip.integration.cluster.eventbus.BusProbe;
 import io.gossip.node.Waiting;
 import io.vertx.core.Future;
@@ -27,6 +28,7 @@ import org.junit.jupiter.api.Timeout;
  * a request went. Run on the newest Vert.x, this also checks how Vert.x applies the weights.
  */
 @Timeout(120)
+@OnNewestVertx
 class RoutingTest {
   private final Managers managers = new Managers();
   private final List<Vertx> nodes = new ArrayList<>();

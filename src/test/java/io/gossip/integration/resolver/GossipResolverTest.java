@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.gossip.OnNewestVertx;
 import io.gossip.bus.Addresses;
 import io.gossip.bus.LocalBus;
 import io.gossip.bus.MemberJson;
@@ -40,6 +41,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 @Timeout(60)
+@OnNewestVertx
 class GossipResolverTest {
   private static final int REFRESH_MILLIS = 100;
 

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.gossip.OnNewestVertx;
 import io.gossip.member.MemberAddress;
 import io.gossip.node.GossipVerticle;
 import io.gossip.node.LoopbackPeers;
@@ -38,6 +39,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Datagrams by themselves, and what the metrics of Vert.x say of them. */
 @Timeout(60)
+@OnNewestVertx
 class PacketSocketTest {
   private static final InetAddress LOOPBACK = InetAddress.getLoopbackAddress();
 

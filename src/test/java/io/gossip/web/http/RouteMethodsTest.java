@@ -4,6 +4,7 @@ import static io.gossip.web.api.PeerRoutesTest.assertProblem;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.gossip.OnNewestVertx;
 import io.gossip.member.MemberState;
 import io.gossip.web.FakePeer;
 import io.gossip.web.Site;
@@ -18,6 +19,7 @@ import org.junit.jupiter.api.Timeout;
 
 /** What monitors and other programs ask that are no browser. */
 @Timeout(60)
+@OnNewestVertx
 class RouteMethodsTest {
   private final Vertx vertx = Vertx.vertx();
   private Site site;
