@@ -24,28 +24,29 @@
     <vertx.core.version>5.0.12</vertx.core.version>
     <vertx.discovery.version>5.0.10</vertx.discovery.version>
     <netty.version>4.2.21.Final</netty.version>
-    <junit.version>5.13.4</junit.version>
+    <junit.version>5.14.5</junit.version>
     <sqlite.version>3.54.1.0</sqlite.version>
-    <flyway.version>13.12.0</flyway.version>
+    <flyway.version>13.13.0</flyway.version>
     <picocli.version>4.7.7</picocli.version>
-    <slf4j.version>2.0.17</slf4j.version>
+    <slf4j.version>2.0.20</slf4j.version>
     <axe.version>4.11.3</axe.version>
     <playwright.version>1.62.0</playwright.version>
     <vue.version>3.5.26</vue.version>
     <pico.version>2.1.1</pico.version>
-    <hamcrest.version>2.2</hamcrest.version>
-    <assertj.version>3.27.3</assertj.version>
+    <hamcrest.version>3.0</hamcrest.version>
+    <assertj.version>3.27.7</assertj.version>
     <jazzer.version>0.30.0</jazzer.version>
     <scalecube.version>2.7.7</scalecube.version>
     <echarts.version>6.0.0</echarts.version>
     <jmh.version>1.37</jmh.version>
     <jol.version>0.17</jol.version>
     <microraft.version>0.9</microraft.version>
-    <micrometer.version>1.15.10</micrometer.version>
+    <micrometer.version>1.18.0</micrometer.version>
+    <!-- Version 4 queries the terminal on startup, and "gossip top" would read a late reply as keys. -->
     <jline.version>3.30.6</jline.version>
-    <snakeyaml.version>2.4</snakeyaml.version>
+    <snakeyaml.version>2.7</snakeyaml.version>
     <snakeyaml.engine.version>3.2</snakeyaml.engine.version>
-    <jspecify.version>1.0.0</jspecify.version>
+    <jspecify.version>1.0.1</jspecify.version>
     <!-- The last that runs on Java 17. -->
     <errorprone.version>2.42.0</errorprone.version>
     <nullaway.version>0.14.4</nullaway.version>

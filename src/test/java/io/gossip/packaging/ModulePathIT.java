@@ -26,7 +26,7 @@ class ModulePathIT {
   private static final String REQUIRED =
       "(vertx-(core|web|auth|eventbus-bridge|bridge|config|sql|jdbc)|netty|jackson-core|slf4j|sqlite"
           + "|jspecify|agroal)(?!.*(-tests|epoll))";
-  private static final String METRICS = "micrometer|prometheus|HdrHistogram|LatencyUtils";
+  private static final String METRICS = "micrometer|prometheus|HdrHistogram";
   private static final String OPTIONAL = "microraft|" + METRICS;
 
   @TempDir private Path folder;
