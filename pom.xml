@@ -23,6 +23,8 @@
     <vertx.version>5.0.10</vertx.version>
     <vertx.core.version>5.0.12</vertx.core.version>
     <vertx.discovery.version>5.0.10</vertx.discovery.version>
+    <!-- Generates the options' converters, also in the profile newest-vertx. -->
+    <vertx.generator.version>5.0.10</vertx.generator.version>
     <netty.version>4.2.21.Final</netty.version>
     <junit.version>5.14.5</junit.version>
     <sqlite.version>3.54.1.0</sqlite.version>
@@ -542,7 +544,7 @@
             <path>
               <groupId>io.vertx</groupId>
               <artifactId>vertx-codegen</artifactId>
-              <version>${vertx.version}</version>
+              <version>${vertx.generator.version}</version>
               <classifier>processor</classifier>
             </path>
           </annotationProcessorPaths>

@@ -2,11 +2,9 @@ package io.gossip.bus;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.gossip.OnNewestVertx;
 import java.util.Properties;
 import org.junit.jupiter.api.Test;
 
-@OnNewestVertx
 class BuildInfoTest {
   @Test
   void appendsTheCommitIfItIsKnown() {

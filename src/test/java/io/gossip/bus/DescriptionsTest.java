@@ -3,7 +3,6 @@ package io.gossip.bus;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.gossip.OnNewestVertx;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.nio.file.Path;
@@ -15,7 +14,6 @@ import org.junit.jupiter.api.Test;
 /**
  * The contract explains itself: whoever reads a schema, or the page made of it, reads what it is.
  */
-@OnNewestVertx
 class DescriptionsTest {
   private final TreeSet<String> silent = new TreeSet<>();
   private int fields;

@@ -2,12 +2,10 @@ package io.gossip.bus;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.gossip.OnNewestVertx;
 import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-@OnNewestVertx
 class DidYouMeanTest {
   private static final List<String> KNOWN =
       List.of(

@@ -3,7 +3,6 @@ package io.gossip.bus;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assertions.fail;
 
-import io.gossip.OnNewestVertx;
 import io.vertx.core.json.JsonObject;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -15,7 +14,6 @@ import org.junit.jupiter.api.Test;
  * A slice of fuzzing in every build: requests damaged from a seed. {@code -Dfuzz.inputs=} asks for
  * more, {@code -Dfuzz.seed=} for those of a run that failed.
  */
-@OnNewestVertx
 class SeededJsonTest {
   private static final int INPUTS = Integer.getInteger("fuzz.inputs", 4_000);
   private static final long SEED = Long.getLong("fuzz.seed", new Random().nextLong());
