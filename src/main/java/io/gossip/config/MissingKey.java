@@ -25,10 +25,13 @@ public final class MissingKey {
     }
     JsonObject gossip = file.getValue("gossip") instanceof JsonObject section ? section : file;
     for (Variable setting : new Variable[] {Variable.ENCRYPT, Variable.KEYRING}) {
-      if (file.containsKey(setting.key()) || gossip.containsKey(setting.key())) {
-        warnEmpty("\"" + setting.key() + "\" in the configuration file");
+      String field = "\"" + setting.key() + "\" in the configuration file";
+      if (gossip.getValue(setting.key()) != null) {
+        warnUnencrypted(field + " is overridden by " + Variable.GOSSIP.variable());
+      } else if (file.containsKey(setting.key()) || gossip.containsKey(setting.key())) {
+        warnUnencrypted(field + " is empty");
       } else if (environment.containsKey(setting.variable())) {
-        warnEmpty(setting.variable());
+        warnUnencrypted(setting.variable() + " is empty");
       }
     }
   }
@@ -58,8 +61,7 @@ public final class MissingKey {
     }
   }
 
-  private static void warnEmpty(String source) {
-    LoggerFactory.getLogger(MissingKey.class)
-        .warn("{} is empty, so gossip is not encrypted; set it or remove it", source);
+  private static void warnUnencrypted(String cause) {
+    LoggerFactory.getLogger(MissingKey.class).warn("{}, so gossip is not encrypted", cause);
   }
 }

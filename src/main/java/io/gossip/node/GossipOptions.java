@@ -12,6 +12,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Options for a gossip peer. Each setter validates its own value and reports the field, value and
@@ -178,7 +179,7 @@ public final class GossipOptions extends ProtocolOptions<GossipOptions> {
   }
 
   /** Port advertised to other members, 1 to 65,535. Defaults to the listen port. */
-  public GossipOptions setAdvertisePort(Integer value) {
+  public GossipOptions setAdvertisePort(@Nullable Integer value) {
     advertisePort = Rule.range("advertisePort", value, 1, 65_535);
     return this;
   }

@@ -36,7 +36,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Real processes that share one configuration file and differ only in their environment. */
 @Timeout(300)
 public class OneFileIT {
-  private static final Duration TIMEOUT = Duration.ofSeconds(120);
+  private static final Duration TIMEOUT = Duration.ofMinutes(2);
   private static final Pattern STARTED = Pattern.compile("started: gossip (\\S+), http (\\d+)");
   private static final HttpClient HTTP = HttpClient.newHttpClient();
 

@@ -172,6 +172,9 @@ class AgentFileTest {
     assertThat(Logged.during(() -> read("encrypt:"))).doesNotContain("not encrypted");
     environment.put("GOSSIP_ENCRYPT", "");
     assertThat(Logged.during(() -> read("name: a"))).contains("GOSSIP_ENCRYPT is empty");
+    environment.put("GOSSIP_GOSSIP", "{}");
+    assertThat(Logged.during(() -> read("gossip:; encrypt: " + KEY)))
+        .contains("is overridden by GOSSIP_GOSSIP");
   }
 
   @Test
