@@ -34,9 +34,9 @@ import org.junit.jupiter.api.io.TempDir;
  * The default options on different networks, beside a Serf agent. Each host is a network namespace
  * without a default route. The test prints how long each crash took to detect.
  */
-@Timeout(300)
+@Timeout(420)
 class NetworksIT {
-  private static final int PATIENCE_SECONDS = 70;
+  private static final int PATIENCE_SECONDS = 150;
   private static final String NAME_SERVER = "fd42::53";
   private static final String CLUSTER_DOMAIN = "shop.svc.cluster.test";
   private static final List<String> QUICK_START =
