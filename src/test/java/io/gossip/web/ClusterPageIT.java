@@ -80,6 +80,7 @@ class ClusterPageIT extends InTheBrowser {
         assertThat(dashboard.find("[data-chart=" + chart + "] .legend .number").first())
             .hasText(Pattern.compile("\\d"), new HasTextOptions().setTimeout(60_000));
       }
+      dashboard.shots("cluster-charts");
     } finally {
       await(node.close());
     }
