@@ -52,8 +52,8 @@
     <!-- The last that runs on Java 17. -->
     <errorprone.version>2.42.0</errorprone.version>
     <nullaway.version>0.14.4</nullaway.version>
-    <!-- Most of them wait for other programs: two at a time are done sooner. -->
-    <it.forks>2</it.forks>
+    <!-- Most of them wait for other programs: three at a time are done sooner. -->
+    <it.forks>3</it.forks>
     <main.class>io.gossip.cli.Main</main.class>
     <!-- -DskipTests is for those who only want the jars: it leaves out the tests' compilation, the
          applications of src/it and the check of the format too. -->
@@ -1322,7 +1322,7 @@
         </plugins>
       </build>
     </profile>
-    <!-- Runs unit tests in two JVMs, each in its own network namespace. On a shared loopback, a test
+    <!-- Runs unit tests in three JVMs, each in its own network namespace. On a shared loopback, a test
          could take a port that another has just freed. -->
     <profile>
       <id>namespaces</id>
@@ -1332,7 +1332,7 @@
             <groupId>org.apache.maven.plugins</groupId>
             <artifactId>maven-surefire-plugin</artifactId>
             <configuration>
-              <forkCount>2</forkCount>
+              <forkCount>3</forkCount>
               <!-- Starts the long cluster suites early enough for other tests to overlap them. -->
               <runOrder>alphabetical</runOrder>
               <jvm>${project.basedir}/src/build/namespace/bin/java</jvm>
