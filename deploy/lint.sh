@@ -56,8 +56,11 @@ else
   mapfile -t tests < <(newer src/test/java)
 fi
 wrong=0
+# The compiler uses one core, so both run at once.
+checked tests -Xep:NullAway:OFF ${tests[@]+"${tests[@]}"} >"$out/tests.log" 2>&1 &
 checked main "$nulls" ${main[@]+"${main[@]}"} || wrong=1
-checked tests -Xep:NullAway:OFF ${tests[@]+"${tests[@]}"} || wrong=1
+wait $! || wrong=1
+cat "$out/tests.log"
 
 if [ $# = 0 ] && ! command -v "${SHELLCHECK:-shellcheck}" >/dev/null; then
   echo "lint: skipping shell scripts: shellcheck is not installed"
