@@ -54,6 +54,8 @@
     <nullaway.version>0.14.4</nullaway.version>
     <!-- Most of them wait for other programs: three at a time are done sooner. -->
     <it.forks>3</it.forks>
+    <!-- For Surefire and Failsafe. The optimizing compiler would take half of the tests' CPU time. -->
+    <argLine>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m -XX:+UseSerialGC</argLine>
     <main.class>io.gossip.cli.Main</main.class>
     <!-- -DskipTests is for those who only want the jars: it leaves out the tests' compilation, the
          applications of src/it and the check of the format too. -->
