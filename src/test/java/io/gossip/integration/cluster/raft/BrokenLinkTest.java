@@ -119,9 +119,10 @@ class BrokenLinkTest {
     assertEquals(3, cluster.ask(node, INCREMENT).number());
   }
 
-  @Test
-  void aHolderThatReachesNoNodeLosesItsLockAndSaysWhy() {
-    Node holder = nodes.get(4);
+  @ParameterizedTest
+  @ValueSource(ints = {2, 4})
+  void aHolderThatReachesNoNodeLosesItsLockAndSaysWhy(int index) {
+    Node holder = nodes.get(index);
     Held lock = cluster.await(holder.consensus.lock("l", 1_000));
     CompletableFuture<Held> next = nodes.get(1).consensus.lock("l", 120_000);
     nodes.forEach(each -> network.breakBothWays(holder, each));

@@ -38,10 +38,8 @@ public final class LeaderTasks {
 
   private static final long LOCK_CHECK_MILLIS = 2_000;
 
-  /** A lock holder that answers none of this many pings, one per second, loses its locks. */
-  private static final int HOLDER_PINGS = 15;
-
-  private static final long HOLDER_PING_MILLIS = 1_000;
+  /** A lock holder that answers no ping for this long loses its locks. */
+  private static final long SILENT_HOLDER_MILLIS = 14_000;
 
   /** An idle group commits an entry this often, which shows that it still can. */
   private static final long PROBE_MILLIS = 5_000;
@@ -175,7 +173,7 @@ public final class LeaderTasks {
     leader.state().held().stream()
         .map(lock -> lock.owner().node())
         .distinct()
-        .filter(run -> routes.silence(roster.nodeOf(run), HOLDER_PING_MILLIS) > HOLDER_PINGS)
+        .filter(run -> routes.silentMillis(roster.nodeOf(run)) > SILENT_HOLDER_MILLIS)
         .forEach(run -> evict(leader, run, lives.getOrDefault(run, 0L)));
   }
 

@@ -25,6 +25,8 @@ public final class Routes {
   /** The silence before a ping, and between pings. Longer than the interval of heartbeats. */
   private static final long PING_MILLIS = 300;
 
+  private static final long SLOW_PING_MILLIS = 1_000;
+
   /** Messages that were already on a detour do not start a new one for this long. */
   private static final long DIRECT_MILLIS = 1_000;
 
@@ -54,7 +56,8 @@ public final class Routes {
     long retestAt = Long.MIN_VALUE;
     long directAt = Long.MIN_VALUE;
     long relayedAt = Long.MIN_VALUE;
-    int unanswered;
+    boolean unanswered;
+    long silentMillis;
     int nextRelay;
   }
 
@@ -96,14 +99,14 @@ public final class Routes {
   }
 
   /**
-   * Like {@link #watch}, with the given time between pings.
+   * Like {@link #watch}, with fewer pings.
    *
-   * @return how many pings the node has left unanswered. A pause of this node adds at most one.
+   * @return for how long the node has left pings unanswered, not counting pauses of this node
    */
-  public int silence(String node, long intervalMillis) {
-    expect(node, intervalMillis);
+  public long silentMillis(String node) {
+    expect(node, SLOW_PING_MILLIS);
     Route route = routes.get(node);
-    return route == null ? 0 : route.unanswered;
+    return route == null ? 0 : route.silentMillis;
   }
 
   /** Returns the node through which messages to this one go. */
@@ -116,10 +119,12 @@ public final class Routes {
     route.waitingSince = Math.min(route.waitingSince, now);
     boolean silent = now - route.waitingSince >= intervalMillis;
     if (route.pingedAt <= now - intervalMillis && (silent || !host.connected(node))) {
+      boolean again = route.unanswered;
+      route.silentMillis += again ? Math.min(SLOW_PING_MILLIS, now - route.pingedAt) : 0;
+      route.unanswered = true;
       route.pingedAt = now;
       ping(node, DIRECT);
-      route.unanswered += silent ? 1 : 0;
-      if (route.unanswered > 1 || !host.connected(node)) {
+      if (again || !host.connected(node)) {
         List<String> relays = relays(node);
         for (int i = 0; i < Math.min(RELAYS_PER_PING, relays.size()); i++) {
           ping(node, relays.get(Math.floorMod(route.nextRelay++, relays.size())));
@@ -197,7 +202,8 @@ public final class Routes {
     Route route = route(from);
     if (route != null) {
       route.waitingSince = Long.MAX_VALUE;
-      route.unanswered = 0;
+      route.unanswered = false;
+      route.silentMillis = 0;
     }
     switch (type) {
       case PING -> send(from, via, header(PONG).number(owner.flushMillis()).done(), MAX_HOPS);
