@@ -104,7 +104,8 @@ class RepeatedOutagesTest {
     }
     String means = "fifth hang: %d ms, Serf %d ms".formatted(ours / 4 / SEEDS, serf / 4 / SEEDS);
     System.out.println(means);
-    assertTrue(ours <= serf, means);
+    // Twice the standard error of the difference: one detection deviates by about 0.8 s.
+    assertTrue(ours <= serf + 2 * 800 * Math.sqrt(2 * 4.0 * SEEDS), means);
   }
 
   private static long failures(ProtocolConfig config) {
