@@ -70,10 +70,16 @@ final class AddressMirror {
                     + most.getKey());
   }
 
+  private static int ipBytes(MemberAddress address) {
+    return address.folded().ip().length();
+  }
+
   private List<Map.Entry<MemberAddress, List<String>>> byAddress(MemberAddress advertised) {
     Map<MemberAddress, List<String>> names =
         seen.entrySet().stream()
             .filter(each -> !each.getValue().equals(advertised))
+            // A dual-stack host sends to each member over the IP version of that member.
+            .filter(each -> ipBytes(each.getValue()) == ipBytes(advertised))
             .collect(
                 Collectors.groupingBy(
                     Map.Entry::getValue,

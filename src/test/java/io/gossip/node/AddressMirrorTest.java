@@ -30,6 +30,13 @@ class AddressMirrorTest {
     peers.close();
   }
 
+  @Test
+  void aSourceAddressOfTheOtherIpVersionIsNoProblem() {
+    AddressMirror mirror = new AddressMirror();
+    mirror.heard("b", MemberAddress.parse("[fd42::1]:7946"));
+    assertEquals(Optional.empty(), mirror.problem(OWN));
+  }
+
   /** It listens on all addresses and advertises another than its packets come from. */
   @Test
   void whoIsSeenElsewhereLearnsIt() throws Exception {

@@ -158,10 +158,20 @@ class KubernetesIT {
       assertEvictionWaits("orders-1");
 
       setReady(true, guard);
-      awaitRollout(log, "orders-0 orders-1", "one of: orders-2");
-      setReady(true, "orders-1");
+      // The budget may open while the script tries either pod.
+      await(
+          2,
+          () ->
+              Files.readAllLines(log).stream()
+                  .filter(line -> line.startsWith("Evicted"))
+                  .toList()
+                  .size());
+      String second = Files.readString(log).contains("Evicted orders-1") ? "orders-1" : "orders-2";
+      String third = second.equals("orders-1") ? "orders-2" : "orders-1";
+      awaitRollout(log, "orders-0 " + second, "one of: " + third);
+      setReady(true, second);
       awaitRollout(log, "orders-0 orders-1 orders-2", "become ready");
-      setReady(true, "orders-2");
+      setReady(true, third);
       assertTrue(rollout.waitFor(60, TimeUnit.SECONDS), Files.readString(log));
       assertEquals(0, rollout.exitValue(), Files.readString(log));
     } finally {
@@ -198,7 +208,12 @@ class KubernetesIT {
 
   /** Waits until the script is waiting, and exactly these pods have been replaced. */
   private static void awaitRollout(Path log, String replaced, String waitingFor) throws Exception {
-    await(true, () -> Files.readString(log).strip().endsWith(waitingFor));
+    await(
+        waitingFor,
+        () -> {
+          String output = Files.readString(log).strip();
+          return output.endsWith(waitingFor) ? waitingFor : output;
+        });
     String restarted =
         "'go-template={{range .items}}{{if .metadata.annotations}}{{.metadata.name}} {{end}}{{end}}'";
     await(replaced, () -> kubectl("get pods -o " + restarted).strip());

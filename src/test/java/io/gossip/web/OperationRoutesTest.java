@@ -171,6 +171,7 @@ class OperationRoutesTest {
             Operation.KEYS, // Is also a GET, and is audited by fingerprint.
             Operation.JOIN, // May succeed in part.
             Operation.EVERYWHERE, // May succeed in part.
+            Operation.CLUSTER, // Is an input of the redundancy check.
             Operation.DRIFT, // Is an input of the health check.
             Operation.RTT); // Is an input of the latency matrix.
     List<Path> sources = new ArrayList<>();
