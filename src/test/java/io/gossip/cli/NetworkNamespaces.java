@@ -31,15 +31,25 @@ public final class NetworkNamespaces implements AutoCloseable {
     }
   }
 
+  /** A switch that leaves the network of this process unchanged. */
+  public NetworkNamespaces() throws IOException, InterruptedException {
+    add(hub);
+    ip("-n", hub, "link", "add", "hub", "type", "bridge");
+    ip("-n", hub, "link", "set", "hub", "up");
+  }
+
   /**
    * A switch with this leg.
    *
    * @param address of our leg, with the length of its prefix
    */
   public NetworkNamespaces(String address) throws IOException, InterruptedException {
-    add(hub);
-    ip("-n", hub, "link", "add", "hub", "type", "bridge");
-    ip("-n", hub, "link", "set", "hub", "up");
+    this();
+    connect(address);
+  }
+
+  /** Connects this process to the switch, with an address and the length of its prefix. */
+  public void connect(String address) throws IOException, InterruptedException {
     String leg = "g" + ProcessHandle.current().pid(); // names have 15 letters at most
     ip("link", "add", leg, "type", "veth", "peer", "name", "leg", "netns", hub);
     ip("-n", hub, "link", "set", "leg", "master", "hub", "up");

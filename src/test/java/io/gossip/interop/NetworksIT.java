@@ -53,7 +53,7 @@ class NetworksIT {
     assumeTrue(problem.isEmpty(), "network namespaces need root and iproute2: " + problem);
     assumeTrue(Files.exists(Path.of("/proc/net/if_inet6")), "the kernel has no IPv6");
     SerfProgram.path();
-    hosts = new NetworkNamespaces(NAME_SERVER + "/64");
+    hosts = new NetworkNamespaces();
     Files.writeString(
         folder.resolve("resolv.conf"),
         "nameserver %s\nsearch other.test %s\noptions ndots:5 timeout:1 attempts:1\n"
@@ -76,6 +76,7 @@ class NetworksIT {
   @Test
   void ipv6Only() throws Exception {
     String curl = InstalledProgram.assume("curl").toString();
+    hosts.connect(NAME_SERVER + "/64");
     vertx = Vertx.vertx();
     new LoopbackDns(vertx, NAME_SERVER, 53)
         .service("_gossip._tcp.gossip." + CLUSTER_DOMAIN, "a." + CLUSTER_DOMAIN, 7946)

@@ -7,6 +7,7 @@ import com.microsoft.playwright.Browser;
 import com.microsoft.playwright.BrowserContext;
 import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
+import com.microsoft.playwright.PlaywrightException;
 import com.microsoft.playwright.options.ColorScheme;
 import com.microsoft.playwright.options.ScreenshotAnimations;
 import java.io.IOException;
@@ -94,14 +95,25 @@ final class Dashboard implements AutoCloseable {
   }
 
   Dashboard at(String query) {
-    page.navigate(url + "/" + query);
+    return open(url + "/" + query);
+  }
+
+  /** Chromium aborts its requests when another test adds a network interface to this host. */
+  private Dashboard open(String address) {
+    try {
+      page.navigate(address);
+    } catch (PlaywrightException e) {
+      if (!e.getMessage().contains("ERR_NETWORK_CHANGED")) {
+        throw e;
+      }
+      page.navigate(address);
+    }
     return this;
   }
 
   /** By the link that the peer's start prints for the user who runs it. */
   Dashboard asOwner() {
-    page.navigate(ownerUrl);
-    return this;
+    return open(ownerUrl);
   }
 
   /** The browser notes each answer that is a failure; this text is no complaint. */
