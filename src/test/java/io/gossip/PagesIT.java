@@ -39,6 +39,7 @@ class PagesIT {
   private static final String NEWCOMER = "deploy/newcomer.sh runs it, from an empty repository";
   private static final String LONG = "takes minutes: BenchScenariosTest runs it with few peers";
   private static final String TLS = "needs certificates: AgentTlsTest makes some and does it";
+  private static final String KUBERNETES = "needs a control plane: KubernetesIT starts one";
   private static final List<Elsewhere> ELSEWHERE =
       List.of(
           new Elsewhere("README.md", "./mvnw -q install", NEWCOMER),
@@ -50,6 +51,9 @@ class PagesIT {
           new Elsewhere("bench.adoc", "java -jar target/gossip.jar bench", LONG),
           new Elsewhere("bench.adoc", "deploy/bench.sh", "takes minutes to hours"),
           new Elsewhere("security-tests.adoc", "./mvnw verify", "each of its tests runs by itself"),
+          new Elsewhere("working.adoc", "./mvnw verify", "ClientIncidentsIT runs by itself"),
+          new Elsewhere("deploy.adoc", "kubectl", KUBERNETES),
+          new Elsewhere("deploy.adoc", "deploy/kubernetes", KUBERNETES),
           new Elsewhere("security.adoc", "gossip why b --web https", TLS),
           new Elsewhere("security.adoc", "gossip tags --web https", TLS),
           new Elsewhere("durability.adoc", "", "needs a cluster: DurabilityProceduresIT runs it"),
