@@ -66,8 +66,11 @@ final class RaftClock extends Clock {
     if (election && candidate) {
       scaled += roundMillis() + (flushMillis == 0 ? 0 : host.random().nextLong(roundMillis()));
     }
+    // Multiplying the share of slow disks would delay elections long after they have recovered.
+    long backoff = Math.min(scaled, BASE_TIMEOUT_MILLIS);
     return election && termsWithoutLeader > 1
-        ? scaled + host.random().nextLong(scaled << Math.min(MAX_DOUBLINGS, termsWithoutLeader - 1))
+        ? scaled
+            + host.random().nextLong(backoff << Math.min(MAX_DOUBLINGS, termsWithoutLeader - 1))
         : scaled;
   }
 
