@@ -6,7 +6,7 @@
 
   <groupId>io.gossip</groupId>
   <artifactId>vertx-gossip</artifactId>
-  <version>0.1.0-SNAPSHOT</version>
+  <version>0.4.0</version>
   <name>vertx-gossip</name>
   <description>SWIM membership for Vert.x applications, on the memberlist and Serf wire protocol</description>
   <licenses>
