@@ -1,0 +1,71 @@
+package io.gossip.bus.internal;
+
+import io.gossip.bus.NotDeliveredException;
+import io.gossip.member.Bytes;
+import io.vertx.core.Future;
+import io.vertx.core.Vertx;
+import io.vertx.core.shareddata.LocalMap;
+import io.vertx.core.shareddata.Shareable;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Binary requests between members, without a detour through the event bus. Thread-safe.
+ *
+ * <p>Endpoints and the listeners of the returned futures run on the peer's event loop. They must
+ * pass anything but routing on to another context.
+ */
+@NullMarked
+public interface MemberCalls extends Shareable {
+  /** The maximum size of a request or a response, which leaves room for a caller's own headers. */
+  int MAX_PAYLOAD_BYTES = 1_000_000;
+
+  /** Handles the calls to one name. */
+  @FunctionalInterface
+  interface Endpoint {
+    /**
+     * Handles a call. The result must complete eventually, on any thread. A failure reaches the
+     * caller with its code and message. Fail with {@link NotDeliveredException} only to tell the
+     * caller that this call had no effect.
+     *
+     * @param from the name of the calling member
+     * @param timeoutMillis the time that the caller had left when it sent the call
+     */
+    Future<Bytes> handle(String from, Bytes payload, long timeoutMillis);
+  }
+
+  /**
+   * Calls an endpoint of a member, which may be this one. A call is delivered at most once. Calls
+   * to one member are delivered in the order in which they were made, whatever their endpoints.
+   *
+   * @return the response. Fails with {@link NotDeliveredException} if the call has not reached the
+   *     endpoint and never will, with NO_ANSWER if the outcome is unknown, and otherwise with the
+   *     failure of the endpoint
+   */
+  Future<Bytes> call(String member, String endpoint, Bytes payload, long timeoutMillis);
+
+  /**
+   * Registers an endpoint, with immediate effect.
+   *
+   * @param endpoint a name of 1 to 255 bytes
+   * @return an action that unregisters it
+   * @throws IllegalStateException if the name is in use
+   */
+  Runnable serve(String endpoint, Endpoint handler);
+
+  /** Returns the calls of the peer with this address prefix, or null if none is deployed. */
+  static @Nullable MemberCalls of(Vertx vertx, String prefix) {
+    return registry(vertx).get(prefix);
+  }
+
+  /** Makes these calls available to {@link #of}, and returns an action that withdraws them. */
+  default Runnable publish(Vertx vertx, String prefix) {
+    LocalMap<String, MemberCalls> registry = registry(vertx);
+    registry.put(prefix, this);
+    return () -> registry.removeIfPresent(prefix, this);
+  }
+
+  private static LocalMap<String, MemberCalls> registry(Vertx vertx) {
+    return vertx.sharedData().getLocalMap(MemberCalls.class.getName());
+  }
+}
