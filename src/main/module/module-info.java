@@ -39,18 +39,9 @@ open module io.gossip {
   requires static io.vertx.codegen.api;
   requires static org.jline.terminal;
 
-  exports io.gossip.bench;
   exports io.gossip.bus;
   exports io.gossip.cli;
-  exports io.gossip.cli.agent;
-  exports io.gossip.cli.bench;
-  exports io.gossip.cli.common;
-  exports io.gossip.cli.debug;
-  exports io.gossip.cli.doctor;
-  exports io.gossip.cli.sim;
-  exports io.gossip.cli.top;
   exports io.gossip.client;
-  exports io.gossip.health;
   exports io.gossip.integration;
   exports io.gossip.integration.cluster;
   exports io.gossip.integration.config;

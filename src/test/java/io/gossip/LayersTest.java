@@ -69,9 +69,12 @@ class LayersTest {
    * the package.
    *
    * @param top selects the classes of the top layer by their simple names
-   * @param order the unexported subpackages, each of which may import only those after it
+   * @param order the unexported subpackages, each of which may import only those after it. The rest
+   *     of the package comes last, unless {@link #REST} marks its place.
    */
   private record Subpackages(Predicate<String> top, List<String> order) {}
+
+  private static final String REST = "";
 
   private static final Map<String, Subpackages> SUBPACKAGES =
       Map.ofEntries(
@@ -91,8 +94,10 @@ class LayersTest {
                       "table"))),
           // The operation table
           entry("bus", new Subpackages(allExcept(), List.of("internal"))),
-          // Sockets and statistics
-          entry("node", new Subpackages(allExcept(), List.of("transport", "stats"))),
+          // Bookkeeping, sockets and statistics
+          entry("node", new Subpackages(allExcept(), List.of("tracking", "transport", "stats"))),
+          // The stores
+          entry("storage", new Subpackages(allExcept(), List.of("sqlite", "file", "store"))),
           // The backends and the event bus. The Raft package is below all of it.
           entry(
               CLUSTER,
@@ -107,23 +112,18 @@ class LayersTest {
                   List.of(
                       "rules", "client", "leader", "engine", "store", "message", "data", "model"))),
           // The HTTP server
-          entry("web", new Subpackages(allExcept(), List.of("metrics", "api", "http"))));
+          entry(
+              "web",
+              new Subpackages(
+                  allExcept("WebOptions", "PasswordHash", "PemIdentity"),
+                  List.of("auth", "tls", REST, "metrics", "api", "http"))));
 
   /** Released exports must stay. A new implementation package belongs in SUBPACKAGES instead. */
   private static final Set<String> EXPORTED =
       Set.of(
-          "bench",
           "bus",
           "cli",
-          "cli.agent",
-          "cli.bench",
-          "cli.common",
-          "cli.debug",
-          "cli.doctor",
-          "cli.sim",
-          "cli.top",
           "client",
-          "health",
           "integration",
           "integration.cluster",
           "integration.config",
@@ -146,6 +146,21 @@ class LayersTest {
           "testing",
           "web",
           "wire");
+
+  /** Internal packages that are not layers of another package. */
+  private static final Set<String> UNEXPORTED =
+      Set.of(
+          RAFT,
+          "config",
+          "bench",
+          "cli.agent",
+          "cli.bench",
+          "cli.common",
+          "cli.debug",
+          "cli.doctor",
+          "cli.sim",
+          "cli.top",
+          "health");
 
   private static final String TOP_LAYER = " (top layer)";
 
@@ -293,7 +308,10 @@ class LayersTest {
       String parent = typeOf(file).startsWith(RAFT + ".") ? RAFT : roomOf(file);
       if (SUBPACKAGES.containsKey(parent)) {
         List<String> layers = new ArrayList<>(List.of(parent + TOP_LAYER));
-        SUBPACKAGES.get(parent).order().forEach(name -> layers.add(parent + "." + name));
+        SUBPACKAGES
+            .get(parent)
+            .order()
+            .forEach(name -> layers.add(name.equals(REST) ? parent : parent + "." + name));
         layers.add(parent);
         int own = layers.indexOf(layerOf(typeOf(file)));
         assertTrue(own >= 0, file + " is in none of " + layers);
@@ -316,12 +334,13 @@ class LayersTest {
   @Test
   void everyPackageIsEitherExportedOrAListedSubpackage() throws IOException {
     Set<String> listed = new TreeSet<>(EXPORTED);
-    assertTrue(listed.add(RAFT), RAFT + " must not be exported");
-    assertTrue(listed.add("config"), "config must not be exported");
+    UNEXPORTED.forEach(name -> assertTrue(listed.add(name), name + " must not be exported"));
     SUBPACKAGES.forEach(
         (parent, subpackages) -> {
           for (String name : subpackages.order()) {
-            assertTrue(listed.add(parent + "." + name), name + " must not be exported");
+            assertTrue(
+                name.equals(REST) || listed.add(parent + "." + name),
+                name + " must not be exported");
           }
         });
     assertEquals(listed, packages());

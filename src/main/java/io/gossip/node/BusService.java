@@ -30,6 +30,7 @@ import io.gossip.bus.WatchesAnswer;
 import io.gossip.bus.internal.Operation;
 import io.gossip.member.HostAndPort;
 import io.gossip.member.StateEntry;
+import io.gossip.node.tracking.Joins;
 import io.gossip.serf.KeyOperation;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;

@@ -16,9 +16,9 @@ import java.util.Set;
  * them. Options that are a peer's own affair, such as its name, addresses and keys, have no part in
  * it.
  */
-final class EffectiveSettings {
+public final class EffectiveSettings {
   /** Of the whole value: it has to fit a packet, and everybody keeps it of everybody. */
-  static final int MAX_BYTES = 900;
+  public static final int MAX_BYTES = 900;
 
   private static final Set<String> OWN_AFFAIRS =
       Set.of(
@@ -47,7 +47,7 @@ final class EffectiveSettings {
    * {@code {"version":TEXT,"hash":HEX,"set":{OPTION:VALUE,…},"more":true?}}; {@code more} says that
    * there was no room for all.
    */
-  static Bytes value(GossipOptions configured) {
+  public static Bytes value(GossipOptions configured) {
     GossipOptions options = withoutClusterDefault(configured);
     String all = all(options);
     JsonObject set = new JsonObject();

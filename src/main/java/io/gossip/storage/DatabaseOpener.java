@@ -1,5 +1,13 @@
 package io.gossip.storage;
 
+import io.gossip.storage.sqlite.SqliteFile;
+import io.gossip.storage.sqlite.SqliteReader;
+import io.gossip.storage.sqlite.SqliteStore;
+import io.gossip.storage.sqlite.WholeCheck;
+import io.gossip.storage.store.Batch;
+import io.gossip.storage.store.FileOwner;
+import io.gossip.storage.store.MemoryStore;
+import io.gossip.storage.store.PeerRow;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.jdbcclient.JDBCPool;

@@ -15,6 +15,8 @@ import io.gossip.bus.WhyRequest;
 import io.gossip.member.Member;
 import io.gossip.member.MemberEvent;
 import io.gossip.member.StateEntry;
+import io.gossip.storage.store.Identity;
+import io.gossip.storage.store.PeerStore;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonObject;

@@ -1,6 +1,14 @@
 package io.gossip.storage;
 
 import io.gossip.bus.AuditEntry;
+import io.gossip.storage.file.AuditJson;
+import io.gossip.storage.file.BatchJson;
+import io.gossip.storage.file.FileStore;
+import io.gossip.storage.file.LineFile;
+import io.gossip.storage.store.Aside;
+import io.gossip.storage.store.Batch;
+import io.gossip.storage.store.FileOwner;
+import io.gossip.storage.store.MemoryStore;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonObject;

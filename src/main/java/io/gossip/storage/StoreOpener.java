@@ -1,5 +1,11 @@
 package io.gossip.storage;
 
+import io.gossip.storage.store.FileOwner;
+import io.gossip.storage.store.FileTaken;
+import io.gossip.storage.store.Identity;
+import io.gossip.storage.store.MemoryStore;
+import io.gossip.storage.store.NotOurs;
+import io.gossip.storage.store.PeerStore;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.io.IOException;

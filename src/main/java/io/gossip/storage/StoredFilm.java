@@ -6,6 +6,7 @@ import io.gossip.bus.FilmRequest;
 import io.gossip.bus.HistoryNote;
 import io.gossip.bus.MemberJson;
 import io.gossip.member.MemberEvent;
+import io.gossip.storage.store.PeerStore;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonObject;
 import java.util.List;

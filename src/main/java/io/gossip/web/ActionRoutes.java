@@ -1,22 +1,18 @@
 package io.gossip.web;
 
-import io.gossip.bus.FailureCode;
-import io.gossip.bus.JsonText;
-import io.gossip.bus.TextFile;
 import io.gossip.bus.internal.HttpRoute;
 import io.gossip.bus.internal.Operation;
 import io.gossip.web.api.PeerRequests;
 import io.gossip.web.api.PeerRoutes;
+import io.gossip.web.auth.ActionGuard;
+import io.gossip.web.auth.Audit;
+import io.gossip.web.auth.AuditedCommands;
 import io.gossip.web.http.RequestBodies;
-import io.vertx.core.Future;
 import io.vertx.core.Handler;
-import io.vertx.core.buffer.Buffer;
-import io.vertx.core.eventbus.ReplyException;
 import io.vertx.core.json.JsonObject;
 import io.vertx.ext.web.Route;
 import io.vertx.ext.web.Router;
 import io.vertx.ext.web.RoutingContext;
-import java.util.function.BiFunction;
 
 /** What changes something. */
 final class ActionRoutes {
@@ -60,7 +56,7 @@ final class ActionRoutes {
   private void forward(RoutingContext rc, Operation operation) {
     PeerRoutes.answer(
         rc,
-        act(
+        AuditedCommands.act(
             rc,
             (asked, body) -> {
               JsonObject request = PeerRoutes.withParameters(body, rc, operation.route());
@@ -69,34 +65,5 @@ final class ActionRoutes {
               }
               return peer.forward(operation, request);
             }));
-  }
-
-  private static JsonObject body(RoutingContext rc) {
-    Buffer sent = RequestBodies.of(rc);
-    if (sent.length() == 0) {
-      return new JsonObject();
-    }
-    try {
-      JsonObject body = JsonText.object(TextFile.decode(sent.getBytes()));
-      Audit.about(rc, body);
-      return body;
-    } catch (IllegalArgumentException e) {
-      throw FailureCode.BAD_REQUEST.failure("the body must be a JSON object: " + e.getMessage());
-    }
-  }
-
-  /** Runs a command of the peer, and notes its outcome for the audit log. */
-  static Future<JsonObject> act(
-      RoutingContext rc, BiFunction<RoutingContext, JsonObject, Future<JsonObject>> command) {
-    return run(rc, command).andThen(result -> Audit.result(rc, result));
-  }
-
-  static Future<JsonObject> run(
-      RoutingContext rc, BiFunction<RoutingContext, JsonObject, Future<JsonObject>> command) {
-    try {
-      return command.apply(rc, body(rc));
-    } catch (ReplyException e) {
-      return Future.failedFuture(e);
-    }
   }
 }

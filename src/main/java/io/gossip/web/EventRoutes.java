@@ -5,6 +5,7 @@ import io.gossip.web.api.EventLog;
 import io.gossip.web.api.EventStream;
 import io.gossip.web.api.EventStreams;
 import io.gossip.web.api.PeerWatch;
+import io.gossip.web.auth.ActionGuard;
 import io.gossip.web.http.JsonResponse;
 import io.gossip.web.http.Problem;
 import io.gossip.web.http.ServerSent;

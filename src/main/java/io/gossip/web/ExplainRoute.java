@@ -1,6 +1,8 @@
 package io.gossip.web;
 
 import io.gossip.bus.FailureCode;
+import io.gossip.web.auth.ActionGuard;
+import io.gossip.web.auth.Audit;
 import io.gossip.web.http.JsonResponse;
 import io.gossip.web.http.Problem;
 import io.gossip.web.http.RequestBodies;
@@ -13,7 +15,7 @@ import io.vertx.ext.web.RoutingContext;
  * nothing, so it is not an action. Confined to one event loop.
  */
 final class ExplainRoute {
-  static final String NAME = "film/explain";
+  static final String NAME = Audit.EXPLAIN;
 
   /** The same limit as in the dashboard's {@code film.js}. */
   static final int MAX_BYTES = 32 * 1024 * 1024;

@@ -5,6 +5,8 @@ import io.gossip.bus.Film;
 import io.gossip.bus.HistoryNote;
 import io.gossip.health.History;
 import io.gossip.web.api.FilmRoute;
+import io.gossip.web.auth.ActionGuard;
+import io.gossip.web.auth.AuditTrail;
 import io.gossip.web.http.CoalescedResponses;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonObject;

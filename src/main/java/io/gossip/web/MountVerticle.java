@@ -2,6 +2,8 @@ package io.gossip.web;
 
 import io.gossip.bus.OptionRule;
 import io.gossip.bus.internal.HttpRoute;
+import io.gossip.web.auth.Audit;
+import io.gossip.web.auth.Login;
 import io.gossip.web.http.Loopback;
 import io.gossip.web.http.MountedRequest;
 import io.gossip.web.http.RequestBodies;

@@ -32,7 +32,7 @@ public final class PasswordHash {
     return of(password, ITERATIONS);
   }
 
-  static String of(String password, int iterations) {
+  public static String of(String password, int iterations) {
     byte[] salt = new byte[SALT_BYTES];
     new SecureRandom().nextBytes(salt);
     return STRATEGY.hash(
@@ -43,12 +43,12 @@ public final class PasswordHash {
   }
 
   /** Whether this is the password of that hash. */
-  static boolean fits(String hash, String password) {
+  public static boolean fits(String hash, String password) {
     return STRATEGY.verify(hash, password);
   }
 
   /** Whether a text is a hash that costs enough to guess and not too much to check. */
-  static boolean wellFormed(String hash) {
+  public static boolean wellFormed(String hash) {
     Matcher form = FORM.matcher(hash);
     return form.matches()
         && Integer.parseInt(form.group(1)) >= LEAST_ITERATIONS

@@ -1,5 +1,8 @@
 package io.gossip.web;
 
+import io.gossip.web.auth.Role;
+import io.gossip.web.auth.TokenHash;
+import io.gossip.web.auth.UsersFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -28,7 +31,7 @@ public final class Passwords {
     }
     UsersFile file = new UsersFile(users);
     UsersFile.Entry current = Files.exists(users) ? file.read().get(name) : null;
-    if (current != null && ApiToken.Hash.of(current.hash()).isPresent()) {
+    if (current != null && TokenHash.of(current.hash()).isPresent()) {
       throw new IllegalArgumentException(
           name + " is an API token in " + users + "; revoke it or choose another name");
     }

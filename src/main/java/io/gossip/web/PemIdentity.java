@@ -111,7 +111,7 @@ public record PemIdentity(PrivateKey key, List<X509Certificate> chain) {
   }
 
   /** Whether a key belongs to a certificate. */
-  static boolean matches(PrivateKey key, X509Certificate certificate) {
+  public static boolean matches(PrivateKey key, X509Certificate certificate) {
     String algorithm =
         switch (key.getAlgorithm()) {
           case "EC" -> "SHA256withECDSA";
@@ -201,7 +201,7 @@ public record PemIdentity(PrivateKey key, List<X509Certificate> chain) {
     return Base64.getMimeDecoder().decode(block.group(2));
   }
 
-  static IllegalArgumentException unsupported(Source key, String type) {
+  public static IllegalArgumentException unsupported(Source key, String type) {
     return key.invalid("contains a key of the unsupported type " + type + "; use an RSA or EC key");
   }
 

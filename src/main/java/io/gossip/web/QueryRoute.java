@@ -2,6 +2,7 @@ package io.gossip.web;
 
 import io.gossip.web.api.PeerRequests;
 import io.gossip.web.api.PeerRoutes;
+import io.gossip.web.auth.AuditedCommands;
 import io.gossip.web.http.Problem;
 import io.gossip.web.http.ServerSent;
 import io.vertx.core.Future;
@@ -28,13 +29,13 @@ final class QueryRoute implements Handler<RoutingContext> {
     if (ServerSent.wanted(rc)) {
       stream(rc);
     } else {
-      PeerRoutes.answer(rc, ActionRoutes.act(rc, (asked, body) -> peer.query(body)));
+      PeerRoutes.answer(rc, AuditedCommands.act(rc, (asked, body) -> peer.query(body)));
     }
   }
 
   private void stream(RoutingContext rc) {
     Future<JsonObject> ended =
-        ActionRoutes.act(
+        AuditedCommands.act(
             rc,
             (asked, body) ->
                 peer.query(body, ack -> tell(rc, "ack", ack), said -> tell(rc, "response", said)));

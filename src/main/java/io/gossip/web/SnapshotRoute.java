@@ -3,6 +3,8 @@ package io.gossip.web;
 import io.gossip.bus.SnapshotRequest;
 import io.gossip.bus.internal.Operation;
 import io.gossip.web.api.PeerRequests;
+import io.gossip.web.auth.Audit;
+import io.gossip.web.auth.AuditedCommands;
 import io.gossip.web.http.Problem;
 import io.vertx.core.Future;
 import io.vertx.core.Handler;
@@ -23,7 +25,7 @@ final class SnapshotRoute implements Handler<RoutingContext> {
   @Override
   public void handle(RoutingContext rc) {
     Future<JsonObject> first =
-        ActionRoutes.run(
+        AuditedCommands.run(
             rc,
             (asked, body) -> {
               String local = rc.request().getParam("local");

@@ -1,5 +1,7 @@
 package io.gossip.web;
 
+import io.gossip.web.auth.Login;
+import io.gossip.web.tls.TlsReload;
 import io.vertx.core.Future;
 import java.time.Instant;
 import java.util.List;

@@ -1,7 +1,11 @@
 package io.gossip.web;
 
 import io.gossip.member.HostAndPort;
+import io.gossip.web.auth.Audit;
+import io.gossip.web.auth.Login;
 import io.gossip.web.http.Problem;
+import io.gossip.web.tls.TlsFiles;
+import io.gossip.web.tls.TlsReload;
 import io.vertx.core.Future;
 import io.vertx.core.VerticleBase;
 import io.vertx.core.http.HttpServer;

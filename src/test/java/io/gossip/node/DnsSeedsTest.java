@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.gossip.OnNewestVertx;
 import io.gossip.member.HostAndPort;
 import io.gossip.member.MemberAddress;
+import io.gossip.node.tracking.Joins;
 import io.gossip.node.transport.SeedNames;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;

@@ -10,6 +10,8 @@ import io.gossip.member.MemberEventType;
 import io.gossip.member.MemberState;
 import io.gossip.member.StateEntry;
 import io.gossip.node.Waiting;
+import io.gossip.storage.store.Identity;
+import io.gossip.storage.store.PeerStore;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonObject;

@@ -6,6 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.gossip.member.Member;
 import io.gossip.member.MemberState;
+import io.gossip.storage.store.MemoryStore;
+import io.gossip.storage.store.PeerStore;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;

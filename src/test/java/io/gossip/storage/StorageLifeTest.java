@@ -14,6 +14,8 @@ import io.gossip.bus.FailureCode;
 import io.gossip.bus.LocalBus;
 import io.gossip.member.MemberEventType;
 import io.gossip.member.MemberState;
+import io.gossip.storage.store.FileOwner;
+import io.gossip.storage.store.FileOwnerTest;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonObject;

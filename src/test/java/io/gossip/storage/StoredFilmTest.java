@@ -10,6 +10,8 @@ import io.gossip.bus.Film;
 import io.gossip.bus.FilmRequest;
 import io.gossip.member.Member;
 import io.gossip.member.MemberEvent;
+import io.gossip.storage.store.Batch;
+import io.gossip.storage.store.MemoryStore;
 import io.vertx.core.eventbus.ReplyException;
 import java.util.List;
 import java.util.Optional;

@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.gossip.node.LoopbackPeers;
 import io.gossip.storage.StorageOptions;
 import io.gossip.storage.StorageVerticle;
+import io.gossip.web.auth.UserLoginLimit;
 import io.vertx.core.json.JsonObject;
 import io.vertx.core.net.NetClient;
 import io.vertx.core.net.NetSocket;

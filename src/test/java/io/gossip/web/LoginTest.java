@@ -10,6 +10,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gossip.bus.Schemas;
 import io.gossip.node.Waiting;
+import io.gossip.web.auth.Login;
+import io.gossip.web.auth.LoginLimit;
+import io.gossip.web.auth.Users;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonObject;

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gossip.cli.Console;
 import io.gossip.interop.InstalledProgram;
+import io.gossip.web.tls.TlsFiles;
 import io.vertx.core.Vertx;
 import java.nio.file.Files;
 import java.nio.file.Path;

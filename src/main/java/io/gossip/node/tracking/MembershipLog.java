@@ -1,0 +1,131 @@
+package io.gossip.node.tracking;
+
+import io.gossip.member.Member;
+import io.gossip.member.MemberEvent;
+import io.gossip.member.Printable;
+import io.gossip.member.SomeNames;
+import io.vertx.core.Vertx;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Consumer;
+
+/**
+ * One line for each member that joined, failed, came back or left, as operators expect it. The
+ * first is said at once; what follows within a second is gathered, so that a storm is a line or
+ * two.
+ */
+public final class MembershipLog {
+  private static final long GATHERED_MILLIS = 1_000;
+
+  /** So many that follow each other have a line each. */
+  private static final int MOST_LINES = 4;
+
+  /** Members that a gathered line names. */
+  private static final int MOST_NAMES = 8;
+
+  private final Vertx vertx;
+  private final Consumer<String> log;
+
+  /** Who is gone: of the rest nobody can be back. */
+  private final Set<String> gone = new HashSet<>();
+
+  private final List<Change> waiting = new ArrayList<>();
+  private long timer = -1;
+  private boolean closed;
+
+  /**
+   * @param log takes each line
+   */
+  public MembershipLog(Vertx vertx, Consumer<String> log) {
+    this.vertx = vertx;
+    this.log = log;
+  }
+
+  public void changed(MemberEvent event) {
+    String what = what(event);
+    if (closed || event.member().self() || what.isEmpty()) {
+      return;
+    }
+    Change change = new Change(what, event.member(), event.reason());
+    if (timer >= 0) {
+      waiting.add(change);
+      return;
+    }
+    log.accept(change.line());
+    timer = vertx.setTimer(GATHERED_MILLIS, due -> gathered());
+  }
+
+  /** Empty for what is no news to an operator. */
+  private String what(MemberEvent event) {
+    String name = event.member().name();
+    return switch (event.type()) {
+      case FAILED -> gone.add(name) ? "failed" : "";
+      case LEAVE -> {
+        gone.add(name);
+        yield "left";
+      }
+      case JOIN -> {
+        gone.remove(name);
+        yield "joined";
+      }
+      case ALIVE -> gone.remove(name) ? "came back" : "";
+      case REAP -> {
+        gone.remove(name);
+        yield "";
+      }
+      case SUSPECT, UPDATE -> "";
+    };
+  }
+
+  /** Says what still waits. */
+  public void close() {
+    closed = true;
+    if (timer >= 0) {
+      vertx.cancelTimer(timer);
+      say();
+    }
+  }
+
+  private void gathered() {
+    timer = waiting.isEmpty() ? -1 : vertx.setTimer(GATHERED_MILLIS, due -> gathered());
+    say();
+  }
+
+  private void say() {
+    if (waiting.size() <= MOST_LINES) {
+      waiting.forEach(change -> log.accept(change.line()));
+    } else {
+      log.accept(summary(waiting));
+    }
+    waiting.clear();
+  }
+
+  private record Change(String what, Member member, String reason) {
+    String line() {
+      String detail = reason.equals(what) ? "" : reason.replaceFirst("^is back(, |$)", "");
+      String why = detail.isEmpty() ? "" : ": " + Printable.of(detail);
+      return Printable.of(member.name()) + " (" + member.address() + ") " + what + why;
+    }
+  }
+
+  /** In the order in which the kinds came, each with its first members by name. */
+  private static String summary(List<Change> changes) {
+    Map<String, Set<String>> names = new LinkedHashMap<>();
+    for (Change change : changes) {
+      names
+          .computeIfAbsent(change.what(), what -> new LinkedHashSet<>())
+          .add(Printable.of(change.member().name()));
+    }
+    List<String> parts = new ArrayList<>();
+    names.forEach(
+        (what, who) ->
+            parts.add(
+                who.size() + " members " + what + " (" + SomeNames.of(who, MOST_NAMES) + ")"));
+    return String.join("; ", parts);
+  }
+}

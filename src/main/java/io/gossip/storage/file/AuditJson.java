@@ -1,0 +1,34 @@
+package io.gossip.storage.file;
+
+import io.gossip.bus.AuditEntry;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
+import java.util.List;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/** Who did what, as a line of JSON: for readers of earlier versions an empty batch. */
+public final class AuditJson {
+  private static final String FIELD = "audit";
+  private static final int ENTRIES_OF_LINE = 500;
+
+  private AuditJson() {}
+
+  static JsonObject encode(List<AuditEntry> entries) {
+    JsonArray array = new JsonArray();
+    entries.forEach(entry -> array.add(entry.toJson()));
+    return new JsonObject().put(FIELD, array);
+  }
+
+  /** All of them, in lines that are quickly read. */
+  static Stream<JsonObject> lines(List<AuditEntry> entries) {
+    return IntStream.iterate(0, at -> at < entries.size(), at -> at + ENTRIES_OF_LINE)
+        .mapToObj(at -> entries.subList(at, Math.min(at + ENTRIES_OF_LINE, entries.size())))
+        .map(AuditJson::encode);
+  }
+
+  /** None if the line is about something else. */
+  public static List<AuditEntry> decode(JsonObject line) {
+    return line.getJsonArray(FIELD, new JsonArray()).stream().map(AuditEntry::of).toList();
+  }
+}

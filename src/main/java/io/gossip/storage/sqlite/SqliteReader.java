@@ -1,0 +1,86 @@
+package io.gossip.storage.sqlite;
+
+import io.vertx.core.Future;
+import io.vertx.core.Vertx;
+import java.sql.Connection;
+import java.sql.PreparedStatement;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Function;
+import javax.sql.DataSource;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Reads rows on a worker, by JDBC itself: Vert.x's client asks the driver for the type of each
+ * column of each row, which takes ten times as long as to read it.
+ */
+public final class SqliteReader {
+  private static final Logger LOG = LoggerFactory.getLogger("io.gossip.storage.StorageVerticle");
+
+  private final Vertx vertx;
+  private final DataSource source;
+  private final Set<Future<?>> reading = new HashSet<>();
+
+  public SqliteReader(Vertx vertx, DataSource source) {
+    this.vertx = vertx;
+    this.source = source;
+  }
+
+  /**
+   * All rows of a query.
+   *
+   * @param values of its parameters, in order
+   */
+  <T> Future<List<T>> read(String sql, Function<StoredRow, T> row, Object... values) {
+    Future<List<T>> read = vertx.executeBlocking(() -> rows(sql, row, values), false);
+    synchronized (reading) {
+      reading.add(read);
+    }
+    return read.onComplete(
+        ended -> {
+          synchronized (reading) {
+            reading.remove(read);
+          }
+        });
+  }
+
+  /** Ends with the last read: a file that is still read keeps its log. */
+  Future<Void> ended() {
+    synchronized (reading) {
+      return Future.join(List.copyOf(reading)).mapEmpty();
+    }
+  }
+
+  private <T> List<T> rows(String sql, Function<StoredRow, T> row, Object... values)
+      throws SQLException {
+    try (Connection connection = source.getConnection();
+        PreparedStatement statement = connection.prepareStatement(sql)) {
+      for (int i = 0; i < values.length; i++) {
+        statement.setObject(i + 1, values[i]);
+      }
+      try (ResultSet result = statement.executeQuery()) {
+        return readable(result, row);
+      }
+    }
+  }
+
+  /** Somebody may have edited the file by hand: one bad row must not cost all others. */
+  private static <T> List<T> readable(ResultSet result, Function<StoredRow, T> row)
+      throws SQLException {
+    List<T> read = new ArrayList<>();
+    StoredRow next = new StoredRow(result);
+    while (result.next()) {
+      try {
+        read.add(row.apply(next));
+      } catch (RuntimeException e) {
+        LOG.warn("Skipping an unreadable row of the store: {}", e.getMessage());
+      }
+    }
+    return read;
+  }
+}

@@ -1,0 +1,273 @@
+package io.gossip.web.auth;
+
+import io.gossip.web.http.Loopback;
+import io.gossip.web.http.Problem;
+import io.gossip.web.http.RequestBodies;
+import io.gossip.web.http.Source;
+import io.vertx.core.Future;
+import io.vertx.core.http.HttpServerRequest;
+import io.vertx.core.http.HttpVersion;
+import io.vertx.ext.web.Route;
+import io.vertx.ext.web.RoutingContext;
+import io.vertx.ext.web.handler.SecurityPolicyHandler;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Lets an action through as the option {@code actions} says. With {@code loopback} only if it comes
+ * from this machine; a proxy on it makes strangers look local, so what it marks is refused, and
+ * what matters most is only for who has the {@link OwnerToken}. With {@code on} only if somebody
+ * has logged in whose {@link Role} covers it. Never from another site's page in a browser.
+ */
+public final class ActionGuard {
+  private static final int FORBIDDEN = 403;
+  private static final int UNSUPPORTED_TYPE = 415;
+  private static final String OFF = "Actions are disabled (option actions).";
+  private static final List<String> PROXY_MARKS = List.of("forwarded", "x-forwarded-for", "via");
+
+  private final String actions;
+  private final Login login;
+  private final OwnerToken owner;
+
+  /**
+   * Makes a guard.
+   *
+   * @param actions the option of that name
+   * @param login who acts; {@code null} unless it is {@code on}
+   * @param owner the user who runs the peer; {@code null} unless it is {@code loopback}
+   */
+  public ActionGuard(String actions, @Nullable Login login, @Nullable OwnerToken owner) {
+    this.actions = actions;
+    this.login = login;
+    this.owner = owner;
+  }
+
+  /** Guards what changes something. */
+  public Route guard(Route route) {
+    return guard(route, Role.OPERATOR);
+  }
+
+  /** The same for what nobody may do only because they are on this machine. */
+  public Route guardForOwner(Route route) {
+    return guard(route, Role.ADMIN).handler(ownerOnly());
+  }
+
+  private Route guard(Route route, Role needed) {
+    SecurityPolicyHandler acting =
+        rc -> unlessRefused(rc, refusal(rc), () -> onlyJson(rc, () -> onlyWith(needed, rc)));
+    return withSession(route).handler(acting);
+  }
+
+  /** The same for what is only read but secret: such requests have no content type. */
+  public Route guardReading(Route route) {
+    SecurityPolicyHandler reading =
+        rc -> unlessRefused(rc, refusal(rc), () -> onlyWith(Role.ADMIN, rc));
+    return withSession(route).handler(reading).handler(ownerOnly());
+  }
+
+  /** Whoever may act may see who has acted: names of users are no business of others. */
+  public Route guardRecord(Route route) {
+    SecurityPolicyHandler seeing =
+        rc ->
+            unlessRefused(
+                rc,
+                login == null ? refusal(rc) : Optional.empty(),
+                () -> onlyWith(Role.OPERATOR, rc));
+    return withSession(route).handler(seeing);
+  }
+
+  /** The same for who wants to log in, which may be to read only. */
+  Route guardLogin(Route route) {
+    SecurityPolicyHandler before =
+        rc -> unlessRefused(rc, refusalOfLogin(rc), () -> onlyJson(rc, rc::next));
+    return withSession(route).handler(before);
+  }
+
+  /** Requires same-site JSON for a {@code POST} that only reads. Adds no access requirement. */
+  public Route guardUpload(Route route) {
+    SecurityPolicyHandler sameSite =
+        rc -> {
+          String refusal = anotherSite(rc.request(), ownOrigins(rc.request()), "Uploads");
+          unlessRefused(rc, Optional.ofNullable(refusal), () -> onlyJson(rc, rc::next));
+        };
+    return route.handler(sameSite);
+  }
+
+  /** What is no action: anybody who is known may look, if that is asked at all. */
+  public void guardLooking(Route route) {
+    SecurityPolicyHandler looking = rc -> whoever(rc, caller -> rc.next());
+    withSession(route).handler(looking);
+  }
+
+  /** Asks again whether whoever has been let in to look may do so; yes if all may. */
+  public Supplier<Future<Boolean>> stillLooks(RoutingContext rc) {
+    return login == null ? () -> Future.succeededFuture(true) : login.still(rc);
+  }
+
+  /** Makes {@link #who} work on a route. */
+  Route withSession(Route route) {
+    return login == null ? route : route.handler(login.sessions());
+  }
+
+  /** Why nobody may act from there; empty if that depends on who it is. */
+  Optional<String> refusal(RoutingContext rc) {
+    HttpServerRequest request = rc.request();
+    return Optional.ofNullable(
+        switch (actions) {
+          case "off" -> OFF;
+          case "on" -> anotherSite(request, ownOrigins(request));
+          default -> notFromHere(request);
+        });
+  }
+
+  /** Why nobody may log in from there. */
+  private Optional<String> refusalOfLogin(RoutingContext rc) {
+    HttpServerRequest request = rc.request();
+    return login == null
+        ? refusal(rc)
+        : Optional.ofNullable(anotherSite(request, ownOrigins(request)));
+  }
+
+  /** Whether the request comes from the user who runs the peer; true if that is not asked. */
+  boolean owner(RoutingContext rc) {
+    return owner == null || owner.fits(rc.request().getHeader("authorization"));
+  }
+
+  /** What proves to be that user, if that is asked. */
+  Future<Optional<Path>> tokenFile(RoutingContext rc) {
+    return owner == null
+        ? Future.succeededFuture(Optional.empty())
+        : rc.vertx().executeBlocking(() -> owner.file(rc.request().localAddress().port()), false);
+  }
+
+  private boolean proven(RoutingContext rc) {
+    return owner != null && owner(rc);
+  }
+
+  private SecurityPolicyHandler ownerOnly() {
+    return rc -> {
+      if (owner(rc)) {
+        rc.next();
+        return;
+      }
+      RequestBodies.pause(rc);
+      tokenFile(rc)
+          .onComplete(
+              file -> {
+                RequestBodies.resume(rc);
+                Problem.send(rc, LoginFailure.notTheOwner(file.result()));
+              });
+    };
+  }
+
+  /** Who asks: empty if nobody has to say; fails with a {@link LoginFailure}. */
+  Future<Optional<Caller>> who(RoutingContext rc) {
+    return login == null
+        ? Future.succeededFuture(Optional.empty())
+        : login.who(rc).map(Optional::of);
+  }
+
+  private static void unlessRefused(RoutingContext rc, Optional<String> refusal, Runnable then) {
+    Audit.guarded(rc);
+    refusal.ifPresentOrElse(reason -> Problem.send(rc, FORBIDDEN, reason), then);
+  }
+
+  private static void onlyJson(RoutingContext rc, Runnable then) {
+    if (json(rc.request().getHeader("content-type"))) {
+      then.run();
+    } else {
+      Problem.send(rc, UNSUPPORTED_TYPE, "content-type must be application/json.");
+    }
+  }
+
+  private void onlyWith(Role needed, RoutingContext rc) {
+    whoever(
+        rc,
+        caller -> {
+          Audit.who(rc, caller.map(Caller::name).orElseGet(() -> proven(rc) ? "owner" : "local"));
+          Optional<Caller> refused = caller.filter(known -> !known.role().covers(needed));
+          refused.ifPresentOrElse(
+              known -> Problem.send(rc, LoginFailure.notAllowed(known, needed)), rc::next);
+        });
+  }
+
+  private void whoever(RoutingContext rc, Consumer<Optional<Caller>> then) {
+    RequestBodies.pause(rc); // the body has to wait for its handler
+    who(rc)
+        .onComplete(
+            caller -> {
+              RequestBodies.resume(rc);
+              then.accept(caller);
+            },
+            problem -> {
+              RequestBodies.resume(rc);
+              Problem.send(rc, problem);
+            });
+  }
+
+  /** Whether the connection is from this machine and no header identifies a proxy. */
+  static boolean fromLoopback(HttpServerRequest request) {
+    return Loopback.is(Source.remoteAddress(request))
+        && PROXY_MARKS.stream().noneMatch(request.headers()::contains);
+  }
+
+  static boolean looksLikeNginx(HttpServerRequest request) {
+    return request.version() == HttpVersion.HTTP_1_0
+        && "close".equalsIgnoreCase(request.getHeader("connection"));
+  }
+
+  private static String notFromHere(HttpServerRequest request) {
+    String host = Source.host(request);
+    if (!fromLoopback(request)) {
+      return "Actions are allowed only from the local machine (option actions).";
+    }
+    if (looksLikeNginx(request)) {
+      // So asks nginx unless told otherwise, which then gives no other sign of itself. A client
+      // that speaks HTTP/1.0, as our command line, need not say that it closes.
+      return "This request appears to come through a proxy. Behind a proxy, set actions to on or off.";
+    }
+    if (!Loopback.is(HostGuard.withoutPort(host))) {
+      return "Actions require a loopback Host header, was " + host + ".";
+    }
+    String scheme = request.isSSL() ? "https://" : "http://";
+    return anotherSite(request, List.of(scheme + host));
+  }
+
+  /** A proxy that speaks TLS has another scheme, and often another name. */
+  private static List<String> ownOrigins(HttpServerRequest request) {
+    List<String> own = new ArrayList<>();
+    for (String host : Arrays.asList(Source.host(request), request.getHeader("x-forwarded-host"))) {
+      if (host != null) {
+        own.add("http://" + host);
+        own.add("https://" + host);
+      }
+    }
+    return own;
+  }
+
+  private static String anotherSite(HttpServerRequest request, List<String> own) {
+    return anotherSite(request, own, "Actions");
+  }
+
+  private static String anotherSite(HttpServerRequest request, List<String> own, String what) {
+    String origin = request.getHeader("origin");
+    if (origin != null && own.stream().noneMatch(origin::equalsIgnoreCase)) {
+      return what + " are not allowed from the origin " + origin + ".";
+    }
+    String site = request.getHeader("sec-fetch-site");
+    boolean same = site == null || site.equals("same-origin") || site.equals("none");
+    return same ? null : "Cross-site " + what.toLowerCase(Locale.ROOT) + " are not allowed.";
+  }
+
+  private static boolean json(String contentType) {
+    return contentType != null
+        && contentType.split(";", 2)[0].trim().toLowerCase(Locale.ROOT).equals("application/json");
+  }
+}

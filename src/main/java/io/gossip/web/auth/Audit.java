@@ -1,0 +1,219 @@
+package io.gossip.web.auth;
+
+import io.gossip.bus.AuditEntry;
+import io.gossip.bus.JsonText;
+import io.gossip.bus.OptionRule;
+import io.gossip.bus.TextFile;
+import io.gossip.bus.internal.HttpRoute;
+import io.gossip.web.http.MountedRequest;
+import io.gossip.web.http.PathGuard;
+import io.gossip.web.http.Source;
+import io.vertx.core.AsyncResult;
+import io.vertx.core.Future;
+import io.vertx.core.Promise;
+import io.vertx.core.buffer.Buffer;
+import io.vertx.core.http.HttpMethod;
+import io.vertx.core.http.HttpServerRequest;
+import io.vertx.core.json.JsonObject;
+import io.vertx.ext.web.RoutingContext;
+import io.vertx.ext.web.handler.PlatformHandler;
+import java.util.function.Consumer;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Tells who did what, from where and with what outcome: an entry for each action over HTTP, also
+ * for those that were refused, and for each reading of the keys. What somebody sent is not shown,
+ * as it may be a secret, but for the names of what an action is about.
+ */
+public final class Audit implements PlatformHandler {
+  public static final String LOGGER = "gossip.audit";
+
+  /** The route that is called with POST but changes nothing. */
+  public static final String EXPLAIN = "film/explain";
+
+  private static final String WHO = "gossip.audit.who";
+  private static final String GUARDED = "gossip.audit.guarded";
+  private static final String ABOUT = "gossip.audit.about";
+  private static final String OUTCOME = "gossip.audit.outcome";
+  private static final String NOBODY = "-";
+  private static final int LONGEST = 128;
+
+  /** How long the entry of a refused request waits for the body that names its target. */
+  private static final long BODY_WAIT_MILLIS = 1_000;
+
+  /** No upper case and no digits: a key or a token in the path by mistake does not fit. */
+  private static final Pattern ACTION =
+      Pattern.compile("/api(?:/v1)?/([a-z-]{1,16})(/[a-z]{1,8})?(/.*)?");
+
+  private static final Pattern PLAIN = Pattern.compile("[\\w.:@/\\[\\],%+-]+");
+
+  private final Source source;
+  private final Consumer<AuditEntry> trail;
+
+  /** Hands each entry on. */
+  public Audit(Source source, Consumer<AuditEntry> trail) {
+    this.source = source;
+    this.trail = trail;
+  }
+
+  @Override
+  public void handle(RoutingContext rc) {
+    String action = action(rc);
+    if (!action.isEmpty()) {
+      // Also called for who hangs up before the answer: they may have acted all the same.
+      long at = System.currentTimeMillis();
+      MountedRequest mounted = MountedRequest.of(rc);
+      if (mounted == null) {
+        Future<Buffer> body =
+            AuditFacts.hasTarget(action)
+                ? unclaimedBody(rc.request())
+                : Future.succeededFuture(Buffer.buffer());
+        rc.addEndHandler(done -> ended(rc, at, action, body));
+      } else {
+        mounted
+            .ended()
+            .onComplete(done -> ended(rc, at, action, Future.succeededFuture(mounted.body())));
+      }
+    }
+    rc.next();
+  }
+
+  /** Notes that there is such an action. */
+  static void guarded(RoutingContext rc) {
+    rc.put(GUARDED, true);
+  }
+
+  /** Notes who acts, once that is known. */
+  static void who(RoutingContext rc, String user) {
+    rc.put(WHO, user);
+  }
+
+  /** Notes what the action is about, if its body names it. */
+  public static void about(RoutingContext rc, JsonObject body) {
+    rc.put(ABOUT, AuditFacts.target(action(rc), body));
+  }
+
+  /** Notes the outcome of an action where the HTTP status does not show it. */
+  public static void result(RoutingContext rc, AsyncResult<JsonObject> result) {
+    rc.put(OUTCOME, AuditFacts.outcome(action(rc), result));
+  }
+
+  /**
+   * Notes that a streamed response has begun. {@link #result} replaces this once it is complete.
+   */
+  public static void partial(RoutingContext rc) {
+    rc.put(OUTCOME, "partial");
+  }
+
+  /**
+   * The body of a request that is refused before a route reads it. A route that reads the body
+   * replaces these handlers.
+   */
+  private static Future<Buffer> unclaimedBody(HttpServerRequest request) {
+    Buffer body = Buffer.buffer();
+    if (request.isEnded()) {
+      return Future.succeededFuture(body);
+    }
+    Promise<Buffer> complete = Promise.promise();
+    request
+        .handler(
+            chunk -> {
+              if (body.length() <= HttpRoute.MAX_STATE_BYTES) {
+                body.appendBuffer(chunk);
+              }
+            })
+        .endHandler(end -> complete.tryComplete(body));
+    return complete.future();
+  }
+
+  /** What is asked for; empty if that changes nothing and is no secret. */
+  private static String action(RoutingContext rc) {
+    HttpServerRequest request = rc.request();
+    // Routes match the normalized path, so /api/v1//leave is an action too.
+    Matcher path =
+        ACTION.matcher(PathGuard.isText(request.path()) ? rc.normalizedPath() : request.path());
+    if (!path.matches()) {
+      return "";
+    }
+    String action = path.group(1) + (path.group(2) == null ? "" : path.group(2));
+    boolean reads =
+        request.method().equals(HttpMethod.GET)
+            || request.method().equals(HttpMethod.HEAD)
+            || request.method().equals(HttpMethod.OPTIONS);
+    return (reads && !action.equals("keys")) || action.equals(EXPLAIN) ? "" : action;
+  }
+
+  private void ended(RoutingContext rc, long at, String action, Future<Buffer> body) {
+    int status = rc.response().headWritten() ? rc.response().getStatusCode() : 0;
+    if (status == 405 || (status == 404 && rc.get(GUARDED) == null)) {
+      return; // There is no such action.
+    }
+    if (!outcome(status).equals(AuditEntry.REFUSED) || rc.get(ABOUT) != null) {
+      write(rc, at, action, status);
+      return;
+    }
+    Promise<Void> ready = Promise.promise();
+    ready.future().onComplete(withOrWithoutTarget -> write(rc, at, action, status));
+    long timer = rc.vertx().setTimer(BODY_WAIT_MILLIS, late -> ready.tryComplete());
+    body.map(sent -> JsonText.object(TextFile.decode(sent.getBytes())))
+        .onComplete(
+            json -> {
+              rc.vertx().cancelTimer(timer);
+              if (json.succeeded()) {
+                about(rc, json.result());
+              }
+              ready.tryComplete();
+            });
+  }
+
+  private void write(RoutingContext rc, long at, String action, int status) {
+    String from = source.address(rc.request());
+    String via = Source.remoteAddress(rc.request());
+    trail.accept(
+        new AuditEntry(
+            at,
+            shown(rc.get(WHO)),
+            shown(from),
+            from.equals(via) ? "" : via,
+            action,
+            shown(rc.get(ABOUT)),
+            rc.get(OUTCOME, outcome(status)),
+            status));
+  }
+
+  /** A line of the log. */
+  static String line(AuditEntry entry) {
+    return ("user=" + quoted(entry.user()))
+        + (" from=" + quoted(entry.from()))
+        + (entry.via().isEmpty() ? "" : " via=" + entry.via())
+        + (" action=" + entry.action())
+        + (" about=" + quoted(entry.about()))
+        + (" outcome=" + entry.outcome())
+        + (" status=" + entry.status());
+  }
+
+  private static String outcome(int status) {
+    return switch (status) {
+      case 0 -> "unknown";
+      case 401, 403, 415, 421, 429 -> AuditEntry.REFUSED;
+      default -> status < 400 ? "done" : "failed";
+    };
+  }
+
+  /** Others choose these: short, on one line and without a key. */
+  private static String shown(@Nullable Object value) {
+    String text = value == null ? "" : OptionRule.shown(value);
+    String brief = text.length() > LONGEST ? text.substring(0, LONGEST) + "…" : text;
+    return brief.replaceAll("[\\p{C}\\p{Zl}\\p{Zp}]", "?");
+  }
+
+  /** None may look like a field of its own. */
+  private static String quoted(String text) {
+    if (text.isEmpty()) {
+      return NOBODY;
+    }
+    return PLAIN.matcher(text).matches() ? text : '"' + text.replaceAll("[\"\\\\]", "?") + '"';
+  }
+}

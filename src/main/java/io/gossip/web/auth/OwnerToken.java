@@ -1,0 +1,155 @@
+package io.gossip.web.auth;
+
+import static java.nio.file.StandardOpenOption.WRITE;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.DirectoryStream;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
+import java.security.MessageDigest;
+import java.security.SecureRandom;
+import java.util.ArrayList;
+import java.util.Base64;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Proof of being the user who runs this peer: a random text in a file that nobody else can read.
+ * That a request comes from this machine proves nothing: it has other users, and a proxy on it
+ * passes on what strangers send. New with each start. Thread-safe; all but {@link #fits} block.
+ */
+public final class OwnerToken {
+  private static final Logger LOG = LoggerFactory.getLogger("io.gossip.web.OwnerToken");
+  private static final int BYTES = 32;
+  private static final String BEARER = "bearer ";
+  private static final String ENDING = ".token";
+
+  /** What systemd gives a service, and what a session has; both are gone with their owner. */
+  private static final List<String> FOLDERS = List.of("RUNTIME_DIRECTORY", "XDG_RUNTIME_DIR");
+
+  private final UnaryOperator<@Nullable String> environment;
+  private final Path temporary;
+  private final String text;
+  private String prefix = "";
+  private @Nullable Path file;
+
+  /**
+   * A new token, in no file yet.
+   *
+   * @param environment value of a variable, or {@code null}
+   * @param temporary folder that takes the file if no other does
+   */
+  public OwnerToken(UnaryOperator<@Nullable String> environment, Path temporary) {
+    this.environment = environment;
+    this.temporary = temporary;
+    byte[] random = new byte[BYTES];
+    new SecureRandom().nextBytes(random);
+    this.text = Base64.getUrlEncoder().withoutPadding().encodeToString(random);
+  }
+
+  public String text() {
+    return text;
+  }
+
+  /** Whether a header {@code Authorization} carries it. */
+  boolean fits(@Nullable String authorization) {
+    if (authorization == null
+        || !authorization.regionMatches(true, 0, BEARER, 0, BEARER.length())) {
+      return false;
+    }
+    byte[] given =
+        authorization.substring(BEARER.length()).strip().getBytes(StandardCharsets.UTF_8);
+    return MessageDigest.isEqual(given, text.getBytes(StandardCharsets.UTF_8));
+  }
+
+  /** Writes the file once the port is ours, and takes away what a crash has left of it. */
+  public synchronized void listening(int port) {
+    if (file(port).isEmpty()) {
+      LOG.warn(
+          "Cannot write the owner token: no writable directory. To manage keys and remove members, set actions to on");
+    }
+  }
+
+  /** The file for clients of this port. A mounted dashboard learns the port from each request. */
+  synchronized Optional<Path> file(int port) {
+    String wanted = "gossip-web-" + port + "-";
+    if (!prefix.equals(wanted)) {
+      remove();
+      prefix = wanted;
+    }
+    return file();
+  }
+
+  /** The file, written again if somebody has cleaned up; empty if no folder takes one. */
+  synchronized Optional<Path> file() {
+    if (file == null || !Files.exists(file, LinkOption.NOFOLLOW_LINKS)) {
+      file = folders().flatMap(folder -> written(folder).stream()).findFirst().orElse(null);
+    }
+    return Optional.ofNullable(file);
+  }
+
+  public synchronized void remove() {
+    if (file != null) {
+      delete(file);
+    }
+  }
+
+  private Stream<Path> folders() {
+    List<Path> folders = new ArrayList<>();
+    for (String variable : FOLDERS) {
+      String value = environment.apply(variable);
+      if (value != null && !value.isEmpty()) {
+        folders.add(Path.of(value.split(":", 2)[0]));
+      }
+    }
+    folders.add(temporary);
+    return folders.stream();
+  }
+
+  /**
+   * The name is random and must be new, so that no link that somebody has put there is followed.
+   * Another user's folder, which root could write to, is left alone.
+   */
+  private Optional<Path> written(Path folder) {
+    try {
+      Path made = Files.createTempFile(folder, prefix, ENDING); // for its owner alone
+      if (!folder.equals(temporary) && !Files.getOwner(folder).equals(Files.getOwner(made))) {
+        delete(made);
+        return Optional.empty();
+      }
+      Files.writeString(made, text + "\n", WRITE, LinkOption.NOFOLLOW_LINKS);
+      removeOlder(folder, made);
+      return Optional.of(made);
+    } catch (IOException e) {
+      LOG.debug("Cannot write the owner token to {}", folder, e);
+      return Optional.empty();
+    }
+  }
+
+  /** Two peers cannot have one port, so older files are of peers that have crashed. */
+  private void removeOlder(Path folder, Path made) throws IOException {
+    try (DirectoryStream<Path> same = Files.newDirectoryStream(folder, prefix + "*" + ENDING)) {
+      for (Path each : same) {
+        if (!each.equals(made)
+            && Files.getOwner(each, LinkOption.NOFOLLOW_LINKS).equals(Files.getOwner(made))) {
+          delete(each);
+        }
+      }
+    }
+  }
+
+  private static void delete(Path file) {
+    try {
+      Files.deleteIfExists(file);
+    } catch (IOException e) {
+      LOG.debug("Cannot delete {}", file, e);
+    }
+  }
+}
