@@ -1,0 +1,17 @@
+package io.gossip;
+
+import java.lang.annotation.ElementType;
+import java.lang.annotation.Retention;
+import java.lang.annotation.RetentionPolicy;
+import java.lang.annotation.Target;
+import org.junit.jupiter.api.Tag;
+
+/**
+ * Marks seeded tests that compute for more than about two seconds and never wait for a real clock.
+ * They run under {@code deploy/test.sh --full}, at low priority beside the other tests, so they
+ * must not have a timeout.
+ */
+@Target({ElementType.TYPE, ElementType.METHOD})
+@Retention(RetentionPolicy.RUNTIME)
+@Tag("simulation")
+public @interface Simulation {}
