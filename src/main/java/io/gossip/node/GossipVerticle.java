@@ -36,6 +36,7 @@ public final class GossipVerticle extends VerticleBase {
   private BusService service;
   private RecoveryRequests recovery;
   private ClusterRequests cluster;
+  private Runnable withdrawCalls = () -> {};
 
   /** Creates a verticle that reads its options from the deployment configuration. */
   public GossipVerticle() {
@@ -92,8 +93,9 @@ public final class GossipVerticle extends VerticleBase {
     node.listen(recovery);
     cluster = new ClusterRequests(context, node);
     node.listen(cluster);
-    DirectRequests direct = new DirectRequests(context, bus, addresses, node);
-    node.listen(direct);
+    RequestMessages older = new RequestMessages(context, bus, addresses, node);
+    node.listen(older);
+    DirectRequests direct = new DirectRequests(bus, addresses, node, older);
     service = new BusService(vertx, bus, addresses, node, recovery, cluster, direct);
     return DeploymentHook.unlessReached(context, open(bus, addresses));
   }
@@ -102,9 +104,19 @@ public final class GossipVerticle extends VerticleBase {
     return service
         .open()
         .compose(served -> RelayClaim.takeOver(context, options))
+        .compose(served -> publishCalls(addresses))
         .compose(served -> node.start(memory(bus, addresses)))
-        .recover(
-            problem -> service.close().transform(closed -> Future.<Void>failedFuture(problem)));
+        .recover(problem -> close().transform(closed -> Future.<Void>failedFuture(problem)));
+  }
+
+  private Future<Void> publishCalls(Addresses addresses) {
+    withdrawCalls = node.calls().publish(vertx, addresses.prefix());
+    return Future.succeededFuture();
+  }
+
+  private Future<Void> close() {
+    withdrawCalls.run();
+    return service.close();
   }
 
   private SavedStateLoader memory(LocalBus bus, Addresses addresses) {
@@ -116,7 +128,7 @@ public final class GossipVerticle extends VerticleBase {
   /** Leaves the cluster within the leave timeout, then releases all resources. */
   @Override
   public Future<?> stop() {
-    return node.leave().eventually(service::close);
+    return node.leave().eventually(this::close);
   }
 
   /**
