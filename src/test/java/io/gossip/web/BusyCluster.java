@@ -20,6 +20,7 @@ import io.vertx.core.shareddata.SharedData;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Phaser;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 
@@ -56,6 +57,25 @@ final class BusyCluster {
       await(node.vertx().eventBus().consumer("orders.new", order -> {}).completion());
     }
     startAgent();
+    awaitMonitoringConnections();
+  }
+
+  /** A crash is detected at once only by members that have connected to the crashed one before. */
+  private void awaitMonitoringConnections() throws Exception {
+    for (Node node : nodes) {
+      Waiting.until(
+          agent,
+          60,
+          () -> node.manager().peer().watches(node.name()),
+          ties -> ties.open().size() == ties.watchers());
+    }
+    Waiting.until(
+        agent,
+        60,
+        () ->
+            new LocalBus(agent)
+                .request(Addresses.DEFAULT.watches(), JsonObject.of("name", "agent")),
+        ties -> ties.getJsonArray("open").size() == ties.getInteger("watchers"));
   }
 
   Node startNode(Consumer<GossipClusterManager> setup) throws Exception {
@@ -112,8 +132,15 @@ final class BusyCluster {
     resumed.complete(null);
   }
 
+  /** Crashes the nodes together: none of them gets to replace another as a voter. */
   void crash(List<Node> some) throws Exception {
-    await(Future.all(some.stream().map(node -> node.manager().peer().close()).toList()));
+    Phaser together = new Phaser(some.size());
+    List<Future<Void>> closed = new ArrayList<>();
+    for (Node node : some) {
+      node.peerContext().runOnContext(now -> together.arriveAndAwaitAdvance());
+      closed.add(node.manager().peer().close());
+    }
+    await(Future.all(closed));
   }
 
   /** Waits for a response of {@code gossip.cluster} whose {@code sharedData} fits. */
