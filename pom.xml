@@ -12,6 +12,7 @@
   <licenses>
     <license>
       <name>Apache-2.0</name>
+      <url>https://www.apache.org/licenses/LICENSE-2.0.txt</url>
     </license>
   </licenses>
 
@@ -37,7 +38,6 @@
     <pico.version>2.1.1</pico.version>
     <hamcrest.version>3.0</hamcrest.version>
     <assertj.version>3.27.7</assertj.version>
-    <jazzer.version>0.30.0</jazzer.version>
     <scalecube.version>2.7.7</scalecube.version>
     <echarts.version>6.0.0</echarts.version>
     <jmh.version>1.37</jmh.version>
@@ -49,11 +49,9 @@
     <snakeyaml.version>2.7</snakeyaml.version>
     <snakeyaml.engine.version>3.2</snakeyaml.engine.version>
     <jspecify.version>1.0.1</jspecify.version>
-    <!-- The last that runs on Java 17. -->
-    <errorprone.version>2.42.0</errorprone.version>
-    <nullaway.version>0.14.4</nullaway.version>
     <!-- Most of them wait for other programs: three at a time are done sooner. -->
     <it.forks>3</it.forks>
+    <unit.forks>3</unit.forks>
     <!-- For Surefire and Failsafe. The optimizing compiler would take half of the tests' CPU time. -->
     <argLine>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m -XX:+UseSerialGC</argLine>
     <main.class>io.gossip.cli.Main</main.class>
@@ -426,6 +424,7 @@
         <directory>${project.basedir}</directory>
         <includes>
           <include>LICENSE</include>
+          <include>NOTICE</include>
         </includes>
         <targetPath>META-INF</targetPath>
       </resource>
@@ -624,6 +623,21 @@
             <org.slf4j.simpleLogger.log.io.microraft>error</org.slf4j.simpleLogger.log.io.microraft>
           </systemPropertyVariables>
         </configuration>
+        <executions>
+          <!-- For deploy/test.sh, which runs it beside other tests. Long simulations gain from the
+               optimizing compiler. -->
+          <execution>
+            <id>simulations</id>
+            <phase>none</phase>
+            <configuration>
+              <groups>simulation</groups>
+              <failIfNoTests>true</failIfNoTests>
+              <argLine>-XX:+UseSerialGC -Xmn256m</argLine>
+              <tempDir>simulations</tempDir>
+              <reportsDirectory>${project.build.directory}/simulation-reports</reportsDirectory>
+            </configuration>
+          </execution>
+        </executions>
       </plugin>
       <!-- Tests that start the runnable jar or a browser: they need the packaged jar. -->
       <plugin>
@@ -680,6 +694,11 @@
                   <shadedPattern>vertxgossip.shaded.flyway</shadedPattern>
                 </relocation>
                 <relocation>
+                  <pattern>^META-INF/LICENSE.txt$</pattern>
+                  <shadedPattern>META-INF/licenses/flyway/LICENSE.txt</shadedPattern>
+                  <rawString>true</rawString>
+                </relocation>
+                <relocation>
                   <pattern>org.snakeyaml.engine</pattern>
                   <shadedPattern>vertxgossip.shaded.yaml</shadedPattern>
                 </relocation>
@@ -694,6 +713,7 @@
                     <exclude>META-INF/MANIFEST.MF</exclude>
                     <!-- install:install-file expects one POM in a jar. -->
                     <exclude>META-INF/maven/**</exclude>
+                    <exclude>META-INF/README.txt</exclude>
                   </excludes>
                 </filter>
                 <filter>
@@ -936,44 +956,6 @@
   </build>
 
   <profiles>
-    <!-- Coverage-guided fuzzing of every decoder (src/fuzz/java): a normal build needs none of it.
-         deploy/fuzz.sh runs all targets; -Pfuzz alone runs their seeds as tests. -->
-    <profile>
-      <id>fuzz</id>
-      <dependencies>
-        <dependency>
-          <groupId>com.code-intelligence</groupId>
-          <artifactId>jazzer-junit</artifactId>
-          <version>${jazzer.version}</version>
-          <scope>test</scope>
-        </dependency>
-      </dependencies>
-      <build>
-        <!-- Apart, so that a normal build never meets classes that need Jazzer. -->
-        <directory>${project.basedir}/target/with-jazzer</directory>
-        <plugins>
-          <plugin>
-            <groupId>org.codehaus.mojo</groupId>
-            <artifactId>build-helper-maven-plugin</artifactId>
-            <version>3.6.1</version>
-            <executions>
-              <execution>
-                <id>fuzz-tests</id>
-                <phase>generate-test-sources</phase>
-                <goals>
-                  <goal>add-test-source</goal>
-                </goals>
-                <configuration>
-                  <sources>
-                    <source>src/fuzz/java</source>
-                  </sources>
-                </configuration>
-              </execution>
-            </executions>
-          </plugin>
-        </plugins>
-      </build>
-    </profile>
     <!-- Another library in the bench's harness (src/bench/java): a normal build needs none of it.
          deploy/bench.sh runs ours and theirs. -->
     <profile>
@@ -1050,24 +1032,6 @@
         </plugins>
       </build>
     </profile>
-    <!-- The checkers of deploy/lint.sh: a normal build needs none of them. -->
-    <profile>
-      <id>lint</id>
-      <dependencies>
-        <dependency>
-          <groupId>com.google.errorprone</groupId>
-          <artifactId>error_prone_core</artifactId>
-          <version>${errorprone.version}</version>
-          <scope>test</scope>
-        </dependency>
-        <dependency>
-          <groupId>com.uber.nullaway</groupId>
-          <artifactId>nullaway</artifactId>
-          <version>${nullaway.version}</version>
-          <scope>test</scope>
-        </dependency>
-      </dependencies>
-    </profile>
     <!-- PIT plants mistakes in a package and counts those that its tests notice: deploy/mutation.sh. -->
     <profile>
       <id>mutation</id>
@@ -1127,15 +1091,15 @@
         </plugins>
       </build>
     </profile>
-    <!-- The javadoc jar, which fails on what is wrong in a comment. With every build but those with
-         -DskipTests, which are to be quick: -Pjavadoc makes it there too. -->
+    <!-- What Maven Central requires, and target/gossip.cdx.json for scanners. The deploy phase writes
+         to target/release; -Dgpg.skip=false signs the files. -->
     <profile>
-      <id>javadoc</id>
-      <activation>
-        <property>
-          <name>!skipTests</name>
-        </property>
-      </activation>
+      <id>release</id>
+      <properties>
+        <altDeploymentRepository>directory::${project.baseUri}target/release</altDeploymentRepository>
+        <maven.install.skip>true</maven.install.skip>
+        <gpg.skip>true</gpg.skip>
+      </properties>
       <build>
         <plugins>
           <plugin>
@@ -1179,6 +1143,23 @@
                 <include>io/gossip/testing/*.java</include>
                 <include>io/gossip/web/*.java</include>
               </sourceFileIncludes>
+              <!-- Utility types that are public only because other packages use them. -->
+              <sourceFileExcludes>
+                <exclude>%regex[.*bus.(AvoidedShare|BuildInfo|ClusterMessage|ClusterStatus|ConditionJson|DidYouMean).java]</exclude>
+                <exclude>%regex[.*bus.(ConsumersAnswer|EvidenceJson|HistoryNote|JsonEnvelope|JsonText|LocalBus).java]</exclude>
+                <exclude>%regex[.*bus.(Metric|MetricValue|OptionRule|PartitionJson|Registrations|RequestHandlers).java]</exclude>
+                <exclude>%regex[.*bus.(EventRequest|ForceLeaveRequest|KeysRequest|LeadRequest|MessageRequest).java]</exclude>
+                <exclude>%regex[.*bus.(RoutingRequest|RttRequest|StateGetRequest|StateSetRequest|StateRequests).java]</exclude>
+                <exclude>%regex[.*bus.(Requests|SecretFile|StorageOpened|TalkRequests|TextFile|VertxNode).java]</exclude>
+                <exclude>%regex[.*client.(GroupFeed|GroupFollower|ServicePorts).java]</exclude>
+                <exclude>%regex[.*cluster.(GossipServiceProvider).java]</exclude>
+                <exclude>%regex[.*member.(EventReasons|GoExpression|Newest|Printable|SomeNames).java]</exclude>
+                <exclude>%regex[.*node.(DefaultName|NodeLinks|RelayClaim|SharedDataAdmin).java]</exclude>
+                <exclude>%regex[.*remote.(CalledBack|Echo|PeerProbe|PlainCall|ProbeFailure|RemoteNode|Spoken|Trouble).java]</exclude>
+                <exclude>%regex[.*sim.(DetectionSteps|Prediction|RumourSpread).java]</exclude>
+                <exclude>%regex[.*storage.(SqliteLibrary).java]</exclude>
+                <exclude>%regex[.*web.(PageBundle|PasswordHash|PemIdentity).java]</exclude>
+              </sourceFileExcludes>
               <!-- Internal types must be read from class files: Javadoc 17 crashes on the source
                    of an undocumented record with nested types. This source path has no sources.
                    Paths are relative to target/reports/apidocs, where Javadoc runs. -->
@@ -1191,6 +1172,8 @@
               <failOnWarnings>true</failOnWarnings>
               <quiet>true</quiet>
               <notimestamp>true</notimestamp>
+              <overview>${project.basedir}/src/main/javadoc/overview.html</overview>
+              <bottom>Licensed under the Apache License, Version 2.0.</bottom>
             </configuration>
             <executions>
               <execution>
@@ -1200,20 +1183,42 @@
               </execution>
             </executions>
           </plugin>
-        </plugins>
-      </build>
-    </profile>
-    <!-- What is in gossip.jar, for scanners: target/gossip.cdx.json. As with the javadoc, -Psbom makes it
-         with -DskipTests too. -->
-    <profile>
-      <id>sbom</id>
-      <activation>
-        <property>
-          <name>!skipTests</name>
-        </property>
-      </activation>
-      <build>
-        <plugins>
+          <!-- Users receive the dependencies with resolved versions, and nothing about the build. -->
+          <plugin>
+            <groupId>org.codehaus.mojo</groupId>
+            <artifactId>flatten-maven-plugin</artifactId>
+            <version>1.8.0</version>
+            <configuration>
+              <flattenMode>ossrh</flattenMode>
+              <outputDirectory>${project.build.directory}</outputDirectory>
+              <pomElements>
+                <profiles>remove</profiles>
+              </pomElements>
+            </configuration>
+            <executions>
+              <execution>
+                <phase>process-resources</phase>
+                <goals>
+                  <goal>flatten</goal>
+                </goals>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <artifactId>maven-gpg-plugin</artifactId>
+            <version>3.2.8</version>
+            <executions>
+              <execution>
+                <goals>
+                  <goal>sign</goal>
+                </goals>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <artifactId>maven-deploy-plugin</artifactId>
+            <version>3.1.4</version>
+          </plugin>
           <plugin>
             <groupId>org.cyclonedx</groupId>
             <artifactId>cyclonedx-maven-plugin</artifactId>
@@ -1223,6 +1228,8 @@
               <outputFormat>json</outputFormat>
               <projectType>application</projectType>
               <includeTestScope>false</includeTestScope>
+              <!-- It describes gossip.jar, which is not published. -->
+              <skipAttach>true</skipAttach>
             </configuration>
             <executions>
               <execution>
@@ -1324,7 +1331,7 @@
         </plugins>
       </build>
     </profile>
-    <!-- Runs unit tests in three JVMs, each in its own network namespace. On a shared loopback, a test
+    <!-- Runs unit tests in several JVMs, each in its own network namespace. On a shared loopback, a test
          could take a port that another has just freed. -->
     <profile>
       <id>namespaces</id>
@@ -1334,7 +1341,7 @@
             <groupId>org.apache.maven.plugins</groupId>
             <artifactId>maven-surefire-plugin</artifactId>
             <configuration>
-              <forkCount>3</forkCount>
+              <forkCount>${unit.forks}</forkCount>
               <!-- Starts the long cluster suites early enough for other tests to overlap them. -->
               <runOrder>alphabetical</runOrder>
               <jvm>${project.basedir}/src/build/namespace/bin/java</jvm>

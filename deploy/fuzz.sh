@@ -8,13 +8,13 @@ cd "$(dirname "$0")/.."
 inputs="${1:-700000}"
 only="${2:-}"
 
-./mvnw -q -B -Pfuzz test-compile dependency:build-classpath \
-  -Dmdep.outputFile=target/with-jazzer/classpath -Dmdep.includeScope=test
+./mvnw -q -B test-compile
+classpath=classes:test-classes:$(deploy/classpath.sh pom.xml):$(deploy/classpath.sh src/fuzz/pom.xml)
 rm -rf target/fuzz
 mkdir -p target/fuzz
-cp -r target/with-jazzer/{classes,test-classes,classpath} target/fuzz # isolates this run from concurrent builds
+cp -r target/{classes,test-classes} target/fuzz # isolates this run from concurrent builds
 cd target/fuzz
-classpath="classes:test-classes:$(cat classpath)"
+find ../../src/fuzz/java -name '*.java' -exec javac -proc:none -cp "$classpath" -d test-classes {} +
 java -cp "$classpath" io.gossip.wire.SeedFiles corpus
 
 failed=0

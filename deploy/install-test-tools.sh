@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # Installs the missing programs that tests use, for deploy/test.sh --install: Debian packages (as root),
-# and Kubernetes, Compose and Consul from conda-forge into target/conda. Existing services are not touched.
+# and Kubernetes, Compose, Consul and Node.js from conda-forge into target/conda. Existing services are not touched.
 # New services are not started, and are disabled so that they do not start at the next boot.
 set -euo pipefail
 cd "$(dirname "$0")/.."
@@ -76,13 +76,13 @@ if [ -n "$packages" ]; then
     apt-get install -y -qq --no-install-recommends $packages >/dev/null
 fi
 
-if ! { found kube-apiserver && found kubectl && found etcd && found docker-compose && found consul; }; then
+if ! { found kube-apiserver && found kubectl && found etcd && found docker-compose && found consul && found npm; }; then
   if ! found micromamba; then
-    echo '--install needs micromamba to install Kubernetes, etcd, docker-compose and Consul' >&2
+    echo '--install needs micromamba to install Kubernetes, etcd, docker-compose, Consul and Node.js' >&2
     exit 1
   fi
-  echo "Installing Kubernetes, etcd, docker-compose and Consul into $conda"
+  echo "Installing Kubernetes, etcd, docker-compose, Consul and Node.js into $conda"
   rm -rf "$conda"
   micromamba create -y -q -p "$conda" -c conda-forge --override-channels \
-    kubernetes-server kubernetes-client etcd docker-compose consul=1.7.3 >/dev/null
+    kubernetes-server kubernetes-client etcd docker-compose consul=1.7.3 nodejs >/dev/null
 fi

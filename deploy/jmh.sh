@@ -11,11 +11,10 @@ if [ "${1:-}" = --quick ]; then
   shift
 fi
 
-./mvnw -q -B test-compile dependency:build-classpath \
-  -Dmdep.outputFile=target/jmh.classpath -Dmdep.includeScope=test
+./mvnw -q -B test-compile
 rm -rf target/jmh
 mkdir -p target/jmh
 cp -r target/{classes,test-classes} target/jmh # isolates this run from concurrent builds
-java -cp "target/jmh/test-classes:target/jmh/classes:$(cat target/jmh.classpath)" \
+java -cp "target/jmh/test-classes:target/jmh/classes:$(deploy/classpath.sh pom.xml)" \
   org.openjdk.jmh.Main "${effort[@]}" -prof gc -jvmArgs "-Xms1g -Xmx1g" \
   -rf json -rff target/jmh/result.json "$@"

@@ -1,20 +1,17 @@
 #!/usr/bin/env bash
-# Checks Java sources with javac -Xlint -Werror and Error Prone, src/main also with NullAway, and shell
-# scripts with shellcheck. Files listed in lint-older.txt are skipped. Compiles the project if needed.
+# Checks the format of Java sources and runs javac -Xlint -Werror and Error Prone on them, on src/main
+# also NullAway. Checks shell scripts with ShellCheck and the dashboard with ESLint.
+# Files listed in lint-older.txt are skipped. Compiles the project if needed.
 # usage: deploy/lint.sh [FILE.java ...]
-#   With arguments, checks only those files, even if they are listed in lint-older.txt.
+#   With arguments, checks only those Java files, even if they are listed in lint-older.txt.
 set -euo pipefail
 cd "$(dirname "$0")/.."
 out=target/lint
 mkdir -p "$out"
 
-# In this order: classes of our own, then all that any part of the build or a checker needs.
 [ -d target/test-classes ] || ./mvnw -q -B test-compile
-if [ ! -f "$out/classpath" ] || [ pom.xml -nt "$out/classpath" ]; then
-  ./mvnw -q -B -Plint dependency:build-classpath "-Dmdep.outputFile=$PWD/$out/classpath.new"
-  mv "$out/classpath.new" "$out/classpath"
-fi
-libraries=$(cat "$out/classpath")
+libraries=$(deploy/classpath.sh pom.xml)
+checkers=$(deploy/classpath.sh src/build/lint/pom.xml)
 
 newer() { # newer FOLDER: its Java files that lint-older.txt does not name
   find "$1" -name '*.java' ! -name module-info.java ! -name package-info.java | sort |
@@ -37,7 +34,7 @@ checked() { # checked NAME OPTIONS FILE...: compiles them beside the classes, to
     --release 17 -parameters -proc:none -implicit:none -Xmaxerrs 1000 -Xmaxwarns 1000 \
     -Xlint:all,-processing,-serial,-classfile,-options,-path -Werror \
     -XDcompilePolicy=simple --should-stop=ifError=FLOW -XDaddTypeAnnotationsToSymbol=true \
-    "-Xplugin:ErrorProne $options" -processorpath "$libraries" \
+    "-Xplugin:ErrorProne $options" -processorpath "$checkers" \
     -cp "target/classes:target/test-classes:$libraries" "$@"
 }
 
@@ -62,11 +59,21 @@ checked main "$nulls" ${main[@]+"${main[@]}"} || wrong=1
 wait $! || wrong=1
 cat "$out/tests.log"
 
-if [ $# = 0 ] && ! command -v "${SHELLCHECK:-shellcheck}" >/dev/null; then
-  echo "lint: skipping shell scripts: shellcheck is not installed"
-elif [ $# = 0 ]; then
+[ $# = 0 ] || exit "$wrong"
+
+./mvnw -q -B spotless:check || wrong=1
+
+if command -v "${SHELLCHECK:-shellcheck}" >/dev/null; then
   mapfile -t scripts < <(grep -rlE '^#!.*\b(ba|da)?sh\b' .ci deploy src/build src/it src/test 2>/dev/null | sort)
   echo "lint: ${#scripts[@]} shell scripts"
   "${SHELLCHECK:-shellcheck}" "${scripts[@]}" || wrong=1
+else
+  echo "lint: skipping shell scripts: shellcheck is not installed"
+fi
+
+if command -v npm >/dev/null; then
+  deploy/lint-js.sh || wrong=1
+else
+  echo "lint: skipping JavaScript: npm is not installed"
 fi
 exit "$wrong"

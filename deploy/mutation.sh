@@ -11,10 +11,13 @@
 set -euo pipefail
 cd "$(dirname "$0")/.."
 
-# Replaces a subpackage with its parent if the parent has a threshold, which covers both.
+# Replaces a subpackage with the enclosing package that has a threshold, which covers both.
 with_threshold() {
+  local package parent
   while read -r package; do
-    if grep -q "^${package%%.*} " deploy/mutation.txt; then echo "${package%%.*}"; else echo "$package"; fi
+    parent=$package
+    until grep -q "^$parent " deploy/mutation.txt || [[ $parent != *.* ]]; do parent=${parent%.*}; done
+    if grep -q "^$parent " deploy/mutation.txt; then echo "$parent"; else echo "$package"; fi
   done
 }
 

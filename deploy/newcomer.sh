@@ -2,6 +2,8 @@
 # Follows the README as a new user would: runs its code blocks in order, unmodified, in an empty directory with an
 # empty Maven repository. Prints the duration of each step and fails if a result differs from the README.
 # When run as root, uses a private network namespace to avoid port conflicts.
+# usage: deploy/newcomer.sh [--from DIRECTORY]
+#   --from: takes the library from the Maven repository in that directory instead of building it
 set -euo pipefail
 here=$(cd "$(dirname "$0")/.." && pwd)
 patience=300 # timeout of each step in seconds; generous, for slow machines
@@ -99,7 +101,10 @@ alone() { # alone FUNCTION: on a network of its own if that is possible
   fi
 }
 
-if [ $# = 2 ]; then # called by itself
+release=''
+if [ "${1:-}" = --from ]; then
+  release=$(cd "${2:?--from requires a directory}" && pwd)
+elif [ $# = 2 ]; then # called by itself
   folder=$2
   trap finish EXIT
   "$1"
@@ -113,8 +118,10 @@ mkdir "$folder/vertx-gossip" "$folder/bin"
 tar -C "$here" --exclude=./target --exclude=./.git -c . | tar -C "$folder/vertx-gossip" -x
 
 cd "$folder/vertx-gossip"
-timed "$(line sh 1 1)" bash -c "$(line sh 1 1)"
-timed "$(line sh 1 2)" alone see_the_demo
+if [ -z "$release" ]; then
+  timed "$(line sh 1 1)" bash -c "$(line sh 1 1)"
+  timed "$(line sh 1 2)" alone see_the_demo
+fi
 
 mkdir -p "$folder/app/src/main/java"
 cd "$folder/app"
@@ -131,6 +138,7 @@ cat >pom.xml <<POM
   <dependencies>
 $(block xml 1)
   </dependencies>
+  ${release:+<repositories><repository><id>release</id><url>file://$release</url></repository></repositories>}
 </project>
 POM
 block java 1 >src/main/java/App.java

@@ -7,7 +7,6 @@ import io.gossip.bus.LocalBus;
 import io.gossip.bus.QueryAnswers;
 import io.gossip.bus.QueryHeard;
 import io.gossip.bus.QueryRequest;
-import io.gossip.bus.RequestHandlers;
 import io.gossip.member.Bytes;
 import io.vertx.core.Future;
 import io.vertx.core.Handler;
@@ -68,9 +67,8 @@ final class BusTalk {
         bus.serve(
             addresses.queries(name),
             body ->
-                Future.succeededFuture(QueryHeard.ofJson((JsonObject) body))
-                    .compose(handler)
-                    .recover(cause -> Future.failedFuture(RequestHandlers.handlerFailure(cause)))
+                handler
+                    .apply(QueryHeard.ofJson((JsonObject) body))
                     .map(
                         payload ->
                             payload == null ? new JsonObject() : QueryHeard.answer(payload)));

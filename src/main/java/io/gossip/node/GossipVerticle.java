@@ -36,7 +36,6 @@ public final class GossipVerticle extends VerticleBase {
   private BusService service;
   private RecoveryRequests recovery;
   private ClusterRequests cluster;
-  private Runnable withdrawCalls = () -> {};
 
   /** Creates a verticle that reads its options from the deployment configuration. */
   public GossipVerticle() {
@@ -93,9 +92,8 @@ public final class GossipVerticle extends VerticleBase {
     node.listen(recovery);
     cluster = new ClusterRequests(context, node);
     node.listen(cluster);
-    RequestMessages older = new RequestMessages(context, bus, addresses, node);
-    node.listen(older);
-    DirectRequests direct = new DirectRequests(bus, addresses, node, older);
+    DirectRequests direct = new DirectRequests(context, bus, addresses, node);
+    node.listen(direct);
     service = new BusService(vertx, bus, addresses, node, recovery, cluster, direct);
     return DeploymentHook.unlessReached(context, open(bus, addresses));
   }
@@ -104,19 +102,9 @@ public final class GossipVerticle extends VerticleBase {
     return service
         .open()
         .compose(served -> RelayClaim.takeOver(context, options))
-        .compose(served -> publishCalls(addresses))
         .compose(served -> node.start(memory(bus, addresses)))
-        .recover(problem -> close().transform(closed -> Future.<Void>failedFuture(problem)));
-  }
-
-  private Future<Void> publishCalls(Addresses addresses) {
-    withdrawCalls = node.calls().publish(vertx, addresses.prefix());
-    return Future.succeededFuture();
-  }
-
-  private Future<Void> close() {
-    withdrawCalls.run();
-    return service.close();
+        .recover(
+            problem -> service.close().transform(closed -> Future.<Void>failedFuture(problem)));
   }
 
   private SavedStateLoader memory(LocalBus bus, Addresses addresses) {
@@ -128,12 +116,14 @@ public final class GossipVerticle extends VerticleBase {
   /** Leaves the cluster within the leave timeout, then releases all resources. */
   @Override
   public Future<?> stop() {
-    return node.leave().eventually(this::close);
+    return node.leave().eventually(service::close);
   }
 
   /**
    * Sets the code that executes {@code gossip.recover} on this member. The cluster manager calls
    * this after deployment; applications use {@code GossipClient.recover()}.
+   *
+   * @hidden
    */
   public void recoveryHandler(Supplier<Future<Recovery>> handler) {
     recoverRequestHandler(
@@ -145,7 +135,11 @@ public final class GossipVerticle extends VerticleBase {
                         "Recovery refused: this member does not support keep")));
   }
 
-  /** Like {@link #recoveryHandler}, for code that can also keep the data that a request names. */
+  /**
+   * Like {@link #recoveryHandler}, for code that can also keep the data that a request names.
+   *
+   * @hidden
+   */
   public void recoverRequestHandler(Function<RecoverRequest, Future<Recovery>> handler) {
     recovery.handler(handler);
   }
@@ -153,6 +147,8 @@ public final class GossipVerticle extends VerticleBase {
   /**
    * Sets the code that reports this node's shared data for {@code gossip.cluster}, given a name
    * filter. The cluster manager calls this after deployment.
+   *
+   * @hidden
    */
   public void sharedDataHandler(Function<String, Future<JsonObject>> handler) {
     cluster.handler(handler);
@@ -161,6 +157,8 @@ public final class GossipVerticle extends VerticleBase {
   /**
    * Sets the code that executes {@code gossip.snapshot} and {@code gossip.decommission}. The
    * cluster manager calls this after deployment.
+   *
+   * @hidden
    */
   public void sharedDataAdmin(SharedDataAdmin admin) {
     service.sharedDataAdmin(admin);

@@ -323,10 +323,6 @@ final class RunningPeer {
     return peer.ours(member);
   }
 
-  MemberAddress liveAddress(String member) {
-    return peer.liveAddress(now(), member);
-  }
-
   Optional<String> recoveryTarget() {
     return parts.quorum().recoveryTarget();
   }

@@ -108,7 +108,6 @@ final class AnnouncementReader {
       case AnnouncementCodec.SIGNATURE -> signature(type);
       case AnnouncementCodec.SIGNATURE_ASKED ->
           in.left() == 0 ? new SignatureAsked() : unknown(type);
-      case AnnouncementCodec.LINK_HELLO -> new Announcement.LinkHello(in.rest());
       default -> unknown(type);
     };
   }

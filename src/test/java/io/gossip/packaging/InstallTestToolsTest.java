@@ -55,7 +55,7 @@ class InstallTestToolsTest {
 
   @Test
   void installsConsulFromCondaForgeOnlyIfItIsMissing() throws Exception {
-    for (String program : List.of("kube-apiserver", "kubectl", "etcd", "docker-compose")) {
+    for (String program : List.of("kube-apiserver", "kubectl", "etcd", "docker-compose", "npm")) {
       sandbox.mock("bin/" + program, "");
     }
     sandbox.run(0, INSTALL);

@@ -26,7 +26,8 @@ class LicencesIT {
         "Jackson JSON processor",
         "the original author or authors", // JLine
         "Yuxi (Evan) You", // Vue
-        "Pico", // the style sheet        "SnakeYAML Engine",
+        "Pico", // the style sheet
+        "SnakeYAML Engine",
         "Apache ECharts"
       })
   void theJarNamesWhoseWorkIsInIt(String owner) throws IOException {

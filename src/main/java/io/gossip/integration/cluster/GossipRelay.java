@@ -5,7 +5,6 @@ import io.gossip.bus.FailureCode;
 import io.gossip.bus.LocalBus;
 import io.gossip.bus.Why;
 import io.gossip.bus.WhyRequest;
-import io.gossip.bus.internal.MemberCalls;
 import io.gossip.bus.internal.Operation;
 import io.gossip.integration.cluster.calls.ObservedCalls;
 import io.gossip.integration.cluster.eventbus.BusMonitor;
@@ -104,12 +103,8 @@ final class GossipRelay extends VerticleBase {
     }
     Handler<DeliveryContext<Object>> queries = sent -> answer(here, addresses.queries(""), sent);
     peer.vertx().eventBus().addOutboundInterceptor(queries);
-    MemberCalls peerCalls = MemberCalls.of(peer.vertx(), addresses.prefix());
-    Runnable withdrawCalls =
-        peerCalls == null ? () -> {} : peerCalls.publish(vertx, addresses.prefix());
     end =
         () -> {
-          withdrawCalls.run();
           mandates.close();
           peer.vertx().eventBus().removeOutboundInterceptor(queries);
         };

@@ -15,9 +15,7 @@ import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.internal.net.NetSocketInternal;
 import io.vertx.core.net.NetSocket;
-import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
 
@@ -72,7 +70,7 @@ public final class InboundStreams {
   private final Kinds messagesIn;
   private final Kinds messagesOut;
   private final CallBack calls;
-  private final List<Upgrade> upgrades = new ArrayList<>();
+  private Upgrade upgrade;
   private long lastToken;
   private long bytes;
   private boolean closed;
@@ -141,11 +139,9 @@ public final class InboundStreams {
 
     void requested(GossipMessage request) {
       try {
-        for (Upgrade upgrade : upgrades) {
-          if (upgrade.takes(socket, request)) {
-            forget(this);
-            return;
-          }
+        if (upgrade != null && upgrade.takes(socket, request)) {
+          forget(this);
+          return;
         }
       } catch (DecodeException e) {
         undecodable(e);
@@ -230,7 +226,7 @@ public final class InboundStreams {
 
   /** Offers every later request to the upgrade first, and closes it with the streams. */
   public void upgrade(Upgrade first) {
-    upgrades.add(first);
+    upgrade = first;
   }
 
   public int open() {
@@ -322,7 +318,9 @@ public final class InboundStreams {
   public void close() {
     closed = true;
     queue.close();
-    upgrades.forEach(Upgrade::close);
+    if (upgrade != null) {
+      upgrade.close();
+    }
     for (Stream stream : streams.values().toArray(Stream[]::new)) {
       stream.end("streams.stopped");
     }

@@ -2,8 +2,6 @@ package io.gossip.node.transport;
 
 import io.gossip.member.MemberAddress;
 import io.gossip.message.GossipMessage;
-import io.gossip.message.Notice;
-import io.gossip.message.UserMessage;
 import io.gossip.node.stats.Counters;
 import io.gossip.node.stats.ForeignSources;
 import io.gossip.node.stats.Kinds;
@@ -24,16 +22,12 @@ import java.util.Map;
 /**
  * Streams that we open: connect, one request, its answer, all within one deadline. Each ends in
  * exactly one answer or failure, never before the call that opened it has returned; a user message
- * has no answer and ends in neither. Such messages wait for a connection in a {@link OneWayQueue}.
+ * has no answer and ends in neither.
  */
 public final class OutboundStreams {
   /** Streams at a time; more are refused at once, and the peer tries again later. */
   static final int MOST = 128;
 
-  /** What a waiting message is assumed to cost beyond its payload. */
-  private static final int MESSAGE_BYTES = 1_024;
-
-  private final OneWayQueue<Stream> oneWay = new OneWayQueue<>(Stream::connect);
   private final Map<Long, Stream> streams = new HashMap<>();
   private final Vertx vertx;
   private final long timeoutMillis;
@@ -44,7 +38,6 @@ public final class OutboundStreams {
   private final Kinds messagesOut;
   private final Kinds messagesIn;
   private final NetClient client;
-  private long overflows;
 
   public OutboundStreams(
       Vertx vertx,
@@ -79,11 +72,6 @@ public final class OutboundStreams {
       this.to = to;
       this.request = request;
       deadline = vertx.setTimer(timeoutMillis, late -> fail(StreamFailure.TIMEOUT));
-    }
-
-    void connect() {
-      messagesOut.add(request);
-      client.connect(to.port(), to.host()).onComplete(this::connected, cause -> fail(why(cause)));
     }
 
     void connected(NetSocket connected) {
@@ -151,58 +139,36 @@ public final class OutboundStreams {
 
     private boolean forget() {
       vertx.cancelTimer(deadline);
-      boolean removed = streams.remove(token, this);
-      if (removed && unanswered()) {
-        oneWay.remove(to, this);
-      }
-      return removed;
+      return streams.remove(token, this);
     }
   }
 
   public int open() {
-    return streams.size() - oneWay.waiting();
-  }
-
-  /** The number of messages that have been discarded because their queue was full. */
-  public long overflows() {
-    return overflows;
+    return streams.size();
   }
 
   public void open(long token, MemberAddress to, GossipMessage request) {
-    if (!to.dialable() || (request.answered() && open() >= MOST)) {
+    if (streams.size() >= MOST || !to.dialable()) {
       decline(token, to, request);
-    } else if (request.answered()) {
-      register(token, to, request).connect();
-    } else if (oneWay.hasRoom(to, size(request))) {
-      oneWay.add(to, register(token, to, request), size(request));
-    } else {
-      overflows++;
-      counters.add("streams.overflowed");
+      return;
     }
-  }
-
-  private Stream register(long token, MemberAddress to, GossipMessage request) {
     Stream stream = new Stream(token, to, request);
     streams.put(token, stream);
-    return stream;
-  }
-
-  private static int size(GossipMessage message) {
-    if (message instanceof Notice notice) {
-      return MESSAGE_BYTES + notice.payload().length();
-    }
-    return MESSAGE_BYTES + (message instanceof UserMessage user ? user.payload().length() : 0);
+    messagesOut.add(request);
+    client
+        .connect(to.port(), to.host())
+        .onComplete(stream::connected, problem -> stream.fail(why(problem)));
   }
 
   /** Fails a stream without connecting, after the current input has ended. */
   public void decline(long token, MemberAddress to, GossipMessage request) {
-    Stream stream = register(token, to, request);
+    Stream stream = new Stream(token, to, request);
+    streams.put(token, stream);
     vertx.runOnContext(later -> stream.fail(StreamFailure.RESET));
   }
 
   /** Closes all; none of them reports its end. */
   public void close() {
-    oneWay.clear();
     for (Stream stream : streams.values().toArray(Stream[]::new)) {
       stream.forget();
     }
