@@ -6,7 +6,8 @@ function fail(problem) { problems = problems "  " problem "\n" }
 
 $1 == "passed" || $1 == "FAILED" { stages = stages sprintf("  %s %7s  %s\n", $1, $3, $2) }
 $1 == "FAILED" { fail("stage failed: " $2) }
-$1 == "flaky" { flaky++; retried = retried "  " $2 "\n    " $3 "\n" }
+$1 == "failure" { failures[$2]++; cause[$2] = $3 }
+$1 == "flaky" { flaky++; failures[$2]--; retried = retried "  " $2 "\n    " $3 "\n" }
 
 $1 == "time" { time[$2] += $3 }
 
@@ -47,6 +48,7 @@ END {
     print line
   }
   if (flaky) printf "\nFLAKY (failed, then passed on retry):\n%s", retried
+  for (test in failures) if (failures[test] > 0) fail("test failed: " test "\n    " cause[test])
   if (flaky > MAX_FLAKY) fail(flaky " tests needed a retry; the limit is " MAX_FLAKY)
   printf "\n%s in %d min %d s; flaky tests: %d\n%s",
     (problems ? "FAILED" : "PASSED"), seconds / 60, seconds % 60, flaky, problems

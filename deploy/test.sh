@@ -1,13 +1,14 @@
 #!/usr/bin/env bash
-# Runs the tests and ends with a summary of what was skipped or retried. Needs only a JDK.
+# Runs the tests and ends with a summary. The output of each stage is kept in target/test-logs.
 set -euo pipefail
 cd "$(dirname "$0")/.."
 
 usage='Usage: deploy/test.sh [--full] [--install] [--no-retry]
-  --full      Also run the linter, the complete Vert.x suites, the README walkthrough, the Spring Boot
-              application, and selected tests on the newest Vert.x and on newer JDKs.
+Without options, runs the quick tests, which need only a JDK.
+  --full      Run everything: also slow tests, simulations, integration tests, the linters, the
+              README walkthrough, and selected tests on the newest Vert.x and on newer JDKs.
   --install   Install missing programs (Debian, as root), and fail if a test lacks one.
-  --no-retry  Do not give a failed test a second attempt.'
+  --no-retry  Do not give a failed integration test a second attempt.'
 full=false install=false retries=1
 for option in "$@"; do
   case $option in
@@ -24,33 +25,33 @@ if $install; then deploy/install-test-tools.sh; fi
 
 # Lines of "outcome<TAB>name<TAB>detail". Each test JVM adds a file; see OutcomeLog.java.
 outcomes=$PWD/target/test-outcomes
-rm -rf "$outcomes"
-mkdir -p "$outcomes"
+logs=target/test-logs
+rm -rf "$outcomes" "$logs"
+mkdir -p "$outcomes" "$logs"
+: >"$outcomes/stages.tsv"
 
 record() { printf '%s\t%s\t%s\n' "$@" >>"$outcomes/stages.tsv"; }
+say() { printf '%3d:%02d  %s\n' $((SECONDS / 60)) $((SECONDS % 60)) "$1"; }
 
 stage() { # stage NAME COMMAND...: a failure is recorded, and later stages still run
-  local name=$1 start=$SECONDS outcome=passed
+  local name=$1 start=$SECONDS outcome=passed log
+  log=$logs/${name// /-}.log
   shift
-  echo "== $name"
-  "$@" </dev/null || outcome=FAILED
+  say "$name"
+  "$@" </dev/null >"$log" 2>&1 || outcome=FAILED
   record "$outcome" "$name" "$((SECONDS - start)) s"
+  say "$name: $outcome"
 }
 
-full_stage() {
-  if $full; then stage "$@"; else record skipped "$1" 'needs deploy/test.sh --full'; fi
+progress() { # progress SECONDS: reports at that interval for as long as this script runs
+  local waited=0
+  while sleep 1 && kill -0 $$ 2>/dev/null; do
+    ((++waited % $1)) ||
+      say "$(awk '/^time/ { n++ } END { print n + 0 }' "$outcomes"/*.tsv) test classes finished"
+  done
 }
 
-maven() {
-  ./mvnw -B -ntp "-Dtest.outcomes=$outcomes" "-Dfull=$full" \
-    "-Dsurefire.rerunFailingTestsCount=$retries" "-Dfailsafe.rerunFailingTestsCount=$retries" "$@"
-}
-
-lint() {
-  command -v "${SHELLCHECK:-shellcheck}" >/dev/null ||
-    record skipped 'Shell lint' 'shellcheck is not installed'
-  maven -q test-compile && deploy/lint.sh
-}
+maven() { ./mvnw -B -ntp "-Dtest.outcomes=$outcomes" "-Dfull=$full" "$@"; }
 
 newer_jdks() { # Prints "VERSION HOME" once for each installed version above the default.
   local home version default
@@ -64,28 +65,57 @@ newer_jdks() { # Prints "VERSION HOME" once for each installed version above the
 
 namespaces='-P!namespaces'
 if src/build/namespace/bin/java -version >/dev/null 2>&1; then namespaces=-Pnamespaces; fi
+retry=-Dfailsafe.rerunFailingTestsCount=$retries
 
-applications='*/pom.xml' # in src/it
-if ! $full; then # It downloads the entire framework.
-  applications+=',!spring/pom.xml'
-  record skipped 'Spring Boot application' 'needs deploy/test.sh --full'
-fi
+# Stages that only compute. They get the CPU time that the others leave while they wait.
+computing_stages() {
+  renice -n 19 -p "$BASHPID" >/dev/null 2>&1 || true
+  command -v "${SHELLCHECK:-shellcheck}" >/dev/null || record skipped 'Shell lint' 'shellcheck is not installed'
+  command -v npm >/dev/null || record skipped 'JavaScript lint' 'npm is not installed'
+  stage Lint deploy/lint.sh
+  stage 'Compilation with the newest Vert.x' maven compiler:compile@newest-vertx -Pnewest-vertx
+  stage Simulations maven surefire:test@simulations
+}
 
-full_stage Lint lint
-stage 'Unit and integration tests' maven verify "$namespaces" "-Dinvoker.test=$applications"
-full_stage 'Vert.x session and discovery suites' maven test -Pvertx-suites "$namespaces"
-full_stage 'README walkthrough' deploy/newcomer.sh
-full_stage 'Newest Vert.x' maven compiler:compile@newest-vertx surefire:test -Pnewest-vertx "$namespaces"
-
-jdks=$(newer_jdks)
-if [ -z "$jdks" ]; then
-  record skipped 'Newer JDKs' 'needs a newer JDK in /usr/lib/jvm and deploy/test.sh --full'
-else
+real_time_stages() {
+  local version home jdks
+  stage 'Unit tests' maven surefire:test -DexcludedGroups=simulation "$namespaces"
+  stage 'Integration tests' maven failsafe:integration-test failsafe:verify "$retry"
+  stage Applications maven invoker:run
+  stage 'Vert.x session and discovery suites' maven test -Pvertx-suites "$namespaces"
+  stage 'README walkthrough' deploy/newcomer.sh
+  stage 'README example from the release' deploy/newcomer.sh --from target/release
+  stage 'Newest Vert.x' maven surefire:test -Pnewest-vertx "$namespaces"
+  jdks=$(newer_jdks)
+  [ -n "$jdks" ] || record skipped 'Newer JDKs' 'needs a newer JDK in /usr/lib/jvm'
   while read -r version home; do
-    full_stage "Java $version" maven surefire:test failsafe:integration-test failsafe:verify \
-      "-Djvm=$home/bin/java" '-Dit.test=DemoIT,LauncherIT,HttpClientIT' \
+    [ -z "$version" ] || stage "Java $version" maven surefire:test failsafe:integration-test failsafe:verify \
+      "$retry" "-Djvm=$home/bin/java" '-Dit.test=DemoIT,LauncherIT,HttpClientIT' \
       '-Dtest=io.gossip.bus.*Test,GossipVerticleTest,SharedStateTest,NativeTransportTest'
   done <<<"$jdks"
-fi
+}
 
+if $full; then progress 120 & else progress 20 & fi
+reporter=$!
+
+if $full; then
+  stage Build maven package invoker:install deploy:deploy -Prelease \
+    -DskipTests -Dmaven.test.skip=false -Dinvoker.skip=false
+  if ! grep -q ^FAILED "$outcomes/stages.tsv"; then
+    computing_stages &
+    real_time_stages
+    wait $!
+  fi
+else
+  stage 'Quick tests' maven test -DexcludedGroups=io.gossip.Slow,simulation -Dspotless.check.skip \
+    -Dunit.forks=2 "$namespaces"
+  record skipped 'Slow tests, simulations, integration tests and linters' 'needs deploy/test.sh --full'
+fi
+kill "$reporter"
+
+while IFS=$'\t' read -r outcome name _; do
+  [ "$outcome" = FAILED ] || continue
+  printf '\nEnd of %s:\n' "$logs/${name// /-}.log"
+  tail -n 40 "$logs/${name// /-}.log" | cut -c 1-400
+done <"$outcomes/stages.tsv"
 awk -v "install=$install" -v "seconds=$SECONDS" -f deploy/test-summary.awk "$outcomes"/*.tsv

@@ -3,6 +3,7 @@ package examples;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.gossip.Slow;
 import io.gossip.member.Bytes;
 import io.gossip.sim.Conditions;
 import io.gossip.sim.Profiles;
@@ -19,6 +20,7 @@ import org.junit.jupiter.api.Timeout;
 
 /** Twenty peers, a tenth of all packets lost, one forger, one peer killed: one chain in the end. */
 @Timeout(240)
+@Slow
 class BlockchainTest {
   private static final int PEERS = 20;
   private static final int BLOCKS = 1_000;

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gossip.OnNewestVertx;
+import io.gossip.Slow;
 import io.gossip.client.Leadership;
 import io.gossip.integration.cluster.GossipClusterManager;
 import io.gossip.integration.cluster.GossipClusterOptions;
@@ -48,6 +49,7 @@ import org.yaml.snakeyaml.constructor.SafeConstructor;
 /** The page "Clustering Vert.x" does what it says. */
 @Timeout(60)
 @OnNewestVertx
+@Slow
 class ClusteringTest {
   private final Managers managers = new Managers();
   private final List<Vertx> started = new ArrayList<>();

@@ -2,6 +2,7 @@ package examples;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.gossip.Slow;
 import io.gossip.bus.QueryAnswers;
 import io.gossip.bus.QueryRequest;
 import io.gossip.client.GossipClient;
@@ -36,6 +37,7 @@ class ExamplesTest {
   }
 
   @Test
+  @Slow
   void eachChangeIsHeardOnTheBusAndTheClientCounts() throws Exception {
     BlockingQueue<String> heard = new LinkedBlockingQueue<>();
     ExistingApplication.listen(vertx, heard::add);
@@ -53,6 +55,7 @@ class ExamplesTest {
   }
 
   @Test
+  @Slow
   void aPeerOfASerfPoolTalksToAll() throws Exception {
     String key = "bm90IGEgc2VjcmV0LCBvbmx5IGEga2V5IG9mIHRlc3Q=";
     GossipOptions options = InAPool.serf(key).setSeeds(List.of());

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.gossip.Slow;
 import io.gossip.client.GossipClient;
 import io.gossip.interop.LoopbackPorts;
 import io.gossip.member.Member;
@@ -76,6 +77,7 @@ class LauncherTest {
   }
 
   @Test
+  @Slow
   void allThreeByNameAndJson() throws Exception {
     int port = LoopbackPorts.next();
     Vertx vertx = launch(MainVerticle.class.getName(), sample(port));

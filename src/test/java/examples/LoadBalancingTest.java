@@ -3,6 +3,7 @@ package examples;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.gossip.Slow;
 import io.gossip.member.MemberState;
 import io.gossip.node.GossipOptions;
 import io.gossip.node.GossipVerticle;
@@ -37,6 +38,7 @@ class LoadBalancingTest {
   }
 
   @Test
+  @Slow
   void whoIsKilledUnderLoadIsAskedNoMore() throws Exception {
     startThree();
     HttpClient gossip = LoadBalancing.client(peers.vertx(), "web-0");

@@ -3,6 +3,7 @@ package examples;
 import static org.junit.Assert.assertEquals;
 import static org.junit.Assert.assertFalse;
 
+import io.gossip.Slow;
 import io.gossip.integration.cluster.FencedLock;
 import io.gossip.integration.cluster.Managers;
 import io.gossip.integration.cluster.PostgresServer;
@@ -16,8 +17,10 @@ import io.vertx.sqlclient.Pool;
 import java.util.concurrent.TimeUnit;
 import org.junit.ClassRule;
 import org.junit.Test;
+import org.junit.experimental.categories.Category;
 
 /** What is kept in PostgreSQL is there after a restart of all nodes. */
+@Category(Slow.class)
 public class PostgresExampleTest {
   @ClassRule public static final PostgresServer POSTGRES = new PostgresServer();
 

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.gossip.Slow;
 import io.gossip.client.GossipClient;
 import io.gossip.interop.InstalledProgram;
 import io.vertx.core.Vertx;
@@ -21,6 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
  * "Three verticles in an existing application" as it is written: in an empty folder, with all ports
  * and seeds that it names. It has a network of its own, so that it reaches nobody.
  */
+@Slow
 class StartsAsWrittenTest {
   private static final int SECONDS = 200;
 

@@ -3,6 +3,7 @@ package examples;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.gossip.Slow;
 import io.gossip.client.GossipClient;
 import io.gossip.integration.metrics.GossipMetrics;
 import io.gossip.member.MemberState;
@@ -54,6 +55,7 @@ class UsesTest {
   }
 
   @Test
+  @Slow
   void whatAStoreOfCockroachSaysIsGoneWhenItFallsSilent() throws Exception {
     peers.group("c1", "c2");
     JsonObject statistics = new JsonObject().put("available", 7);
@@ -76,6 +78,7 @@ class UsesTest {
   }
 
   @Test
+  @Slow
   void whatIsEverywhereIsFoundAtAnyMemberAtOnce() throws Exception {
     peers.group("a", "b", "c");
     Map<String, MemberState> all =
@@ -128,6 +131,7 @@ class UsesTest {
   }
 
   @Test
+  @Slow
   void healthAndMetricsOfAnApplication() throws Exception {
     peers.start(LoopbackPeers.quick("a").setAddress("gossip"));
     assertTrue(

@@ -25,6 +25,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Holds the rooms of the architecture: imports point down only, and the core stays pure. */
+@Slow
 class LayersTest {
   private static final Path ROOT = Path.of("src/main/java/io/gossip");
 

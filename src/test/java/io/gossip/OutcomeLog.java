@@ -7,10 +7,12 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
 import org.junit.platform.engine.TestExecutionResult;
 import org.junit.platform.engine.TestSource;
 import org.junit.platform.engine.support.descriptor.ClassSource;
@@ -20,7 +22,7 @@ import org.junit.platform.launcher.TestIdentifier;
 import org.junit.platform.launcher.TestPlan;
 
 /**
- * Records skipped and flaky tests, and the time of each class, for the summary of {@code
+ * Records skipped, failed and flaky tests, and the time of each class, for the summary of {@code
  * deploy/test.sh}, in the directory that {@code test.outcomes} names. Surefire's reports are not
  * enough: they omit classes that are skipped during setup, and later stages overwrite them.
  */
@@ -63,7 +65,12 @@ public final class OutcomeLog implements TestExecutionListener {
               "skipped",
               test,
               thrown.map(Throwable::getMessage).orElse("").replace("Assumption failed: ", ""));
-      case FAILED -> FAILURES.put(test.getUniqueId(), thrown.map(Throwable::toString).orElse(""));
+      case FAILED -> {
+        String failure = thrown.map(OutcomeLog::describe).orElse("");
+        if (FAILURES.putIfAbsent(test.getUniqueId(), failure) == null) {
+          append("failure", test, failure);
+        }
+      }
       case SUCCESSFUL -> {
         String failure = FAILURES.remove(test.getUniqueId());
         if (failure != null) {
@@ -73,12 +80,21 @@ public final class OutcomeLog implements TestExecutionListener {
     }
   }
 
+  /** The project's innermost frames, then the message, which may be long enough to be cut. */
+  private static String describe(Throwable failure) {
+    return Arrays.stream(failure.getStackTrace())
+        .filter(frame -> frame.getClassName().matches("(io\\.gossip|examples)\\..*"))
+        .limit(3)
+        .map(frame -> frame.getFileName() + ":" + frame.getLineNumber() + " ")
+        .collect(Collectors.joining("", "", failure.toString()));
+  }
+
   private void append(String outcome, TestIdentifier test, String detail) {
     if (directory.isEmpty()) {
       return;
     }
     String name = name(test).replace("io.gossip.", "");
-    String line = String.format("%s\t%s\t%.300s\n", outcome, name, detail.replaceAll("\\s+", " "));
+    String line = String.format("%s\t%s\t%.2000s\n", outcome, name, detail.replaceAll("\\s+", " "));
     try {
       Files.writeString(
           directory.get().resolve(ProcessHandle.current().pid() + ".tsv"), line, CREATE, APPEND);

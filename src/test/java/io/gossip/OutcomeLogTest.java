@@ -23,9 +23,17 @@ class OutcomeLogTest {
   @Test
   void recordsTheFirstFailureOnceARetryPasses() {
     Flaky.FAIL.set(true);
-    assertThat(run(Flaky.class)).doesNotExist();
-    assertThat(run(Flaky.class))
-        .hasContent("flaky\tOutcomeLogTest$Flaky#sample\tjava.lang.AssertionError: two lines");
+    String failure =
+        "\tOutcomeLogTest\\$Flaky#sample\tOutcomeLogTest.java:\\d+ .*Error: two lines\n";
+    assertThat(run(Flaky.class)).content().matches("failure" + failure);
+    assertThat(run(Flaky.class)).content().matches("failure" + failure + "flaky" + failure);
+  }
+
+  @Test
+  void aTestWithoutRetryStaysFailed() {
+    Flaky.FAIL.set(true);
+    run(NeverRetried.class);
+    assertThat(run(NeverRetried.class)).content().startsWith("failure\t").hasLineCount(1);
   }
 
   private Path run(Class<?> fixture) {
@@ -48,6 +56,9 @@ class OutcomeLogTest {
       }
     }
   }
+
+  @NoRetry
+  static class NeverRetried extends Flaky {}
 
   static class Skipped extends Flaky {
     @BeforeAll

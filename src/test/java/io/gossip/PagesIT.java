@@ -113,7 +113,9 @@ class PagesIT {
     }
     Files.createDirectory(folder.resolve("bin"));
     Path gossip = folder.resolve("bin/gossip");
-    Files.writeString(gossip, "#!/bin/sh\nexec java -jar target/gossip.jar \"$@\"\n");
+    Files.writeString(
+        gossip,
+        "#!/bin/sh\nexec java -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -jar target/gossip.jar \"$@\"\n");
     assertTrue(gossip.toFile().setExecutable(true));
     openNetwork();
     if (commands.stream().anyMatch(PagesIT::asksAnAgent)

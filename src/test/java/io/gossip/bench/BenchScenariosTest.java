@@ -4,6 +4,7 @@ import static io.gossip.bench.Setups.median;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.gossip.Slow;
 import io.vertx.core.json.JsonObject;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
@@ -13,6 +14,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** The scenarios without child processes: each field is measured, and what must hold holds. */
 @Timeout(180)
+@Slow
 class BenchScenariosTest {
   private static final int PEERS = 4;
   private static final Duration SHORT = Duration.ofMillis(500);

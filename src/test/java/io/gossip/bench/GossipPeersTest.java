@@ -2,6 +2,7 @@ package io.gossip.bench;
 
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.gossip.Slow;
 import io.gossip.node.GossipOptions;
 import java.time.Duration;
 import java.util.List;
@@ -9,6 +10,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 @Timeout(120)
+@Slow
 class GossipPeersTest {
   /** The file of an agent names the members of its group, which no bench may join. */
   @Test

@@ -3,6 +3,7 @@ package io.gossip.bus;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assertions.fail;
 
+import io.gossip.Slow;
 import io.vertx.core.json.JsonObject;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -19,6 +20,7 @@ class SeededJsonTest {
   private static final long SEED = Long.getLong("fuzz.seed", new Random().nextLong());
 
   @Test
+  @Slow
   void everyRequestIsReadOrRefused() {
     JsonMutator mutator = new JsonMutator(SEED, HostileJson.seeds());
     for (int i = 0; i < INPUTS; i++) {

@@ -3,6 +3,7 @@ package io.gossip.cli;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.gossip.Slow;
 import io.gossip.cli.agent.AgentSettings;
 import io.gossip.cli.agent.LocalPeer;
 import io.gossip.cli.agent.SettingLayers;
@@ -22,6 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The commands for an agent whose dashboard speaks TLS and asks for a certificate. */
 @Timeout(60)
+@Slow
 class AgentTlsTest {
   private static final int PATIENCE_SECONDS = 30;
 

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.gossip.Slow;
 import io.gossip.cli.agent.AgentSettings;
 import io.gossip.cli.agent.LocalPeer;
 import io.gossip.cli.agent.SettingLayers;
@@ -59,6 +60,7 @@ class DebugCommandTest {
   }
 
   @Test
+  @Slow
   void bundleContainsNoSecret() throws Exception {
     TestCertificate tls = TestCertificate.in(folder, "server");
     Path users = folder.resolve("users");

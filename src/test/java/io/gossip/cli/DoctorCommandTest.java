@@ -3,6 +3,7 @@ package io.gossip.cli;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.gossip.Slow;
 import io.gossip.bus.Schemas;
 import io.gossip.interop.LoopbackPorts;
 import io.gossip.node.GossipOptions;
@@ -23,6 +24,7 @@ import org.junit.jupiter.api.Timeout;
 
 /** The doctor at the bed of our own peers, well and ill. */
 @Timeout(60)
+@Slow
 class DoctorCommandTest {
   private static final String KEY = "AAECAwQFBgcICQoLDA0ODw==";
   private static final String OTHER_KEY = "8AECAwQFBgcICQoLDA0ODw==";

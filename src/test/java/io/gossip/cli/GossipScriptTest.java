@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.gossip.Slow;
 import io.gossip.interop.InstalledProgram;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -100,6 +101,7 @@ class GossipScriptTest {
     "-Xshare:off, Archive",
     "-javaagent:profiler.jar, Archive",
   })
+  @Slow
   void omitsDefaultsThatConflictWithTheUsersOptions(String option, String omitted)
       throws Exception {
     assertTrue(has(run(0, script.toString(), "members"), omitted));
@@ -141,6 +143,7 @@ class GossipScriptTest {
   }
 
   @Test
+  @Slow
   void aShortCommandLeavesItsClassesForTheNext() throws Exception {
     String made = "-XX:ArchiveClassesAtExit=";
     String used = "-XX:SharedArchiveFile=";

@@ -41,6 +41,7 @@ public final class Jar {
   public static ProcessBuilder process(Path folder, String command, String... options) {
     List<String> line = new ArrayList<>();
     line.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
+    line.addAll(List.of("-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1")); // as deploy/gossip does
     line.add("-Dstdout.encoding=" + StandardCharsets.UTF_8);
     line.addAll(List.of("-jar", System.getProperty("gossip.jar"), command));
     line.addAll(List.of(options));

@@ -3,6 +3,7 @@ package io.gossip.cli;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.gossip.Slow;
 import io.gossip.cli.common.ThisProgram;
 import io.vertx.core.json.JsonObject;
 import java.io.BufferedReader;
@@ -62,6 +63,7 @@ class MonitorCommandTest {
   }
 
   @Test
+  @Slow
   void aLostConnectionIsOpenedAgainWhereItWas() {
     Console done = Console.run("monitor", "--count", "3", "--web", agent.web());
     assertEquals(0, done.exit());
@@ -118,6 +120,7 @@ class MonitorCommandTest {
 
   /** As {@code gossip monitor | head -1} does. */
   @Test
+  @Slow
   void itEndsWhenNobodyReadsItAnyMore() throws Exception {
     List<String> command = ThisProgram.launch("monitor", "--web", agent.web());
     Process monitor = new ProcessBuilder(command).redirectError(Redirect.DISCARD).start();

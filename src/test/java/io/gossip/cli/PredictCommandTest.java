@@ -3,6 +3,7 @@ package io.gossip.cli;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.gossip.Slow;
 import io.vertx.core.json.JsonObject;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -14,6 +15,7 @@ class PredictCommandTest {
   }
 
   @Test
+  @Slow
   void theSimulationShowsWhatTheFormulasSay() {
     Console done = run("predict --peers 30 --json --seed 3");
     assertEquals(0, done.exit(), done.err());
@@ -42,6 +44,7 @@ class PredictCommandTest {
   }
 
   @Test
+  @Slow
   void theSameSeedGivesTheSameBytes() {
     String line = "predict --peers 5 --profile local --json --seed 9";
     assertEquals(run(line).out(), run(line).out());
@@ -73,6 +76,7 @@ class PredictCommandTest {
   }
 
   @Test
+  @Slow
   void theLoadOfThoseWhoNeverBecameAGroupIsNotShownAsThatOfOne() {
     Console done = Console.run("predict", "--peers", "12", "--loss", "0.9");
     assertEquals(0, done.exit(), done.err());

@@ -3,6 +3,7 @@ package io.gossip.cli;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.gossip.Slow;
 import io.vertx.core.json.JsonObject;
 import java.util.HashMap;
 import java.util.List;
@@ -11,6 +12,7 @@ import org.junit.jupiter.api.Test;
 
 class StepsCommandTest {
   @Test
+  @Slow
   void eachStepIsMeasuredOnAndOff() {
     Console done = Console.run("steps", "--peers", "12", "--runs", "1", "--seed", "-5", "--json");
     assertEquals(0, done.exit(), done.err());

@@ -3,6 +3,7 @@ package io.gossip.cli;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.gossip.Slow;
 import io.gossip.cli.common.ThisProgram;
 import io.gossip.interop.InstalledProgram;
 import java.io.File;
@@ -18,6 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** {@code gossip keygen > FILE} on a full disk, and {@code | head} that has read enough. */
 @Timeout(120)
+@Slow
 class UnwrittenOutputTest {
   private static final File FULL = new File("/dev/full");
 

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.gossip.Slow;
 import io.gossip.client.Register.Write;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
@@ -147,6 +148,7 @@ class BrokenClocksTest {
 
   /** A forger and a peer whose clock is a year ahead write again and again; the others agree. */
   @Test
+  @Slow
   void amongForgersTheHonestGoOnAndAgree() {
     for (int seed = 0; seed < 100; seed++) {
       Random random = new Random(seed);

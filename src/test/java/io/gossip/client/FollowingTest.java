@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.gossip.Slow;
 import io.gossip.bus.Addresses;
 import io.gossip.bus.FailureCode;
 import io.gossip.bus.LocalBus;
@@ -119,6 +120,7 @@ class FollowingTest {
   }
 
   @Test
+  @Slow
   void withoutAPeerItSaysSoAndTriesAgain() throws Exception {
     client.follow(follower);
     assertEquals("lost " + FailureCode.NOT_STARTED.code(), take());
@@ -153,6 +155,7 @@ class FollowingTest {
 
   /** Its timer would read the list once more, and tell the follower the same again. */
   @Test
+  @Slow
   void aPeerThatWasReadBecauseItSpokeIsNotReadAgainByTheTimer() throws Exception {
     int retryMillis = 400;
     String address = Addresses.DEFAULT.members();

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.gossip.Slow;
 import io.gossip.member.Dialect;
 import io.gossip.member.Member;
 import io.gossip.member.MemberAddress;
@@ -122,6 +123,7 @@ class KeyAssignmentTest {
   }
 
   @Test
+  @Slow
   void loadIsWithinTenPercentOfEvenForAHundredMembersAndAMillionKeys() {
     List<Member> members = IntStream.range(0, 100).mapToObj(i -> member("node-" + i)).toList();
     Map<String, Integer> load = load(assign(members), 1_000_000);

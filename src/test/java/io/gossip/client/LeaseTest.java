@@ -3,6 +3,7 @@ package io.gossip.client;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.gossip.Slow;
 import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonObject;
 import java.util.List;
@@ -17,6 +18,7 @@ import org.junit.jupiter.api.Timeout;
 
 /** How long a task counts as had after an answer. */
 @Timeout(30)
+@Slow
 class LeaseTest {
   private final Vertx vertx = Vertx.vertx();
 

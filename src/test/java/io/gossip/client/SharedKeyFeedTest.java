@@ -4,6 +4,7 @@ import static io.gossip.Futures.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.gossip.Slow;
 import io.gossip.testing.FakeGossip;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
@@ -19,6 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 @Timeout(30)
+@Slow
 class SharedKeyFeedTest {
   private final Vertx vertx = Vertx.vertx();
   private final BlockingQueue<String> told = new LinkedBlockingQueue<>();

@@ -3,6 +3,7 @@ package io.gossip.client;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.gossip.Slow;
 import io.gossip.bus.Addresses;
 import io.gossip.bus.LocalBus;
 import io.gossip.bus.MemberJson;
@@ -41,6 +42,7 @@ class ThrowingHandlersTest {
   }
 
   @Test
+  @Slow
   void aGroupGoesOnAfterAHandlerThatExpectedSomebodyToBeThere() throws Exception {
     LiveGroup group = GossipClient.create(vertx).group();
     group.onChange(members -> told.add(names(members) + " then " + members.get(0).name()));
@@ -92,6 +94,7 @@ class ThrowingHandlersTest {
   }
 
   @Test
+  @Slow
   void whoThrowsWhenItGetsATaskKeepsIt() throws Exception {
     CountDownLatch confirmed = new CountDownLatch(3);
     vertx

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.gossip.NoRetry;
 import io.gossip.cli.NetworkNamespaces;
 import io.gossip.integration.cluster.CountNode;
 import io.gossip.integration.cluster.GossipClusterOptions;
@@ -27,6 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Three hosts count together; the one that leads is killed, then cut off, then all are apart. */
 @Timeout(value = 300, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+@NoRetry
 class AgreementIT {
   private static final List<String> HOSTS = List.of("a", "b", "c");
   private static final long PATIENCE_SECONDS = 60;

@@ -2,6 +2,7 @@ package io.gossip.incidents;
 
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.gossip.NoRetry;
 import io.gossip.cli.NetworkNamespaces;
 import io.gossip.incidents.Incidents.Kind;
 import io.gossip.interop.InstalledProgram;
@@ -25,6 +26,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * runs one fault of each family. {@code -Dincidents.seeds=1,2,3} runs every fault for each seed,
  * and for longer. A failed test keeps the node logs.
  */
+@NoRetry
 class ClientIncidentsIT {
   private static final String SEEDS = System.getProperty("incidents.seeds", "");
 

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.gossip.Slow;
 import io.gossip.member.Member;
 import io.gossip.member.MemberAddress;
 import io.gossip.member.MemberState;
@@ -31,6 +32,7 @@ import org.junit.jupiter.api.io.TempDir;
  * restarted: on real sockets, with databases, found by SRV records.
  */
 @Timeout(120)
+@Slow
 class AllAddressesChangeTest {
   private static final String SERVICE = "_gossip._tcp.group.test";
   private static final List<String> NAMES = List.of("pod-0", "pod-1", "pod-2", "pod-3");

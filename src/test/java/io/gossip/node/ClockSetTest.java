@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.gossip.Slow;
 import io.gossip.member.MemberEvent;
 import io.gossip.member.MemberEventType;
 import io.gossip.node.stats.MonotonicClock;
@@ -20,6 +21,7 @@ import org.junit.jupiter.api.Timeout;
 
 /** A host whose clock is set while its peer runs. */
 @Timeout(90)
+@Slow
 class ClockSetTest {
   private static final long DAY = 86_400_000;
 

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.gossip.Slow;
 import io.gossip.bus.EventHeard;
 import io.gossip.bus.KeysAnswer;
 import io.gossip.bus.MessageHeard;
@@ -117,6 +118,7 @@ class EmbeddedNodeTest {
   }
 
   @Test
+  @Slow
   void itGoesAndComesBack() throws Exception {
     await(b.away(60_000));
     awaitMember(member -> member.details().awayUntil().isPresent());
@@ -150,6 +152,7 @@ class EmbeddedNodeTest {
 
   /** Some have not heard of the leave yet, and would count it as failed. */
   @Test
+  @Slow
   void whoeverLeavesOthersAnswersThemForAnotherMoment() throws Exception {
     await(b.leaveGroup());
     long left = System.nanoTime();

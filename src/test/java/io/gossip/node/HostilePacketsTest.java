@@ -3,6 +3,7 @@ package io.gossip.node;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.gossip.Slow;
 import io.gossip.member.MemberAddress;
 import io.gossip.message.Ack;
 import io.gossip.message.Announcement;
@@ -35,6 +36,7 @@ import org.junit.jupiter.api.Timeout;
  * memory stays bounded.
  */
 @Timeout(300)
+@Slow
 class HostilePacketsTest {
   private static final long SEED = 20_261_122;
   private static final int THROUGH_THE_SOCKET = 10_000;

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.gossip.Slow;
 import io.gossip.bus.Addresses;
 import io.gossip.bus.LocalBus;
 import io.gossip.bus.StorageOpened;
@@ -38,6 +39,7 @@ class LifecycleTest {
   }
 
   @Test
+  @Slow
   void portsAreFreeWhenAStartHasFailed() throws Exception {
     LoopbackDns dns = new LoopbackDns(vertx);
     int taken = 0;
@@ -188,6 +190,7 @@ class LifecycleTest {
   }
 
   @Test
+  @Slow
   void aSlowStoreIsWaitedFor() throws Exception {
     Promise<Void> asked = Promise.promise();
     Promise<JsonObject> answer = silentStore(vertx, asked);

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.gossip.Slow;
 import io.gossip.bus.Schemas;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
@@ -15,6 +16,7 @@ import org.junit.jupiter.api.Timeout;
 
 /** What a peer on real sockets says is wrong with itself, and that it never agrees all alone. */
 @Timeout(120)
+@Slow
 class OwnTroubleTest {
   private final LoopbackPeers peers = new LoopbackPeers();
 

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.gossip.Slow;
 import io.gossip.bus.Addresses;
 import io.gossip.bus.FailureCode;
 import io.gossip.bus.LocalBus;
@@ -117,6 +118,7 @@ class SharedStateTest {
   }
 
   @Test
+  @Slow
   void aValueOf60KilobytesAndOneWithATimeToLive() throws Exception {
     peers.group("a", "b");
     String large = "x".repeat(60_000);

@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.gossip.Slow;
 import io.gossip.bus.Addresses;
 import io.gossip.bus.EventHeard;
 import io.gossip.bus.FailureCode;
@@ -37,6 +38,7 @@ import org.junit.jupiter.api.Timeout;
 
 /** What applications say to their group, on real sockets; every message fits its schema. */
 @Timeout(60)
+@Slow
 class TalkTest {
   private static final long QUERY_MILLIS = 600;
 

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.gossip.Slow;
 import java.io.File;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -26,6 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The dashboard in applications that are put together in other ways than this build. */
 @Timeout(120)
+@Slow
 class DashboardPackagingTest {
   private static final Path CLASSES = Path.of("target/classes").toAbsolutePath();
   private static final Path TESTS = Path.of("target/test-classes").toAbsolutePath();

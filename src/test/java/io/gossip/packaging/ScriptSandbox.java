@@ -14,8 +14,8 @@ import java.util.List;
 final class ScriptSandbox {
   private static final List<String> UTILITIES =
       List.of(
-          "awk", "bash", "cat", "chmod", "dirname", "echo", "grep", "mkdir", "mv", "rm", "sed",
-          "sort", "xargs");
+          "awk", "bash", "cat", "chmod", "cut", "dirname", "echo", "grep", "mkdir", "mv", "rm",
+          "sed", "sleep", "sort", "tail", "xargs");
 
   private final Path root;
 

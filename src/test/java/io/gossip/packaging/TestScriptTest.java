@@ -22,7 +22,8 @@ class TestScriptTest {
     sandbox.mock("deploy/install-test-tools.sh", "");
     sandbox.mock("deploy/lint.sh", "");
     sandbox.mock("deploy/newcomer.sh", "");
-    sandbox.mock("mvnw", "cat outcomes >target/test-outcomes/1.tsv");
+    sandbox.mock("mvnw", "cat outcomes >target/test-outcomes/1.tsv; echo output of Maven");
+    sandbox.mock("bin/npm", "");
     outcomes("");
   }
 
@@ -39,8 +40,12 @@ class TestScriptTest {
         skipped\tBIT#two\tserf is not installed
         """);
     assertThat(sandbox.run(0, "deploy/test.sh"))
-        .contains(
-            "serf is not installed\n    AIT, BIT (2)\n", "needs deploy/test.sh --full\n", " Lint,");
+        .contains("serf is not installed\n    AIT, BIT (2)\n", "needs deploy/test.sh --full\n")
+        .doesNotContain("output of Maven");
+    assertThat(sandbox.calls("mvnw"))
+        .singleElement()
+        .asString()
+        .contains("-DexcludedGroups=io.gossip.Slow,simulation");
     assertThat(sandbox.calls("install-test-tools.sh")).isEmpty();
   }
 
@@ -51,6 +56,8 @@ class TestScriptTest {
     assertThat(sandbox.calls("install-test-tools.sh")).hasSize(1);
     assertThat(sandbox.calls("mvnw"))
         .allMatch(call -> call.contains("-Dfull=true"))
+        .noneMatch(call -> call.contains("io.gossip.Slow"))
+        .anyMatch(call -> call.contains("surefire:test@simulations"))
         .anyMatch(call -> call.contains("-Pvertx-suites"));
   }
 
@@ -69,14 +76,15 @@ class TestScriptTest {
 
   @Test
   void aFailedStageFailsTheRunAfterTheOtherStages() throws Exception {
-    sandbox.mock("deploy/lint.sh", "exit 1");
-    assertThat(sandbox.run(1, "deploy/test.sh --full")).contains("stage failed: Lint");
-    assertThat(sandbox.calls("newcomer.sh")).hasSize(1);
+    sandbox.mock("deploy/lint.sh", "echo unused variable; exit 1");
+    assertThat(sandbox.run(1, "deploy/test.sh --full"))
+        .contains("Lint.log:\nunused variable\n", "stage failed: Lint");
+    assertThat(sandbox.calls("newcomer.sh")).hasSize(2);
   }
 
   @Test
   void flakyTestsAreReportedAndLimited() throws Exception {
-    String flaky = "flaky\tATest#a\texpected 2\n";
+    String flaky = "failure\tATest#a\texpected 2\nflaky\tATest#a\texpected 2\n";
     outcomes(flaky);
     assertThat(sandbox.run(0, "deploy/test.sh"))
         .contains("ATest#a\n    expected 2")
@@ -86,10 +94,30 @@ class TestScriptTest {
   }
 
   @Test
+  void aFailedTestIsNamedWithItsCause() throws Exception {
+    outcomes("failure\tATest#a\texpected 2\n");
+    assertThat(sandbox.run(1, "deploy/test.sh")).endsWith("test failed: ATest#a\n    expected 2\n");
+  }
+
+  @Test
+  void aFailedBuildEndsTheRun() throws Exception {
+    sandbox.mock("mvnw", "exit 1");
+    assertThat(sandbox.run(1, "deploy/test.sh --full")).contains("stage failed: Build");
+    assertThat(sandbox.calls("mvnw")).hasSize(1);
+  }
+
+  @Test
+  void onlyIntegrationTestsAreRetried() throws Exception {
+    sandbox.run(0, "deploy/test.sh --full");
+    assertThat(sandbox.calls("mvnw"))
+        .anyMatch(call -> call.contains("failsafe.rerunFailingTestsCount=1"))
+        .noneMatch(call -> call.contains("surefire.rerun"));
+  }
+
+  @Test
   void theRetryCanBeTurnedOff() throws Exception {
-    sandbox.run(0, "deploy/test.sh --no-retry");
-    assertThat(sandbox.calls("mvnw").get(0))
-        .contains("surefire.rerunFailingTestsCount=0", "failsafe.rerunFailingTestsCount=0");
+    sandbox.run(0, "deploy/test.sh --full --no-retry");
+    assertThat(sandbox.calls("mvnw")).isNotEmpty().noneMatch(call -> call.contains("TestsCount=1"));
   }
 
   @Test

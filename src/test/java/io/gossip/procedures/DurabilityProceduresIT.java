@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.gossip.NoRetry;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
@@ -32,6 +33,7 @@ import org.junit.jupiter.api.io.TempDir;
  * acknowledged writes. A failed test keeps the node logs.
  */
 @Timeout(600)
+@NoRetry
 class DurabilityProceduresIT {
   private static final Path MANIFEST = Path.of("deploy/kubernetes/clustered/statefulset.yaml");
   private static final Pattern CONFIG_MAP = Pattern.compile("(?s)cluster\\.json: \\|(.*?)\\n---");

@@ -3,6 +3,7 @@ package io.gossip.protocol;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.gossip.LongSimulation;
 import io.gossip.member.Bytes;
 import io.gossip.member.MemberAddress;
 import io.gossip.message.Ack;
@@ -20,6 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.openjdk.jol.info.GraphLayout;
 
 /** What a view of 10,000 members takes on the heap, as JOL walks it. */
+@LongSimulation
 class ViewSizeTest {
   static {
     // Java tells nobody where the fields of records stand: JOL has to look for itself.

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.gossip.Slow;
 import io.gossip.interop.LoopbackPorts;
 import io.gossip.member.Bytes;
 import io.gossip.member.Dialect;
@@ -93,6 +94,7 @@ class RemoteGossipClientTest {
   }
 
   @Test
+  @Slow
   void aLostAnswerIsAskedForAgain() throws Exception {
     GossipVerticle peer = peers.start("a");
     AtomicInteger dropped = new AtomicInteger();
@@ -141,6 +143,7 @@ class RemoteGossipClientTest {
   }
 
   @Test
+  @Slow
   void silenceEndsAfterTheTimeout() throws Exception {
     RemoteGossipClient hasty = RemoteGossipClient.create(peers.vertx(), RemoteOptions.plain(200));
     String udp = problem(hasty.listOverUdp(at(listen(socket()))));

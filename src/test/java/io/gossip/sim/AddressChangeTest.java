@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.gossip.LongSimulation;
 import io.gossip.member.MemberEvent;
 import io.gossip.member.MemberEventType;
 import io.gossip.member.MemberState;
@@ -70,6 +71,7 @@ class AddressChangeTest {
     "30, false, false",
     "30, true, false"
   })
+  @LongSimulation
   void theMemberMovesWithoutFailingAndIsMonitoredAgain(int peers, boolean keepOld, boolean signed) {
     for (long seed = 1; seed <= SEEDS; seed++) {
       Simulation sim = cluster(seed, peers, signed);

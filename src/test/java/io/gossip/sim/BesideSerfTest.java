@@ -3,6 +3,7 @@ package io.gossip.sim;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.gossip.LongSimulation;
 import io.gossip.protocol.ProtocolConfig;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -19,6 +20,7 @@ import org.junit.jupiter.api.TestFactory;
  * as soon as by Serf's rules under the same fault, and no more of the healthy are declared dead.
  * {@code -Dseeds=N} compares over more seeds, {@code -Dpeers=N} in larger groups.
  */
+@LongSimulation
 class BesideSerfTest {
   private static final int SEEDS = Integer.getInteger("seeds", 6);
   private static final int PEERS = Integer.getInteger("peers", 7);

@@ -3,6 +3,7 @@ package io.gossip.sim;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.gossip.LongSimulation;
 import io.gossip.bus.ConditionJson;
 import io.gossip.health.Finding;
 import io.gossip.health.Health;
@@ -25,6 +26,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Blocked transports are reported, and nothing else is. {@code -Dseeds=N} sets the runs. */
+@LongSimulation
 class BlockedPathsTest {
   private static final long SECOND = 1_000;
   private static final int SEEDS = Integer.getInteger("seeds", 2);

@@ -3,6 +3,7 @@ package io.gossip.sim;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.gossip.LongSimulation;
 import io.gossip.message.Notice;
 import io.gossip.protocol.Operations;
 import io.gossip.protocol.ProtocolConfig;
@@ -10,6 +11,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** Rumours that only measure. */
+@LongSimulation
 class CanaryTest {
   private static final long SECOND = 1_000;
   private static final long MINUTE = 60 * SECOND;

@@ -3,6 +3,7 @@ package io.gossip.sim;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.gossip.LongSimulation;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -56,6 +57,7 @@ class ConfirmedStateTest {
   }
 
   @Test
+  @LongSimulation
   void withThirtyPercentLossAllIsConfirmedToo() {
     List<Long> took = confirmations(group(2, 100, Conditions.LAN.withLoss(0.3)), 20);
     assertTrue(took.get(10) <= 500, took.toString());
@@ -121,6 +123,7 @@ class ConfirmedStateTest {
    * confirmed its own first write misses no confirmed change from then on.
    */
   @Test
+  @LongSimulation
   void joinsDuringWritesUnderLossMissNothing() {
     for (long seed = 10; seed < 10 + Integer.getInteger("seeds", 3); seed++) {
       new Arrivals(seed).run();

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.gossip.LongSimulation;
 import io.gossip.protocol.ProtocolConfig;
 import java.util.List;
 import java.util.Map;
@@ -48,6 +49,7 @@ class DigestTest {
 
   /** Rumours do not reach one peer; nothing but the digests can tell it what it missed. */
   @Test
+  @LongSimulation
   void whoMissedARumourIsToldSoon() {
     ProtocolConfig quiet =
         new ProtocolConfig(
@@ -73,6 +75,7 @@ class DigestTest {
   }
 
   @Test
+  @LongSimulation
   void anIdleGroupExchangesNoState() {
     Simulation sim = group(3, 32, ProtocolConfig.lan());
     sim.runFor(60 * SECOND);

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.gossip.LongSimulation;
 import io.gossip.member.Evidence.Outcome;
 import io.gossip.member.Evidence.Way;
 import io.gossip.member.MemberEvent;
@@ -17,6 +18,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** A killed process is known at once, and nobody else is taken for one. */
+@LongSimulation
 class EvidenceTest {
   private static final long SECOND = 1_000;
 

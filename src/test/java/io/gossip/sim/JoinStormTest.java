@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assertions.fail;
 
+import io.gossip.LongSimulation;
 import io.gossip.member.Dialect;
 import io.gossip.member.MemberEventType;
 import io.gossip.protocol.ProtocolConfig;
@@ -12,6 +13,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Whole groups that start at one moment, by one member that nobody knew before. */
+@LongSimulation
 class JoinStormTest {
   private static final int PEERS = 100;
   private static final int SEEDS = 5;

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.gossip.LongSimulation;
 import io.gossip.member.MemberState;
 import io.gossip.member.PartitionNews;
 import io.gossip.protocol.ProtocolConfig;
@@ -16,6 +17,7 @@ import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.TestFactory;
 
 /** What is said of a partition is compared with what was done to the network. */
+@LongSimulation
 class PartitionNewsTest {
   private static final long SECOND = 1_000;
   private static final int SEEDS = Integer.getInteger("partition.seeds", 12);

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assertions.fail;
 
+import io.gossip.LongSimulation;
 import io.gossip.member.Member;
 import io.gossip.member.MemberAddress;
 import io.gossip.member.MemberEvent;
@@ -27,6 +28,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * so many, {@code -DsignedSeeds=N} of each kind of signed groups, {@code -Dfrom=S} begins at
  * another than the first, {@code -Dseed=S} repeats one.
  */
+@LongSimulation
 class RandomFaultsTest {
   private static final long SECOND = 1_000;
   private static final int SEEDS = Integer.getInteger("seeds", 500);

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.gossip.LongSimulation;
 import io.gossip.bus.ConditionJson;
 import io.gossip.bus.Film;
 import io.gossip.bus.HistoryNote;
@@ -45,6 +46,7 @@ import org.junit.jupiter.api.Test;
  * -Dseeds=N} sets the number of runs, and {@code -Dseed=S} repeats one. {@code
  * RandomDataIncidentsTest} does the same for the cluster manager.
  */
+@LongSimulation
 class RandomIncidentsTest {
   private static final int SEEDS = Integer.getInteger("seeds", 40);
   private static final int INCIDENTS = 8;

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.gossip.LongSimulation;
 import io.gossip.member.MemberAddress;
 import io.gossip.member.MemberState;
 import io.gossip.message.Dead;
@@ -20,6 +21,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Readiness and behaviour of peers whose seed responds to a join but does not admit them. */
+@LongSimulation
 class RefusedPeerTest {
   private static final long SECOND = 1_000;
 

@@ -3,6 +3,7 @@ package io.gossip.sim;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.gossip.LongSimulation;
 import io.gossip.member.MemberEventType;
 import io.gossip.member.MemberState;
 import io.gossip.protocol.ProtocolConfig;
@@ -123,6 +124,7 @@ class RepeatedOutagesTest {
   }
 
   @Test
+  @LongSimulation
   void flappingOnALossyLinkIsDamped() {
     ProtocolConfig lan = ProtocolConfig.lan();
     ProtocolConfig off = Setting.change(lan, Map.of(Setting.FLAP_HALF_LIFE, 0L));

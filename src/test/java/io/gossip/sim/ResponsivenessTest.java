@@ -3,6 +3,7 @@ package io.gossip.sim;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.gossip.LongSimulation;
 import io.gossip.member.MemberState;
 import io.gossip.protocol.ProtocolConfig;
 import java.util.ArrayList;
@@ -107,6 +108,7 @@ class ResponsivenessTest {
 
   @ParameterizedTest
   @ValueSource(longs = {150, 450, 700, 3_000})
+  @LongSimulation
   void pausedPeerReportsNobody(long pauseMillis) {
     Simulation sim = cluster(pauseMillis, 5, Conditions.uniform(20, 40, 0, 0));
     Sender sender = new Sender(sim, "peer-1", "peer-2");
@@ -119,6 +121,7 @@ class ResponsivenessTest {
   }
 
   @Test
+  @LongSimulation
   void packetLossAndDistanceAreNotSilence() {
     for (Conditions each :
         List.of(Conditions.LAN.withLoss(0.02), Conditions.uniform(100, 150, 0, 0))) {
@@ -171,6 +174,7 @@ class ResponsivenessTest {
   }
 
   @Test
+  @LongSimulation
   void trafficIsBoundedAndReturnsToIdle() {
     Conditions constant = Conditions.uniform(1, 1, 0, 0);
     Simulation idle = cluster(1, 100, constant);

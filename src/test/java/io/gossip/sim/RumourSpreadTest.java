@@ -3,6 +3,7 @@ package io.gossip.sim;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.gossip.LongSimulation;
 import io.gossip.protocol.ProtocolConfig;
 import io.gossip.protocol.Spreading;
 import io.gossip.sim.RumourSpread.Result;
@@ -12,6 +13,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** {@code -Dspread.seeds=N} tries more seeds. */
+@LongSimulation
 class RumourSpreadTest {
   private static final int SEEDS = Integer.getInteger("spread.seeds", 3);
 

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.gossip.LongSimulation;
 import io.gossip.member.MemberEventType;
 import io.gossip.protocol.ProtocolConfig;
 import java.util.ArrayList;
@@ -20,6 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 
 /** The core in whole groups. Each scenario runs twice from its seed and must match to the byte. */
+@LongSimulation
 class ScenariosTest {
   private static final long SECOND = 1_000;
   private static final long MINUTE = 60 * SECOND;

@@ -3,6 +3,7 @@ package io.gossip.sim;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.gossip.LongSimulation;
 import io.gossip.member.MemberEventType;
 import io.gossip.member.MemberState;
 import io.gossip.protocol.Detection;
@@ -39,6 +40,7 @@ class SelfDoubtTest {
   }
 
   @Test
+  @LongSimulation
   void aPauseOfThreeSecondsKillsNobodyAndTheViewAgreesWithinASecond() {
     long slowest = 0;
     for (long seed = 1; seed <= 10; seed++) {
@@ -77,6 +79,7 @@ class SelfDoubtTest {
   }
 
   @Test
+  @LongSimulation
   void theBlockedTakeFewerHealthyOnesWithThemThanByTheRulesOfMemberlist() {
     // Short suspicions, so that a small group in a short time has something to compare.
     ProtocolConfig hasty = Profiles.of("lan", Map.of("suspicionMaxTimeoutMult", 1L));

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.gossip.LongSimulation;
 import io.gossip.member.Member;
 import io.gossip.member.MemberEventType;
 import io.gossip.member.MemberState;
@@ -77,6 +78,7 @@ class SignedMembersTest {
 
   @ParameterizedTest
   @ValueSource(ints = {1, 2, 3, 4})
+  @LongSimulation
   void allKindsOfMembersHearOneAnother(int seed) {
     mixed(seed);
     for (int peer : new int[] {1, 4, 7}) {
@@ -175,6 +177,7 @@ class SignedMembersTest {
   /** Who left properly, with a word, needs none of that, whoever has passed that word on. */
   @ParameterizedTest
   @ValueSource(ints = {1, 2, 3, 4, 5, 6, 7, 8})
+  @LongSimulation
   void whoHasLeftMayComeBackWithAnotherKey(int seed) {
     mixed(seed);
     sim.leave("peer-7");

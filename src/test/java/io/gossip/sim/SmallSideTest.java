@@ -3,6 +3,7 @@ package io.gossip.sim;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.gossip.LongSimulation;
 import io.gossip.member.MemberState;
 import io.gossip.protocol.ProtocolConfig;
 import java.util.List;
@@ -16,6 +17,7 @@ import org.junit.jupiter.api.TestFactory;
  * probes fail and they hear each other rarely; and what they hold of the others harms nobody when
  * they are back.
  */
+@LongSimulation
 class SmallSideTest {
   private static final int SEEDS = 12;
   private static final long LIMIT = 300_000;

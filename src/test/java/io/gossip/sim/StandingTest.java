@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.gossip.LongSimulation;
 import io.gossip.message.Announcement.Digest;
 import io.gossip.peer.ViewAgreement;
 import io.gossip.protocol.ProtocolConfig;
@@ -22,6 +23,7 @@ import org.junit.jupiter.api.TestFactory;
 /**
  * Whether peers say themselves what is wrong with them, and never that all agree when they do not.
  */
+@LongSimulation
 class StandingTest {
   private static final long SECOND = 1_000;
   private static final int SEEDS = Integer.getInteger("standing.seeds", 8);

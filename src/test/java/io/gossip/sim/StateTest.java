@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.gossip.LongSimulation;
 import io.gossip.member.Bytes;
 import java.util.ArrayList;
 import java.util.List;
@@ -32,6 +33,7 @@ class StateTest {
   }
 
   @Test
+  @LongSimulation
   void aValueTooLargeForAPacketReachesAllToo() {
     Simulation group = group(2, 30, Conditions.LAN);
     group.runFor(5_000);
@@ -45,6 +47,7 @@ class StateTest {
   }
 
   @Test
+  @LongSimulation
   void aChangeOfOneKeyCostsTheSameWhateverTheSizeOfTheMap() {
     long small = costOfOneChange(1);
     long large = costOfOneChange(900);
@@ -112,6 +115,7 @@ class StateTest {
   }
 
   @Test
+  @LongSimulation
   void noSetIsLostWithLossPartitionsAndRestarts() {
     for (long seed = 0; seed < Integer.getInteger("seeds", 12); seed++) {
       String trace = life(seed);

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.gossip.LongSimulation;
 import io.gossip.member.Bytes;
 import io.gossip.member.MemberAddress;
 import io.gossip.message.Ack;
@@ -111,6 +112,7 @@ class StrangersTest {
   /** A Serf agent takes the place of one of ours, faster than anybody notices the change. */
   @ParameterizedTest
   @ValueSource(longs = {5, 6, 7, 8})
+  @LongSimulation
   void whoStopsAnnouncingIsAStrangerToEachAtItsFirstPingOrAck(long seed) {
     Simulation sim =
         SimFixture.converged(
@@ -164,6 +166,7 @@ class StrangersTest {
 
   @ParameterizedTest
   @ValueSource(longs = {10, 11})
+  @LongSimulation
   void sharedStateReachesOursAndNoStranger(long seed) {
     Simulation sim = pool(seed);
     sim.runFor(20 * SECOND);

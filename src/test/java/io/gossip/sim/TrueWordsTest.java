@@ -2,6 +2,7 @@ package io.gossip.sim;
 
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.gossip.LongSimulation;
 import io.gossip.member.PartitionNews;
 import io.gossip.message.Announcement.Digest;
 import io.gossip.protocol.ProtocolConfig;
@@ -24,6 +25,7 @@ import org.junit.jupiter.api.TestFactory;
  * Half an hour of partitions, crashes and pauses, one after the other and at once. Whatever peers
  * say meanwhile is compared with what was done to them.
  */
+@LongSimulation
 class TrueWordsTest {
   private static final long SECOND = 1_000;
   private static final int PEERS = 7;

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.gossip.LongSimulation;
 import io.gossip.member.Dialect;
 import io.gossip.member.MemberEventType;
 import io.gossip.member.MemberState;
@@ -87,6 +88,7 @@ class UnseenMembersTest {
   }
 
   @Test
+  @LongSimulation
   void aFailureThatTheClusterHasReapedIsNotRaisedAgain() {
     startAndStopObserver(Dialect.SERF);
     sim.crash("peer-2");

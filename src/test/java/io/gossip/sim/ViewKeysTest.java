@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.gossip.LongSimulation;
 import io.gossip.member.Bytes;
 import io.gossip.member.MemberState;
 import io.gossip.peer.ViewKey;
@@ -77,6 +78,7 @@ class ViewKeysTest {
    * them.
    */
   @Test
+  @LongSimulation
   void whatAllHaveToSayAtFirstTravelsTogether() {
     group(6, 100);
     sim.runFor(40 * SECOND); // what there was to say of newcomers is over
@@ -96,6 +98,7 @@ class ViewKeysTest {
   }
 
   @Test
+  @LongSimulation
   void whatAllSeeIsNotSaidByAllAtOnce() {
     group(2, 60);
     run(200);
@@ -111,6 +114,7 @@ class ViewKeysTest {
   }
 
   @Test
+  @LongSimulation
   void whoComesOrChangesIsNoNewsAndInALargeGroupOnlySomeTellOfADeath() {
     group(5, 120);
     run(200);

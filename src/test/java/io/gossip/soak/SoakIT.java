@@ -3,6 +3,7 @@ package io.gossip.soak;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.gossip.NoRetry;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -19,6 +20,7 @@ import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
     matches = "true",
     disabledReason = "needs deploy/test.sh --full")
 @Timeout(600)
+@NoRetry
 class SoakIT {
   private static final Path LOGS = Path.of("target", "soak");
 

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.gossip.LongSimulation;
 import io.gossip.member.Bytes;
 import io.gossip.member.LimitExceeded;
 import io.gossip.member.StateEntry;
@@ -436,6 +437,7 @@ class StatesTest {
   }
 
   @Test
+  @LongSimulation
   void aRestoredPictureByEventsEqualsTheListOverManySeeds() {
     for (int seed = 0; seed < Integer.getInteger("seeds", 300); seed++) {
       new RandomLife(seed, seed % 5).run();

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.gossip.Slow;
 import io.gossip.bus.AuditEntry;
 import io.gossip.member.MemberEvent;
 import io.gossip.member.MemberState;
@@ -27,6 +28,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@Slow
 class FileStoreTest extends PeerStoreContract {
   private static final AuditEntry DONE =
       new AuditEntry(5, "ada", "::1", "", "leave", "", "done", 200);

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gossip.OnNewestVertx;
+import io.gossip.Slow;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.io.File;
@@ -36,12 +37,14 @@ class NeedsTest {
     "vertx-jdbc-client, io.vertx:vertx-jdbc-client:",
     "sqlite-jdbc, org.xerial:sqlite-jdbc:"
   })
+  @Slow
   void aMissingLibraryIsNamed(String jar, String named) throws Exception {
     String said = startedWithout("sqlite", jar);
     assertTrue(said.startsWith("StorageVerticle needs " + named), said);
   }
 
   @Test
+  @Slow
   void whatALibraryNeedsItselfIsNamedByItsClass() throws Exception {
     String said = startedWithout("sqlite", "vertx-sql-client");
     assertTrue(said.startsWith("StorageVerticle needs "), said);
@@ -50,6 +53,7 @@ class NeedsTest {
 
   @ParameterizedTest
   @CsvSource({"file", "memory"})
+  @Slow
   void withoutADatabaseNoneIsNeeded(String kind) throws Exception {
     String[] all = {"vertx-jdbc-client", "vertx-sql-client", "sqlite-jdbc", "flyway-core"};
     assertEquals("started", startedWithout(kind, all));

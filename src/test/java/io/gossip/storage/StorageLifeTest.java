@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gossip.OnNewestVertx;
+import io.gossip.Slow;
 import io.gossip.bus.Addresses;
 import io.gossip.bus.FailureCode;
 import io.gossip.bus.LocalBus;
@@ -39,6 +40,7 @@ class StorageLifeTest {
   /** Closed at once, when the lock is had, and while the tables are being made. */
   @ParameterizedTest
   @CsvSource({"sqlite, ''", "sqlite, .lock", "sqlite, -wal", "file, ''", "file, .lock"})
+  @Slow
   void aStartThatIsCutOffLeavesNothingLocked(String kind, String when) throws Exception {
     StorageOptions options = options(file()).setKind(kind);
     Vertx first = Vertx.vertx();
@@ -55,6 +57,7 @@ class StorageLifeTest {
   }
 
   @Test
+  @Slow
   void aRefusedSecondStartSaysThatItIsThisProcessAndTakesNothing() throws Exception {
     try (StorageRig rig = new StorageRig()) {
       rig.deploy(options(file()));

@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.gossip.Slow;
 import io.gossip.bus.StorageOpened;
 import io.gossip.member.Member;
 import io.gossip.member.MemberEventType;
@@ -30,6 +31,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Disks and files as they should not be: the peer starts all the same, and it is said. */
+@Slow
 class StorageTroubleTest {
   private static final long AT = 1_700_000_000_000L;
 

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.gossip.Slow;
 import io.gossip.bus.KeysAnswer;
 import io.gossip.bus.LocalBus;
 import io.gossip.bus.QueryAnswers;
@@ -55,6 +56,7 @@ class FakeGossipTest {
 
   /** Whoever tests with the fake must meet what a real peer would have said. */
   @Test
+  @Slow
   void saysWhatARealPeerSays() throws Exception {
     FakeGossip fake = FakeGossip.create(vertx, "fake");
     GossipVerticle peer = peers.start(FakeGossip.SELF);
@@ -117,6 +119,7 @@ class FakeGossipTest {
 
   /** It is no join: whoever waits for that alone misses the member for ever. */
   @Test
+  @Slow
   void whoIsBackAfterACrashIsToldOfAsByARealPeer() throws Exception {
     FakeGossip fake = FakeGossip.create(vertx, "fake");
     BlockingQueue<String> fromFake = changesOf("b", client("fake"));

@@ -3,6 +3,7 @@ package io.gossip.web;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.gossip.Slow;
 import io.gossip.bus.Addresses;
 import io.gossip.bus.FailureCode;
 import io.gossip.bus.JoinResult;
@@ -122,6 +123,7 @@ class AuditTest {
   }
 
   @Test
+  @Slow
   void aLoginNamesWhoCameInAndNeverWhatWasTyped() throws Exception {
     Path users = folder.resolve("users");
     Files.writeString(users, "ada:" + PasswordHash.of("lovelace") + "\n");

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.gossip.Slow;
 import io.gossip.bus.AuditEntry;
 import io.gossip.bus.Film;
 import io.gossip.bus.Schemas;
@@ -135,6 +136,7 @@ class AuditTrailTest {
   }
 
   @Test
+  @Slow
   void namesOfUsersAreToldToWhoeverMayActAndToNobodyElse() throws Exception {
     Path users = folder.resolve("users");
     String hash = PasswordHash.of("secret", 10_000);

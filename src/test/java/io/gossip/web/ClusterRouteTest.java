@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.gossip.Slow;
 import io.gossip.bus.Schemas;
 import io.gossip.integration.cluster.GossipClusterOptions;
 import io.gossip.integration.cluster.PostgresAgreement;
@@ -43,6 +44,7 @@ class ClusterRouteTest {
   }
 
   @Test
+  @Slow
   void everyMemberReportsTheLeadersFiguresAndStaleOnesWithoutAQuorum() throws Exception {
     cluster.start();
     for (Vertx member :
@@ -123,6 +125,7 @@ class ClusterRouteTest {
   }
 
   @Test
+  @Slow
   void anAgentReportsThePostgresBackendWithoutQueryingTheDatabase() throws Exception {
     PgConnectOptions unreachable =
         new PgConnectOptions().setHost("127.0.0.1").setPort(LoopbackPorts.next());

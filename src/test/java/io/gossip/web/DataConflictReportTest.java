@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.gossip.Slow;
 import io.gossip.bus.QuorumLoss;
 import io.gossip.bus.Schemas;
 import io.gossip.bus.SharedDataConflict;
@@ -32,6 +33,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** What operators see and do when two real clusters meet. */
 @Timeout(240)
+@Slow
 class DataConflictReportTest {
   private final TwoClusters clusters = new TwoClusters();
   @TempDir private Path folder;

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.gossip.Slow;
 import io.gossip.bus.Schemas;
 import io.gossip.member.Member;
 import io.gossip.member.MemberEventType;
@@ -144,6 +145,7 @@ class EventRoutesTest {
   }
 
   @Test
+  @Slow
   void aPeerThatWentIsNoticedAndSoIsItsReturn() throws Exception {
     LiveStream stream = site.stream("/api/v1/events");
     assertFalse(stream.next("now").data().containsKey("problem"));
@@ -159,6 +161,7 @@ class EventRoutesTest {
   }
 
   @Test
+  @Slow
   void aClientThatReadsNothingCostsNoMemoryAndListsAgainLater() throws Exception {
     LiveStream stream = site.stream("/api/v1/events");
     stream.next("now");

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.gossip.Slow;
 import io.gossip.bus.Schemas;
 import io.gossip.integration.cluster.Agreement;
 import io.gossip.integration.cluster.GossipClusterManager;
@@ -29,6 +30,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The way from a node's calls and disk to health, metrics and history, on real members. */
 @Timeout(180)
+@Slow
 class FailingCallsTest {
   private final Managers managers = new Managers();
   private final Vertx agent = Vertx.vertx();

@@ -10,6 +10,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gossip.OnNewestVertx;
+import io.gossip.Slow;
 import io.gossip.cli.Console;
 import io.gossip.member.MemberEventType;
 import io.gossip.member.MemberState;
@@ -46,6 +47,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 @Timeout(120)
 @OnNewestVertx
+@Slow
 class GossipDashboardTest {
   private static final String API = "/gossip/api/v1/";
 

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.gossip.Slow;
 import io.gossip.node.LoopbackPeers;
 import io.gossip.storage.StorageOptions;
 import io.gossip.storage.StorageVerticle;
@@ -137,6 +138,7 @@ class GuardsTest {
   }
 
   @Test
+  @Slow
   void whoIsTakenOutOfTheFileOfUsersActsNoMore() throws Exception {
     Site site = withPeople();
     String right = "{\"user\":\"bob\",\"password\":\"right\"}";
@@ -151,6 +153,7 @@ class GuardsTest {
   }
 
   @Test
+  @Slow
   void whoGuessesWaitsAndStandsOnRecord() throws Exception {
     Site site = withPeople();
     for (int i = 0; i < 5; i++) {
@@ -171,6 +174,7 @@ class GuardsTest {
 
   /** Their guesses slow each other; the user comes in from wherever it is. */
   @Test
+  @Slow
   void guessersFromManyPlacesShutNobodyOut() throws Exception {
     Site site = withPeople();
     for (int i = 0; i < UserLoginLimit.FREE_FAILURES + 2; i++) {

@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.gossip.Slow;
 import io.gossip.bus.Schemas;
 import io.gossip.node.Waiting;
 import io.gossip.web.auth.Login;
@@ -31,6 +32,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Actions for those who log in, and for nobody else. */
 @Timeout(60)
+@Slow
 class LoginTest {
   private static final String RIGHT = "{\"user\":\"ada\",\"password\":\"lovelace ü\"}";
   private static final String WRONG = "{\"user\":\"ada\",\"password\":\"guess\"}";

@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.gossip.Slow;
 import io.gossip.bus.QuorumLoss;
 import io.gossip.bus.Recovery;
 import io.gossip.bus.Schemas;
@@ -34,6 +35,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Quorum loss and recovery as operators see them, on a clustered node and on a plain agent. */
 @Timeout(180)
+@Slow
 class QuorumLossTest {
   private final QuorumCluster cluster = new QuorumCluster();
   @TempDir private Path folder;

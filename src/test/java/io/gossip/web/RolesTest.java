@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.gossip.Slow;
 import io.gossip.bus.Addresses;
 import io.gossip.bus.Schemas;
 import io.gossip.node.Waiting;
@@ -31,6 +32,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Who may look, who may act and who may do all of it: people, programs, and whom a proxy names. */
 @Timeout(60)
+@Slow
 class RolesTest {
   private static final List<String> READS =
       List.of(

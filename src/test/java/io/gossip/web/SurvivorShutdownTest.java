@@ -3,6 +3,7 @@ package io.gossip.web;
 import static io.gossip.web.QuorumCluster.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.gossip.Slow;
 import io.gossip.client.GossipClient;
 import io.vertx.core.Vertx;
 import java.nio.file.Path;
@@ -11,6 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The last surviving voter is replaced before the operator recovers, on real sockets. */
+@Slow
 class SurvivorShutdownTest {
   private final QuorumCluster cluster = new QuorumCluster();
 

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.gossip.Slow;
 import io.gossip.cli.Console;
 import io.gossip.interop.InstalledProgram;
 import io.gossip.web.tls.TlsFiles;
@@ -54,6 +55,7 @@ class TlsFormatsTest {
 
   @ParameterizedTest
   @CsvSource({"rsa.crt,rsa.key", "rsa.crt,pkcs1.key", "chain.crt,sec1.key"})
+  @Slow
   void clientAuthenticatesWithAKeyThatTheServerAccepts(String certificate, String key)
       throws Exception {
     FakePeer peer = new FakePeer(VERTX, key, "r");
@@ -79,6 +81,7 @@ class TlsFormatsTest {
     "ec.crt,ca.crt,contains no PEM private key",
     "ec.key,ec.key,contains no PEM certificate"
   })
+  @Slow
   void serverAndClientNameTheCause(String certificate, String key, String cause) {
     assertRefused(cause, options(certificate, key));
     Console done = leave("https://127.0.0.1:1", certificate, key);

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.gossip.Slow;
 import io.gossip.node.Waiting;
 import io.gossip.web.auth.Login;
 import io.gossip.web.tls.TlsFiles;
@@ -33,6 +34,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Dashboard and API over HTTPS. */
 @Timeout(60)
+@Slow
 class TlsTest {
   private static final int PATIENCE_SECONDS = 20;
 

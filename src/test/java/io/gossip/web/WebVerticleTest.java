@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gossip.OnNewestVertx;
+import io.gossip.Slow;
 import io.vertx.core.DeploymentOptions;
 import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonObject;
@@ -24,6 +25,7 @@ import org.junit.jupiter.api.Timeout;
 
 @Timeout(60)
 @OnNewestVertx
+@Slow
 class WebVerticleTest {
   private static final Path PAGE = Path.of("target/classes/io/gossip/web/page");
 

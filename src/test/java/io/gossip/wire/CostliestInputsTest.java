@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.gossip.LongSimulation;
 import io.gossip.member.Bytes;
 import io.gossip.message.Wave;
 import io.gossip.message.serf.SerfPushPull;
@@ -15,6 +16,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Inputs made to cost as much as possible for each byte, which no damage would ever hit upon. */
+@LongSimulation
 class CostliestInputsTest {
   private static final int PACKET = WireLimits.PACKET - 1;
 

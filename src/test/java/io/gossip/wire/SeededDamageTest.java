@@ -3,6 +3,7 @@ package io.gossip.wire;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.fail;
 
+import io.gossip.LongSimulation;
 import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -12,6 +13,7 @@ import org.junit.jupiter.params.provider.EnumSource;
  * A slice of fuzzing in every build: valid inputs damaged from a seed. {@code -Dfuzz.inputs=} asks
  * for more of each kind, {@code -Dfuzz.seed=} for those of a run that failed.
  */
+@LongSimulation
 class SeededDamageTest {
   private static final int INPUTS = Integer.getInteger("fuzz.inputs", 7_000);
   private static final long SEED = Long.getLong("fuzz.seed", new Random().nextLong());

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.gossip.Slow;
 import io.gossip.bus.Addresses;
 import io.gossip.bus.LocalBus;
 import io.gossip.bus.Schemas;
@@ -58,6 +59,7 @@ class QueryScriptsTest {
   }
 
   @Test
+  @Slow
   void atTheDeadlineItIsKilledWithWhatItHasStarted() throws Exception {
     Path pids = folder.resolve("pids");
     serve("sleep 600 & echo $! > " + pids + "; echo $$ >> " + pids + "; wait");
@@ -82,6 +84,7 @@ class QueryScriptsTest {
   }
 
   @Test
+  @Slow
   void onlySomeRunAtATimeAndOnlySomeWait() throws Exception {
     Path runs = folder.resolve("runs");
     serve("echo x >> " + runs + "; exec sleep 600");

@@ -3,11 +3,13 @@ package io.gossip.cli.bench;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.gossip.Slow;
 import io.gossip.cli.common.CommandFailed;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@Slow
 class BenchAgentCommandTest {
   /** Java starts without an archive that is not there, and that would be measured as the other. */
   @Test

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.gossip.LongSimulation;
 import io.gossip.bus.Schemas;
 import io.gossip.cli.common.WrongUsage;
 import io.gossip.sim.Outcome;
@@ -31,6 +32,7 @@ class ScenarioFilesTest {
 
   @ParameterizedTest
   @MethodSource("files")
+  @LongSimulation
   void everyFileFitsTheSchemaAndRuns(Path file) {
     JsonObject document = ScenarioJson.read(file);
     Schemas.assertValid("scenario", document);

@@ -4,6 +4,7 @@ import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.gossip.Slow;
 import io.gossip.bus.Addresses;
 import io.gossip.bus.LocalBus;
 import io.gossip.bus.QueryRequest;
@@ -106,6 +107,7 @@ class ApplicationCallbacksTest {
   }
 
   @Test
+  @Slow
   void nodeListenerMayBlockOnTheClusterAndKeepsTheOrder() throws Exception {
     GossipClusterManager manager = managers.next();
     Vertx vertx = start(manager);
@@ -148,6 +150,7 @@ class ApplicationCallbacksTest {
   }
 
   @Test
+  @Slow
   void futuresOfCallersWithoutAContextCompleteElsewhere() throws Exception {
     GossipClusterManager manager = observedManager();
     Vertx vertx = start(manager);
@@ -185,6 +188,7 @@ class ApplicationCallbacksTest {
   }
 
   @Test
+  @Slow
   void interceptorsOfRelayedMessagesRunElsewhere() throws Exception {
     GossipClusterManager manager = observedManager();
     Vertx vertx = start(manager);

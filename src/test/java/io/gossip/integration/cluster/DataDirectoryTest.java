@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.gossip.Slow;
 import io.gossip.bus.LocalBus;
 import io.gossip.bus.Schemas;
 import io.gossip.integration.cluster.replicated.SqliteDisk;
@@ -36,6 +37,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Cluster managers with real sockets and SQLite files. */
 @Timeout(120)
+@Slow
 class DataDirectoryTest {
   private final List<Vertx> started = new ArrayList<>();
   private final List<GossipClusterManager> running = new ArrayList<>();

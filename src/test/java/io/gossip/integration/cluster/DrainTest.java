@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import io.gossip.OnNewestVertx;
+import io.gossip.Slow;
 import io.gossip.node.Waiting;
 import io.vertx.core.Future;
 import io.vertx.core.Handler;
@@ -23,6 +24,7 @@ import org.junit.jupiter.api.Timeout;
 
 @Timeout(120)
 @OnNewestVertx
+@Slow
 class DrainTest {
   private final Managers managers = new Managers();
   private final GossipClusterManager senderManager = managers.next();

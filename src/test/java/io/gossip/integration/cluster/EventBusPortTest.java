@@ -4,6 +4,7 @@ import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.gossip.Slow;
 import io.gossip.bus.Schemas;
 import io.gossip.cli.Console;
 import io.gossip.interop.LoopbackPorts;
@@ -28,6 +29,7 @@ import org.junit.jupiter.api.Timeout;
 
 /** A node advertises a port that is closed until the test forwards it to the node's event bus. */
 @Timeout(180)
+@Slow
 class EventBusPortTest {
   private static final String HOST = "127.0.0.1";
 

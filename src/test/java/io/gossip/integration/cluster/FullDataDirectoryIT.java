@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.gossip.NoRetry;
 import io.gossip.client.GossipClient;
 import io.gossip.interop.InstalledProgram;
 import io.gossip.node.GossipOptions;
@@ -22,6 +23,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Fills a small file system, which a child process mounts in its own namespace. */
+@NoRetry
 public class FullDataDirectoryIT {
   @Test
   void aFullDiskIsReportedAndLosesNoAcknowledgedWrite(@TempDir Path folder) throws Exception {

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gossip.OnNewestVertx;
+import io.gossip.Slow;
 import io.gossip.bus.Addresses;
 import io.gossip.bus.LocalBus;
 import io.gossip.bus.QueryRequest;
@@ -47,6 +48,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** What Vert.x' own tests do not ask: what is not offered, the peer's own services, restarts. */
 @Timeout(60)
 @OnNewestVertx
+@Slow
 class GossipClusterManagerTest {
   private final Managers managers = new Managers();
   private final List<Vertx> started = new ArrayList<>();

@@ -1,10 +1,13 @@
 package io.gossip.integration.cluster;
 
+import io.gossip.Slow;
 import io.vertx.core.spi.cluster.ClusterManager;
 import io.vertx.tests.shareddata.ClusteredAsyncMapTest;
 import org.junit.Rule;
+import org.junit.experimental.categories.Category;
 
 /** Vert.x' own tests. */
+@Category(Slow.class)
 public class GossipClusteredAsyncMapTest extends ClusteredAsyncMapTest {
   @Rule
   public final Slice slice =

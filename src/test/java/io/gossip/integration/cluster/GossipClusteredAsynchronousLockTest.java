@@ -1,11 +1,14 @@
 package io.gossip.integration.cluster;
 
+import io.gossip.Slow;
 import io.vertx.core.spi.cluster.ClusterManager;
 import io.vertx.tests.shareddata.ClusteredAsynchronousLockTest;
 import org.junit.Rule;
 import org.junit.Test;
+import org.junit.experimental.categories.Category;
 
 /** Vert.x' own tests. */
+@Category(Slow.class)
 public class GossipClusteredAsynchronousLockTest extends ClusteredAsynchronousLockTest {
   @Rule
   public final Slice slice =

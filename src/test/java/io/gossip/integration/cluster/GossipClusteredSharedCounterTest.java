@@ -1,10 +1,13 @@
 package io.gossip.integration.cluster;
 
+import io.gossip.Slow;
 import io.vertx.core.spi.cluster.ClusterManager;
 import io.vertx.tests.shareddata.ClusteredSharedCounterTest;
 import org.junit.Rule;
+import org.junit.experimental.categories.Category;
 
 /** Vert.x' own tests. */
+@Category(Slow.class)
 public class GossipClusteredSharedCounterTest extends ClusteredSharedCounterTest {
   @Rule public final Slice slice = Slice.unlessFull("testCompareAndSet", "testGetAndIncrement");
 

@@ -1,5 +1,6 @@
 package io.gossip.integration.cluster;
 
+import io.gossip.Slow;
 import io.gossip.bus.OthersAnswer;
 import io.gossip.member.Member;
 import io.gossip.member.MemberState;
@@ -15,12 +16,14 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.junit.Rule;
+import org.junit.experimental.categories.Category;
 import org.junit.rules.TemporaryFolder;
 
 /**
  * Vert.x' own test of nodes that are killed. They are processes that construct no manager: they
  * find ours because it is configured.
  */
+@Category(Slow.class)
 public class GossipFaultToleranceTest extends FaultToleranceTest {
   @Rule public final TemporaryFolder folder = new TemporaryFolder();
   private final Managers managers = new Managers();

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.gossip.NoRetry;
 import io.gossip.cli.Console;
 import io.gossip.integration.cluster.replicated.Disks;
 import io.gossip.member.Bytes;
@@ -28,6 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Kills a durable node while it writes, and uses the directory that it leaves. */
 @Timeout(value = 180, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+@NoRetry
 public class KilledNodeIT {
   private final List<Process> children = new ArrayList<>();
 

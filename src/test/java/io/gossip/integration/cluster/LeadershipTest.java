@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.gossip.Slow;
 import io.gossip.client.GossipClient;
 import io.gossip.client.Leadership;
 import io.gossip.client.Mandate;
@@ -73,6 +74,7 @@ class LeadershipTest {
   }
 
   @Test
+  @Slow
   void anotherTakesOverWithAHigherNumberFromWhoClosesOrIsCutOff() throws Exception {
     List<GossipClusterManager> all = List.of(start(), start(), start(), start());
     News first = next();

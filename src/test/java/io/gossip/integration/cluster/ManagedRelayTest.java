@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gossip.OnNewestVertx;
+import io.gossip.Slow;
 import io.gossip.client.GossipClient;
 import io.gossip.interop.LoopbackPorts;
 import io.gossip.node.GossipVerticle;
@@ -73,6 +74,7 @@ class ManagedRelayTest {
   }
 
   @Test
+  @Slow
   void deliversEachEventOnceWhenTheApplicationDeploysRelays() throws Exception {
     GossipClusterManager manager = managers.next();
     Vertx vertx = await(start(manager));
@@ -109,6 +111,7 @@ class ManagedRelayTest {
   }
 
   @Test
+  @Slow
   void yieldsItsAddressToAGossipVerticleOnAnotherPort() throws Exception {
     Vertx vertx = await(start(managers.next()));
     await(vertx.deployVerticle(new GossipVerticle(managers.options().getGossip())));
@@ -118,6 +121,7 @@ class ManagedRelayTest {
   }
 
   @Test
+  @Slow
   void theLauncherGetsEventsStoreAndDashboardFromTheFile(@TempDir Path folder) throws Exception {
     int webPort = LoopbackPorts.next();
     JsonObject config =

@@ -3,6 +3,7 @@ package io.gossip.integration.cluster;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.gossip.Slow;
 import io.gossip.node.Waiting;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
@@ -74,6 +75,7 @@ class NodesComeAndGoTest {
   }
 
   @Test
+  @Slow
   void allStartAtOnceAndEachReachesEach() throws Exception {
     List<Future<Node>> starts =
         IntStream.range(0, 6).mapToObj(i -> start(managers.options())).toList();
@@ -131,6 +133,7 @@ class NodesComeAndGoTest {
   }
 
   @Test
+  @Slow
   void aNodeWhoseEventLoopsAreBlockedStays() throws Exception {
     GossipClusterOptions quick = managers.options();
     quick.setGossip(quick.getGossip().setProbeIntervalMillis(100L).setProbeTimeoutMillis(50L));
@@ -172,6 +175,7 @@ class NodesComeAndGoTest {
 
   /** What is on its way while a node closes may be lost: Vert.x has no handler for it any more. */
   @Test
+  @Slow
   void anUpdateOfAllNodesSendsNothingToThoseThatHaveClosed() throws Exception {
     Node asking = start();
     int size = Boolean.getBoolean("long") ? 10 : 3;

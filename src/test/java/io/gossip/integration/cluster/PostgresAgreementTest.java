@@ -2,6 +2,7 @@ package io.gossip.integration.cluster;
 
 import static org.junit.Assert.assertThrows;
 
+import io.gossip.Slow;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.shareddata.Lock;
@@ -12,8 +13,10 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.junit.ClassRule;
 import org.junit.Test;
+import org.junit.experimental.categories.Category;
 
 /** What Vert.x' own tests do not ask of it. */
+@Category(Slow.class)
 public class PostgresAgreementTest {
   @ClassRule public static final PostgresServer POSTGRES = new PostgresServer();
 

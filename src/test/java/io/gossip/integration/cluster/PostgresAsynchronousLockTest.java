@@ -1,13 +1,16 @@
 package io.gossip.integration.cluster;
 
+import io.gossip.Slow;
 import io.vertx.core.spi.cluster.ClusterManager;
 import io.vertx.tests.shareddata.ClusteredAsynchronousLockTest;
 import org.junit.ClassRule;
 import org.junit.Rule;
 import org.junit.Test;
+import org.junit.experimental.categories.Category;
 import org.junit.rules.ExternalResource;
 
 /** Vert.x' own tests. */
+@Category(Slow.class)
 public class PostgresAsynchronousLockTest extends ClusteredAsynchronousLockTest {
   @ClassRule public static final PostgresServer POSTGRES = new PostgresServer();
 

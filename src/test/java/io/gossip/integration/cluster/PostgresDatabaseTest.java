@@ -7,6 +7,7 @@ import static org.junit.Assert.assertThrows;
 import static org.junit.Assert.assertTrue;
 import static org.junit.Assume.assumeTrue;
 
+import io.gossip.Slow;
 import io.gossip.integration.cluster.postgres.PostgresSchema;
 import io.gossip.interop.LoopbackPorts;
 import io.vertx.core.Future;
@@ -29,9 +30,11 @@ import java.util.concurrent.TimeoutException;
 import org.junit.ClassRule;
 import org.junit.Rule;
 import org.junit.Test;
+import org.junit.experimental.categories.Category;
 import org.junit.rules.TemporaryFolder;
 
 /** Restricted roles, isolation levels, PgBouncer, deadlines and settings. */
+@Category(Slow.class)
 public class PostgresDatabaseTest {
   @ClassRule public static final PostgresServer POSTGRES = new PostgresServer();
   private static final Path PGBOUNCER = Path.of("/usr/sbin/pgbouncer");

@@ -8,6 +8,7 @@ import static org.junit.Assert.assertNull;
 import static org.junit.Assert.assertThrows;
 import static org.junit.Assert.assertTrue;
 
+import io.gossip.Slow;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
@@ -24,8 +25,10 @@ import java.util.concurrent.TimeoutException;
 import org.junit.ClassRule;
 import org.junit.Rule;
 import org.junit.Test;
+import org.junit.experimental.categories.Category;
 
 /** Locks under a busy pool, a blocked application and a failing database. */
+@Category(Slow.class)
 public class PostgresLocksTest {
   @ClassRule public static final PostgresServer POSTGRES = new PostgresServer();
   private static final String HELD = "SELECT count(*) FROM gossip_lock WHERE until > now()";

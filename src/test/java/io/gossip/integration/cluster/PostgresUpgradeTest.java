@@ -5,6 +5,7 @@ import static org.junit.Assert.assertArrayEquals;
 import static org.junit.Assert.assertEquals;
 import static org.junit.Assert.assertThrows;
 
+import io.gossip.Slow;
 import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonObject;
 import io.vertx.core.shareddata.AsyncMap;
@@ -23,8 +24,10 @@ import org.junit.Before;
 import org.junit.ClassRule;
 import org.junit.Rule;
 import org.junit.Test;
+import org.junit.experimental.categories.Category;
 
 /** Opens the tables of release 17c25d2 and shares them with that release's SQL statements. */
+@Category(Slow.class)
 public class PostgresUpgradeTest {
   @ClassRule public static final PostgresServer POSTGRES = new PostgresServer();
 

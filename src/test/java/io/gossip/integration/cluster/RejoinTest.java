@@ -1,5 +1,6 @@
 package io.gossip.integration.cluster;
 
+import io.gossip.Slow;
 import io.gossip.node.Waiting;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
@@ -14,6 +15,7 @@ import org.junit.jupiter.api.Timeout;
 
 /** A node that leaves its group for a while, as for maintenance, and comes back. */
 @Timeout(60)
+@Slow
 class RejoinTest {
   private static Future<List<RegistrationInfo>> consumers(GossipClusterManager of) {
     Promise<List<RegistrationInfo>> all = Promise.promise();

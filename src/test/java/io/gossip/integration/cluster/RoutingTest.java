@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import io.gossip.OnNewestVertx;
+import io.gossip.Slow;
 import io.gossip.integration.cluster.eventbus.BusProbe;
 import io.gossip.node.Waiting;
 import io.vertx.core.Future;
@@ -29,6 +30,7 @@ import org.junit.jupiter.api.Timeout;
  */
 @Timeout(120)
 @OnNewestVertx
+@Slow
 class RoutingTest {
   private final Managers managers = new Managers();
   private final List<Vertx> nodes = new ArrayList<>();

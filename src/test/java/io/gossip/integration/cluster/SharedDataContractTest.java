@@ -6,6 +6,7 @@ import static org.junit.Assert.assertEquals;
 import static org.junit.Assert.assertThrows;
 import static org.junit.Assert.assertTrue;
 
+import io.gossip.Slow;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.VertxOptions;
@@ -31,6 +32,7 @@ import org.junit.After;
 import org.junit.Before;
 import org.junit.Rule;
 import org.junit.Test;
+import org.junit.experimental.categories.Category;
 import org.junit.rules.ExternalResource;
 import org.junit.runner.RunWith;
 import org.junit.runners.Parameterized;
@@ -40,6 +42,7 @@ import org.junit.runners.Parameterized;
  * backend, and compares every result. Use {@code -Dseeds=N} for a longer run.
  */
 @RunWith(Parameterized.class)
+@Category(Slow.class)
 public class SharedDataContractTest {
   private static final int SEEDS = Integer.getInteger("seeds", 3);
   private static final int STEPS = 250;

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.gossip.Slow;
 import io.gossip.client.GossipClient;
 import io.gossip.node.Waiting;
 import io.vertx.core.Future;
@@ -52,6 +53,7 @@ class SharedDataOperationsTest {
   }
 
   @Test
+  @Slow
   void lostQuorumIsReportedAndForceLeaveRecoversTheData() throws Exception {
     GossipClusterManager voter = managers.next();
     Vertx first = start(voter);

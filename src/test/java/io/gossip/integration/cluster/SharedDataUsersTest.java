@@ -2,6 +2,7 @@ package io.gossip.integration.cluster;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.gossip.Slow;
 import io.vertx.core.Vertx;
 import io.vertx.core.VertxOptions;
 import io.vertx.core.eventbus.EventBusOptions;
@@ -26,6 +27,7 @@ import org.junit.jupiter.api.Timeout;
 
 /** Fragments of Vert.x that keep what they have in cluster-wide maps. */
 @Timeout(60)
+@Slow
 class SharedDataUsersTest {
   private final List<Vertx> nodes = new ArrayList<>();
 

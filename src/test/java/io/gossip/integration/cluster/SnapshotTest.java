@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.gossip.Slow;
 import io.gossip.bus.LocalBus;
 import io.gossip.bus.Schemas;
 import io.gossip.bus.SnapshotRequest;
@@ -51,6 +52,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The snapshot and decommission commands, against cluster managers with real sockets and files. */
 @Timeout(120)
+@Slow
 class SnapshotTest {
   private final List<Vertx> started = new ArrayList<>();
   private Managers managers = new Managers();

@@ -3,6 +3,7 @@ package io.gossip.integration.cluster;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.gossip.Slow;
 import io.gossip.bus.LocalBus;
 import io.gossip.bus.Schemas;
 import io.gossip.bus.Vote;
@@ -30,6 +31,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Who votes about maps, locks and counters, as {@code /metrics} and {@code gossip.why} tell it. */
 @Timeout(120)
+@Slow
 class VotersTest {
   private final Managers managers = new Managers();
   private final List<Vertx> started = new ArrayList<>();

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.gossip.Slow;
 import io.gossip.integration.cluster.replicated.EngineVersionTest;
 import io.vertx.core.Vertx;
 import io.vertx.core.VertxOptions;
@@ -26,6 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** MicroRaft is optional: its classes must not be needed where its jar is missing. */
 @Timeout(60)
+@Slow
 class WithoutEngineTest {
   private final Managers managers = new Managers();
 

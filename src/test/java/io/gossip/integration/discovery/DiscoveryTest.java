@@ -4,6 +4,7 @@ import static io.gossip.Futures.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import io.gossip.Slow;
 import io.gossip.bus.StateJson;
 import io.gossip.member.StateEntry;
 import io.gossip.node.GossipOptions;
@@ -95,6 +96,7 @@ class DiscoveryTest {
   }
 
   @Test
+  @Slow
   void whatAMemberAnnouncesByTagOrStateIsARecordUntilItFails() throws Exception {
     group(LoopbackPeers.quick("a").setTags(Map.of("service.api", "8080", "service.odd", "x")));
     await(here.client("a").state().set("service.mail", 2525));

@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.gossip.OnNewestVertx;
+import io.gossip.Slow;
 import io.gossip.bus.Addresses;
 import io.gossip.bus.LocalBus;
 import io.gossip.bus.MemberJson;
@@ -53,6 +54,7 @@ class GossipResolverTest {
   }
 
   @Test
+  @Slow
   void aClosedResolverAsksThePeerNoMore() throws Exception {
     AtomicInteger asked = new AtomicInteger();
     new LocalBus(vertx)
@@ -209,6 +211,7 @@ class GossipResolverTest {
   }
 
   @Test
+  @Slow
   void theFirstRequestsWaitForTheListAndNotForLongerThanTheyAreTold() throws Exception {
     HttpClient patient = client(new ResolverOptions().setWaitMillis(600_000));
     Future<String> early = ask(patient);

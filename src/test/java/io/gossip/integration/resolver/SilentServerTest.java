@@ -4,6 +4,7 @@ import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import io.gossip.Slow;
 import io.gossip.bus.RoutingRequest;
 import io.gossip.node.GossipOptions;
 import io.gossip.node.GossipVerticle;
@@ -82,6 +83,7 @@ class SilentServerTest {
   }
 
   @Test
+  @Slow
   void requestsAvoidAServerWhileItsPeerIsSilent() throws Exception {
     GossipVerticle local = new GossipVerticle(options("client"));
     vertx.deployVerticle(local).await(30, SECONDS);

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.gossip.Slow;
 import io.gossip.member.Bytes;
 import io.gossip.member.HostAndPort;
 import io.gossip.member.MemberAddress;
@@ -107,6 +108,7 @@ class LinksTest implements InboundStreams.Answerer {
   }
 
   @Test
+  @Slow
   void aBlockedBulkTransferIsBoundedAndDoesNotDelaySmallMessages() {
     open(LARGE);
     open(SMALL);
@@ -204,6 +206,7 @@ class LinksTest implements InboundStreams.Answerer {
   }
 
   @Test
+  @Slow
   void limitsTheLinksFromOneHost() {
     List<OutboundLinks> senders = new ArrayList<>();
     for (int i = 1; i <= InboundLinks.MAX_LINKS_PER_HOST; i++) {

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gossip.OnNewestVertx;
+import io.gossip.Slow;
 import io.gossip.member.MemberAddress;
 import io.gossip.node.GossipVerticle;
 import io.gossip.node.LoopbackPeers;
@@ -107,6 +108,7 @@ class PacketSocketTest {
 
   /** Netty chooses its allocator once, so this needs a separate JVM. */
   @Test
+  @Slow
   void refusesTheUnpooledAllocator(@TempDir Path folder) throws Exception {
     Path log = folder.resolve("log");
     Process peer =

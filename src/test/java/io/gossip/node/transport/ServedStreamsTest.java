@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.gossip.Slow;
 import io.gossip.member.Bytes;
 import io.gossip.member.MemberAddress;
 import io.gossip.member.QuorumStatus;
@@ -195,6 +196,7 @@ class ServedStreamsTest implements InboundStreams.Answerer {
   }
 
   @Test
+  @Slow
   void aStreamThatIsKeptOutlivesTheDeadlineUntilOneOfUsEndsIt() throws Exception {
     serve(1_500);
     Socket watcher = asking(1);
@@ -216,6 +218,7 @@ class ServedStreamsTest implements InboundStreams.Answerer {
   }
 
   @Test
+  @Slow
   void whatWasAnsweredTakesNoRoomAnyMore() throws Exception {
     serve(PATIENCE_MILLIS);
     int large = 16 * 1024 * 1024;

@@ -3,6 +3,7 @@ package io.gossip.node.transport;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.gossip.Slow;
 import io.gossip.member.Bytes;
 import io.gossip.member.MemberAddress;
 import io.gossip.member.QuorumStatus;
@@ -114,6 +115,7 @@ class SlowStreamsTest {
   }
 
   @Test
+  @Slow
   void bytesThatDripInDoNotMoveTheDeadline() throws Exception {
     start(1_000);
     NetSocket socket = connect();
@@ -135,6 +137,7 @@ class SlowStreamsTest {
   }
 
   @Test
+  @Slow
   void aReplyThatIsNotReadIsCutOffAtTheDeadline() throws Exception {
     start(1_000);
     NetSocket socket = connect();
@@ -196,6 +199,7 @@ class SlowStreamsTest {
   }
 
   @Test
+  @Slow
   void aMessageThatIsNotTakenIsGivenUpAtTheDeadline() throws Exception {
     Promise<NetSocket> accepted = Promise.promise();
     NetServer sink =

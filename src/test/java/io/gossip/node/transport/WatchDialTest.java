@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertNull;
 
+import io.gossip.Slow;
 import io.gossip.interop.LoopbackPorts;
 import io.gossip.member.MemberAddress;
 import io.gossip.message.GossipMessage;
@@ -30,6 +31,7 @@ import org.junit.jupiter.api.Timeout;
 
 /** What the owner of a watch hears of a server that keeps it, ends it or does not behave. */
 @Timeout(30)
+@Slow
 class WatchDialTest implements WatchStreams.Owner {
   private static final StreamCodec CODEC = new StreamCodec(WireOptions.PLAIN);
   private static final Watch HELLO = new Watch("a", 1);

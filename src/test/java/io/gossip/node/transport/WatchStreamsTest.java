@@ -3,6 +3,7 @@ package io.gossip.node.transport;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.gossip.Slow;
 import io.gossip.bus.Addresses;
 import io.gossip.bus.LocalBus;
 import io.gossip.member.Member;
@@ -70,6 +71,7 @@ class WatchStreamsTest {
   }
 
   @Test
+  @Slow
   void aStreamThatWasAnsweredOutlivesTheTimeoutOfItsOpening() throws Exception {
     GossipVerticle a = peers.start(LoopbackPeers.quick("a").setTcpTimeoutMillis(1_000));
     peers.start(
@@ -89,6 +91,7 @@ class WatchStreamsTest {
   }
 
   @Test
+  @Slow
   void whoLeavesIsNotTakenForDeadAndItsStreamsAreClosed() throws Exception {
     List<GossipVerticle> group = peers.group("a", "b", "c");
     for (String name : List.of("a", "b", "c")) {

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.gossip.LongSimulation;
 import io.gossip.member.Bytes;
 import io.gossip.member.MemberAddress;
 import io.gossip.member.MemberState;
@@ -28,6 +29,7 @@ class TreeTest {
 
   @ParameterizedTest
   @ValueSource(ints = {1, 2, 3, 7, 14, 15, 16, 50, 99, 100, 1_000, 5_000})
+  @LongSimulation
   void everyMemberIsServedOnceWhereAllViewsAreEqual(int n) {
     Map<String, Integer> served = new HashMap<>();
     Group group = new Group(n, new Random(n));

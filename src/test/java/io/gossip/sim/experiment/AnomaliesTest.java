@@ -2,11 +2,13 @@ package io.gossip.sim.experiment;
 
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.gossip.LongSimulation;
 import java.util.HashMap;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 /** What each part of Lifeguard is worth in single cells of its grid, and what our rules are. */
+@LongSimulation
 class AnomaliesTest {
   private static final int PEERS = 40;
   private static final int BLOCKED = 8;

@@ -5,11 +5,13 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.gossip.LongSimulation;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** The papers' tables in a small form: the order of rows, and ratios within wide bounds. */
+@LongSimulation
 class ExperimentsTest {
   private static Effort small(int seeds, int seconds, int peers) {
     return new Effort(false, 1, seeds, seconds, peers);

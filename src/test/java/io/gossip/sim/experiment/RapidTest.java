@@ -3,6 +3,7 @@ package io.gossip.sim.experiment;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.gossip.LongSimulation;
 import io.gossip.protocol.ProtocolConfig;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
@@ -12,6 +13,7 @@ import org.junit.jupiter.api.Test;
  * rules and are back at once when their lines are good again, however often they came and went.
  * {@code -Dpeers=N -Dfaulty=N -Dseconds=N -Dseeds=N} try other sizes.
  */
+@LongSimulation
 class RapidTest {
   private static final int PEERS = Integer.getInteger("peers", 40);
   private static final int FAULTY = Integer.getInteger("faulty", 2);

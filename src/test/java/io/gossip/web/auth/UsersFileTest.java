@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.gossip.Slow;
 import io.gossip.web.ApiToken;
 import io.gossip.web.PasswordHash;
 import java.nio.charset.Charset;
@@ -136,6 +137,7 @@ class UsersFileTest {
   }
 
   @Test
+  @Slow
   void aHashFitsItsPasswordAndIsNeverTheSameTwice() {
     assertTrue(PasswordHash.fits(HASH, "secret"));
     assertFalse(PasswordHash.fits(HASH, "Secret"));

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import io.gossip.OnNewestVertx;
+import io.gossip.Slow;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
@@ -96,6 +97,7 @@ class BodyWriterTest {
   }
 
   @Test
+  @Slow
   void manyReadEachAllOfIt() throws Exception {
     body = random(40 * BodyWriter.SIZE);
     List<Future<Buffer>> readers = new ArrayList<>();
@@ -108,6 +110,7 @@ class BodyWriterTest {
   }
 
   @Test
+  @Slow
   void nothingIsWrittenAheadOfAReaderThatWaits() throws Exception {
     body = random(LARGE);
     HttpClientResponse answer = waiting();
@@ -128,6 +131,7 @@ class BodyWriterTest {
   }
 
   @Test
+  @Slow
   void anAnswerToHeadSaysTheLengthAlone() throws Exception {
     body = random(LARGE);
     String length =

@@ -3,6 +3,7 @@ package io.gossip.web.metrics;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.gossip.Slow;
 import io.gossip.interop.InstalledProgram;
 import io.gossip.node.LoopbackPeers;
 import io.gossip.web.Site;
@@ -36,6 +37,7 @@ class PromtoolTest {
         "check config deploy/prometheus/kubernetes.yml",
         "test rules src/test/resources/alerts.yml"
       })
+  @Slow
   void itTakesTheFilesAndTheAlertsRing(String arguments) throws Exception {
     assertEquals("", complaint(new File("/dev/null"), arguments.split(" ", -1)));
   }

@@ -3,6 +3,7 @@ package io.gossip.integration.cluster.raft;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.gossip.LongSimulation;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -24,6 +25,7 @@ class AccidentTest {
   private static final long[] REGRESSIONS = {20, 46, 573, 892, 973, 1150, 1427};
 
   @Test
+  @LongSimulation
   void everyAcknowledgedWriteIsServedOrReported() {
     Long only = Long.getLong("seed");
     List<String> failures = new ArrayList<>();

@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.gossip.LongSimulation;
 import io.gossip.integration.cluster.raft.SimulatedNodes.Node;
 import io.gossip.integration.cluster.raft.model.Held;
 import io.gossip.integration.cluster.raft.model.Operation.Kind;
@@ -20,6 +21,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Links between nodes fail while gossip keeps all members alive. */
+@LongSimulation
 class BrokenLinkTest {
   private static final long HELD_MILLIS = 2_000;
 

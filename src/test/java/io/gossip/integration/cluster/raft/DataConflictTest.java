@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.gossip.LongSimulation;
 import io.gossip.integration.cluster.raft.SimulatedNodes.Node;
 import io.gossip.integration.cluster.raft.model.DataConflict;
 import java.util.List;
@@ -33,6 +34,7 @@ class DataConflictTest {
 
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
+  @LongSimulation
   void bothSidesKeepServingUntilOneIsChosen(boolean earlyNodesHaveDisks) {
     List<Node> stopped = cluster.durable(3, 5);
     cluster.kill(stopped);
@@ -66,6 +68,7 @@ class DataConflictTest {
   }
 
   @Test
+  @LongSimulation
   void aLoneDirectoryOfAnotherClusterIsReportedAndUnchanged() {
     List<Node> other = cluster.durable(3, 50);
     cluster.kill(other);
@@ -131,6 +134,7 @@ class DataConflictTest {
   }
 
   @Test
+  @LongSimulation
   void aGroupThatWasDurableNeverRecoversAutomatically() {
     List<Node> nodes = cluster.durable(3, 10);
     for (Node node : nodes) {

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.gossip.LongSimulation;
 import io.gossip.integration.cluster.raft.SimulatedNodes.Node;
 import io.gossip.integration.cluster.raft.model.Outcome;
 import java.util.List;
@@ -58,6 +59,7 @@ class DiskFaultTest {
 
   @ParameterizedTest(name = "node {0}, hangs: {1}")
   @CsvSource({"0, false", "0, true", "1, false", "1, true"})
+  @LongSimulation
   void aVoterThatCannotWriteIsReplaced(int index, boolean hangs) {
     List<Node> nodes = cluster.durable(4, ENTRIES);
     List<String> voters = nodes.get(0).consensus.status().group().voterNodes();
@@ -124,6 +126,7 @@ class DiskFaultTest {
 
   @ParameterizedTest(name = "{0} ms per flush, and {1} ms per message")
   @CsvSource({"100, 1", "600, 1", "1200, 1", "1, 200", "300, 200"})
+  @LongSimulation
   void slowNodesThatAllCallAtOnceAgreeOnAFirstGroup(long flushMillis, long networkMillis) {
     for (long seed = 0; seed < 10; seed++) {
       SimulatedCluster slow = new SimulatedCluster(seed);
@@ -145,6 +148,7 @@ class DiskFaultTest {
   /** A vote takes two flushes, the first entry of the term one, and the write one more. */
   @ParameterizedTest
   @ValueSource(longs = {100, 300, 600, 1_200})
+  @LongSimulation
   void anElectionOnSlowDisksTakesFewFlushes(long flushMillis) {
     for (long seed = 0; seed < 10; seed++) {
       SimulatedCluster slow = new SimulatedCluster(seed);

@@ -10,6 +10,7 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.gossip.LongSimulation;
 import io.gossip.integration.cluster.raft.SimulatedNodes.Node;
 import io.gossip.integration.cluster.raft.model.Later;
 import io.gossip.integration.cluster.raft.model.Limits;
@@ -32,6 +33,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Nodes with disks. A node that restarts gets a new name, and keeps only its disk. */
+@LongSimulation
 class DurabilityTest {
   /** Snapshots are due after each MiB of log. */
   private static final Limits SMALL = new Limits(4 << 20, 16 << 20, 50_000, 64 << 20);

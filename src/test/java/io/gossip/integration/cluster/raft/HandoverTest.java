@@ -4,6 +4,7 @@ import static io.gossip.integration.cluster.raft.SimulatedCluster.onKey;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.gossip.LongSimulation;
 import io.gossip.integration.cluster.raft.SimulatedNodes.Node;
 import io.gossip.integration.cluster.raft.model.Operation.Kind;
 import java.util.ArrayList;
@@ -16,6 +17,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Deployments and tolerated crashes cost neither the quorum nor data. */
+@LongSimulation
 class HandoverTest {
   private final SimulatedCluster cluster = new SimulatedCluster(1);
   private final SimulatedNodes network = cluster.network;

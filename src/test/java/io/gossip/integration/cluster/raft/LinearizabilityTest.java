@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.gossip.LongSimulation;
 import io.gossip.integration.cluster.raft.FaultyRun.Mode;
 import io.gossip.integration.cluster.raft.Linearizability.Step;
 import java.util.List;
@@ -53,6 +54,7 @@ class LinearizabilityTest {
 
   @ParameterizedTest
   @EnumSource(names = {"MEMORY", "DURABLE"})
+  @LongSimulation
   void allAnswersFitOneOrder(Mode mode) {
     int[] operations = new int[1];
     List<String> problems =
@@ -80,6 +82,7 @@ class LinearizabilityTest {
 
   /** The check would be worth nothing if it did not see this. */
   @Test
+  @LongSimulation
   void aReadFromADeposedLeaderIsCaught() {
     assertTrue(
         LongStream.range(0, 200)

@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.gossip.LongSimulation;
 import io.gossip.integration.cluster.raft.SimulatedNodes.Node;
 import io.gossip.integration.cluster.raft.data.DataStateMachine;
 import io.gossip.integration.cluster.raft.data.Listing;
@@ -48,6 +49,7 @@ class OverloadTest {
 
   @ParameterizedTest
   @CsvSource({"30000,10", "300,100000", "8,4000000"})
+  @LongSimulation
   void burstsSucceed(int count, int bytes) {
     Node follower = cluster.settled(3, 0).get(1);
     cluster.network.delay = 20;
@@ -57,6 +59,7 @@ class OverloadTest {
 
   @ParameterizedTest
   @ValueSource(ints = {2, 3})
+  @LongSimulation
   void rewritingOneValueDoesNotGrowTheHeap(int size) {
     List<Node> nodes = cluster.settled(size, 0);
     for (int i = 1; i <= 100; i++) {
@@ -105,6 +108,7 @@ class OverloadTest {
 
   @ParameterizedTest
   @ValueSource(booleans = {true, false})
+  @LongSimulation
   void listingIsPagedAndSurvivesALeaderChange(boolean withValues) {
     List<Node> nodes = cluster.settled(3, 8_000);
     List<Bytes> keys = new ArrayList<>();

@@ -2,6 +2,7 @@ package io.gossip.integration.cluster.raft;
 
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.gossip.LongSimulation;
 import java.util.EnumMap;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -10,6 +11,7 @@ import org.junit.jupiter.api.Test;
  * Compares the health of all members with what the clients of the shared data experience during
  * random incidents. {@code -Dseeds=N} sets the number of runs, and {@code -Dseed=S} repeats one.
  */
+@LongSimulation
 class RandomDataIncidentsTest {
   private static final int SEEDS = Integer.getInteger("seeds", 12);
   private static final int FIRST_SEED = Integer.getInteger("firstSeed", 1);

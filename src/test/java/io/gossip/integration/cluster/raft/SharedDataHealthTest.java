@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.gossip.LongSimulation;
 import io.gossip.health.Finding;
 import io.gossip.health.Health;
 import io.gossip.integration.cluster.calls.CallKind;
@@ -26,6 +27,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Each shared data problem becomes a finding on every member, and ends with its cause. */
+@LongSimulation
 class SharedDataHealthTest {
   private static final long MIB = 1 << 20;
 

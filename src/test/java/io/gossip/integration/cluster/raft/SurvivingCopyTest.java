@@ -5,6 +5,7 @@ import static io.gossip.integration.cluster.raft.SimulatedCluster.put;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.gossip.LongSimulation;
 import io.gossip.integration.cluster.raft.SimulatedNodes.Node;
 import io.gossip.integration.cluster.raft.model.Operation;
 import java.util.List;
@@ -14,6 +15,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** A surviving copy outlasts both a shutdown without a quorum and a meeting with an empty group. */
+@LongSimulation
 class SurvivingCopyTest {
   private SimulatedCluster cluster = new SimulatedCluster(1);
 

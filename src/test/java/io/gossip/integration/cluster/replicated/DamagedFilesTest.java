@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.gossip.Slow;
 import io.gossip.integration.cluster.raft.store.Disk.Delete;
 import io.gossip.integration.cluster.raft.store.Disk.Put;
 import io.gossip.integration.cluster.raft.store.Disk.Table;
@@ -107,6 +108,7 @@ class DamagedFilesTest {
   }
 
   @Test
+  @Slow
   void aFlippedBitAnywhereInTheLogIsRefused() throws Exception {
     Image killed = killedAfter("a", 1, 6);
     assertStarts(killed, 6);
@@ -218,6 +220,7 @@ class DamagedFilesTest {
 
   /** The crashes follow each other, so the log also holds the remains of earlier ones. */
   @Test
+  @Slow
   void aPowerCutDuringATransactionIsNeverRefused() throws Exception {
     Image state = killedAfter("a", 1, 1);
     int rows = 1;
@@ -238,6 +241,7 @@ class DamagedFilesTest {
   }
 
   @Test
+  @Slow
   void aPowerCutDuringACheckpointIsNeverRefused() throws Exception {
     Image killed = killedAfter("a", 1, 200);
     Path directory = install(killed);

@@ -14,4 +14,4 @@ import org.junit.jupiter.api.Tag;
 @Target({ElementType.TYPE, ElementType.METHOD})
 @Retention(RetentionPolicy.RUNTIME)
 @Tag("simulation")
-public @interface Simulation {}
+public @interface LongSimulation {}
