@@ -31,6 +31,12 @@ class VertxInternalsTest {
               "ClusterNode",
               "VertxInternal",
               "only a close hook runs before Vert.x undeploys the consumers that have to drain"),
+          new Use("Contexts", "CloseFuture", FAILED_START),
+          new Use("Contexts", "ContextInternal", FAILED_START),
+          new Use(
+              "Contexts",
+              "VertxInternal",
+              "neither a close hook nor a context outside the current deployment is public"),
           new Use("DeploymentHook", "CloseFuture", FAILED_START),
           new Use("DeploymentHook", "ContextInternal", FAILED_START),
           new Use("GossipClusterManager", "VertxBootstrap", SERVICE_PROVIDER),

@@ -27,6 +27,7 @@ import io.gossip.bus.WhyRequest;
 import io.gossip.member.Bytes;
 import io.gossip.member.MemberEvent;
 import io.gossip.member.PartitionNews;
+import io.vertx.core.Deployable;
 import io.vertx.core.Future;
 import io.vertx.core.Handler;
 import io.vertx.core.Vertx;
@@ -41,6 +42,8 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.function.LongFunction;
+import java.util.function.Supplier;
 
 /** Puts calls on the bus and reads the answers. */
 final class BusGossipClient implements GossipClient {
@@ -71,6 +74,27 @@ final class BusGossipClient implements GossipClient {
       throw OptionRule.broken("task", "be 1 to " + LowestName.MAX_TASK_BYTES + " bytes long", task);
     }
     return new Leadership(vertx, bus, addresses.lead(), this, task).start();
+  }
+
+  @Override
+  public Future<SingletonDeployment> singleton(
+      String name, Supplier<? extends Deployable> verticle, SingletonOptions options) {
+    given("verticle", verticle);
+    return offer(name, options, mandate -> verticle.get());
+  }
+
+  @Override
+  public Future<SingletonDeployment> exclusiveSingleton(
+      String name, LongFunction<? extends Deployable> verticle, SingletonOptions options) {
+    given("verticle", verticle);
+    return offer(name, options, mandate -> verticle.apply(SingletonOffer.fence(mandate)));
+  }
+
+  private Future<SingletonDeployment> offer(
+      String name, SingletonOptions options, Function<Mandate, Deployable> verticle) {
+    given("name", name);
+    given("options", options);
+    return new SingletonOffer(vertx, this, addresses.prefix(), name, options, verticle).open();
   }
 
   @Override

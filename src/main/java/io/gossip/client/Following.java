@@ -2,6 +2,7 @@ package io.gossip.client;
 
 import io.gossip.bus.LocalBus;
 import io.gossip.bus.MemberJson;
+import io.gossip.bus.internal.Contexts;
 import io.gossip.member.MemberEvent;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
@@ -36,6 +37,7 @@ final class Following implements Registration {
   private long retry = -1;
 
   private boolean closed;
+  private volatile Runnable removeHook = () -> {};
 
   Following(Vertx vertx, GossipClient client, MemberFollower follower, long retryMillis) {
     this.vertx = vertx;
@@ -46,9 +48,11 @@ final class Following implements Registration {
   }
 
   Following start(LocalBus bus, String address) {
+    // Vert.x would not remove a consumer or timer that is created after the verticle has ended.
+    removeHook = Contexts.onUndeploy(context, this::close);
     context.runOnContext(
         started -> {
-          if (!closed) {
+          if (!closed && !Contexts.ended(context)) {
             consumer = bus.listen(address, json -> heard(MemberJson.decodeEvent(json)));
             list();
           }
@@ -59,6 +63,7 @@ final class Following implements Registration {
   @Override
   public Future<Void> close() {
     Promise<Void> done = Promise.promise();
+    removeHook.run();
     context.runOnContext(
         stopped -> {
           closed = true;

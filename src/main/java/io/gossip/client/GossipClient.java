@@ -22,6 +22,7 @@ import io.gossip.member.Bytes;
 import io.gossip.member.Member;
 import io.gossip.member.MemberEvent;
 import io.gossip.member.PartitionNews;
+import io.vertx.core.Deployable;
 import io.vertx.core.Future;
 import io.vertx.core.Handler;
 import io.vertx.core.Vertx;
@@ -31,6 +32,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.Function;
+import java.util.function.LongFunction;
+import java.util.function.Supplier;
 
 /**
  * A client for a peer that runs in the same Vert.x instance. Operations fail with a {@code
@@ -88,12 +91,57 @@ public interface GossipClient {
    * Enters the leader election for a task, for example {@code client.leader("cron").onChange(...)}.
    * In a clustered Vert.x instance with MicroRaft, the leader is elected by consensus ({@link
    * Mandate.Agreed}). Otherwise, the candidate with the lowest name leads ({@link Mandate.Likely}).
+   * The candidacy ends with the calling verticle.
    *
    * @param task the task name, 1 to 240 bytes
    */
   default Leadership leader(String task) {
     throw new UnsupportedOperationException(
         "this client does not support leader election; cannot lead " + task);
+  }
+
+  /** Calls {@link #singleton(String, Supplier, SingletonOptions)} with the default options. */
+  default Future<SingletonDeployment> singleton(
+      String name, Supplier<? extends Deployable> verticle) {
+    return singleton(name, verticle, new SingletonOptions());
+  }
+
+  /**
+   * Keeps a verticle deployed on one of the members that make this call. The verticle stays there
+   * until that member stops or fails, or the calling verticle is undeployed. Without consensus (see
+   * {@link #leader}), each side of a network partition runs an instance.
+   *
+   * @param name identifies the singleton in the cluster, 1 to 230 bytes
+   * @param verticle creates a new verticle for each deployment
+   * @return succeeds once this member is offered, without waiting for an instance
+   */
+  default Future<SingletonDeployment> singleton(
+      String name, Supplier<? extends Deployable> verticle, SingletonOptions options) {
+    return Future.failedFuture(
+        new UnsupportedOperationException("This client does not support singleton verticles"));
+  }
+
+  /**
+   * Calls {@link #exclusiveSingleton(String, LongFunction, SingletonOptions)} with the default
+   * options.
+   */
+  default Future<SingletonDeployment> exclusiveSingleton(
+      String name, LongFunction<? extends Deployable> verticle) {
+    return exclusiveSingleton(name, verticle, new SingletonOptions());
+  }
+
+  /**
+   * Like {@link #singleton(String, Supplier, SingletonOptions)}, but deploys the verticle only by
+   * consensus, which requires the cluster manager's shared data. Without it, this member logs an
+   * error and deploys nothing.
+   *
+   * @param verticle creates a verticle from its fencing token, which is greater than that of every
+   *     earlier instance
+   */
+  default Future<SingletonDeployment> exclusiveSingleton(
+      String name, LongFunction<? extends Deployable> verticle, SingletonOptions options) {
+    return Future.failedFuture(
+        new UnsupportedOperationException("This client does not support singleton verticles"));
   }
 
   /**

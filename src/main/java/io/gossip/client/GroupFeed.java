@@ -1,6 +1,7 @@
 package io.gossip.client;
 
 import io.gossip.bus.StateList;
+import io.gossip.bus.internal.Contexts;
 import io.gossip.member.MemberEvent;
 import io.gossip.member.MemberEventType;
 import io.gossip.member.StateEntry;
@@ -55,7 +56,7 @@ public final class GroupFeed implements Registration, MemberFollower {
   }
 
   private void start() {
-    if (!closed) {
+    if (!closed && !Contexts.ended(context)) {
       registrations = List.of(client.state().onChange(this::stated), client.follow(this));
     }
   }

@@ -3,6 +3,7 @@ package io.gossip.client;
 import io.gossip.bus.FailureCode;
 import io.gossip.bus.LeadRequest;
 import io.gossip.bus.LocalBus;
+import io.gossip.bus.internal.Contexts;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Handler;
@@ -17,8 +18,9 @@ import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 
 /**
- * This process's candidacy in the leader election for a task. Close it to withdraw. All handlers
- * run on one event loop; if that event loop is blocked, leadership is lost.
+ * This process's candidacy in the leader election for a task. It ends when it is closed, when the
+ * verticle that created it has stopped or failed to start, and with the process. All handlers run
+ * on one event loop; if that event loop is blocked, leadership is lost.
  */
 public final class Leadership implements Registration {
   private static final long AGAIN_MILLIS = 1_000;
@@ -39,7 +41,11 @@ public final class Leadership implements Registration {
   private final List<Handler<Optional<Mandate>>> handlers = new ArrayList<>();
   private volatile Optional<Mandate> mandate = Optional.empty();
   private Optional<LowestName> guess = Optional.empty();
+  private volatile long leaseEnd;
   private long lapse = -1;
+  private Future<Void> guessClosed = Future.succeededFuture();
+  private volatile Runnable removeHook = () -> {};
+  private volatile boolean withdrawn;
   private boolean closed;
 
   Leadership(Vertx vertx, LocalBus bus, String address, GossipClient client, String task) {
@@ -52,13 +58,18 @@ public final class Leadership implements Registration {
   }
 
   Leadership start() {
+    removeHook = Contexts.onUndeploy(context, this::close);
     context.runOnContext(now -> ask());
     return this;
   }
 
   /** Returns the current mandate, or empty if this process is not the leader. */
   public Optional<Mandate> mandate() {
-    return mandate;
+    Optional<Mandate> current = mandate;
+    // The timer that ends a lease does not run while the event loop is blocked, or once it has
+    // ended.
+    boolean expired = current.orElse(null) instanceof Mandate.Agreed && now() >= leaseEnd;
+    return expired ? Optional.empty() : current;
   }
 
   /**
@@ -79,19 +90,31 @@ public final class Leadership implements Registration {
   /** Withdraws from the election. The future completes when another candidate can take over. */
   @Override
   public Future<Void> close() {
+    if (withdrawn) {
+      return Future.succeededFuture();
+    }
     Promise<Void> done = Promise.promise();
     context.runOnContext(
         now -> {
           closed = true;
           change(Optional.empty());
-          Future<Void> guessed =
-              guess.map(LowestName::close).orElseGet(() -> Future.succeededFuture());
-          guess = Optional.empty();
+          closeGuess();
+          // Each call sends its own request: the reply to an earlier one may end with the verticle.
           bus.request(address, new LeadRequest(task, id, true).toJson(), AGAIN_MILLIS)
-              .transform(any -> guessed)
+              .transform(any -> guessClosed)
+              .andThen(
+                  any -> {
+                    withdrawn = true;
+                    removeHook.run();
+                  })
               .onComplete(done);
         });
     return done.future();
+  }
+
+  private void closeGuess() {
+    guess.ifPresent(each -> guessClosed = each.close());
+    guess = Optional.empty();
   }
 
   private static long now() {
@@ -124,13 +147,13 @@ public final class Leadership implements Registration {
     if (closed) {
       return;
     }
-    guess.ifPresent(LowestName::close);
-    guess = Optional.empty();
+    closeGuess();
     vertx.cancelTimer(lapse);
     // An answer that had to wait for the task says too little about now: it is asked for again.
     long age = now() - asked;
     boolean leads = answer.getBoolean("leads") && age < AGAIN_MILLIS;
     if (leads) {
+      leaseEnd = asked + LEASE_MILLIS;
       lapse = vertx.setTimer(LEASE_MILLIS - age, due -> change(Optional.empty()));
       change(Optional.of(new Mandate.Agreed(task, answer.getLong("fence"))));
     } else {
@@ -142,10 +165,13 @@ public final class Leadership implements Registration {
   }
 
   private void failed(boolean peerThere, Throwable problem) {
+    if (closed) {
+      return;
+    }
     int code = problem instanceof ReplyException failure ? failure.failureCode() : 0;
     boolean notServed = code == FailureCode.NOT_STARTED.code();
     boolean nobodyAgrees = notServed || code == FailureCode.CONFLICT.code();
-    if (!closed && nobodyAgrees && guess.isEmpty()) {
+    if (nobodyAgrees && guess.isEmpty()) {
       change(Optional.empty());
       if (notServed && !peerThere) {
         // A relay that is about to start will serve it: it does so before it serves the members.
@@ -158,6 +184,8 @@ public final class Leadership implements Registration {
       guess =
           Optional.of(
               new LowestName(
+                  vertx,
+                  address,
                   client,
                   task,
                   first ->

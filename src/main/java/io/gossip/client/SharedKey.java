@@ -104,10 +104,4 @@ final class SharedKey<V> {
                                 .mapEmpty()));
     return last;
   }
-
-  /** Takes away this peer's part, after all changes that are under way. */
-  synchronized Future<Void> delete() {
-    last = last.transform((done, failed) -> client.state().delete(key));
-    return last;
-  }
 }

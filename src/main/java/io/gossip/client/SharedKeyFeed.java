@@ -1,5 +1,6 @@
 package io.gossip.client;
 
+import io.gossip.bus.internal.Contexts;
 import io.gossip.member.MemberEvent;
 import io.vertx.core.Future;
 import io.vertx.core.Handler;
@@ -97,7 +98,7 @@ final class SharedKeyFeed<T> implements MemberFollower {
             due -> {
               reading = false;
               changedMeanwhile = false;
-              if (!closed && !lost) {
+              if (!closed && !lost && !Contexts.ended(Vertx.currentContext())) {
                 read();
               }
             });

@@ -28,6 +28,7 @@ import io.gossip.bus.StateSetRequest;
 import io.gossip.bus.TalkRequests;
 import io.gossip.bus.WatchesAnswer;
 import io.gossip.bus.internal.Operation;
+import io.gossip.bus.internal.PeerLifecycle;
 import io.gossip.member.HostAndPort;
 import io.gossip.member.StateEntry;
 import io.gossip.node.tracking.Joins;
@@ -132,7 +133,7 @@ final class BusService {
     return switch (operation) {
       case LIST -> withoutFields(this::members);
       case JOIN -> this::join;
-      case LEAVE -> withoutFields(() -> emptyReply(node.leaveGroup()));
+      case LEAVE -> withoutFields(() -> emptyReply(leave()));
       case REJOIN -> withoutFields(() -> emptyReply(node.rejoin()));
       case AWAY -> body -> emptyReply(node.away(Requests.away(body)));
       case TAGS -> this::tags;
@@ -177,6 +178,10 @@ final class BusService {
     Map<String, String> tags = Requests.tags(body);
     return node.setTags(tags)
         .map(set -> new JsonObject().put("tags", new JsonObject(Map.copyOf(set))));
+  }
+
+  private Future<Void> leave() {
+    return PeerLifecycle.of(vertx, addresses.prefix()).leave(node::leaveGroup);
   }
 
   private Future<JsonObject> everywhere(Object body) {

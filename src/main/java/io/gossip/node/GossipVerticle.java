@@ -5,6 +5,7 @@ import io.gossip.bus.FailureCode;
 import io.gossip.bus.LocalBus;
 import io.gossip.bus.RecoverRequest;
 import io.gossip.bus.Recovery;
+import io.gossip.bus.internal.PeerLifecycle;
 import io.gossip.node.stats.MonotonicClock;
 import io.gossip.node.transport.NodeResources;
 import io.vertx.core.Context;
@@ -98,9 +99,14 @@ public final class GossipVerticle extends VerticleBase {
     return DeploymentHook.unlessReached(context, open(bus, addresses));
   }
 
+  private PeerLifecycle lifecycle() {
+    return PeerLifecycle.of(vertx, options.getAddress());
+  }
+
   private Future<Void> open(LocalBus bus, Addresses addresses) {
     return service
         .open()
+        .onSuccess(served -> lifecycle().joinsWith(context, node::inStep))
         .compose(served -> RelayClaim.takeOver(context, options))
         .compose(served -> node.start(memory(bus, addresses)))
         .recover(
@@ -113,10 +119,13 @@ public final class GossipVerticle extends VerticleBase {
         : name -> Future.succeededFuture(Optional.of(Remembered.NOTHING));
   }
 
-  /** Leaves the cluster within the leave timeout, then releases all resources. */
+  /**
+   * Waits for singletons and keyed services to stop, leaves the cluster within the leave timeout,
+   * then releases all resources.
+   */
   @Override
   public Future<?> stop() {
-    return node.leave().eventually(service::close);
+    return lifecycle().leave(node::leave).eventually(service::close);
   }
 
   /**

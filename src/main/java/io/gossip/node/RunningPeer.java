@@ -3,6 +3,7 @@ package io.gossip.node;
 import io.gossip.bus.ConditionJson;
 import io.gossip.bus.OthersAnswer;
 import io.gossip.bus.WatchesAnswer;
+import io.gossip.bus.internal.TransientKeys;
 import io.gossip.member.Bytes;
 import io.gossip.member.Condition;
 import io.gossip.member.HostAndPort;
@@ -84,6 +85,7 @@ final class RunningPeer {
     witnesses = new EvidenceQueries(peer, effects, parts);
     parts.inputs().attach(peer, effects);
     peer.start(now(), effects);
+    deleteTransientKeys();
     parts.advertised().watch(parts.inputs()::moved);
     parts.inbound().serveWaiting();
   }
@@ -243,7 +245,19 @@ final class RunningPeer {
   }
 
   Future<Void> leave() {
-    return parts.leave().begin(() -> peer.leave(now(), effects));
+    return parts
+        .leave()
+        .begin(
+            () -> {
+              deleteTransientKeys();
+              peer.leave(now(), effects);
+            });
+  }
+
+  private void deleteTransientKeys() {
+    for (String key : TransientKeys.of(name(), peer.state().list(now()))) {
+      peer.state().delete(now(), key, effects);
+    }
   }
 
   void rejoin() {

@@ -141,8 +141,25 @@ public final class FakeGossip {
   }
 
   /**
+   * Simulates elections by consensus, as under the cluster manager, so that exclusive singletons
+   * run and leaders get fencing tokens. Call it before deploying the application.
+   */
+  public FakeGossip enableConsensus() {
+    peer.enableConsensus();
+    return this;
+  }
+
+  /**
+   * Makes another member run a singleton verticle until it fails or leaves. If the application runs
+   * it, its instance stops, as when a partition heals.
+   */
+  public void singleton(String member, String name) {
+    peer.runSingleton(member, name);
+  }
+
+  /**
    * Reports a lost Raft quorum in the statistics until the application or the test recovers. Vert.x
-   * shared data is not affected.
+   * shared data is not affected, but {@linkplain #enableConsensus mandates} end.
    *
    * @param missing the unreachable voters, at least one
    */

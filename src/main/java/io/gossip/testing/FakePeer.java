@@ -11,6 +11,7 @@ import io.gossip.bus.ForceLeaveRequest;
 import io.gossip.bus.JoinResult;
 import io.gossip.bus.KeysAnswer;
 import io.gossip.bus.KeysRequest;
+import io.gossip.bus.LeadRequest;
 import io.gossip.bus.LocalBus;
 import io.gossip.bus.MessageHeard;
 import io.gossip.bus.MessageRequest;
@@ -32,6 +33,8 @@ import io.gossip.bus.TalkRequests;
 import io.gossip.bus.Testimony;
 import io.gossip.bus.WatchesAnswer;
 import io.gossip.bus.internal.Operation;
+import io.gossip.bus.internal.PeerLifecycle;
+import io.gossip.bus.internal.SingletonMarker;
 import io.gossip.member.Bytes;
 import io.gossip.member.GoExpression;
 import io.gossip.member.LimitExceeded;
@@ -97,6 +100,7 @@ final class FakePeer {
       new LinkedHashMap<>();
 
   private long lamport;
+  private @Nullable FakeMandates mandates;
 
   FakePeer(Vertx vertx, Addresses addresses, String self) {
     this.vertx = vertx;
@@ -119,7 +123,12 @@ final class FakePeer {
     return switch (operation) {
       case LIST -> atomic(body -> nothing(body, members::list));
       case JOIN -> atomic(this::join);
-      case LEAVE -> atomic(body -> nothing(body, this::leave));
+      case LEAVE ->
+          body -> {
+            Requests.empty(body);
+            return PeerLifecycle.of(vertx, addresses.prefix())
+                .leave(() -> Future.succeededFuture(locked(this::leave)));
+          };
       case REJOIN -> atomic(body -> nothing(body, this::rejoin));
       case AWAY -> atomic(this::away);
       case TAGS -> atomic(this::tags);
@@ -186,6 +195,31 @@ final class FakePeer {
   /** Does something that no other thread may see half done. */
   synchronized <T> T locked(Supplier<T> action) {
     return action.get();
+  }
+
+  synchronized void enableConsensus() {
+    if (mandates == null) {
+      FakeMandates created = new FakeMandates(members, state, raft);
+      mandates = created;
+      served.add(bus.serve(addresses.lead(), atomic(body -> created.serve(LeadRequest.of(body)))));
+    }
+  }
+
+  synchronized void runSingleton(String member, String name) {
+    if (members.get(member).self()) {
+      throw new IllegalArgumentException("member must be another member, was " + member);
+    }
+    String key = SingletonMarker.PREFIX + name;
+    long term =
+        state.list().entries().stream()
+            .filter(entry -> entry.key().equals(key))
+            .flatMap(entry -> SingletonMarker.of(entry).stream())
+            .mapToLong(SingletonMarker::term)
+            .max()
+            .orElse(0);
+    SingletonMarker running =
+        new SingletonMarker(SingletonMarker.Phase.RUNNING, term + 1, mandates != null);
+    state.set(member, key, StateJson.bytes(running.toJson()), 0, "");
   }
 
   FakeMembers members() {

@@ -39,6 +39,10 @@ final class FakeRaft {
     return loss;
   }
 
+  boolean hasQuorum() {
+    return loss == null;
+  }
+
   SharedDataConflict conflict(long[] ids) {
     List<SharedDataConflict.Data> data =
         Arrays.stream(ids).filter(id -> id > 0).sorted().distinct().mapToObj(this::data).toList();

@@ -6,6 +6,7 @@ import io.gossip.bus.LocalBus;
 import io.gossip.bus.Why;
 import io.gossip.bus.WhyRequest;
 import io.gossip.bus.internal.Operation;
+import io.gossip.bus.internal.PeerLifecycle;
 import io.gossip.integration.cluster.calls.ObservedCalls;
 import io.gossip.integration.cluster.eventbus.BusMonitor;
 import io.gossip.integration.cluster.eventbus.CallbackThread;
@@ -103,8 +104,12 @@ final class GossipRelay extends VerticleBase {
     }
     Handler<DeliveryContext<Object>> queries = sent -> answer(here, addresses.queries(""), sent);
     peer.vertx().eventBus().addOutboundInterceptor(queries);
+    PeerLifecycle application = PeerLifecycle.of(vertx, addresses.prefix());
+    Runnable removeLeaveHook =
+        PeerLifecycle.of(peer.vertx(), addresses.prefix()).beforeLeave(application::runHooks);
     end =
         () -> {
+          removeLeaveHook.run();
           mandates.close();
           peer.vertx().eventBus().removeOutboundInterceptor(queries);
         };

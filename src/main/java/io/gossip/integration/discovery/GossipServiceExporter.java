@@ -1,6 +1,7 @@
 package io.gossip.integration.discovery;
 
 import io.gossip.bus.StateJson;
+import io.gossip.bus.internal.Contexts;
 import io.gossip.client.GossipClient;
 import io.gossip.client.MemberFollower;
 import io.gossip.client.MemberView;
@@ -31,7 +32,8 @@ import org.slf4j.LoggerFactory;
  * Exports the records published in a {@code ServiceDiscovery} to the cluster. Each record becomes a
  * state key of this peer ({@code record.ID}). An HTTP endpoint at the peer's own address is also
  * announced as {@code service.NAME=PORT}. Records are announced again when the peer restarts, and
- * disappear with the peer. Records imported from gossip are not exported.
+ * disappear with the peer or with the verticle that registered the exporter. Records imported from
+ * gossip are not exported.
  *
  * <p>Use only one exporter per peer, because it deletes unknown keys under its prefix. Configure it
  * with {@link DiscoveryOptions}. All records of a peer must fit in its 64 KiB of state; a record
@@ -49,6 +51,8 @@ public final class GossipServiceExporter implements ServiceExporter, MemberFollo
   private Rounds rounds;
   private Registration following;
   private Member self;
+  private Runnable removeHook = () -> {};
+  private boolean closed;
 
   @Override
   public void init(
@@ -61,11 +65,14 @@ public final class GossipServiceExporter implements ServiceExporter, MemberFollo
       return;
     }
     GossipClient client = GossipClient.create(vertx, options.getAddress());
-    context = vertx.getOrCreateContext();
+    context = Contexts.detached(vertx); // it withdraws the records after its verticle has ended
     keys = new OwnKeys(options);
     state = client.state();
     rounds = new Rounds(context, this::round);
     context.runOnContext(started -> following = client.follow(this));
+    removeHook =
+        Contexts.onUndeploy(
+            vertx.getOrCreateContext(), () -> Future.<Void>future(ended -> close(ended::complete)));
     ready.complete();
   }
 
@@ -94,8 +101,10 @@ public final class GossipServiceExporter implements ServiceExporter, MemberFollo
   private void changed(Runnable change) {
     context.runOnContext(
         now -> {
-          change.run();
-          rounds.request();
+          if (!closed) {
+            change.run();
+            rounds.request();
+          }
         });
   }
 
@@ -121,13 +130,20 @@ public final class GossipServiceExporter implements ServiceExporter, MemberFollo
       done.handle(null);
       return;
     }
+    Context caller = context.owner().getOrCreateContext();
     context.runOnContext(
         stopped -> {
+          closed = true;
           records.clear();
           rounds
               .request()
               .compose(over -> following.close())
-              .onComplete(closed -> done.handle(null));
+              .onComplete(
+                  ended -> {
+                    removeHook.run();
+                    self = null; // a second close must not delete the keys of a later exporter
+                    caller.runOnContext(done);
+                  });
         });
   }
 

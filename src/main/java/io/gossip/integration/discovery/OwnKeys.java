@@ -1,7 +1,9 @@
 package io.gossip.integration.discovery;
 
 import io.gossip.bus.StateJson;
+import io.gossip.bus.internal.TransientKeys;
 import io.gossip.member.StateEntry;
+import io.vertx.core.json.JsonArray;
 import io.vertx.servicediscovery.Record;
 import io.vertx.servicediscovery.Status;
 import java.util.HashMap;
@@ -28,9 +30,13 @@ final class OwnKeys {
     Map<String, Object> keys = new HashMap<>();
     records.forEach(
         (registration, record) -> {
-          keys.put(options.getRecordPrefix() + registration, RecordJson.encode(record));
+          JsonArray shortForm = new JsonArray();
+          keys.put(
+              options.getRecordPrefix() + registration,
+              RecordJson.encode(record).put(TransientKeys.FIELD, shortForm));
           if (record.getStatus() == Status.UP && RecordJson.plain(record, host)) {
             keys.put(options.getPrefix() + record.getName(), RecordJson.port(record));
+            shortForm.add(options.getPrefix() + record.getName());
           }
         });
     return keys;

@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.gossip.bus.Addresses;
 import io.gossip.bus.LocalBus;
 import io.gossip.bus.MemberJson;
+import io.gossip.bus.internal.TransientKeys;
 import io.gossip.client.GossipClient;
 import io.gossip.client.MemberList;
 import io.gossip.member.Member;
@@ -17,6 +18,8 @@ import io.gossip.member.MemberEvent;
 import io.gossip.member.MemberEventType;
 import io.gossip.node.Waiting;
 import io.gossip.testing.FakeGossip;
+import io.vertx.core.Future;
+import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import io.vertx.core.eventbus.ReplyException;
 import io.vertx.core.json.JsonObject;
@@ -24,6 +27,7 @@ import io.vertx.servicediscovery.Record;
 import io.vertx.servicediscovery.ServiceDiscovery;
 import io.vertx.servicediscovery.types.HttpEndpoint;
 import io.vertx.servicediscovery.types.MessageSource;
+import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
@@ -74,6 +78,27 @@ class GossipServiceExporterTest {
             + await(discovery.publish(HttpEndpoint.createRecord("api", NEW_HOST, 80, "/")))
                 .getRegistration();
     awaitKeys(Set.of(odd, good));
+  }
+
+  private Future<Record> publish(String host) {
+    ServiceDiscovery discovery = ServiceDiscovery.create(vertx);
+    return discovery
+        .registerServiceExporter(new GossipServiceExporter(), new JsonObject())
+        .compose(registered -> discovery.publish(HttpEndpoint.createRecord("api", host, 80, "/")));
+  }
+
+  @Test
+  void recordsEndWithTheVerticleOfTheirExporterAndWithTheProcess() throws Exception {
+    FakeGossip.create(vertx);
+    String host = await(client.self()).address().host();
+    Promise<Record> published = Promise.promise();
+    String id = await(vertx.deployVerticle(context -> publish(host).onComplete(published)));
+    Set<String> keys =
+        Set.of("record." + published.future().result().getRegistration(), "service.api");
+    awaitKeys(keys);
+    assertEquals(keys, TransientKeys.of(FakeGossip.SELF, await(client.state().list()).entries()));
+    await(vertx.undeploy(id));
+    assertEquals(List.of(), await(client.state().list()).entries());
   }
 
   /** Meanwhile the peer takes no key. */

@@ -1,0 +1,74 @@
+package io.gossip.bus.internal;
+
+import io.vertx.core.Closeable;
+import io.vertx.core.Context;
+import io.vertx.core.Future;
+import io.vertx.core.Vertx;
+import io.vertx.core.internal.CloseFuture;
+import io.vertx.core.internal.ContextInternal;
+import io.vertx.core.internal.VertxInternal;
+import java.util.function.Supplier;
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * Ties work to the lifetime of a deployment or a Vert.x instance. Thread-safe.
+ *
+ * <p>When a deployment ends, Vert.x cancels its timers and drops the replies that it awaits, so
+ * their futures never complete. A hook must not wait for one of them.
+ */
+@NullMarked
+public final class Contexts {
+  private Contexts() {}
+
+  /** Creates an event loop context that belongs to no deployment. */
+  public static Context detached(Vertx vertx) {
+    return ((VertxInternal) vertx).createEventLoopContext();
+  }
+
+  /**
+   * Runs a hook after the context's verticle has stopped or failed to start, or immediately if it
+   * already has. The undeployment waits for the hook. Does nothing outside a deployment.
+   *
+   * @return an action that removes the hook
+   */
+  public static Runnable onUndeploy(Context context, Supplier<Future<?>> hook) {
+    return context.deploymentID() == null ? () -> {} : add(resources(context), hook);
+  }
+
+  /**
+   * Runs a hook when Vert.x is closed, or immediately if it already is. Vert.x waits for the hook
+   * before it undeploys any verticle.
+   *
+   * @return an action that removes the hook
+   */
+  public static Runnable onClose(Vertx vertx, Supplier<Future<?>> hook) {
+    return add(((VertxInternal) vertx).closeFuture(), hook);
+  }
+
+  /** Whether the context belongs to a verticle that has stopped or failed to start. */
+  public static boolean ended(Context context) {
+    return context.deploymentID() != null && resources(context).isClosed();
+  }
+
+  /** Completes once a verticle's timers, consumers, servers and clients have been closed. */
+  public static Future<Void> undeployed(Context verticle) {
+    return resources(verticle).future();
+  }
+
+  /** Closes a verticle's timers, consumers, servers and clients without waiting for its stop. */
+  public static void abandon(Context verticle) {
+    resources(verticle).close();
+  }
+
+  private static CloseFuture resources(Context context) {
+    return ((ContextInternal) context).closeFuture();
+  }
+
+  private static Runnable add(CloseFuture owner, Supplier<Future<?>> hook) {
+    Closeable closeable = done -> hook.get().<Void>mapEmpty().onComplete(done);
+    if (!owner.add(closeable)) {
+      hook.get();
+    }
+    return () -> owner.remove(closeable);
+  }
+}

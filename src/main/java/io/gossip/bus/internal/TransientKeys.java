@@ -1,0 +1,64 @@
+package io.gossip.bus.internal;
+
+import io.gossip.member.StateEntry;
+import io.vertx.core.json.DecodeException;
+import io.vertx.core.json.Json;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * Recognizes the state keys that describe running code. A peer deletes its own when it starts from
+ * a store and when it leaves; code that still runs writes them again.
+ */
+@NullMarked
+public final class TransientKeys {
+  /**
+   * The field that marks a JSON object as transient. Its value is {@code true}, or an array of
+   * further keys that are deleted with this one.
+   */
+  public static final String FIELD = "gossip.transient";
+
+  /** The prefix of a candidacy's key. The task name follows. */
+  public static final String CANDIDACY_PREFIX = "leader.";
+
+  private TransientKeys() {}
+
+  /** The value of a candidacy. It lacks {@link #FIELD}, as do those that 0.3.0 has stored. */
+  public static JsonObject candidacy() {
+    return new JsonObject().put("stands", true);
+  }
+
+  /** Returns the transient keys of a member. */
+  public static Set<String> of(String member, List<StateEntry> entries) {
+    Set<String> keys = new TreeSet<>();
+    for (StateEntry entry : entries) {
+      if (entry.peer().equals(member) && !StateEntry.ofCluster(entry.key())) {
+        JsonObject value = object(entry);
+        if (value.getValue(FIELD) instanceof JsonArray further) {
+          keys.add(entry.key());
+          further.forEach(key -> keys.add(String.valueOf(key)));
+        } else if (Boolean.TRUE.equals(value.getValue(FIELD))
+            || (entry.key().startsWith(CANDIDACY_PREFIX) && value.equals(candidacy()))) {
+          keys.add(entry.key());
+        }
+      }
+    }
+    keys.removeIf(key -> key.startsWith(StateEntry.RESERVED) || StateEntry.ofCluster(key));
+    return keys;
+  }
+
+  /** Returns an entry's value, or an empty object if the value is not a JSON object. */
+  static JsonObject object(StateEntry entry) {
+    try {
+      return Json.decodeValue(entry.value().text()) instanceof JsonObject json
+          ? json
+          : new JsonObject();
+    } catch (DecodeException notJson) {
+      return new JsonObject();
+    }
+  }
+}

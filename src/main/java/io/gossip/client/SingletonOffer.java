@@ -1,0 +1,117 @@
+package io.gossip.client;
+
+import io.gossip.bus.OptionRule;
+import io.gossip.bus.internal.Contexts;
+import io.gossip.bus.internal.PeerLifecycle;
+import io.gossip.bus.internal.SingletonMarker;
+import io.vertx.core.Context;
+import io.vertx.core.Deployable;
+import io.vertx.core.Future;
+import io.vertx.core.Promise;
+import io.vertx.core.Vertx;
+import io.vertx.core.shareddata.Lock;
+import java.nio.charset.StandardCharsets;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Function;
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * Ties a {@link SingletonCandidate} to its caller, its Vert.x instance and its peer. The offer is
+ * deployed as a child of the calling verticle, so the singleton stops before that verticle does.
+ */
+@NullMarked
+final class SingletonOffer implements SingletonDeployment, Deployable {
+  private static final int MAX_NAME_BYTES =
+      LowestName.MAX_TASK_BYTES - SingletonMarker.PREFIX.length();
+
+  private final Vertx vertx;
+  private final PeerLifecycle peer;
+  private final String lockName;
+  private final SingletonCandidate candidate;
+  private final AtomicBoolean closing = new AtomicBoolean();
+  private final Promise<Void> closed = Promise.promise();
+  private volatile String id = "";
+
+  SingletonOffer(
+      Vertx vertx,
+      GossipClient client,
+      String prefix,
+      String name,
+      SingletonOptions options,
+      Function<Mandate, ? extends Deployable> verticle) {
+    int bytes = name.getBytes(StandardCharsets.UTF_8).length;
+    if (bytes == 0 || bytes > MAX_NAME_BYTES) {
+      throw OptionRule.broken("name", "be 1 to " + MAX_NAME_BYTES + " bytes long", name);
+    }
+    this.vertx = vertx;
+    this.peer = PeerLifecycle.of(vertx, prefix);
+    this.lockName = prefix + " " + SingletonMarker.PREFIX + name;
+    this.candidate =
+        new SingletonCandidate(vertx, client, peer, name, new SingletonOptions(options), verticle);
+  }
+
+  /** Returns a mandate's fencing token, or throws if it was not granted by consensus. */
+  static long fence(Mandate mandate) {
+    if (mandate instanceof Mandate.Agreed agreed) {
+      return agreed.fence();
+    }
+    throw new IllegalStateException(
+        "an exclusive singleton requires a clustered Vert.x instance with GossipClusterManager,"
+            + " and MicroRaft or another Agreement");
+  }
+
+  Future<SingletonDeployment> open() {
+    return vertx.deployVerticle(this).map(this);
+  }
+
+  @Override
+  public Future<?> deploy(Context context) {
+    id = context.deploymentID();
+    candidate.start();
+    Runnable removeLeaveHook = peer.beforeLeave(candidate::suspend);
+    Runnable removeCloseHook = Contexts.onClose(vertx, this::end);
+    closed
+        .future()
+        .onComplete(
+            done -> {
+              removeLeaveHook.run();
+              removeCloseHook.run();
+            });
+    // A member is one candidate. Further offers, such as those of other verticle instances, queue.
+    vertx.sharedData().getLocalLockWithTimeout(lockName, Long.MAX_VALUE).onSuccess(this::admit);
+    return Future.succeededFuture();
+  }
+
+  private void admit(Lock lock) {
+    candidate.admit();
+    closed.future().onComplete(done -> lock.release());
+  }
+
+  @Override
+  public Future<?> undeploy(Context context) {
+    return end();
+  }
+
+  private Future<Void> end() {
+    if (closing.compareAndSet(false, true)) {
+      candidate.close().onComplete(closed);
+    }
+    return closed.future();
+  }
+
+  @Override
+  public Optional<String> deploymentID() {
+    return candidate.deploymentID();
+  }
+
+  @Override
+  public Optional<String> member() {
+    return candidate.member();
+  }
+
+  @Override
+  public Future<Void> close() {
+    return closing.get() ? closed.future() : vertx.undeploy(id).transform(undeployed -> end());
+  }
+}
