@@ -22,7 +22,7 @@ class LimitsTest {
     "Tags per member,node.GossipOptions,MAX_TAG_BYTES",
     "Seeds contacted concurrently,protocol.sync.Rejoiner,MAX_OPEN",
     "Addresses per `join` request,bus.Requests,MAX_ADDRESSES",
-    "Addresses per `join` request,node.Joins,MAX_CONCURRENT",
+    "Addresses per `join` request,node.tracking.Joins,MAX_CONCURRENT",
     "'User event, name and payload',serf.SerfConfig,EVENT_BYTES",
     "Query including filters,serf.SerfConfig,QUERY_BYTES",
     "Query response,serf.SerfConfig,QUERY_BYTES",
@@ -51,13 +51,13 @@ class LimitsTest {
     "Resources for `film/explain`,web.Explanation,MAX_SECONDS",
     "Members in the latency matrix,web.api.RttTable,MAX_MEMBERS",
     "'Configuration, keyring or scenario file',bus.TextFile,MAX_BYTES",
-    "Users file,web.UsersFile,MAX_BYTES",
+    "Users file,web.auth.UsersFile,MAX_BYTES",
     "Payload from stdin,cli.common.Payload,MAX_BYTES",
     "Peers in `demo`,cli.DemoCommand,MAX_PEERS",
     "Peers in `demo`,cli.DemoCommand,MAX_SIMULATED",
     "Peers in a scenario,cli.sim.ScenarioJson,MAX_PEERS",
     "Retained events,storage.StorageOptions,DEFAULT_HISTORY_MAX_EVENTS",
-    "Retained departed members,storage.PeerStore,MAX_PEERS",
+    "Retained departed members,storage.store.PeerStore,MAX_PEERS",
   })
   void aLimitIsThatOfTheCode(String what, String type, String constant) throws Exception {
     Field field = Class.forName("io.gossip." + type).getDeclaredField(constant);

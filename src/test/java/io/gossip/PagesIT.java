@@ -57,8 +57,7 @@ class PagesIT {
           new Elsewhere("security.adoc", "gossip why b --web https", TLS),
           new Elsewhere("security.adoc", "gossip tags --web https", TLS),
           new Elsewhere("durability.adoc", "", "needs a cluster: DurabilityProceduresIT runs it"),
-          new Elsewhere(
-              "operate.adoc", "gossip recover", "needs a lost quorum: QuorumLossTest runs it"),
+          new Elsewhere("production.adoc", "", "needs one shell: ProductionChecklistIT runs it"),
           new Elsewhere(
               "operate.adoc", "gossip why", "its members failed in ways that WhyTest makes"));
 

@@ -60,11 +60,10 @@ class DurabilityProceduresIT {
   }
 
   @Test
-  void thePageHasNoUntestedSection() throws IOException {
+  void thePageHasNoUntestedCommands() throws IOException {
     assertEquals(
-        "data-id clients enable disable restarts move decommission replace backup export recover"
-            + " survivor separate-groups kubernetes errors files",
-        String.join(" ", ManualSection.anchors()));
+        "decommission backup export recover survivor data-conflict kubernetes",
+        String.join(" ", ManualSection.anchorsWithCommands()));
   }
 
   @Test
@@ -229,7 +228,7 @@ class DurabilityProceduresIT {
     }
     assertContains(original, second.orders(), "the original data");
 
-    try (ManualSection section = section("separate-groups")) {
+    try (ManualSection section = section("data-conflict")) {
       section.runNext(second, Map.of("ID", Long.toString(kept)));
       cluster.awaitReady(seed, second, third);
       setDataId();

@@ -40,8 +40,13 @@ final class ManualSection implements AutoCloseable {
     BLOCK.matcher(text).results().flatMap(block -> block.group(1).lines()).forEach(commands::add);
   }
 
-  static List<String> anchors() throws IOException {
-    return SECTION.matcher(Files.readString(PAGE)).results().map(each -> each.group(1)).toList();
+  static List<String> anchorsWithCommands() throws IOException {
+    return SECTION
+        .matcher(Files.readString(PAGE))
+        .results()
+        .filter(section -> BLOCK.matcher(section.group(2)).find())
+        .map(section -> section.group(1))
+        .toList();
   }
 
   String runNext(Machine machine) {

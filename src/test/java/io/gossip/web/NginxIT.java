@@ -62,7 +62,7 @@ class NginxIT extends InTheBrowser {
   private static String ofTheManual(String block) throws Exception {
     Matcher found =
         Pattern.compile("(?ms)^----\\n(" + block + ".*?)^----$")
-            .matcher(Files.readString(WrittenPage.file("dashboard")));
+            .matcher(Files.readString(WrittenPage.file("security")));
     assertTrue(found.find(), block);
     return found.group(1);
   }

@@ -63,7 +63,7 @@ class AccidentTest {
   @Test
   void theManualNamesEveryExceptionOfTheOracle() throws IOException {
     String manual =
-        Files.readString(Path.of("src/main/asciidoc/clustering.adoc"))
+        Files.readString(Path.of("src/main/asciidoc/durability.adoc"))
             .toUpperCase(Locale.ROOT)
             .replaceAll("[ -]", "_");
     for (AccidentOracle.Excuse excuse : AccidentOracle.Excuse.values()) {

@@ -1,0 +1,74 @@
+package examples;
+
+import io.gossip.integration.cluster.FencedLock;
+import io.vertx.core.Future;
+import io.vertx.core.Vertx;
+import io.vertx.core.shareddata.AsyncMap;
+import io.vertx.core.shareddata.Counter;
+import io.vertx.core.shareddata.SharedData;
+import io.vertx.sqlclient.SqlClient;
+import io.vertx.sqlclient.Tuple;
+import java.util.concurrent.TimeoutException;
+
+/** The examples of the guide to maps, locks and counters. */
+final class Bookings {
+  private Bookings() {}
+
+  // tag::order[]
+  static Future<Long> placeOrder(Vertx vertx, String customer) {
+    SharedData shared = vertx.sharedData();
+    return shared
+        .getCounter("order-numbers")
+        .compose(Counter::incrementAndGet)
+        .compose(
+            number ->
+                shared
+                    .<Long, String>getAsyncMap("orders")
+                    .compose(orders -> orders.put(number, customer))
+                    .map(number));
+  }
+
+  // end::order[]
+
+  // tag::lock[]
+  static Future<Void> publishReport(Vertx vertx, SqlClient database, String text) {
+    return vertx
+        .sharedData()
+        .getLock("report")
+        .compose(
+            lock ->
+                writeReport(database, text, ((FencedLock) lock).fence())
+                    .andThen(done -> lock.release()));
+  }
+
+  // end::lock[]
+
+  // tag::fence[]
+  static Future<Void> writeReport(SqlClient database, String text, long fence) {
+    return database
+        .preparedQuery("UPDATE report SET text = ?, fence = ? WHERE id = 1 AND fence <= ?")
+        .execute(Tuple.of(text, fence, fence))
+        .compose(
+            rows ->
+                rows.rowCount() == 1
+                    ? Future.succeededFuture()
+                    : Future.failedFuture("A later holder of the lock has written"));
+  }
+
+  // end::fence[]
+
+  // tag::retry[]
+  /** Returns whether the seat belongs to this order. */
+  static Future<Boolean> reserve(
+      AsyncMap<String, String> seats, String seat, String orderId, int attempts) {
+    return seats
+        .putIfAbsent(seat, orderId)
+        .map(holder -> holder == null || holder.equals(orderId))
+        .recover(
+            cause ->
+                cause instanceof TimeoutException && attempts > 1
+                    ? reserve(seats, seat, orderId, attempts - 1)
+                    : Future.failedFuture(cause));
+  }
+  // end::retry[]
+}

@@ -1,0 +1,72 @@
+package examples;
+
+import io.gossip.integration.cluster.GossipClusterManager;
+import io.vertx.core.Future;
+import io.vertx.core.Vertx;
+import io.vertx.core.VertxOptions;
+import io.vertx.core.eventbus.EventBusOptions;
+import io.vertx.core.eventbus.Message;
+import io.vertx.core.http.ClientAuth;
+import io.vertx.core.net.PemKeyCertOptions;
+import io.vertx.core.net.PemTrustOptions;
+import io.vertx.core.shareddata.Counter;
+import io.vertx.ext.web.Router;
+import io.vertx.ext.web.RoutingContext;
+import org.slf4j.LoggerFactory;
+
+public class Shop {
+  public static void main(String[] args) {
+    String tls = System.getenv("TLS_DIR");
+    var identity =
+        new PemKeyCertOptions().setKeyPath(tls + "/node.key").setCertPath(tls + "/node.crt");
+    var bus =
+        new EventBusOptions()
+            .setPort(15701)
+            .setSsl(true)
+            .setClientAuth(ClientAuth.REQUIRED)
+            .setKeyCertOptions(identity)
+            .setTrustOptions(new PemTrustOptions().addCertPath(tls + "/ca.crt"));
+    try {
+      Vertx vertx =
+          Vertx.builder()
+              .with(new VertxOptions().setEventBusOptions(bus))
+              .withClusterManager(new GossipClusterManager()) // reads vertx-gossip.yaml
+              .buildClustered()
+              .await();
+      Runtime.getRuntime().addShutdownHook(new Thread(() -> vertx.close().await()));
+      vertx.deployVerticle(context -> serve(vertx)).await();
+    } catch (Exception e) {
+      LoggerFactory.getLogger(Shop.class).error("Cannot start", e);
+      System.exit(1);
+    }
+  }
+
+  /** Replace the orders with your own application, and keep the readiness check. */
+  private static Future<?> serve(Vertx vertx) {
+    Router router = Router.router(vertx);
+    router.get("/ready").handler(Shop::ready);
+    router.post("/orders").handler(Shop::order);
+    var server = vertx.createHttpServer().requestHandler(router);
+    var consumer = vertx.eventBus().consumer("orders", order -> number(vertx, order));
+    return consumer.completion().compose(v -> server.listen(8080, System.getenv("NODE_ADDRESS")));
+  }
+
+  private static void ready(RoutingContext http) {
+    Future<Boolean> check = GossipClusterManager.of(http.vertx()).ready().otherwise(false);
+    check.onSuccess(ready -> http.response().setStatusCode(ready ? 200 : 503).end());
+  }
+
+  private static void order(RoutingContext http) {
+    Future<Message<String>> reply = http.vertx().eventBus().request("orders", "");
+    reply.onSuccess(message -> http.end(message.body() + "\n")).onFailure(http::fail);
+  }
+
+  private static void number(Vertx vertx, Message<?> order) {
+    vertx
+        .sharedData()
+        .getCounter("orders")
+        .compose(Counter::incrementAndGet)
+        .onSuccess(number -> order.reply("order " + number + " on " + System.getenv("NODE_NAME")))
+        .onFailure(cause -> order.fail(503, cause.getMessage()));
+  }
+}

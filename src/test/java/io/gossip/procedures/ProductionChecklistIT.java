@@ -1,0 +1,123 @@
+package io.gossip.procedures;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import examples.Shop;
+import io.gossip.interop.InstalledProgram;
+import io.vertx.core.json.JsonObject;
+import java.io.File;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.CleanupMode;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * Runs the commands of {@code production.adoc} in one shell, with {@code conf/production} and the
+ * page's application. This build's class path replaces the Maven project.
+ */
+class ProductionChecklistIT {
+  private static final Path PAGE = Path.of("src/main/asciidoc/production.adoc");
+  private static final Pattern BLOCK = Pattern.compile("(?ms)^\\[source,sh]\\n----\\n(.*?)^----$");
+  private static final Pattern ORDER = Pattern.compile("(?m)^order (\\d+) on (shop-\\d)$");
+  private static final String MAIN = "-cp 'target/classes:target/dependency/*' Shop";
+
+  /** On a busy machine, an order can time out. It is then repeated, and can skip a number. */
+  private static final String PROLOGUE =
+      """
+      set -e
+      trap 'kill -9 $(jobs -p) 2>/dev/null || true' EXIT
+      ip link set lo up
+      curl() { command curl --retry 10 --retry-all-errors "$@"; }
+      gossip() { java -jar "$JAR" "$@"; }
+      """;
+
+  /** TLS 1.2 reports a missing client certificate during the handshake. */
+  private static final String INSPECTION =
+      """
+      echo "$DATA_ID" > data-id
+      curl -fsS http://127.0.0.1:8081/api/v1/stats > stats.json
+      connect() { openssl s_client -tls1_2 -connect 127.0.0.1:15701 "$@" </dev/null >/dev/null 2>&1; }
+      connect -cert secrets/node.crt -key secrets/node.key
+      if connect; then echo 'The event bus accepts a client without a certificate'; exit 1; fi
+      """;
+
+  @TempDir(cleanup = CleanupMode.ON_SUCCESS)
+  private Path folder;
+
+  @BeforeEach
+  void requirePrograms() throws InterruptedException {
+    Stream.of("curl", "openssl").forEach(InstalledProgram::assume);
+    // The page uses fixed ports.
+    assumeTrue(
+        InstalledProgram.succeeds("unshare", "-n", "ip", "link", "set", "lo", "up"),
+        "network namespaces need root and iproute2");
+  }
+
+  @Test
+  void threeEncryptedNodesKeepTheirDataWhenAllAreKilled() throws Exception {
+    List<String> blocks =
+        BLOCK.matcher(Files.readString(PAGE)).results().map(block -> block.group(1)).toList();
+    assertEquals(4, blocks.size(), "build, secrets, start and kill");
+    assertTrue(blocks.get(2).contains(MAIN), blocks.get(2));
+    String start = blocks.get(2).replace(MAIN, Shop.class.getName());
+
+    String output = run(PROLOGUE + blocks.get(1) + start + blocks.get(3) + start + INSPECTION);
+
+    var orders = ORDER.matcher(output).results().toList();
+    List<Long> numbers = orders.stream().map(order -> Long.valueOf(order.group(1))).toList();
+    assertEquals(6, numbers.size(), output);
+    assertEquals(numbers.stream().sorted().distinct().toList(), numbers, output);
+    assertTrue(orders.stream().anyMatch(order -> !order.group(2).equals("shop-1")), output);
+    JsonObject stats = new JsonObject(read("stats.json"));
+    assertEquals(
+        read("data-id").strip(), stats.getJsonObject("voting").getValue("dataId").toString());
+    assertEquals(1, stats.getJsonObject("gauges").getInteger("voting.durable"));
+    assertTrue(read("data/1/keyring").contains(read("secrets/cluster.key").strip()));
+    assertTrue(Files.size(folder.resolve("shop.snapshot")) > 0);
+  }
+
+  private String run(String script) throws IOException, InterruptedException {
+    System.out.println("Node logs and directories: " + folder);
+    ProcessBuilder builder =
+        new ProcessBuilder("unshare", "-n", "bash", "-c", script)
+            .directory(folder.toFile())
+            .redirectErrorStream(true)
+            .redirectOutput(folder.resolve("output").toFile());
+    Stream<String> classPath =
+        Stream.concat(
+            Stream.of("conf/production"),
+            Stream.of(System.getProperty("java.class.path").split(File.pathSeparator)));
+    List<String> entries =
+        classPath.map(each -> Path.of(each).toAbsolutePath().toString()).toList();
+    builder
+        .environment()
+        .putAll(
+            Map.of(
+                "JAR", Path.of("target/gossip.jar").toAbsolutePath().toString(),
+                "CLASSPATH", String.join(File.pathSeparator, entries),
+                "JAVA_TOOL_OPTIONS", "-XX:TieredStopAtLevel=1 -XX:+UseSerialGC"));
+    Process shell = builder.start();
+    try {
+      assertTrue(shell.waitFor(10, TimeUnit.MINUTES), "The commands did not end");
+      assertEquals(0, shell.exitValue(), read("output"));
+      return read("output");
+    } finally {
+      shell.descendants().forEach(ProcessHandle::destroyForcibly);
+      shell.destroyForcibly();
+    }
+  }
+
+  private String read(String file) throws IOException {
+    return Files.readString(folder.resolve(file));
+  }
+}
