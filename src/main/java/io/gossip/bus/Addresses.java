@@ -54,6 +54,11 @@ public record Addresses(String prefix) {
     return Operation.TAGS.address(prefix);
   }
 
+  /** Request: set or remove some of this peer's tags, and keep the others. */
+  public String tagsUpdate() {
+    return Operation.TAGS_UPDATE.address(prefix);
+  }
+
   /** Request: get counters, gauges and histograms. */
   public String stats() {
     return Operation.STATS.address(prefix);

@@ -1,5 +1,7 @@
 package io.gossip.cli;
 
+import io.gossip.bus.Requests;
+import io.gossip.bus.TagUpdate;
 import io.gossip.bus.internal.Operation;
 import io.gossip.cli.common.AgentApi;
 import io.gossip.cli.common.Answer;
@@ -10,6 +12,8 @@ import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
@@ -22,8 +26,8 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "tags",
     description = {
-      "Replace the tags of an agent.",
-      "Without arguments, removes all tags. With --delete, keeps the remaining tags and"
+      "Replace or change the tags of an agent.",
+      "Without arguments, removes all tags. With --set or --delete, keeps the remaining tags and"
           + " adds or updates the given ones."
     },
     mixinStandardHelpOptions = true)
@@ -34,27 +38,49 @@ final class TagsCommand implements Callable<Integer> {
   @Parameters(arity = "0..*", paramLabel = "K=V", description = "Tags to set.")
   private Map<String, String> tags = new TreeMap<>();
 
+  @Option(
+      names = "--set",
+      paramLabel = "K=V",
+      description = "Add or update this tag. Can be repeated.")
+  private Map<String, String> updated = new TreeMap<>();
+
   @Option(names = "--delete", paramLabel = "K", description = "Remove this tag. Can be repeated.")
   private List<String> deleted = List.of();
 
   @Override
   public Integer call() throws Exception {
-    JsonObject wanted = deleted.isEmpty() ? new JsonObject() : own();
-    deleted.forEach(wanted::remove);
-    SettingText.tags(tags).forEach(wanted::put);
+    Map<String, String> given = new TreeMap<>(SettingText.tags(tags));
+    given.putAll(SettingText.tags(updated));
     JsonObject done =
-        agent.post(Operation.TAGS.route().path(), new JsonObject().put("tags", wanted));
+        updated.isEmpty() && deleted.isEmpty()
+            ? replace(given)
+            : update(new TagUpdate(given, Set.copyOf(deleted)));
     answer.print(done, words(done.getJsonObject("tags", new JsonObject())));
     return 0;
   }
 
-  private JsonObject own() throws CommandFailed, InterruptedException {
+  private JsonObject replace(Map<String, String> all) throws CommandFailed, InterruptedException {
+    JsonObject body = new JsonObject().put("tags", new JsonObject(new TreeMap<>(all)));
+    return agent.post(Operation.TAGS.route().path(), body);
+  }
+
+  private JsonObject update(TagUpdate update) throws CommandFailed, InterruptedException {
+    Optional<JsonObject> done =
+        agent.postIfSupported(Operation.TAGS_UPDATE.route().path(), update.toJson());
+    // Agents before 0.4.0 can only replace all tags.
+    return done.isPresent() ? done.get() : replace(update.applyTo(own()));
+  }
+
+  private Map<String, String> own() throws CommandFailed, InterruptedException {
     JsonArray members = agent.get("members", Map.of()).getJsonArray("members", new JsonArray());
     return members.stream()
         .map(JsonObject.class::cast)
         .filter(member -> member.getBoolean("self", false))
         .findFirst()
-        .map(self -> self.getJsonObject("tags", new JsonObject()))
+        .map(
+            self ->
+                Requests.tags(
+                    new JsonObject().put("tags", self.getJsonObject("tags", new JsonObject()))))
         .orElseThrow(
             () ->
                 new CommandFailed(

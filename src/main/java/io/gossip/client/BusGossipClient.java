@@ -21,6 +21,7 @@ import io.gossip.bus.QueryRequest;
 import io.gossip.bus.RecoverRequest;
 import io.gossip.bus.Recovery;
 import io.gossip.bus.Requests;
+import io.gossip.bus.TagUpdate;
 import io.gossip.bus.WatchesAnswer;
 import io.gossip.bus.Why;
 import io.gossip.bus.WhyRequest;
@@ -155,6 +156,12 @@ final class BusGossipClient implements GossipClient {
     JsonObject texts = new JsonObject();
     new TreeMap<>(given("tags", tags)).forEach(texts::put);
     return bus.request(addresses.tags(), new JsonObject().put("tags", texts)).map(Requests::tags);
+  }
+
+  @Override
+  public Future<Map<String, String>> updateTags(TagUpdate update) {
+    return bus.request(addresses.tagsUpdate(), given("update", update).toJson())
+        .map(Requests::tags);
   }
 
   @Override

@@ -16,6 +16,7 @@ import io.gossip.bus.QueryAnswers;
 import io.gossip.bus.QueryHeard;
 import io.gossip.bus.QueryRequest;
 import io.gossip.bus.Recovery;
+import io.gossip.bus.TagUpdate;
 import io.gossip.bus.WatchesAnswer;
 import io.gossip.bus.Why;
 import io.gossip.member.Bytes;
@@ -31,6 +32,7 @@ import io.vertx.core.json.JsonObject;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.function.LongFunction;
 import java.util.function.Supplier;
@@ -183,6 +185,27 @@ public interface GossipClient {
    * size limit.
    */
   Future<Map<String, String>> tags(Map<String, String> tags);
+
+  /** Adds or replaces one tag of this peer. See {@link #updateTags}. */
+  default Future<Map<String, String>> setTag(String name, String value) {
+    Map<String, String> tag =
+        Map.of(BusGossipClient.given("name", name), BusGossipClient.given("value", value));
+    return updateTags(new TagUpdate(tag, Set.of()));
+  }
+
+  /** Removes one tag of this peer, if it has it. See {@link #updateTags}. */
+  default Future<Map<String, String>> removeTag(String name) {
+    return updateTags(new TagUpdate(Map.of(), Set.of(BusGossipClient.given("name", name))));
+  }
+
+  /**
+   * Changes some of this peer's tags atomically, keeps the others, and returns all of them. Fails
+   * with TOO_LARGE, and changes nothing, if the result exceeds the size limit.
+   */
+  default Future<Map<String, String>> updateTags(TagUpdate update) {
+    return Future.failedFuture(
+        new UnsupportedOperationException("This client does not support tag updates"));
+  }
 
   /** Calls {@link #everywhere(long)} with a timeout of five seconds. */
   default Future<List<String>> everywhere() {

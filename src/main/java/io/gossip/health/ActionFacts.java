@@ -30,6 +30,7 @@ final class ActionFacts {
           entry("rejoin", new Phrase("made", "make", " this peer rejoin the cluster")),
           entry("away", new Phrase("changed", "change", " the maintenance window of this peer")),
           entry("tags", new Phrase("changed", "change", " the tags of this peer")),
+          entry("tags/update", new Phrase("changed", "change", " the tags of this peer")),
           entry(
               "everywhere",
               new Phrase("waited", "wait", " for this peer's updates to reach all members")),

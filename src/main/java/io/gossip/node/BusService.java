@@ -25,6 +25,7 @@ import io.gossip.bus.StateList;
 import io.gossip.bus.StateListRequest;
 import io.gossip.bus.StateRequests;
 import io.gossip.bus.StateSetRequest;
+import io.gossip.bus.TagUpdate;
 import io.gossip.bus.TalkRequests;
 import io.gossip.bus.WatchesAnswer;
 import io.gossip.bus.internal.Operation;
@@ -136,7 +137,8 @@ final class BusService {
       case LEAVE -> withoutFields(() -> emptyReply(leave()));
       case REJOIN -> withoutFields(() -> emptyReply(node.rejoin()));
       case AWAY -> body -> emptyReply(node.away(Requests.away(body)));
-      case TAGS -> this::tags;
+      case TAGS -> body -> tagsReply(node.setTags(Requests.tags(body)));
+      case TAGS_UPDATE -> body -> tagsReply(node.updateTags(TagUpdate.of(body)));
       case EVERYWHERE -> this::everywhere;
       case FORCE_LEAVE -> this::forceLeave;
       case ROUTING -> this::routing;
@@ -174,10 +176,8 @@ final class BusService {
     return Joins.joinAll(hosts, Joins.BATCH_MILLIS, node::join).map(JoinResult::toJson);
   }
 
-  private Future<JsonObject> tags(Object body) {
-    Map<String, String> tags = Requests.tags(body);
-    return node.setTags(tags)
-        .map(set -> new JsonObject().put("tags", new JsonObject(Map.copyOf(set))));
+  private static Future<JsonObject> tagsReply(Future<Map<String, String>> tags) {
+    return tags.map(set -> new JsonObject().put("tags", new JsonObject(Map.copyOf(set))));
   }
 
   private Future<Void> leave() {

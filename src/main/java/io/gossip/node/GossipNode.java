@@ -1,6 +1,7 @@
 package io.gossip.node;
 
 import io.gossip.bus.OthersAnswer;
+import io.gossip.bus.TagUpdate;
 import io.gossip.bus.WatchesAnswer;
 import io.gossip.member.Bytes;
 import io.gossip.member.Dialect;
@@ -333,6 +334,11 @@ public final class GossipNode {
    */
   public Future<Map<String, String>> setTags(Map<String, String> tags) {
     return get(peer -> peer.setTags(tags));
+  }
+
+  /** Changes some of this peer's tags atomically, and returns all. Fails like {@link #setTags}. */
+  public Future<Map<String, String>> updateTags(TagUpdate update) {
+    return get(running -> running.setTags(update.applyTo(running.peer().tags(running.now()))));
   }
 
   /**

@@ -298,6 +298,11 @@ public final class Peer {
     return inputs.call(now, out, door -> swim.join(address, door));
   }
 
+  /** Returns this peer's current tags. */
+  public Map<String, String> tags(long now) {
+    return tags.decode(swim.door().member(now, swim.door().self()).meta());
+  }
+
   /**
    * Replaces the own tags.
    *

@@ -29,6 +29,7 @@ import io.gossip.bus.StateGetRequest;
 import io.gossip.bus.StateJson;
 import io.gossip.bus.StateRequests;
 import io.gossip.bus.StateSetRequest;
+import io.gossip.bus.TagUpdate;
 import io.gossip.bus.TalkRequests;
 import io.gossip.bus.Testimony;
 import io.gossip.bus.WatchesAnswer;
@@ -131,7 +132,9 @@ final class FakePeer {
           };
       case REJOIN -> atomic(body -> nothing(body, this::rejoin));
       case AWAY -> atomic(this::away);
-      case TAGS -> atomic(this::tags);
+      case TAGS -> atomic(body -> setTags(Requests.tags(body)));
+      case TAGS_UPDATE ->
+          atomic(body -> setTags(TagUpdate.of(body).applyTo(members.self().tags())));
       case EVERYWHERE -> atomic(this::everywhere);
       case FORCE_LEAVE -> atomic(this::forceLeave);
       case ROUTING -> atomic(FakePeer::routing);
@@ -340,8 +343,7 @@ final class FakePeer {
     return here(() -> new JsonObject().put("missing", new JsonArray()));
   }
 
-  private JsonObject tags(Object body) {
-    Map<String, String> tags = Requests.tags(body);
+  private JsonObject setTags(Map<String, String> tags) {
     return here(
         () -> {
           JsonObject set = new JsonObject();

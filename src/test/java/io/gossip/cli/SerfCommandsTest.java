@@ -132,7 +132,18 @@ class SerfCommandsTest {
   }
 
   @Test
-  void deletingATagKeepsTheOthers() {
+  void settingAndDeletingTagsIsOneRequest() {
+    agent.answers("tags/update", "{\"tags\":{\"role\":\"db\",\"zone\":\"a\"}}");
+    Console done = Console.run("tags", "--set", "role=db", "--delete", "old", "--web", agent.web());
+    assertEquals("role=db\nzone=a\n", done.out(), done.err());
+    assertEquals(
+        "POST /api/v1/tags/update {\"set\":{\"role\":\"db\"},\"remove\":[\"old\"]}",
+        agent.request());
+  }
+
+  @Test
+  void deletingATagOfAnOlderAgentKeepsTheOthers() {
+    agent.lacks("tags/update");
     agent.answers(
         "members",
         """
@@ -143,6 +154,7 @@ class SerfCommandsTest {
     agent.answers("tags", "{\"tags\":{\"role\":\"db\",\"zone\":\"a\"}}");
     Console done = Console.run("tags", "--delete", "old", "role=db", "--web", agent.web());
     assertEquals("role=db\nzone=a\n", done.out(), done.err());
+    assertEquals("POST /api/v1/tags/update", agent.request().split(" \\{")[0]);
     assertEquals("GET /api/v1/members", agent.request());
     assertEquals("POST /api/v1/tags {\"tags\":{\"role\":\"db\",\"zone\":\"a\"}}", agent.request());
   }

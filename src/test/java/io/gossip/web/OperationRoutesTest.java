@@ -97,6 +97,7 @@ class OperationRoutesTest {
         rejoin operator
         away operator
         tags operator
+        tags/update operator
         everywhere operator
         force-leave admin
         keys/:op admin

@@ -21,6 +21,7 @@ public enum Operation {
   REJOIN("rejoin", operatorAction("rejoin")),
   AWAY("away", operatorAction("away")),
   TAGS("tags", operatorAction("tags")),
+  TAGS_UPDATE("tags.update", operatorAction("tags/update")),
   EVERYWHERE("everywhere", operatorAction("everywhere").withLongTimeout()),
   FORCE_LEAVE("force-leave", adminAction("force-leave").auditing("name")),
   ROUTING("routing"),

@@ -1,5 +1,6 @@
 package io.gossip.cli.common;
 
+import io.gossip.bus.FailureCode;
 import io.gossip.bus.TextFile;
 import io.gossip.bus.internal.HttpRoute;
 import io.gossip.bus.internal.Operation;
@@ -116,6 +117,14 @@ public final class AgentApi {
   public JsonObject post(String action, JsonObject body, Duration work)
       throws CommandFailed, InterruptedException {
     return answer(action, body.encode(), ANSWER.plus(work));
+  }
+
+  /** Runs an action. The result is empty if the agent is too old to have that action. */
+  public Optional<JsonObject> postIfSupported(String action, JsonObject body) throws CommandFailed {
+    AgentHttp.Response response = exchange(action, body.encode(), ANSWER, AgentHttp.WHOLE);
+    return response.status() == FailureCode.NOT_FOUND.code()
+        ? Optional.empty()
+        : Optional.of(read(response));
   }
 
   /**
