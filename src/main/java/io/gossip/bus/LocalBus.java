@@ -107,8 +107,12 @@ public final class LocalBus {
   private static ReplyException explained(String address, Throwable problem) {
     if (problem instanceof ReplyException failure) {
       if (failure.failureType() == ReplyFailure.NO_HANDLERS) {
-        return FailureCode.NOT_STARTED.failure(
-            "no handler is registered for " + address + " in this Vert.x instance");
+        // A handler can also pass on this failure of a request to another address.
+        return String.valueOf(failure.getMessage()).endsWith(" " + address)
+            ? new NotDeliveredException(
+                FailureCode.NOT_STARTED,
+                "no handler is registered for " + address + " in this Vert.x instance")
+            : FailureCode.NOT_STARTED.failure(String.valueOf(failure.getMessage()));
       }
       if (failure.failureType() == ReplyFailure.TIMEOUT) {
         return FailureCode.NO_ANSWER.failure("timed out waiting for a reply from " + address);

@@ -12,6 +12,23 @@ public final class RequestHandlers {
 
   private RequestHandlers() {}
 
+  /** Parses a request body. An invalid request fails as not delivered. */
+  public static DirectRequest parse(Object body) {
+    try {
+      return DirectRequest.of(body);
+    } catch (RuntimeException e) {
+      throw notDelivered(e);
+    }
+  }
+
+  /** Converts the reason why a request was not sent. */
+  public static NotDeliveredException notDelivered(Throwable cause) {
+    String message = String.valueOf(FailureCode.of(cause).getMessage());
+    return cause instanceof IllegalStateException
+        ? new NotDeliveredException(FailureCode.NOT_STARTED, String.valueOf(cause.getMessage()))
+        : new NotDeliveredException(FailureCode.of(cause).failureCode(), message);
+  }
+
   /** Calls the handler in this Vert.x instance and returns its response. */
   public static Future<Bytes> call(LocalBus bus, Addresses addresses, QueryHeard request) {
     return bus.request(addresses.queries(request.name()), request.toJson(), request.leftMillis())
@@ -30,17 +47,29 @@ public final class RequestHandlers {
     return response;
   }
 
-  /** Converts a cause to a failure that names the request and the member, and keeps its code. */
+  /** Converts a handler's failure, which must not tell the caller that the handler did not run. */
+  public static Throwable handlerFailure(Throwable cause) {
+    return cause instanceof NotDeliveredException nested
+        ? new ReplyException(
+            ReplyFailure.RECIPIENT_FAILURE, nested.failureCode(), nested.getMessage())
+        : cause;
+  }
+
+  /**
+   * Converts a cause to a failure that names the request and the member. It keeps the code, and
+   * whether the request was not delivered.
+   */
   public static ReplyException failure(DirectRequest request, Throwable cause) {
     ReplyException failure = FailureCode.of(cause);
     String text = String.valueOf(failure.getMessage());
-    return new ReplyException(
-        ReplyFailure.RECIPIENT_FAILURE,
-        failure.failureCode(),
+    String message =
         "request %s to member %s failed: %s"
             .formatted(
                 request.name(),
                 request.to(),
-                text.substring(0, Math.min(text.length(), MAX_CAUSE_CHARS))));
+                text.substring(0, Math.min(text.length(), MAX_CAUSE_CHARS)));
+    return cause instanceof NotDeliveredException
+        ? new NotDeliveredException(failure.failureCode(), message)
+        : new ReplyException(ReplyFailure.RECIPIENT_FAILURE, failure.failureCode(), message);
   }
 }

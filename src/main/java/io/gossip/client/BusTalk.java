@@ -7,6 +7,7 @@ import io.gossip.bus.LocalBus;
 import io.gossip.bus.QueryAnswers;
 import io.gossip.bus.QueryHeard;
 import io.gossip.bus.QueryRequest;
+import io.gossip.bus.RequestHandlers;
 import io.gossip.member.Bytes;
 import io.vertx.core.Future;
 import io.vertx.core.Handler;
@@ -67,8 +68,9 @@ final class BusTalk {
         bus.serve(
             addresses.queries(name),
             body ->
-                handler
-                    .apply(QueryHeard.ofJson((JsonObject) body))
+                Future.succeededFuture(QueryHeard.ofJson((JsonObject) body))
+                    .compose(handler)
+                    .recover(cause -> Future.failedFuture(RequestHandlers.handlerFailure(cause)))
                     .map(
                         payload ->
                             payload == null ? new JsonObject() : QueryHeard.answer(payload)));

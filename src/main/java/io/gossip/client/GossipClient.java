@@ -267,11 +267,14 @@ public interface GossipClient {
 
   /**
    * Sends a request directly to one vertx-gossip peer, which handles it with {@link #onQuery}. The
-   * request is delivered at most once and is not retried.
+   * request is delivered at most once and is not retried. The requests of one caller reach a member
+   * in the order in which they were sent.
    *
    * @return the response. Fails with NOT_FOUND if the member is not live, NOT_STARTED if it has no
-   *     such handler, NO_ANSWER if it departs or does not respond in time, and otherwise with the
-   *     failure of its handler
+   *     such handler or refuses the connection, TOO_MANY if a queue is full, NO_ANSWER if it
+   *     departs or does not respond in time, and otherwise with the failure of its handler. The
+   *     failure is a {@link io.gossip.bus.NotDeliveredException} if the handler has certainly not
+   *     run
    */
   default Future<QueryAnswers.Response> request(DirectRequest request) {
     return Future.failedFuture(
@@ -375,8 +378,10 @@ public interface GossipClient {
   Future<Void> message(Bytes payload);
 
   /**
-   * Sends an opaque message of up to 1 MiB to one member. Delivery is not acknowledged. Fails with
-   * NOT_FOUND if there is no such member.
+   * Sends an opaque message of up to 1 MiB to one member. Fails with NOT_FOUND if there is no such
+   * member. A peer of release 0.4.0 or later receives messages of up to 999,000 bytes in order and
+   * acknowledges them, and failures are as for {@link #request}. Other messages are not
+   * acknowledged.
    */
   Future<Void> message(Bytes payload, String to);
 

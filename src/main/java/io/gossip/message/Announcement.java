@@ -79,6 +79,7 @@ public record Announcement(int version, long capabilities, List<Field> fields) {
           Quorum,
           Signature,
           SignatureAsked,
+          LinkHello,
           UnknownField {}
 
   /**
@@ -199,6 +200,9 @@ public record Announcement(int version, long capabilities, List<Field> fields) {
 
   /** With a ping: say who you are, signed; it is not known here by which key. */
   public record SignatureAsked() implements Field {}
+
+  /** In a ping on a stream: asks the receiver to turn the stream into a request link. */
+  public record LinkHello(Bytes value) implements Field {}
 
   /** A field of a type that this version does not know. */
   public record UnknownField(int type, Bytes value) implements Field {}

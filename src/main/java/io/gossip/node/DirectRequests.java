@@ -3,161 +3,74 @@ package io.gossip.node;
 import io.gossip.bus.Addresses;
 import io.gossip.bus.DirectRequest;
 import io.gossip.bus.FailureCode;
-import io.gossip.bus.JsonEnvelope;
 import io.gossip.bus.LocalBus;
-import io.gossip.bus.MessageHeard;
+import io.gossip.bus.NotDeliveredException;
 import io.gossip.bus.QueryAnswers;
 import io.gossip.bus.QueryHeard;
 import io.gossip.bus.RequestHandlers;
-import io.gossip.member.MemberEvent;
-import io.gossip.member.Printable;
-import io.vertx.core.Context;
+import io.gossip.member.Bytes;
 import io.vertx.core.Future;
-import io.vertx.core.Promise;
-import io.vertx.core.Timer;
-import io.vertx.core.eventbus.ReplyException;
-import io.vertx.core.eventbus.ReplyFailure;
 import io.vertx.core.json.JsonObject;
-import java.util.HashMap;
-import java.util.Map;
-import java.util.concurrent.TimeUnit;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
+import org.jspecify.annotations.NullMarked;
 
 /**
- * Handles {@code gossip.request} with one direct message in each direction. Nothing is sent twice,
- * so a handler runs at most once for each request. Used on the node's context only.
+ * Handles {@code gossip.request} as a call on the member's request link. Nothing is sent twice, so
+ * a handler runs at most once for each request. Used on the node's context only.
  */
-final class DirectRequests implements NodeListener {
+@NullMarked
+final class DirectRequests {
   /** The maximum number of this peer's requests that can wait for a response. */
   static final int MAX_PENDING = 10_000;
 
-  private static final Logger LOG = LoggerFactory.getLogger(GossipNode.class);
+  private static final String ENDPOINT = "request";
 
-  private final Context context;
   private final LocalBus bus;
   private final Addresses addresses;
   private final GossipNode node;
-  private final Map<String, Pending> pending = new HashMap<>();
-  private long lastId;
+  private final RequestMessages older;
+  private int pending;
 
-  private record Pending(DirectRequest request, Promise<JsonObject> response) {
-    void fail(Throwable cause) {
-      response.tryFail(RequestHandlers.failure(request, cause));
-    }
-  }
-
-  DirectRequests(Context context, LocalBus bus, Addresses addresses, GossipNode node) {
-    this.context = context;
+  DirectRequests(LocalBus bus, Addresses addresses, GossipNode node, RequestMessages older) {
     this.bus = bus;
     this.addresses = addresses;
     this.node = node;
+    this.older = older;
+    node.calls().serve(ENDPOINT, this::handle);
   }
 
   Future<JsonObject> serve(Object body) {
-    DirectRequest request = DirectRequest.of(body);
-    if (pending.size() >= MAX_PENDING) {
+    DirectRequest request = RequestHandlers.parse(body);
+    if (pending >= MAX_PENDING) {
       throw RequestHandlers.failure(
           request,
-          FailureCode.TOO_MANY.failure(
-              MAX_PENDING + " requests are already waiting for a response"));
+          new NotDeliveredException(
+              FailureCode.TOO_MANY, MAX_PENDING + " requests are already waiting for a response"));
     }
-    // The run ID keeps a response to an earlier run of this peer from matching.
-    String id = node.run() + "-" + ++lastId;
-    Pending call = new Pending(request, Promise.promise());
-    pending.put(id, call);
-    Timer timer = context.owner().timer(request.timeoutMillis(), TimeUnit.MILLISECONDS);
-    timer.onComplete(
-        due -> call.fail(noAnswer("no response within " + request.timeoutMillis() + " ms")),
-        cancelled -> {
-          if (!call.response.future().isComplete()) {
-            call.fail(FailureCode.NOT_STARTED.failure("this peer has stopped"));
-          }
-        });
-    send(request.to(), new JsonObject().put("id", id).put("request", request.toJson()))
-        .onFailure(call.response::tryFail);
-    return call.response
-        .future()
-        .andThen(
-            result -> {
-              pending.remove(id);
-              timer.cancel();
-            });
+    pending++;
+    return node.execute(RunningPeer::needPresent)
+        .recover(cause -> Future.failedFuture(RequestHandlers.notDelivered(cause)))
+        .compose(present -> send(request))
+        .andThen(result -> pending--);
   }
 
-  @Override
-  public void delivered(MessageHeard message) {
-    if (JsonEnvelope.REQUEST.is(message.payload())) {
-      // Listeners must not call back into the peer while it delivers.
-      context.runOnContext(later -> received(message));
-    }
+  private Future<JsonObject> send(DirectRequest request) {
+    Bytes body = new NamedPayload(request.name(), request.payload()).encode();
+    return node.calls()
+        .call(request.to(), ENDPOINT, body, request.timeoutMillis())
+        .map(response -> new QueryAnswers.Response(request.to(), response).toJson())
+        .recover(
+            cause ->
+                DirectMessages.unfitForLink(cause)
+                    ? older.send(request)
+                    : Future.failedFuture(RequestHandlers.failure(request, cause)));
   }
 
-  /** Fails the requests to a departed member without waiting for their timeouts. */
-  @Override
-  public void changed(MemberEvent event) {
-    if (pending.isEmpty() || event.member().state().present()) {
-      return;
-    }
-    String member = event.member().name();
-    context.runOnContext(
-        later ->
-            pending.values().stream()
-                .filter(call -> call.request.to().equals(member))
-                .toList()
-                .forEach(call -> call.fail(noAnswer("the member has left or failed"))));
-  }
-
-  private void received(MessageHeard message) {
-    try {
-      JsonObject body = JsonEnvelope.REQUEST.decode(message.payload());
-      if (body.getValue("id") instanceof String id) {
-        if (body.getValue("request") instanceof JsonObject request) {
-          handle(message.from(), id, DirectRequest.of(request));
-        } else {
-          complete(message.from(), id, body);
-        }
-      }
-    } catch (RuntimeException e) {
-      LOG.debug("Ignoring an invalid request or response from {}", Printable.of(message.from()), e);
-    }
-  }
-
-  private void handle(String from, String id, DirectRequest request) {
-    long timeout = request.timeoutMillis();
-    QueryHeard heard =
-        new QueryHeard(request.name(), request.payload(), from, node.now() + timeout, timeout);
-    RequestHandlers.call(bus, addresses, heard)
-        .map(QueryHeard::answer)
-        .otherwise(
-            cause -> {
-              ReplyException failure = RequestHandlers.failure(request, cause);
-              return new JsonObject()
-                  .put("code", failure.failureCode())
-                  .put("error", failure.getMessage());
-            })
-        .compose(response -> send(from, response.put("id", id)))
-        .onFailure(cause -> LOG.debug("Cannot send a response to {}", Printable.of(from), cause));
-  }
-
-  private void complete(String from, String id, JsonObject body) {
-    Pending call = pending.get(id);
-    if (call == null || !call.request.to().equals(from)) {
-      return;
-    }
-    if (body.getValue("code") instanceof Integer code) {
-      call.response.tryFail(
-          new ReplyException(ReplyFailure.RECIPIENT_FAILURE, code, body.getString("error")));
-    } else {
-      call.response.tryComplete(QueryAnswers.Response.ofJson(body.put("from", from)).toJson());
-    }
-  }
-
-  private Future<Void> send(String member, JsonObject body) {
-    return node.commands().message(JsonEnvelope.REQUEST.encode(body), member);
-  }
-
-  private static ReplyException noAnswer(String cause) {
-    return FailureCode.NO_ANSWER.failure(cause);
+  private Future<Bytes> handle(String from, Bytes body, long timeoutMillis) {
+    NamedPayload request = NamedPayload.decode(body);
+    long timeout = Math.min(timeoutMillis, DirectRequest.MAX_TIMEOUT_MILLIS);
+    return RequestHandlers.call(
+        bus,
+        addresses,
+        new QueryHeard(request.name(), request.payload(), from, node.now() + timeout, timeout));
   }
 }

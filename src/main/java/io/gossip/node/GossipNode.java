@@ -3,6 +3,7 @@ package io.gossip.node;
 import io.gossip.bus.OthersAnswer;
 import io.gossip.bus.TagUpdate;
 import io.gossip.bus.WatchesAnswer;
+import io.gossip.bus.internal.MemberCalls;
 import io.gossip.member.Bytes;
 import io.gossip.member.Dialect;
 import io.gossip.member.HostAndPort;
@@ -14,6 +15,7 @@ import io.gossip.node.transport.InboundLinks;
 import io.gossip.node.transport.NodeResources;
 import io.gossip.node.transport.OutboundLinks;
 import io.gossip.node.transport.PacketDoor;
+import io.gossip.node.transport.PeerCalls;
 import io.gossip.peer.Peer;
 import io.gossip.protocol.ProtocolConfig;
 import io.gossip.serf.IncomingQuery;
@@ -72,6 +74,7 @@ public final class GossipNode {
   private final String run = HexFormat.of().toHexDigits(SECURE.nextLong());
   private final NodeCommands commands = new NodeCommands(this);
   private final NodeState state = new NodeState(this);
+  private final PeerCalls calls = new PeerCalls();
   private volatile Stage stage = Stage.NEW;
   private volatile NodeStart.Started started;
   private volatile Context context;
@@ -126,6 +129,7 @@ public final class GossipNode {
     this.options = new GossipOptions(options);
     this.options.checkTogether();
     this.protocol = options.toProtocolConfig();
+    this.listeners.add(event -> calls.changed(event.member()));
     this.listeners.add(listener);
     this.userState = userState;
     if (userState != UserState.NONE && options.toDialect() != Dialect.MEMBERLIST) {
@@ -235,6 +239,7 @@ public final class GossipNode {
                 settings =
                     peer.tellSettings(vertx, this::told, new SplittableRandom(SECURE.nextLong()));
               }
+              startCalls();
               stage = Stage.RUNNING;
               int known = found.remembered().peers().size();
               LOG.info(
@@ -244,6 +249,23 @@ public final class GossipNode {
                   known);
               return Future.<Void>succeededFuture();
             });
+  }
+
+  private void startCalls() {
+    calls.serve(
+        DirectMessages.ENDPOINT,
+        (from, body, timeout) -> DirectMessages.received(peer, from, body));
+    parts
+        .inbound()
+        .upgrade(
+            calls.start(
+                context,
+                name(),
+                parts.keys().wire(options),
+                parts.counters(),
+                parts.faults(),
+                peer::liveAddress,
+                options.getTcpTimeoutMillis()));
   }
 
   private void sign(Peer peer, Signer signer) {
@@ -472,6 +494,7 @@ public final class GossipNode {
     if (view != null) {
       view.close();
     }
+    calls.close();
     if (links != null) {
       links.close();
     }
@@ -553,6 +576,10 @@ public final class GossipNode {
           }
         });
     return promise.future();
+  }
+
+  MemberCalls calls() {
+    return calls;
   }
 
   /** Starts to accept links, and returns the sending side. Both end with this node. */

@@ -37,6 +37,7 @@ public final class GossipVerticle extends VerticleBase {
   private BusService service;
   private RecoveryRequests recovery;
   private ClusterRequests cluster;
+  private Runnable withdrawCalls = () -> {};
 
   /** Creates a verticle that reads its options from the deployment configuration. */
   public GossipVerticle() {
@@ -93,8 +94,9 @@ public final class GossipVerticle extends VerticleBase {
     node.listen(recovery);
     cluster = new ClusterRequests(context, node);
     node.listen(cluster);
-    DirectRequests direct = new DirectRequests(context, bus, addresses, node);
-    node.listen(direct);
+    RequestMessages older = new RequestMessages(context, bus, addresses, node);
+    node.listen(older);
+    DirectRequests direct = new DirectRequests(bus, addresses, node, older);
     service = new BusService(vertx, bus, addresses, node, recovery, cluster, direct);
     return DeploymentHook.unlessReached(context, open(bus, addresses));
   }
@@ -108,9 +110,19 @@ public final class GossipVerticle extends VerticleBase {
         .open()
         .onSuccess(served -> lifecycle().joinsWith(context, node::inStep))
         .compose(served -> RelayClaim.takeOver(context, options))
+        .compose(served -> publishCalls(addresses))
         .compose(served -> node.start(memory(bus, addresses)))
-        .recover(
-            problem -> service.close().transform(closed -> Future.<Void>failedFuture(problem)));
+        .recover(problem -> close().transform(closed -> Future.<Void>failedFuture(problem)));
+  }
+
+  private Future<Void> publishCalls(Addresses addresses) {
+    withdrawCalls = node.calls().publish(vertx, addresses.prefix());
+    return Future.succeededFuture();
+  }
+
+  private Future<Void> close() {
+    withdrawCalls.run();
+    return service.close();
   }
 
   private SavedStateLoader memory(LocalBus bus, Addresses addresses) {
@@ -125,7 +137,7 @@ public final class GossipVerticle extends VerticleBase {
    */
   @Override
   public Future<?> stop() {
-    return lifecycle().leave(node::leave).eventually(service::close);
+    return lifecycle().leave(node::leave).eventually(this::close);
   }
 
   /**

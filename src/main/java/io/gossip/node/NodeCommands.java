@@ -1,7 +1,9 @@
 package io.gossip.node;
 
 import io.gossip.bus.EventHeard;
+import io.gossip.bus.FailureCode;
 import io.gossip.bus.KeysAnswer;
+import io.gossip.bus.NotDeliveredException;
 import io.gossip.bus.QueryAnswers;
 import io.gossip.bus.QueryRequest;
 import io.gossip.member.Bytes;
@@ -11,6 +13,7 @@ import io.gossip.message.serf.QueryFilter;
 import io.gossip.message.serf.UserEvent;
 import io.gossip.node.stats.Sparing;
 import io.gossip.peer.SerfCommands;
+import io.gossip.protocol.Lane;
 import io.gossip.serf.KeyOperation;
 import io.gossip.serf.KeyOutcome;
 import io.gossip.serf.Question;
@@ -48,9 +51,12 @@ public final class NodeCommands {
   /** Sends a user event and returns it as members receive it. */
   public Future<EventHeard> event(String name, Bytes payload, boolean coalesce) {
     return node.get(
-        running ->
-            toEventHeard(
-                serf(running).event(running.now(), name, payload, coalesce, running.effects())));
+        running -> {
+          SerfCommands serf = serf(running);
+          requireRoom(running, Lane.EVENT, "user events");
+          return toEventHeard(
+              serf.event(running.now(), name, payload, coalesce, running.effects()));
+        });
   }
 
   /**
@@ -75,6 +81,7 @@ public final class NodeCommands {
         running -> {
           SerfCommands serf = serf(running);
           Question question = question(request);
+          requireRoom(running, Lane.QUERY, "queries");
           return running
               .parts()
               .asked()
@@ -174,7 +181,8 @@ public final class NodeCommands {
   }
 
   /**
-   * Sends an opaque message, in either dialect. Delivery is not acknowledged.
+   * Sends an opaque message, in either dialect. A message to one member that has request links is
+   * delivered in order and acknowledged; other messages are not.
    *
    * @param to the recipient's name; empty to broadcast, in which case the message must fit in a
    *     packet
@@ -189,15 +197,18 @@ public final class NodeCommands {
   }
 
   private Future<Void> send(Bytes payload, String to, String channel) {
-    return node.execute(
+    return node.call(
         running -> {
           running.needPresent();
+          Future<Void> sent = Future.succeededFuture();
           if (to.isEmpty()) {
+            requireRoom(running, Lane.NOTICE, "broadcast messages");
             running.peer().sendToChannel(running.now(), payload, channel, running.effects());
           } else {
-            running.peer().sendToOne(running.now(), payload, to, running.effects());
+            sent = DirectMessages.send(node, running, payload, to);
           }
           running.parts().counters().add("messages.sent");
+          return sent;
         });
   }
 
@@ -205,6 +216,14 @@ public final class NodeCommands {
   void close() {
     IllegalStateException stopped = new IllegalStateException("the peer has stopped");
     List.copyOf(pendingKeyOperations).forEach(pending -> pending.tryFail(stopped));
+  }
+
+  /** A peer that is alone keeps only its latest broadcasts, which no member is missing. */
+  private static void requireRoom(RunningPeer running, Lane lane, String kind) {
+    if (running.peer().full(lane) && running.accompanied()) {
+      throw new NotDeliveredException(
+          FailureCode.TOO_MANY, "the queue of " + kind + " is full; send them more slowly");
+    }
   }
 
   /** Checks the dialect first, and then that the peer has not left. */

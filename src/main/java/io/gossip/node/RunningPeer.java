@@ -337,6 +337,10 @@ final class RunningPeer {
     return peer.ours(member);
   }
 
+  MemberAddress liveAddress(String member) {
+    return peer.liveAddress(now(), member);
+  }
+
   Optional<String> recoveryTarget() {
     return parts.quorum().recoveryTarget();
   }

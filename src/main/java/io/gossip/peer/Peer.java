@@ -17,6 +17,7 @@ import io.gossip.message.StateMessage;
 import io.gossip.message.TagCodec;
 import io.gossip.message.Versions;
 import io.gossip.protocol.Identity;
+import io.gossip.protocol.Lane;
 import io.gossip.protocol.StreamFailure;
 import io.gossip.protocol.Swim;
 import io.gossip.protocol.Transport;
@@ -432,6 +433,16 @@ public final class Peer {
   /** Whether a member is a peer of ours, of any version, and no program of Serf or memberlist. */
   public boolean ours(String name) {
     return swim.door().ours(name);
+  }
+
+  /** Whether another broadcast in this lane would displace one that has never been sent. */
+  public boolean full(Lane lane) {
+    return swim.door().full(lane);
+  }
+
+  /** Returns the address of a member, or {@code null} if it is not a live member. */
+  public MemberAddress liveAddress(long now, String name) {
+    return swim.door().present(name) ? swim.door().member(now, name).address() : null;
   }
 
   /** Whether it has left, or is about to. */

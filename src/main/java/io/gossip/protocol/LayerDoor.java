@@ -98,6 +98,11 @@ public final class LayerDoor {
     return true;
   }
 
+  /** Whether another message in this lane would displace one that has never been sent. */
+  public boolean full(Lane lane) {
+    return core.lanes().full(lane);
+  }
+
   /** Whether what is being received came with a wave, which goes on only if it is told on. */
   public boolean passing() {
     return core.rumours().passing();

@@ -15,6 +15,7 @@ import io.gossip.bus.LeadRequest;
 import io.gossip.bus.LocalBus;
 import io.gossip.bus.MessageHeard;
 import io.gossip.bus.MessageRequest;
+import io.gossip.bus.NotDeliveredException;
 import io.gossip.bus.OthersAnswer;
 import io.gossip.bus.QueryAnswers;
 import io.gossip.bus.QueryHeard;
@@ -544,15 +545,19 @@ final class FakePeer {
 
   /** The application handles requests to this peer; other members respond as the test has set. */
   private Future<JsonObject> request(Object body) {
-    DirectRequest request = DirectRequest.of(body);
+    DirectRequest request = RequestHandlers.parse(body);
     String to = request.to();
-    locked(
-        () ->
-            here(
-                () -> {
-                  checkLive(to);
-                  return new JsonObject();
-                }));
+    try {
+      locked(
+          () ->
+              here(
+                  () -> {
+                    checkLive(to);
+                    return new JsonObject();
+                  }));
+    } catch (RuntimeException e) {
+      throw RequestHandlers.notDelivered(e);
+    }
     QueryHeard heard = heard(request.name(), request.payload(), self, request.timeoutMillis());
     Future<Bytes> response =
         to.equals(self)
@@ -567,9 +572,15 @@ final class FakePeer {
     Function<QueryHeard, Buffer> handler =
         answers.getOrDefault(member, Map.of()).get(request.name());
     if (handler == null) {
-      throw FailureCode.NOT_STARTED.failure("no handler is registered; call FakeGossip.answer");
+      throw new NotDeliveredException(
+          FailureCode.NOT_STARTED, "no handler is registered; call FakeGossip.answer");
     }
-    Buffer response = handler.apply(request);
+    Buffer response;
+    try {
+      response = handler.apply(request);
+    } catch (NotDeliveredException e) {
+      throw FailureCode.of(RequestHandlers.handlerFailure(e));
+    }
     if (response == null) {
       throw FailureCode.NO_ANSWER.failure("the handler returned null");
     }

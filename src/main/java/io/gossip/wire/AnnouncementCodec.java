@@ -36,6 +36,7 @@ final class AnnouncementCodec {
   static final int QUORUM = 34;
   static final int SIGNATURE = 40;
   static final int SIGNATURE_ASKED = 41;
+  static final int LINK_HELLO = 50;
   static final int REFUSAL_ASKED = 12;
   static final int REFUSAL_SEEN = 13;
   static final int REFUSED = 1;
@@ -127,6 +128,10 @@ final class AnnouncementCodec {
     }
     if (field instanceof SignatureAsked) {
       return SIGNATURE_ASKED;
+    }
+    if (field instanceof Announcement.LinkHello hello) {
+      out.plain(hello.value());
+      return LINK_HELLO;
     }
     UnknownField unknown = (UnknownField) field;
     out.plain(unknown.value());

@@ -108,6 +108,7 @@ final class AnnouncementReader {
       case AnnouncementCodec.SIGNATURE -> signature(type);
       case AnnouncementCodec.SIGNATURE_ASKED ->
           in.left() == 0 ? new SignatureAsked() : unknown(type);
+      case AnnouncementCodec.LINK_HELLO -> new Announcement.LinkHello(in.rest());
       default -> unknown(type);
     };
   }

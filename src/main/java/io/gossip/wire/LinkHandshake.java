@@ -16,7 +16,7 @@ import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Opens a link: a persistent connection that carries messages in one direction.
+ * Opens a link: a persistent connection from one member to another.
  *
  * <p>The sender's hello is an ordinary stream request, so the label and the encryption rules of the
  * cluster apply to it. The receiver responds with a random challenge. Both derive the key of the
@@ -29,6 +29,7 @@ public final class LinkHandshake {
   private static final int KEY_ID = 16;
   private static final byte DERIVE_KEY_ID = 1;
   private static final byte DERIVE_LINK_KEY = 2;
+  private static final byte DERIVE_REVERSE_KEY = 3;
   private static final SecureRandom RANDOM = new SecureRandom();
 
   public static final int CHALLENGE_BYTES = MARK.length + NONCE;
@@ -132,6 +133,11 @@ public final class LinkHandshake {
     return new UserMessage(Bytes.wrap(hello));
   }
 
+  /** The hello alone, for a stream request of another type. */
+  public Bytes helloBytes() {
+    return Bytes.wrap(hello);
+  }
+
   /** Creates the response of a receiver. */
   public static byte[] challenge() {
     return ByteBuffer.allocate(CHALLENGE_BYTES).put(MARK).put(nonce()).array();
@@ -143,14 +149,21 @@ public final class LinkHandshake {
    * @throws DecodeException if the response is not a challenge
    */
   public LinkFrames complete(byte[] challenge) throws DecodeException {
+    return frames(DERIVE_LINK_KEY, challenge);
+  }
+
+  /** Like {@link #complete}, for the frames from the receiver to the sender. */
+  public LinkFrames reverse(byte[] challenge) throws DecodeException {
+    return frames(DERIVE_REVERSE_KEY, challenge);
+  }
+
+  private LinkFrames frames(byte purpose, byte[] challenge) throws DecodeException {
     if (challenge.length != CHALLENGE_BYTES
         || !Arrays.equals(challenge, 0, MARK.length, MARK, 0, MARK.length)) {
       throw new DecodeException(DropReason.MALFORMED);
     }
     return new LinkFrames(
-        key == null
-            ? null
-            : new SecretKeySpec(derive(key, DERIVE_LINK_KEY, hello, challenge), "AES"));
+        key == null ? null : new SecretKeySpec(derive(key, purpose, hello, challenge), "AES"));
   }
 
   /** Whether the link still uses the key with which this member sends. */

@@ -7,17 +7,24 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gossip.bus.DirectRequest;
 import io.gossip.bus.FailureCode;
+import io.gossip.bus.JsonEnvelope;
 import io.gossip.bus.MessageHeard;
+import io.gossip.bus.NotDeliveredException;
 import io.gossip.bus.QueryAnswers;
 import io.gossip.bus.Schemas;
 import io.gossip.client.GossipClient;
 import io.gossip.member.Bytes;
+import io.gossip.member.MemberEvent;
 import io.gossip.member.MemberState;
 import io.gossip.testing.FakeGossip;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.eventbus.ReplyException;
+import io.vertx.core.json.JsonObject;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -65,6 +72,73 @@ class DirectRequestsTest {
   }
 
   @Test
+  void aBurstIsDeliveredCompletelyAndInOrder() throws Exception {
+    startPeersWithDefaultTiming();
+    List<Integer> order = new CopyOnWriteArrayList<>();
+    AtomicInteger next = new AtomicInteger();
+    b.onQuery(
+        "echo",
+        request -> {
+          int number = Integer.parseInt(request.payload().text().trim());
+          if (number != next.getAndIncrement()) {
+            order.add(number);
+          }
+          return Future.succeededFuture(request.payload());
+        });
+    List<Future<?>> responses = new ArrayList<>();
+    for (int i = 0; i < DirectRequests.MAX_PENDING; i++) {
+      Bytes payload = Bytes.ofText(i + " ".repeat(i % 10 == 9 ? 0 : 2_048));
+      responses.add(
+          a.request(new DirectRequest("b", "echo", payload, DirectRequest.MAX_TIMEOUT_MILLIS)));
+    }
+
+    Future.all(responses).await(70, SECONDS);
+
+    assertEquals(List.of(), order, "requests out of order");
+  }
+
+  @Test
+  void aBurstOfMessagesIsDeliveredCompletelyAndInOrder() throws Exception {
+    startPeersWithDefaultTiming();
+    BlockingQueue<MessageHeard> messages = new LinkedBlockingQueue<>();
+    b.onMessages(messages::add);
+    for (int i = 0; i < 300; i++) {
+      a.message(Bytes.ofText(i + " ".repeat(i % 10 == 9 ? 0 : 2_048)), "b");
+    }
+
+    for (int i = 0; i < 300; i++) {
+      assertEquals(Integer.toString(i), messages.take().payload().text().trim());
+    }
+  }
+
+  @Test
+  void aRequestInTheFormatOfRelease030IsAnsweredInThatFormat() throws Exception {
+    BlockingQueue<MessageHeard> messages = new LinkedBlockingQueue<>();
+    NodeListener listener =
+        new NodeListener() {
+          @Override
+          public void changed(MemberEvent event) {}
+
+          @Override
+          public void delivered(MessageHeard message) {
+            messages.add(message);
+          }
+        };
+    GossipVerticle older =
+        peers.start(new GossipVerticle(LoopbackPeers.quick("a"), List.of(listener)));
+    peers.start(LoopbackPeers.quick("b").setSeeds(List.of("127.0.0.1:" + older.actualPort())));
+    awaitPeers();
+    b.onQuery("echo", request -> Future.succeededFuture(Bytes.ofText("hi")));
+    JsonObject body = new JsonObject().put("id", "7").put("request", request("b", "echo").toJson());
+
+    older.node().commands().message(JsonEnvelope.REQUEST.encode(body), "b").await(30, SECONDS);
+
+    assertEquals(
+        new JsonObject().put("payload", "aGk=").put("id", "7"),
+        JsonEnvelope.REQUEST.decode(messages.take().payload()));
+  }
+
+  @Test
   void failuresReachTheCaller() throws Exception {
     startPeers();
     assertFailures(a, b, "b");
@@ -99,7 +173,7 @@ class DirectRequestsTest {
     for (int i = 0; i < DirectRequests.MAX_PENDING; i++) {
       a.request(request("a", "slow"));
     }
-    assertFails(429, "10000 requests are already waiting", a.request(request("a", "slow")));
+    assertNotDelivered(429, "10000 requests are already waiting", a.request(request("a", "slow")));
   }
 
   private static void assertFailures(GossipClient caller, GossipClient receiver, String to) {
@@ -113,17 +187,19 @@ class DirectRequestsTest {
         caller.request(request(to, "conflict")));
     assertFails(504, "the handler returned null", caller.request(request(to, "null")));
     assertFails(413, "524288", caller.request(request(to, "large")));
-    assertFails(503, "no handler is registered", caller.request(request(to, "unknown")));
-    assertFails(404, "nobody", caller.request(request("nobody", "slow")));
+    receiver.onQuery("nested", any -> caller.request(request("nobody", "x")).mapEmpty());
+    assertFails(404, "nobody", caller.request(request(to, "nested")));
+    assertNotDelivered(503, "no handler is registered", caller.request(request(to, "unknown")));
+    assertNotDelivered(404, "nobody", caller.request(request("nobody", "slow")));
     assertFails(
         504, "request slow", caller.request(new DirectRequest(to, "slow", Bytes.EMPTY, 20)));
     for (long timeout : new long[] {0, -10_000, Long.MAX_VALUE}) {
-      assertFails(
+      assertNotDelivered(
           400,
           "timeoutMillis",
           caller.request(new DirectRequest(to, "slow", Bytes.EMPTY, timeout)));
     }
-    assertFails(
+    assertNotDelivered(
         413,
         "524288",
         caller.request(new DirectRequest(to, "slow", Bytes.wrap(new byte[LIMIT + 1]), 20)));
@@ -131,6 +207,17 @@ class DirectRequestsTest {
 
   private void startPeers() throws Exception {
     peers.group("a", "b");
+    awaitPeers();
+  }
+
+  /** The peers share the processors with a burst, which must not make them suspect each other. */
+  private void startPeersWithDefaultTiming() throws Exception {
+    int port = peers.start(LoopbackPeers.options("a").setAddress("a")).actualPort();
+    peers.start(LoopbackPeers.options("b").setAddress("b").setSeeds(List.of("127.0.0.1:" + port)));
+    awaitPeers();
+  }
+
+  private void awaitPeers() throws Exception {
     peers.awaitState("a", 30, "b", MemberState.ALIVE);
     peers.awaitState("b", 30, "a", MemberState.ALIVE);
   }
@@ -140,8 +227,17 @@ class DirectRequestsTest {
   }
 
   private static void assertFails(int code, String text, Future<?> response) {
+    assertEquals(ReplyException.class, failure(code, text, response).getClass());
+  }
+
+  private static void assertNotDelivered(int code, String text, Future<?> response) {
+    assertEquals(NotDeliveredException.class, failure(code, text, response).getClass());
+  }
+
+  private static ReplyException failure(int code, String text, Future<?> response) {
     ReplyException failure = assertThrows(ReplyException.class, () -> response.await(30, SECONDS));
     assertEquals(code, failure.failureCode(), failure.getMessage());
     assertTrue(String.valueOf(failure.getMessage()).contains(text), failure.getMessage());
+    return failure;
   }
 }

@@ -1,6 +1,5 @@
 package io.gossip.bus.internal;
 
-import io.gossip.bus.NotDeliveredException;
 import io.gossip.member.Bytes;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
@@ -25,7 +24,7 @@ public interface MemberCalls extends Shareable {
   interface Endpoint {
     /**
      * Handles a call. The result must complete eventually, on any thread. A failure reaches the
-     * caller with its code and message. Fail with {@link NotDeliveredException} only to tell the
+     * caller with its code and message. Fail with {@code NotDeliveredException} only to tell the
      * caller that this call had no effect.
      *
      * @param from the name of the calling member
@@ -38,7 +37,7 @@ public interface MemberCalls extends Shareable {
    * Calls an endpoint of a member, which may be this one. A call is delivered at most once. Calls
    * to one member are delivered in the order in which they were made, whatever their endpoints.
    *
-   * @return the response. Fails with {@link NotDeliveredException} if the call has not reached the
+   * @return the response. Fails with {@code NotDeliveredException} if the call has not reached the
    *     endpoint and never will, with NO_ANSWER if the outcome is unknown, and otherwise with the
    *     failure of the endpoint
    */

@@ -5,6 +5,7 @@ import io.gossip.bus.FailureCode;
 import io.gossip.bus.LocalBus;
 import io.gossip.bus.Why;
 import io.gossip.bus.WhyRequest;
+import io.gossip.bus.internal.MemberCalls;
 import io.gossip.bus.internal.Operation;
 import io.gossip.bus.internal.PeerLifecycle;
 import io.gossip.integration.cluster.calls.ObservedCalls;
@@ -107,8 +108,12 @@ final class GossipRelay extends VerticleBase {
     PeerLifecycle application = PeerLifecycle.of(vertx, addresses.prefix());
     Runnable removeLeaveHook =
         PeerLifecycle.of(peer.vertx(), addresses.prefix()).beforeLeave(application::runHooks);
+    MemberCalls peerCalls = MemberCalls.of(peer.vertx(), addresses.prefix());
+    Runnable withdrawCalls =
+        peerCalls == null ? () -> {} : peerCalls.publish(vertx, addresses.prefix());
     end =
         () -> {
+          withdrawCalls.run();
           removeLeaveHook.run();
           mandates.close();
           peer.vertx().eventBus().removeOutboundInterceptor(queries);

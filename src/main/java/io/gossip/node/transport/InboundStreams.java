@@ -15,7 +15,9 @@ import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.internal.net.NetSocketInternal;
 import io.vertx.core.net.NetSocket;
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
 
@@ -70,7 +72,7 @@ public final class InboundStreams {
   private final Kinds messagesIn;
   private final Kinds messagesOut;
   private final CallBack calls;
-  private Upgrade upgrade;
+  private final List<Upgrade> upgrades = new ArrayList<>();
   private long lastToken;
   private long bytes;
   private boolean closed;
@@ -139,9 +141,11 @@ public final class InboundStreams {
 
     void requested(GossipMessage request) {
       try {
-        if (upgrade != null && upgrade.takes(socket, request)) {
-          forget(this);
-          return;
+        for (Upgrade upgrade : upgrades) {
+          if (upgrade.takes(socket, request)) {
+            forget(this);
+            return;
+          }
         }
       } catch (DecodeException e) {
         undecodable(e);
@@ -226,7 +230,7 @@ public final class InboundStreams {
 
   /** Offers every later request to the upgrade first, and closes it with the streams. */
   public void upgrade(Upgrade first) {
-    upgrade = first;
+    upgrades.add(first);
   }
 
   public int open() {
@@ -318,9 +322,7 @@ public final class InboundStreams {
   public void close() {
     closed = true;
     queue.close();
-    if (upgrade != null) {
-      upgrade.close();
-    }
+    upgrades.forEach(Upgrade::close);
     for (Stream stream : streams.values().toArray(Stream[]::new)) {
       stream.end("streams.stopped");
     }

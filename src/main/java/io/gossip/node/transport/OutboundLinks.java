@@ -45,7 +45,7 @@ public final class OutboundLinks {
   static final int IDLE_TICKS = 600;
 
   /** Stays well below the usage limit of an AES-GCM key. */
-  private static final long MAX_BYTES_PER_KEY = 1L << 36;
+  static final long MAX_BYTES_PER_KEY = 1L << 36;
 
   private record Route(String member, boolean bulk) {}
 

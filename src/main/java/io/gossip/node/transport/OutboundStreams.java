@@ -2,6 +2,8 @@ package io.gossip.node.transport;
 
 import io.gossip.member.MemberAddress;
 import io.gossip.message.GossipMessage;
+import io.gossip.message.Notice;
+import io.gossip.message.UserMessage;
 import io.gossip.node.stats.Counters;
 import io.gossip.node.stats.ForeignSources;
 import io.gossip.node.stats.Kinds;
@@ -22,12 +24,16 @@ import java.util.Map;
 /**
  * Streams that we open: connect, one request, its answer, all within one deadline. Each ends in
  * exactly one answer or failure, never before the call that opened it has returned; a user message
- * has no answer and ends in neither.
+ * has no answer and ends in neither. Such messages wait for a connection in a {@link OneWayQueue}.
  */
 public final class OutboundStreams {
   /** Streams at a time; more are refused at once, and the peer tries again later. */
   static final int MOST = 128;
 
+  /** What a waiting message is assumed to cost beyond its payload. */
+  private static final int MESSAGE_BYTES = 1_024;
+
+  private final OneWayQueue<Stream> oneWay = new OneWayQueue<>(Stream::connect);
   private final Map<Long, Stream> streams = new HashMap<>();
   private final Vertx vertx;
   private final long timeoutMillis;
@@ -38,6 +44,7 @@ public final class OutboundStreams {
   private final Kinds messagesOut;
   private final Kinds messagesIn;
   private final NetClient client;
+  private long overflows;
 
   public OutboundStreams(
       Vertx vertx,
@@ -72,6 +79,11 @@ public final class OutboundStreams {
       this.to = to;
       this.request = request;
       deadline = vertx.setTimer(timeoutMillis, late -> fail(StreamFailure.TIMEOUT));
+    }
+
+    void connect() {
+      messagesOut.add(request);
+      client.connect(to.port(), to.host()).onComplete(this::connected, cause -> fail(why(cause)));
     }
 
     void connected(NetSocket connected) {
@@ -139,36 +151,58 @@ public final class OutboundStreams {
 
     private boolean forget() {
       vertx.cancelTimer(deadline);
-      return streams.remove(token, this);
+      boolean removed = streams.remove(token, this);
+      if (removed && unanswered()) {
+        oneWay.remove(to, this);
+      }
+      return removed;
     }
   }
 
   public int open() {
-    return streams.size();
+    return streams.size() - oneWay.waiting();
+  }
+
+  /** The number of messages that have been discarded because their queue was full. */
+  public long overflows() {
+    return overflows;
   }
 
   public void open(long token, MemberAddress to, GossipMessage request) {
-    if (streams.size() >= MOST || !to.dialable()) {
+    if (!to.dialable() || (request.answered() && open() >= MOST)) {
       decline(token, to, request);
-      return;
+    } else if (request.answered()) {
+      register(token, to, request).connect();
+    } else if (oneWay.hasRoom(to, size(request))) {
+      oneWay.add(to, register(token, to, request), size(request));
+    } else {
+      overflows++;
+      counters.add("streams.overflowed");
     }
+  }
+
+  private Stream register(long token, MemberAddress to, GossipMessage request) {
     Stream stream = new Stream(token, to, request);
     streams.put(token, stream);
-    messagesOut.add(request);
-    client
-        .connect(to.port(), to.host())
-        .onComplete(stream::connected, problem -> stream.fail(why(problem)));
+    return stream;
+  }
+
+  private static int size(GossipMessage message) {
+    if (message instanceof Notice notice) {
+      return MESSAGE_BYTES + notice.payload().length();
+    }
+    return MESSAGE_BYTES + (message instanceof UserMessage user ? user.payload().length() : 0);
   }
 
   /** Fails a stream without connecting, after the current input has ended. */
   public void decline(long token, MemberAddress to, GossipMessage request) {
-    Stream stream = new Stream(token, to, request);
-    streams.put(token, stream);
+    Stream stream = register(token, to, request);
     vertx.runOnContext(later -> stream.fail(StreamFailure.RESET));
   }
 
   /** Closes all; none of them reports its end. */
   public void close() {
+    oneWay.clear();
     for (Stream stream : streams.values().toArray(Stream[]::new)) {
       stream.forget();
     }

@@ -84,6 +84,11 @@ public final class BroadcastQueue {
     return byKey.size();
   }
 
+  /** The number of messages that have not been sent once. */
+  public int unsent() {
+    return tiers.isEmpty() ? 0 : tiers.get(0).count;
+  }
+
   public boolean isEmpty() {
     return byKey.isEmpty();
   }
@@ -208,7 +213,10 @@ public final class BroadcastQueue {
     /** In descending order of size. None is empty. */
     private final List<SizeClass> sizes = new ArrayList<>();
 
+    private int count;
+
     void add(Item item) {
+      count++;
       int at = firstWithin(item.size);
       if (at == sizes.size() || sizes.get(at).bytes != item.size) {
         sizes.add(at, new SizeClass(item.size));
@@ -218,6 +226,7 @@ public final class BroadcastQueue {
 
     /** Removes an item, which must be in this tier. */
     void remove(Item item) {
+      count--;
       int at = firstWithin(item.size);
       SizeClass size = sizes.get(at);
       size.remove(item);

@@ -39,6 +39,11 @@ public final class Lanes {
     return name;
   }
 
+  /** Whether another message would displace one that has never been sent. */
+  public boolean full(Lane lane) {
+    return queue(lane).unsent() >= MAX_DEPTH;
+  }
+
   public BroadcastQueue queue(Lane lane) {
     return queues.get(lane.ordinal());
   }

@@ -1,0 +1,64 @@
+package io.gossip.node;
+
+import static java.util.concurrent.TimeUnit.SECONDS;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+
+import io.gossip.bus.NotDeliveredException;
+import io.gossip.member.Bytes;
+import io.gossip.member.MemberState;
+import io.gossip.protocol.queue.Lanes;
+import io.vertx.core.Future;
+import java.util.List;
+import java.util.function.Function;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+/** A broadcast that would displace an unsent one is refused. */
+@Timeout(90)
+class BroadcastBacklogTest {
+  private final LoopbackPeers peers = new LoopbackPeers();
+
+  @AfterEach
+  void close() throws Exception {
+    peers.close();
+  }
+
+  @Test
+  void aFullQueueRefusesEventsAndMessages() throws Exception {
+    GossipVerticle a = peers.start(LoopbackPeers.options("a").setAddress("a"));
+    peers.start(
+        LoopbackPeers.options("b")
+            .setAddress("b")
+            .setSeeds(List.of("127.0.0.1:" + a.actualPort())));
+    peers.awaitState("a", 30, "b", MemberState.ALIVE);
+    Waiting.until(peers.vertx(), 30, () -> a.node().get(peer -> peer.extended("b")), is -> is);
+
+    assertRefused(burst(a, node -> node.event("e", Bytes.wrap(new byte[900]), false)));
+    assertRefused(burst(a, node -> node.message(Bytes.wrap(new byte[900]), "")));
+  }
+
+  @Test
+  void aPeerThatIsAloneAcceptsAnyNumberOfEvents() throws Exception {
+    burst(peers.start("a"), node -> node.event("e", Bytes.EMPTY, false)).await(60, SECONDS);
+  }
+
+  private static void assertRefused(Future<?> burst) {
+    assertEquals(
+        429,
+        assertThrows(NotDeliveredException.class, () -> burst.await(60, SECONDS)).failureCode());
+  }
+
+  /** Sends from the peer's event loop, so that no gossip round can run in between. */
+  private static Future<?> burst(GossipVerticle peer, Function<NodeCommands, Future<?>> send) {
+    GossipNode node = peer.node();
+    return node.call(
+        running ->
+            Future.join(
+                IntStream.rangeClosed(0, Lanes.MAX_DEPTH + 100)
+                    .mapToObj(i -> send.apply(node.commands()))
+                    .toList()));
+  }
+}
