@@ -3,17 +3,16 @@ package io.gossip.bus;
 import io.vertx.core.json.JsonObject;
 
 /**
- * Who did what over HTTP, from where and with what outcome ({@code schema/audit-entry.json}). Holds
- * no key, password, token, payload or value.
+ * An audited HTTP request ({@code schema/audit-entry.json}). Contains no key, password, token, payload or value.
  *
- * @param at epoch milliseconds of the request: before what it caused
- * @param user who it was; empty if nobody has proven to be anybody
- * @param from address of the client
- * @param via address of the proxy that has named the client; empty if none did
- * @param action path below {@code /api/v1/}
- * @param about the member, addresses, event, query or key that it names; empty if none
+ * @param at the time of the request in epoch milliseconds, which precedes its effects
+ * @param user the authenticated user; empty if there is none
+ * @param from the client's address
+ * @param via the address of the proxy that identified the client; empty if there is none
+ * @param action the path below {@code /api/v1/}
+ * @param about the affected member, addresses, event, query or key; empty if there is none
  * @param outcome {@code done}, {@code partial}, {@code refused}, {@code failed} or {@code unknown}
- * @param status of the answer; 0 if the client did not wait for it
+ * @param status the HTTP status; 0 if the client disconnected first
  */
 public record AuditEntry(
     long at,
@@ -24,7 +23,9 @@ public record AuditEntry(
     String about,
     String outcome,
     int status) {
-  /** Outcome of what somebody was not allowed to do. */
+  /**
+ * The outcome of a request that lacked permission.
+ */
   public static final String REFUSED = "refused";
 
   public JsonObject toJson() {

@@ -3,8 +3,7 @@ package io.gossip.bus;
 import io.gossip.member.Bytes;
 
 /**
- * Messages by which the cluster managers of Vert.x agree on something. They travel as those of
- * applications do, but no application hears them or can send one.
+ * Internal messages between cluster managers. They use the transport of application messages, but applications can neither send nor receive them.
  */
 public final class ClusterMessage {
   /** No text and no JSON begins so. */
@@ -12,7 +11,9 @@ public final class ClusterMessage {
 
   private ClusterMessage() {}
 
-  /** The payload of such a message. */
+  /**
+ * Wraps content in the payload of a cluster message.
+ */
   public static Bytes payload(Bytes content) {
     byte[] all = new byte[MARK.length + content.length()];
     System.arraycopy(MARK, 0, all, 0, MARK.length);
@@ -20,7 +21,9 @@ public final class ClusterMessage {
     return Bytes.wrap(all);
   }
 
-  /** Whether a payload is that of such a message. */
+  /**
+ * Returns whether the payload is a cluster message.
+ */
   public static boolean is(Bytes payload) {
     if (payload.length() < MARK.length) {
       return false;
@@ -33,7 +36,9 @@ public final class ClusterMessage {
     return true;
   }
 
-  /** What {@link #payload} was given. */
+  /**
+ * Returns the content that {@link #payload} wrapped.
+ */
   public static Bytes content(Bytes payload) {
     return payload.slice(MARK.length, payload.length() - MARK.length);
   }

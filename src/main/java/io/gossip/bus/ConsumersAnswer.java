@@ -14,16 +14,18 @@ import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 
-/** Who consumes what on a clustered event bus: the answer of {@code gossip.consumers}. */
+/**
+ * The reply to {@code gossip.consumers}: the consumers of each address on a clustered event bus.
+ */
 public final class ConsumersAnswer {
   private ConsumersAnswer() {}
 
   /**
-   * What the members that are present tell of themselves.
-   *
-   * @param address the only one asked about; empty for all
-   * @param state of all members
-   */
+ * Builds the reply from the registrations that present members publish.
+ *
+ * @param address the only address to list; empty for all
+ * @param state the shared state of all members
+ */
   public static JsonObject of(
       Optional<String> address, Collection<Member> members, List<StateEntry> state) {
     Map<String, VertxNode> nodes = new TreeMap<>();

@@ -5,14 +5,18 @@ import java.util.Comparator;
 import java.util.Locale;
 import java.util.Optional;
 
-/** Finds the known word that somebody most likely meant by an unknown one. */
+/**
+ * Suggests a known word for a misspelled one.
+ */
 public final class DidYouMean {
   /** Shorter beginnings fit too much. */
   private static final int LEAST_COMMON = 3;
 
   private DidYouMean() {}
 
-  /** {@code "; did you mean X?"}, or nothing if no known word is like this one. */
+  /**
+ * Returns {@code "; did you mean X?"}, or an empty string if no known word is similar.
+ */
   public static String hint(String word, Collection<String> known) {
     return best(word, known).map(meant -> "; did you mean " + meant + "?").orElse("");
   }

@@ -18,9 +18,7 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads JSON that people have written. Vert.x's own reader keeps the last of two equal fields, and
- * its messages show parts of the text, which may be a key. Here a field that stands twice is an
- * error, and messages name line and column.
+ * Parses JSON that users have written. Vert.x's parser keeps the last of two duplicate fields, and its errors quote the input, which may contain a key. This parser rejects duplicate fields, and its errors give the line and column.
  */
 public final class JsonText {
   private static final Pattern SOURCE =
@@ -61,7 +59,9 @@ public final class JsonText {
     return read(text, JsonArray.class, "array");
   }
 
-  /** What was typed as JSON, or as the text it is if it is none, such as the commit 12e4567. */
+  /**
+ * Parses JSON, falling back to a string, for example for the commit 12e4567.
+ */
   public static @Nullable Object valueOrText(String typed) {
     try {
       Object value = Json.decodeValue(typed);
@@ -71,7 +71,9 @@ public final class JsonText {
     }
   }
 
-  /** A value for a message: short ones as they are, others by their kind. */
+  /**
+ * Describes a value for an error message: a short one literally, others by their type.
+ */
   public static String described(Object value) {
     if (value instanceof String text) {
       return text.length() > LONGEST_SHOWN ? "a long string" : "the string \"" + text + "\"";

@@ -3,13 +3,14 @@ package io.gossip.bus;
 import io.vertx.core.json.JsonObject;
 
 /**
- * Body of {@code gossip.lead}: somebody in this process wants to be the one that does a task, or
- * still does it, or gives it up.
+ * The body of {@code gossip.lead}: a request to acquire, renew or release leadership.
  *
- * @param id by which it is known again
+ * @param id identifies the candidacy across requests
  */
 public record LeadRequest(String task, String id, boolean ends) {
-  /** Reads a body; fails with BAD_REQUEST. */
+  /**
+ * Parses a request body, or fails with BAD_REQUEST.
+ */
   public static LeadRequest of(Object body) {
     Fields fields = Fields.ofRequest(body, "task", "id", "ends");
     return new LeadRequest(

@@ -4,7 +4,9 @@ import io.gossip.member.Bytes;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.json.JsonObject;
 
-/** Something that carries a payload of the application's own. */
+/**
+ * A message that carries an application payload.
+ */
 public interface Payload {
   /** The payload as it was sent. */
   Bytes payload();

@@ -13,17 +13,15 @@ import java.util.function.ObjIntConsumer;
 import java.util.function.UnaryOperator;
 
 /**
- * Event bus addresses that a clustered Vert.x consumes, with the number of handlers of each. A node
- * spreads them over up to 1,000 state keys by a hash of the address, so that a new consumer costs a
- * packet and not the whole list. The addresses of a key are sorted, and each is written without
- * what it shares with the one before: {@code {"run":"…","on":["0orders.new","7paid",3]}} stands for
- * one handler of {@code orders.new} and three of {@code orders.paid}.
+ * The event bus addresses that a node consumes, with the number of handlers for each. A node hashes them into up to 1,000 state keys, so that a new consumer costs one packet instead of the whole list. Within a key, the addresses are sorted and prefix-compressed: {@code {"run":"…","on":["0orders.new","7paid",3]}} means one handler for {@code orders.new} and three for {@code orders.paid}.
  */
 public final class Registrations {
   /** What the keys begin with; the shard number follows. */
   public static final String KEY_PREFIX = "vertx.on.";
 
-  /** Of a node that consumes nothing. */
+  /**
+ * The registrations of a node without consumers.
+ */
   public static final Registrations NONE = new Registrations("", new String[0], new int[0]);
 
   /** How many characters are left out is itself one character, from here to {@code ~}. */
@@ -60,10 +58,10 @@ public final class Registrations {
   }
 
   /**
-   * The value of one key.
-   *
-   * @param handlers of each address, 1 or more
-   */
+ * Encodes the value of one state key.
+ *
+ * @param handlers the number of handlers for each address, at least 1
+ */
   public static Bytes encode(String run, SortedMap<String, Integer> handlers) {
     JsonArray on = new JsonArray();
     String before = "";
@@ -92,11 +90,11 @@ public final class Registrations {
   }
 
   /**
-   * Reads a value of one key.
-   *
-   * @param one gives the same text for the same address, since many nodes may consume it
-   * @throws RuntimeException if it is none
-   */
+ * Decodes the value of one state key.
+ *
+ * @param one interns an address, because many nodes may consume it
+ * @throws RuntimeException if the value is malformed
+ */
   public static Registrations decode(Bytes value, UnaryOperator<String> one) {
     JsonObject json = new JsonObject(Buffer.buffer(value.toArray()));
     List<String> addresses = new ArrayList<>();
@@ -118,23 +116,31 @@ public final class Registrations {
         Arrays.copyOf(handlers, addresses.size()));
   }
 
-  /** The start of the peer that they are of, as in {@link VertxNode}. */
+  /**
+ * The run of the peer that published them, as in {@link VertxNode}.
+ */
   public String run() {
     return run;
   }
 
-  /** How many addresses there are. */
+  /**
+ * Returns the number of addresses.
+ */
   public int size() {
     return addresses.length;
   }
 
-  /** How many handlers an address has here; 0 if it is not consumed. */
+  /**
+ * Returns the number of handlers for an address; 0 if it is not consumed.
+ */
   public int handlers(String address) {
     int index = Arrays.binarySearch(addresses, address);
     return index < 0 ? 0 : handlers[index];
   }
 
-  /** Goes over all addresses with their numbers of handlers. */
+  /**
+ * Passes each address and its number of handlers to the consumer.
+ */
   public void forEach(ObjIntConsumer<String> each) {
     for (int i = 0; i < addresses.length; i++) {
       each.accept(addresses[i], handlers[i]);

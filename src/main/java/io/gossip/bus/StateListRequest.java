@@ -3,10 +3,10 @@ package io.gossip.bus;
 import io.gossip.member.StateEntry;
 
 /**
- * Body of {@code gossip.state.list}: {@code {"peer"?,"key"?}}.
+ * The body of {@code gossip.state.list}: {@code {"peer"?,"key"?}}.
  *
- * @param peer the only owner whose keys are wanted; empty for all
- * @param key the only key that is wanted of them; empty for all
+ * @param peer the only owner to list; empty for all
+ * @param key the only key to list; empty for all
  */
 public record StateListRequest(String peer, String key) {
   boolean isAbout(String owner) {

@@ -26,11 +26,12 @@ import java.nio.file.attribute.PosixFileAttributes;
 import java.util.List;
 
 /**
- * Reads the files that people write, as their editors save them: UTF-8 or UTF-16, with or without a
- * byte-order mark. Every other encoding is refused, never guessed.
+ * Reads text files in UTF-8 or UTF-16, with or without a byte-order mark. Other encodings are rejected instead of guessed.
  */
 public final class TextFile {
-  /** Bytes of a file that is read at all: thousands of seeds, users or lines of a scenario. */
+  /**
+ * The maximum file size, which allows thousands of seeds, users or scenario lines.
+ */
   public static final int MAX_BYTES = 4 << 20;
 
   private static final char MARK = '\ufeff';
@@ -38,10 +39,10 @@ public final class TextFile {
   private TextFile() {}
 
   /**
-   * The text of a file. Blocks.
-   *
-   * @throws IllegalArgumentException with the file and what is wrong with it, in plain words
-   */
+ * Reads a text file. Blocks.
+ *
+ * @throws IllegalArgumentException with the file name and the cause
+ */
   public static String read(Path file) {
     try (InputStream in = Files.newInputStream(file)) {
       byte[] bytes = in.readNBytes(MAX_BYTES + 1);
@@ -57,10 +58,10 @@ public final class TextFile {
   }
 
   /**
-   * The text of these bytes, without their byte-order mark.
-   *
-   * @throws IllegalArgumentException naming the first byte that fits no encoding
-   */
+ * Decodes text and removes its byte-order mark.
+ *
+ * @throws IllegalArgumentException naming the first invalid byte
+ */
   public static String decode(byte[] bytes) {
     Charset charset = charset(bytes);
     ByteBuffer in = ByteBuffer.wrap(bytes);
@@ -77,19 +78,19 @@ public final class TextFile {
   }
 
   /**
-   * Replaces a file, whole or not at all, so that it is kept when the power fails at once after it.
-   *
-   * @param fresh another name in the same folder; a file that is there gives its rights
-   */
+ * Replaces a file atomically and durably.
+ *
+ * @param fresh a temporary file in the same directory; if it exists, its permissions are kept
+ */
   public static void replace(Path file, Path fresh, String text) throws IOException {
     replace(file, fresh, List.of(text));
   }
 
   /**
-   * The same with a text in parts, of which only one at a time need be in memory.
-   *
-   * @param fresh another name in the same folder; a file that is there gives its rights
-   */
+ * Replaces a file atomically and durably, with only one part of the text in memory at a time.
+ *
+ * @param fresh a temporary file in the same directory; if it exists, its permissions are kept
+ */
   public static void replace(Path file, Path fresh, Iterable<String> parts) throws IOException {
     try {
       write(fresh, parts);
@@ -186,7 +187,9 @@ public final class TextFile {
     }
   }
 
-  /** Why a file cannot be read or written, without names of Java's classes. */
+  /**
+ * Describes an I/O error for users, without Java class names.
+ */
   public static String reason(Path file, IOException problem) {
     if (problem instanceof NoSuchFileException) {
       return "no such file";

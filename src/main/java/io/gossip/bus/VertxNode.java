@@ -6,13 +6,12 @@ import io.vertx.core.json.JsonObject;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A clustered Vert.x as its peer tells the group of it, in the state key {@link #KEY}: where its
- * event bus listens.
+ * A node's advertised event bus endpoint, published in the state key {@link #KEY}.
  *
- * @param run random id of the peer's start; registrations of another run do not count
- * @param host of the event bus
- * @param port of the event bus
- * @param metadata what the application says of the node in its {@code EventBusOptions}
+ * @param run the random ID of the peer's current run; registrations of other runs are ignored
+ * @param host the event bus host
+ * @param port the event bus port
+ * @param metadata the node metadata from the application's {@code EventBusOptions}
  */
 public record VertxNode(String run, String host, int port, @Nullable JsonObject metadata) {
   public static final String KEY = "vertx.node";
@@ -32,28 +31,34 @@ public record VertxNode(String run, String host, int port, @Nullable JsonObject 
     }
   }
 
-  /** What other nodes call this one: a peer that starts again under its name is another node. */
+  /**
+ * Returns the node ID. A peer that restarts under its name is a different node.
+ */
   public static String id(String member, String run) {
     return member + "@" + run;
   }
 
-  /** The member that was given to {@link #id}; another text is returned as it is. */
+  /**
+ * Returns the member name in a node {@link #id}, or the text itself if it is not a node ID.
+ */
   public static String member(String id) {
     int end = id.lastIndexOf('@');
     return end < 0 ? id : id.substring(0, end);
   }
 
-  /** The value of the key. */
+  /**
+ * Encodes the value of the state key.
+ */
   public Bytes toBytes() {
     JsonObject json = new JsonObject().put("run", run).put("host", host).put("port", port);
     return StateJson.bytes(metadata == null ? json : json.put("metadata", metadata));
   }
 
   /**
-   * Reads a value of the key; fields that are not known are left out.
-   *
-   * @throws RuntimeException if it is none
-   */
+ * Decodes a value of the state key, ignoring unknown fields.
+ *
+ * @throws RuntimeException if the value is malformed
+ */
   public static VertxNode of(Bytes value) {
     JsonObject json = new JsonObject(Buffer.buffer(value.toArray()));
     Fields fields = Fields.of(json);

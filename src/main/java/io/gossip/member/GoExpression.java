@@ -8,9 +8,7 @@ import java.util.regex.PatternSyntaxException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An expression of Go (RE2) in the words of Java. Groups capture nothing, so there is nothing to
- * refer back to. Refuses what Go refuses: looking around, possessive and doubled repetitions, more
- * than 1,000 of them. Not translated and so refused: octal escapes, {@code \C}.
+ * Translates a Go (RE2) regular expression to Java syntax. Groups do not capture, so there are no backreferences. Like Go, it rejects lookaround, possessive and doubled repetitions, and repeat counts above 1,000. It also rejects octal escapes and {@code \C}, which it cannot translate.
  */
 public final class GoExpression {
   public static final int MAX_EMPTY_WAYS = 16;
@@ -79,7 +77,9 @@ public final class GoExpression {
     return Pattern.compile(out.toString(), Pattern.UNIX_LINES);
   }
 
-  /** A bound of the ways to go from one character to the next without reading any. */
+  /**
+ * An upper bound on the number of paths between two characters that consume no input.
+ */
   public int emptyWays() {
     return emptyWays;
   }

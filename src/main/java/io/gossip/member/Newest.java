@@ -3,7 +3,9 @@ package io.gossip.member;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
-/** Remembers a limited number of entries: one more drives out the eldest. */
+/**
+ * A map of bounded size that evicts its eldest entry.
+ */
 public final class Newest<K, V> extends LinkedHashMap<K, V> {
   private static final long serialVersionUID = 1;
 
@@ -14,12 +16,16 @@ public final class Newest<K, V> extends LinkedHashMap<K, V> {
     this.most = most;
   }
 
-  /** The eldest is the one that was added first. */
+  /**
+ * Creates a map that evicts in insertion order.
+ */
   public static <K, V> Newest<K, V> added(int most) {
     return new Newest<>(most, false);
   }
 
-  /** The eldest is the one that was not asked for or changed for the longest time. */
+  /**
+ * Creates a map that evicts the least recently used entry.
+ */
   public static <K, V> Newest<K, V> used(int most) {
     return new Newest<>(most, true);
   }

@@ -3,13 +3,12 @@ package io.gossip.member;
 import java.util.regex.Pattern;
 
 /**
- * Names, tags and reasons come from the network: no control character of a stranger may reach a
- * terminal or a log.
+ * Replaces control characters in untrusted text, such as names and tags, for terminals and logs.
  */
 public final class Printable {
   private Printable() {}
 
-  /** Also the second set of control characters, line ends of Unicode, and what turns a line. */
+  /** Includes the C1 controls, Unicode line separators and bidirectional controls. */
   private static final Pattern UNSAFE =
       Pattern.compile("[\\p{Cc}\\p{Zl}\\p{Zp}\\x{202a}-\\x{202e}\\x{2066}-\\x{2069}]");
 

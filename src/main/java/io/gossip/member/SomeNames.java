@@ -2,11 +2,15 @@ package io.gossip.member;
 
 import java.util.Collection;
 
-/** Names for a line that people read: {@code a, b and 3 more}. */
+/**
+ * Abbreviates a list of names: {@code a, b and 3 more}.
+ */
 public final class SomeNames {
   private SomeNames() {}
 
-  /** The first of these names, and how many more there are. */
+  /**
+ * Returns the first names, and the number of remaining ones.
+ */
   public static String of(Collection<String> names, int most) {
     int more = names.size() - most;
     String first = String.join(", ", names.stream().limit(most).toList());

@@ -10,23 +10,26 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * With what is said of a member: who has said it first. It travels on with each copy (wire §3).
+ * A member's signature on a statement about itself. Every relayed copy carries it (wire §3).
  *
- * @param sense what is said
- * @param key public key of whoever says it
- * @param incarnation of the member when it was said; who tells no more than that it is alive may
- *     have a newer one
- * @param awayMillis how long the maintenance lasts that was announced with it; 0 for none
- * @param value what the key's owner has made of {@link #text}
+ * @param sense the kind of statement
+ * @param key the signer's public key
+ * @param incarnation the member's incarnation when it signed; a plain alive message may have a newer one
+ * @param awayMillis the duration of the maintenance window announced with it; 0 for none
+ * @param value the signature of {@link #text}
  */
 public record Signature(Sense sense, Bytes key, long incarnation, long awayMillis, Bytes value)
     implements Field {
-  /** What nobody has signed. */
+  /**
+ * Marks an unsigned statement.
+ */
   public static final Signature NONE = new Signature(Sense.HERE, Bytes.EMPTY, 0, 0, Bytes.EMPTY);
 
   private static final byte[] PURPOSE = "vertx-gossip".getBytes(StandardCharsets.US_ASCII);
 
-  /** What can be said of a member. */
+  /**
+ * The kinds of signed statement.
+ */
   public enum Sense {
     /** "I am here, and this is what I am." */
     HERE(0),
@@ -43,12 +46,16 @@ public record Signature(Sense sense, Bytes key, long incarnation, long awayMilli
       this.number = number;
     }
 
-    /** On the wire, and in what is signed. */
+    /**
+ * The code of this kind, on the wire and in the signed text.
+ */
     public int number() {
       return number;
     }
 
-    /** What has this number; empty if nothing has, as of a later version. */
+    /**
+ * Returns the kind with this code; empty if it is unknown, as from a later version.
+ */
     public static Optional<Sense> of(int number) {
       return Arrays.stream(values()).filter(sense -> sense.number == number).findFirst();
     }
@@ -60,13 +67,17 @@ public record Signature(Sense sense, Bytes key, long incarnation, long awayMilli
     return empty.with(signer.sign(empty.text(name)));
   }
 
-  /** Signs what a member says in words of the layer above. */
+  /**
+ * Signs a statement of the layer above SWIM.
+ */
   public static Signature word(Signer signer, String name, List<Bytes> what) {
     Signature empty = new Signature(Sense.WORD, signer.key(), 0, 0, Bytes.EMPTY);
     return empty.with(signer.sign(empty.text(name, what)));
   }
 
-  /** Signs what a member says of itself. */
+  /**
+ * Signs a member's description of itself.
+ */
   public static Signature here(
       Signer signer,
       String name,
@@ -79,7 +90,9 @@ public record Signature(Sense sense, Bytes key, long incarnation, long awayMilli
     return empty.with(signer.sign(empty.text(name, address, meta, versions)));
   }
 
-  /** The one that came with this; {@link #NONE} if none did. */
+  /**
+ * Returns the announcement's signature, or {@link #NONE}.
+ */
   public static Signature in(Announcement announcement) {
     Signature found = announcement.field(Signature.class);
     return found == null ? NONE : found;
@@ -90,7 +103,9 @@ public record Signature(Sense sense, Bytes key, long incarnation, long awayMilli
     return key.isEmpty();
   }
 
-  /** Whether it says that the member is gone. */
+  /**
+ * Whether it states that the member is leaving or has left.
+ */
   public boolean parting() {
     return sense == Sense.LEFT || sense == Sense.FORCED;
   }
@@ -99,12 +114,16 @@ public record Signature(Sense sense, Bytes key, long incarnation, long awayMilli
     return new Signature(sense, key, incarnation, awayMillis, signed);
   }
 
-  /** What is signed when somebody is gone. */
+  /**
+ * Returns the signed text of a departure.
+ */
   public byte[] text(String name) {
     return text(name, List.of());
   }
 
-  /** What is signed when a member speaks of itself. */
+  /**
+ * Returns the signed text of a member's description.
+ */
   public byte[] text(String name, MemberAddress address, Bytes meta, Bytes versions) {
     return text(name, List.of(address.ip(), port(address), meta, versions));
   }
@@ -113,7 +132,9 @@ public record Signature(Sense sense, Bytes key, long incarnation, long awayMilli
     return Bytes.wrap(new byte[] {(byte) (address.port() >> 8), (byte) address.port()});
   }
 
-  /** Every part with its length, so that no two meanings have one text. */
+  /**
+ * Prefixes each part with its length, so that different statements never have the same text.
+ */
   public byte[] text(String name, List<Bytes> parts) {
     Bytes who = Bytes.ofText(name);
     int size = PURPOSE.length + 1 + 2 * Long.BYTES + Integer.BYTES + who.length();

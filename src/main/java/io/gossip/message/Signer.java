@@ -3,7 +3,7 @@ package io.gossip.message;
 import io.gossip.member.Bytes;
 
 /**
- * A key pair, and a check of what others have signed: pure computation, which the core may call.
+ * Signs with a key pair and verifies signatures. It performs no I/O, so the core may call it.
  */
 public interface Signer {
   /** The public key: 32 bytes. */

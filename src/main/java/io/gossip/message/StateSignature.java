@@ -6,17 +6,17 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * What an owner signs of its state with each change. It holds for the change, which others hear at
- * once, and for all keys, which others get later from anybody. Of the first two digests the one is
- * left out on the way that follows from what comes with it.
+ * An owner's signature on its shared state, renewed with each change. It covers the change, which is gossiped at once, and all keys, which peers can fetch later from any peer. On the wire, whichever of the first two digests follows from the accompanying data is omitted.
  *
- * @param change digest of the last change
- * @param keys digest of all keys that live until they are replaced
- * @param ending digests of those that have an end: when it comes, each peer sees by itself
- * @param value made of {@link #words} with the owner's key
+ * @param change the digest of the last change
+ * @param keys the digest of all keys without a TTL
+ * @param ending the digests of the keys with a TTL, which each peer expires by itself
+ * @param value the owner's signature of {@link #words}
  */
 public record StateSignature(Bytes change, Bytes keys, List<Bytes> ending, Bytes value) {
-  /** Of owners that sign nothing. */
+  /**
+ * Marks unsigned state.
+ */
   public static final StateSignature NONE =
       new StateSignature(Bytes.EMPTY, Bytes.EMPTY, List.of(), Bytes.EMPTY);
 
@@ -24,29 +24,39 @@ public record StateSignature(Bytes change, Bytes keys, List<Bytes> ending, Bytes
     ending = List.copyOf(ending);
   }
 
-  /** Whether nobody has signed. */
+  /**
+ * Whether the state is unsigned.
+ */
   public boolean missing() {
     return value.isEmpty();
   }
 
-  /** What is signed, for the state up to a version. */
+  /**
+ * Returns the signed parts for the state up to a version.
+ */
   public List<Bytes> words(StateVersion version) {
     List<Bytes> words = new ArrayList<>(List.of(Bytes.ofText("state " + version), change, keys));
     words.addAll(ending);
     return words;
   }
 
-  /** The same with another digest of the change. */
+  /**
+ * Returns a copy with another digest of the change.
+ */
   public StateSignature ofChange(Bytes digest) {
     return new StateSignature(digest, keys, ending, value);
   }
 
-  /** The same with another digest of all keys. */
+  /**
+ * Returns a copy with another digest of all keys.
+ */
   public StateSignature ofKeys(Bytes digest) {
     return new StateSignature(change, digest, ending, value);
   }
 
-  /** The same as the owner's key has signed it. */
+  /**
+ * Returns a copy with the owner's signature.
+ */
   public StateSignature signed(Bytes by) {
     return new StateSignature(change, keys, ending, by);
   }

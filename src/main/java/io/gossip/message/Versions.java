@@ -4,20 +4,24 @@ import io.gossip.member.Bytes;
 import io.gossip.member.Dialect;
 
 /**
- * The versions that a member announces in six bytes (memberlist §10).
+ * The protocol versions that a member announces in six bytes (memberlist §10).
  *
- * @param protocol memberlist's own
- * @param delegate of what runs above it: Serf's, or nothing
+ * @param protocol the versions of memberlist
+ * @param delegate the versions of the layer above, such as Serf, if there is one
  */
 public record Versions(Range protocol, Range delegate) {
-  /** Bytes that they take on the wire. */
+  /**
+ * The encoded size.
+ */
   public static final int BYTES = 6;
 
   private static final Bytes SERF = Bytes.ofHex("010502020505");
   private static final Bytes PLAIN = Bytes.ofHex("010502000000");
   private static final int CHECKSUMS = 5;
 
-  /** What a member understands, from and to, and what it speaks. */
+  /**
+ * The lowest and highest version that a member understands, and the one that it speaks.
+ */
   public record Range(int min, int max, int current) {
     /** Whether it understands what another speaks. */
     public boolean understands(Range speaker) {
@@ -33,25 +37,30 @@ public record Versions(Range protocol, Range delegate) {
     }
   }
 
-  /** What our peers announce in a dialect. */
+  /**
+ * Returns the versions that vertx-gossip peers announce in a dialect.
+ */
   public static Bytes of(Dialect dialect) {
     return dialect == Dialect.SERF ? SERF : PLAIN;
   }
 
-  /** What these bytes say; 0 where they say nothing. */
+  /**
+ * Decodes the versions. Missing bytes count as 0.
+ */
   public static Versions in(Bytes versions) {
     return new Versions(Range.of(versions, 0), Range.of(versions, BYTES / 2));
   }
 
-  /** Only Serf has versions of its own; without any a member is taken for a plain one. */
+  /**
+ * Only Serf announces delegate versions. A member without them counts as a memberlist member.
+ */
   public Dialect dialect() {
     return delegate.max > 0 ? Dialect.SERF : Dialect.MEMBERLIST;
   }
 
   /**
-   * Whether a member that announces these bytes understands a version of memberlist's protocol.
-   * Asked for each packet, so only the byte that tells is read.
-   */
+ * Whether a member with these versions understands a memberlist protocol version. It is called for each packet, so it reads only the relevant byte.
+ */
   public static boolean understands(Bytes versions, int version) {
     return Range.at(versions, 1) >= version;
   }

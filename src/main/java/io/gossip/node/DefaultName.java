@@ -8,9 +8,7 @@ import java.nio.file.Path;
 import java.util.Map;
 
 /**
- * How a peer is called that was given no name and remembers none: {@code HOST-vertx-PORT}. Agents
- * of Serf and Consul are called as their host is, so in a common pool this name can never take the
- * place of theirs; the port tells several peers of one host apart.
+ * The default member name, {@code HOST-vertx-PORT}. Serf and Consul agents use the host name, so this name cannot conflict with theirs. The port distinguishes peers on one host.
  */
 public final class DefaultName {
   /** Leaves room for the rest within the 255 bytes of a name, whatever the characters. */
@@ -19,20 +17,20 @@ public final class DefaultName {
   private DefaultName() {}
 
   /**
-   * The name of a peer of this host. May ask the system, so call it where blocking is allowed.
-   *
-   * @param port that the peer is bound to
-   * @throws IllegalStateException if this host's own name cannot be found
-   */
+ * Returns the default name of a peer on this host. May block.
+ *
+ * @param port the port that the peer is bound to
+ * @throws IllegalStateException if the host name cannot be determined
+ */
   public static String of(int port) {
     return of(host(), port);
   }
 
   /**
-   * What this host calls itself: the variable {@code HOSTNAME}, or else the system's host name.
-   *
-   * @throws IllegalStateException if neither says anything
-   */
+ * Returns the variable {@code HOSTNAME}, or else the system's host name.
+ *
+ * @throws IllegalStateException if neither is available
+ */
   public static String host() {
     return host(System.getenv(), DefaultName::systemName);
   }

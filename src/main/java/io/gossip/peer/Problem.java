@@ -1,10 +1,10 @@
 package io.gossip.peer;
 
 /**
- * Something that is wrong between a peer and its group, or that is wrong no longer.
+ * The start or end of a problem between a peer and its cluster.
  *
- * @param topic the same while it lasts: no two problems have one topic at a time
- * @param text what is wrong and what comes next, in one line; or what has ended it
+ * @param topic identifies the problem while it lasts
+ * @param text one line with the problem and the next step, or with what ended it
  * @param over whether it has ended
  */
 public record Problem(String topic, String text, boolean over) {}

@@ -3,11 +3,11 @@ package io.gossip.peer;
 import java.util.List;
 
 /**
- * Whether a peer and its group hold the same view, as far as the peer can know.
+ * Whether a peer and its cluster have the same view, as far as the peer knows.
  *
- * @param differing names of members that were last heard with another view
- * @param unheard names of members whose view nobody can know now, because they do not answer
- * @param why what speaks against it, in one line; empty if all hold the same
+ * @param differing the members that last reported a different view
+ * @param unheard the members whose view is unknown because they do not respond
+ * @param why one line with the reason for the disagreement; empty if there is none
  */
 public record ViewAgreement(List<String> differing, List<String> unheard, String why) {
   public ViewAgreement {
@@ -16,8 +16,8 @@ public record ViewAgreement(List<String> differing, List<String> unheard, String
   }
 
   /**
-   * Whether all members that can say so hold what this peer holds, and it is in touch with them.
-   */
+ * Whether the peer is in contact with the cluster, and all peers report the same view.
+ */
   public boolean agreed() {
     return why.isEmpty();
   }

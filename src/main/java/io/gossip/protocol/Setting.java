@@ -13,8 +13,7 @@ import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
 
 /**
- * The values of a {@link ProtocolConfig} that users set, each with the name of its option and its
- * range. Options, scenario files and the manual take both from here. Switches are 0 or 1.
+ * The configurable values of a {@link ProtocolConfig}, each with its option name and range. Options, scenario files and the manual take both from here. Booleans are 0 or 1.
  */
 public enum Setting {
   PROBE_INTERVAL("probeIntervalMillis", 1, Range.DAY, set -> set.probing().intervalMillis()),
@@ -92,7 +91,9 @@ public enum Setting {
     this.value = value;
   }
 
-  /** The setting that an option of this name sets. */
+  /**
+ * Returns the setting for an option name.
+ */
   public static Optional<Setting> of(String option) {
     return Stream.of(values()).filter(setting -> setting.option.equals(option)).findAny();
   }
@@ -102,12 +103,16 @@ public enum Setting {
     return option;
   }
 
-  /** Whether it is on or off, 1 or 0. */
+  /**
+ * Whether it is a boolean, represented as 1 or 0.
+ */
   public boolean isSwitch() {
     return toggle;
   }
 
-  /** What a configuration has for it. */
+  /**
+ * Returns its value in a configuration.
+ */
   public long in(ProtocolConfig config) {
     return value.applyAsLong(config);
   }
@@ -127,10 +132,10 @@ public enum Setting {
   }
 
   /**
-   * A profile with some of its values changed.
-   *
-   * @throws IllegalArgumentException if one is out of its range, or two do not go together
-   */
+ * Returns a copy of a profile with the given values.
+ *
+ * @throws IllegalArgumentException if a value is out of range, or two values conflict
+ */
   public static ProtocolConfig change(ProtocolConfig profile, Map<Setting, Long> changed) {
     Map<Setting, Long> all = new EnumMap<>(Setting.class);
     for (Setting setting : values()) {

@@ -7,8 +7,7 @@ import io.gossip.message.Watch;
 import java.util.List;
 
 /**
- * What a peer asks of whoever runs it, its node or the simulator. Nothing comes back: answers
- * arrive later, as input.
+ * The effects that a peer requests from its Vert.x node or the simulator. They return nothing: responses arrive later as input.
  */
 public interface World {
   /**

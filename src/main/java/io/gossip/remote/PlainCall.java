@@ -22,8 +22,7 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Asks a peer for its list over a plain socket: for one question, starting an event loop costs more
- * than all the rest. Everywhere else {@link RemoteGossipClient} is right. All calls block.
+ * Fetches a peer's member list over a blocking socket, because starting an event loop would cost more than the single request. For other uses, see {@link RemoteGossipClient}.
  */
 public final class PlainCall {
   private static final int MOST_ADDRESSES = 8;
@@ -36,10 +35,10 @@ public final class PlainCall {
   }
 
   /**
-   * The members that this peer knows; all addresses of its host are tried in turn.
-   *
-   * @throws ProbeFailure with the reason that tells most
-   */
+ * Returns the members that the peer knows. Tries each address of its host in turn.
+ *
+ * @throws ProbeFailure with the most informative cause
+ */
   public RemoteMembers list(HostAndPort peer) {
     InetAddress[] found;
     try {

@@ -4,7 +4,9 @@ import io.gossip.member.Bytes;
 import io.gossip.member.MemberAddress;
 import io.gossip.message.serf.UserEvent;
 
-/** What the rules above SWIM have for the application. All but the first is Serf's dialect only. */
+/**
+ * Callbacks to the application from the layer above SWIM. Only the first applies to both dialects.
+ */
 public interface ApplicationEffects {
   /** What another's application says in a push/pull, never empty; the plain dialect only. */
   void userState(Bytes state);

@@ -6,7 +6,9 @@ import io.gossip.protocol.MemberChange;
 import io.gossip.protocol.Wakeup;
 import java.util.Map;
 
-/** What the two dialects do differently above SWIM: {@link Serf}, or bare memberlist. */
+/**
+ * The behavior above SWIM that differs between the dialects: {@link Serf}, or plain memberlist.
+ */
 public interface DialectRules {
   /** Turns what SWIM saw of a member into what users see of it. */
   void changed(long now, MemberChange change, SerfEffects out);

@@ -4,22 +4,22 @@ import java.util.List;
 import java.util.Random;
 
 /**
- * How late the processes of an overloaded machine get the processor. Each works for a while, then
- * stands still until it is its turn again. Most waits are short; some, as when memory is swapped in
- * or the collector runs, are long, and some concern all processes of the machine at once.
+ * Models scheduling delays on an overloaded machine. Each process alternates between running and waiting. Most waits are short. Some are long, as during swapping or garbage collection, and some affect all processes at once.
  *
- * @param workMillis mean time that a process works without a wait
- * @param waitMillis mean of the ordinary waits
- * @param longWaitMillis mean of the long ones
- * @param longShare share of waits that are long, 0 to 1
- * @param togetherMillis mean time between two long waits of all at once; 0 for none
+ * @param workMillis the mean time that a process runs without waiting
+ * @param waitMillis the mean duration of a short wait
+ * @param longWaitMillis the mean duration of a long wait
+ * @param longShare the fraction of waits that are long, 0 to 1
+ * @param togetherMillis the mean time between long waits of all processes; 0 for none
  */
 public record Overload(
     long workMillis, long waitMillis, long longWaitMillis, double longShare, long togetherMillis) {
   /** No wait is longer than so many of its means: hosts that hang longer are another fault. */
   private static final int MOST_MEANS = 4;
 
-  /** Ten processes or more for each processor: nearly every timer is late, at times by seconds. */
+  /**
+ * Ten or more processes per core: nearly every timer is late, sometimes by seconds.
+ */
   public static final Overload HEAVY = new Overload(500, 250, 2_000, 0.1, 20_000);
 
   public Overload {

@@ -3,7 +3,9 @@ package io.gossip.state;
 import io.gossip.member.Bytes;
 import java.util.List;
 
-/** What membership knows of keys that members sign with. */
+/**
+ * Gives shared state access to the members' signing keys.
+ */
 public interface Signing {
   /** Where nobody signs. */
   Signing NONE = new Unsigned();

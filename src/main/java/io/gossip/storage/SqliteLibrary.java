@@ -11,8 +11,7 @@ import org.sqlite.util.LibraryLoaderUtil;
 import org.sqlite.util.OSInfo;
 
 /**
- * SQLite's own code, which the driver unpacks into the folder for temporary files and loads there.
- * Many hosts and Docker's {@code tmpfs} allow no code in that folder. For internal use.
+ * Loads SQLite's native library. The driver unpacks it into the temporary directory, which many hosts and Docker's {@code tmpfs} mount as {@code noexec}. For internal use.
  */
 public final class SqliteLibrary {
   private static final Logger LOG = LoggerFactory.getLogger(StorageVerticle.class);
@@ -21,10 +20,10 @@ public final class SqliteLibrary {
   private SqliteLibrary() {}
 
   /**
-   * Loads it, if need be from the folder of the database. Blocks.
-   *
-   * @throws IOException if neither is possible
-   */
+ * Loads the library, from the database's directory if necessary. Blocks.
+ *
+ * @throws IOException if it cannot be loaded from either directory
+ */
   public static synchronized void load(Path folder) throws IOException {
     if (System.getProperty(FOLDER) != null) {
       return; // the user has chosen a folder: the first connection says what is wrong there

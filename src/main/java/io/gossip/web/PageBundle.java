@@ -8,9 +8,7 @@ import java.nio.file.Path;
 import java.util.List;
 
 /**
- * Run by the build: makes the page with one script and one style sheet of the many in {@code
- * src/main/page}. Their addresses carry a digest of what they hold, so that a browser that has them
- * does not even ask.
+ * A build step that bundles {@code src/main/page} into one script and one style sheet. Their URLs contain a content digest, so browsers can cache them indefinitely.
  */
 public final class PageBundle {
   static final String INDEX = "index.html";
@@ -30,10 +28,10 @@ public final class PageBundle {
   }
 
   /**
-   * Writes the page.
-   *
-   * @param args the folder of its sources, and where it is served from: there are the libraries
-   */
+ * Writes the bundled page.
+ *
+ * @param args the source directory, and the output directory, which contains the libraries
+ */
   public static void main(String[] args) throws IOException {
     new PageBundle(Path.of(args[0]), Path.of(args[1])).write();
   }

@@ -13,8 +13,7 @@ import java.security.spec.X509EncodedKeySpec;
 import java.util.Arrays;
 
 /**
- * The key pair of a peer: Ed25519 (RFC 8032), as Java has it. Its two keys are kept as 64 bytes,
- * the private one first, because Java does not tell the public key of a private one.
+ * A peer's Ed25519 key pair (RFC 8032). It is stored as 64 bytes, private key first, because the JDK cannot derive the public key from the private one.
  */
 public final class Ed25519 implements Signer {
   private static final String NAME = "Ed25519";
@@ -33,7 +32,9 @@ public final class Ed25519 implements Signer {
     this.key = key;
   }
 
-  /** 64 bytes of a new key pair. They are a secret. */
+  /**
+ * Generates a key pair. The 64 bytes are secret.
+ */
   public static Bytes generate() {
     try {
       KeyPair pair = KeyPairGenerator.getInstance(NAME).generateKeyPair();
@@ -51,10 +52,10 @@ public final class Ed25519 implements Signer {
   }
 
   /**
-   * A peer that has this key pair.
-   *
-   * @throws IllegalArgumentException if these are not 64 bytes of one
-   */
+ * Creates a signer from a stored key pair.
+ *
+ * @throws IllegalArgumentException if the bytes are not a 64-byte key pair
+ */
   public static Ed25519 of(Bytes both) {
     if (both.length() != 2 * KEY) {
       throw new IllegalArgumentException(

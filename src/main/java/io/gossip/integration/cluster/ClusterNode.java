@@ -29,7 +29,9 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** This Vert.x as a member of its cluster, from its join to its leave. From any thread. */
+/**
+ * This Vert.x instance as a cluster node, from its join to its leave. Thread-safe.
+ */
 final class ClusterNode {
   private final InnerPeer peer;
   private final ClusterNodes nodes;

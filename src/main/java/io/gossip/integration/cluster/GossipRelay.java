@@ -28,8 +28,7 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Serves in one Vert.x what a peer in another serves: requests go there, what the peer publishes
- * and asks comes here. Nothing of it leaves the process.
+ * Relays a peer's event bus API to another Vert.x instance in the same process: requests in one direction, events and queries in the other.
  */
 final class GossipRelay extends VerticleBase {
   /** Whoever asks has a limit of its own; this one only ends what is forgotten. */

@@ -165,6 +165,6 @@ final class RumorExperiment implements Experiment {
     String what = rules + ", n=" + size;
     rows.add(Row.of(what + ": rounds", paper, run.rounds));
     rows.add(Row.of(what + ": copies per member", null, run.messages));
-    rows.add(Row.of(what + ": waves that missed somebody", null, run.incomplete));
+    rows.add(Row.of(what + ": tree broadcasts that missed a member", null, run.incomplete));
   }
 }

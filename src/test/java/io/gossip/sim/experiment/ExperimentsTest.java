@@ -129,7 +129,7 @@ class ExperimentsTest {
     }
     Table real = table(report, "Dissemination of a tag");
     within(1, 6, ours(real, "memberlist's rules, n=32: rounds"), "intervals");
-    assertEquals(0, ours(real, "our rules, n=32: waves that missed somebody"));
+    assertEquals(0, ours(real, "our rules, n=32: tree broadcasts that missed a member"));
   }
 
   @Test

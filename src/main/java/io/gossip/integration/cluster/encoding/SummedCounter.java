@@ -3,7 +3,9 @@ package io.gossip.integration.cluster.encoding;
 import io.vertx.core.Future;
 import io.vertx.core.shareddata.Counter;
 
-/** A counter of which all changes but one are additions. */
+/**
+ * A counter that implements all updates except compare-and-set as additions.
+ */
 public interface SummedCounter extends Counter {
   @Override
   default Future<Long> incrementAndGet() {

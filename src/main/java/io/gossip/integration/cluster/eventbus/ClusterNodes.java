@@ -31,12 +31,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * All nodes of the cluster and what they consume, as their peers tell it. A node is shown while its
- * member is present and has told where its event bus listens; what it consumes goes with it, in the
- * same turn of the event loop. Nobody cleans up after others or writes anything again: whoever
- * comes back after a partition still has its own registrations, and is shown with them.
+ * The cluster's nodes and their consumers, as their peers publish them. A node is listed while its member is present and has advertised its event bus endpoint. Its consumers appear and disappear with it, in the same turn of the event loop. No cleanup or repair is needed: a node that returns after a partition still has its own registrations.
  *
- * <p>Changed on the peer's context only; read from any thread.
+ * <p>Modified only on the peer's context; readable from any thread.
  */
 public final class ClusterNodes implements io.gossip.node.NodeListener {
   private static final Logger LOG =

@@ -10,8 +10,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
 
 /**
- * Which nodes consume an address, and with how many handlers. Changed on one thread, read on any;
- * whoever reads sees a change whole or not at all.
+ * The nodes that consume each address, with their numbers of handlers. Modified on one thread; readers on any thread see each change atomically.
  */
 final class Consumers {
   /** Numbers of handlers only weigh nodes against each other; Vert.x wants a list of them all. */

@@ -18,8 +18,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 
 /**
- * What this node consumes. Others are told in batches: while one is on its way the next gathers, so
- * that a node with thousands of consumers is soon done. Used on the peer's context only.
+ * This node's consumers. Changes are published in batches, and the next batch accumulates while one is in flight, so that thousands of consumers register quickly. Used only on the peer's context.
  */
 public final class OwnRegistrations {
   /** No batch waits longer for the one before it: somebody may have died who should answer. */

@@ -25,8 +25,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
 
 /**
- * Maps, locks and counters in the memory of some of the nodes, which agree by Raft. Where fewer
- * than a majority of them is there, everything fails in time and nothing is ever wrong.
+ * Maps, locks and counters that are replicated with Raft. Without a quorum, calls time out.
  */
 public final class RaftAgreement implements Agreement {
   /** After it a map or a counter gives up on an answer. */

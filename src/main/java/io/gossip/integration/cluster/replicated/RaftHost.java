@@ -34,8 +34,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Runs this node's part in what all agree on, on the peer's event loop and over its messages and
- * state. Until the first map, lock or counter it only remembers what others tell.
+ * Connects Raft to the peer's event loop, messages and shared state. Until shared data is first used, it only records what other nodes announce.
  */
 public final class RaftHost implements Host, NodeListener {
   private static final Logger LOG =
@@ -171,7 +170,7 @@ public final class RaftHost implements Host, NodeListener {
     return open == null ? Future.succeededFuture() : open.close();
   }
 
-  /** Starts it with the first use; on the peer's event loop. */
+  /** Starts Raft on first use. Call it on the peer's event loop. */
   Consensus consensus() {
     if (conflict != null) {
       throw new IllegalStateException(conflict);

@@ -13,7 +13,9 @@ import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.List;
 
-/** Who decides about maps, locks and counters, as {@code gossip.stats} and metrics tell it. */
+/**
+ * Adds the Raft group's status to {@code gossip.stats} and the metrics.
+ */
 final class Voting {
   private Voting() {}
 

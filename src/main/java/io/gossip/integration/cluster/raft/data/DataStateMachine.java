@@ -26,8 +26,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * All maps, locks and counters: what each replica holds after the same operations. Time comes in
- * with the operations, so entries end at the same place of the log everywhere.
+ * The replicated state of all maps, locks and counters. Operations carry the time, so entries expire at the same log position on every replica.
  */
 public final class DataStateMachine {
   /** Nodes whose end is remembered; each has had to run and end since. */

@@ -11,8 +11,7 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Messages longer than a peer sends at once. One whose parts do not all come is forgotten when many
- * have come after it: whoever sent it will send it again.
+ * Splits and reassembles messages that exceed the size of a peer message. An incomplete message is dropped after many newer ones have arrived; its sender retries.
  */
 public final class Fragments {
   private static final int PART_BYTES = 512 * 1024;

@@ -29,7 +29,9 @@ import io.microraft.model.message.VoteResponse;
 import java.util.Collection;
 import java.util.List;
 
-/** The messages of MicroRaft as bytes; no class is ever named by them. */
+/**
+ * Encodes MicroRaft messages. The format contains no class names.
+ */
 public final class RaftCodec {
   public static final RaftModelFactory MODEL = new DefaultRaftModelFactory();
 

@@ -7,8 +7,7 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads what {@link ByteWriter} has written. What ends too early, or claims more than there is,
- * fails with an {@link IllegalArgumentException}.
+ * Reads the output of {@link ByteWriter}. Truncated input or an excessive length causes an {@link IllegalArgumentException}.
  */
 public final class ByteReader {
   private final Bytes source;

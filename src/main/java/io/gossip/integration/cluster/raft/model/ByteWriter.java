@@ -6,7 +6,9 @@ import java.util.Collection;
 import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
-/** Writes what {@link ByteReader} reads: numbers of 7 bits a byte, and bytes with their length. */
+/**
+ * Writes variable-length integers and length-prefixed bytes, which {@link ByteReader} reads.
+ */
 public final class ByteWriter {
   /** Room for the fields after a large value, which would otherwise double the buffer. */
   private static final int SLACK = 256;

@@ -3,11 +3,10 @@ package io.gossip.integration.cluster.raft.model;
 import io.microraft.RaftEndpoint;
 
 /**
- * A replica of a group. Its memory ends with it: a node that is taken in again gets another number,
- * so nobody ever counts on votes or entries that were forgotten.
+ * Identifies a replica. A node that is added again gets a new number, so the group never relies on votes or entries that the node has lost.
  *
- * @param node id of the node that it runs on
- * @param number place in the log from which it was added; 0 for the first voters
+ * @param node the ID of the node that hosts it
+ * @param number the log index from which it was added; 0 for the first voters
  */
 public record Endpoint(String node, long number) implements RaftEndpoint {
   @Override

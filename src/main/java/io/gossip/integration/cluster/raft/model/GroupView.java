@@ -4,13 +4,13 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * Who belongs to a group, as its leader told it.
+ * A group's membership, as announced by its leader.
  *
- * @param term of that leader
- * @param index place in the log at which the members last changed
- * @param leader its node
- * @param voters whose majority decides
- * @param learners who only follow
+ * @param term the leader's term
+ * @param index the log index of the last membership change
+ * @param leader the leader's node
+ * @param voters the replicas whose majority decides
+ * @param learners the replicas that do not vote
  */
 public record GroupView(
     Group group,

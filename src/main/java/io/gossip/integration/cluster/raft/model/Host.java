@@ -5,8 +5,7 @@ import java.util.List;
 import java.util.Random;
 
 /**
- * What the replicas ask of the process that they live in. All of it, and all that calls them, is on
- * one thread.
+ * The services that Raft needs from its process. All calls in both directions happen on one thread.
  */
 public interface Host {
   /**
@@ -43,7 +42,7 @@ public interface Host {
     return false;
   }
 
-  /** Ids of all nodes that are present, this one included, sorted. */
+  /** The sorted IDs of all present nodes, including this one. */
   List<String> nodes();
 
   /** The feature level that a present node advertises; 0 if none. */
@@ -54,13 +53,13 @@ public interface Host {
     return featureLevel(node) < 2;
   }
 
-  /** Whether a node that is not present can never come back: it has left, or started anew. */
+  /** Whether an absent node can never return, because it has left or restarted. */
   boolean ended(String node);
 
-  /** Milliseconds of a clock that only goes on. */
+  /** Monotonic time in milliseconds. */
   long now();
 
-  /** Milliseconds since 1970, as well as this host knows them. */
+  /** This host's wall clock, in epoch milliseconds. */
   long time();
 
   void after(long millis, Runnable task);
@@ -70,7 +69,7 @@ public interface Host {
     after(0, task);
   }
 
-  /** Sends a message, which may get lost, come late or twice. */
+  /** Sends a message, which may be lost, delayed or duplicated. */
   void send(String node, Bytes message);
 
   /** False while the connection to the node fails, so that at most small messages arrive. */
@@ -78,7 +77,7 @@ public interface Host {
     return true;
   }
 
-  /** Tells all nodes, and those that come later, instead of what was told before. */
+  /** Publishes a value to all current and future nodes, replacing the previous one. */
   void announce(Bytes told);
 
   /** A successor has replaced a group that lost its quorum. The latest writes may be lost. */

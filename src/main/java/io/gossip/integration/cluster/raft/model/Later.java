@@ -3,7 +3,9 @@ package io.gossip.integration.cluster.raft.model;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiConsumer;
 
-/** What is done when a future ends, where nobody waits for what comes of that. */
+/**
+ * Runs a callback when a future completes, where no caller needs the result.
+ */
 public final class Later {
   private Later() {}
 

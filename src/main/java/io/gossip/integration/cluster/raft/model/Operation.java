@@ -3,17 +3,16 @@ package io.gossip.integration.cluster.raft.model;
 import io.gossip.member.Bytes;
 
 /**
- * Something to do with a map, a lock or a counter. Changes go through the log; each carries who
- * asked for it and a number, by which {@link DataStateMachine} knows it again.
+ * An operation on a map, lock or counter. Writes go through the log and carry their caller and request number, by which {@link DataStateMachine} deduplicates them.
  *
- * @param caller who asks and how its answers are kept; {@link Caller#NONE} for what is only read
- * @param time epoch milliseconds at the leader that took it
- * @param name of the map, lock or counter
- * @param key in a map; empty for what has none
- * @param value to write, or to compare with for {@link Kind#REMOVE_IF}
- * @param expected value to be replaced
- * @param number time to live in ms (0 for ever), what to add, or what to expect
- * @param second what to set instead
+ * @param caller identifies the request; {@link Caller#NONE} for reads
+ * @param time epoch milliseconds on the leader that accepted it
+ * @param name the name of the map, lock or counter
+ * @param key the map key; empty for other operations
+ * @param value the value to write, or to compare with for {@link Kind#REMOVE_IF}
+ * @param expected the value to replace
+ * @param number the TTL in milliseconds (0 for none), the increment, or the expected counter value
+ * @param second the new counter value
  */
 public record Operation(
     Kind kind,

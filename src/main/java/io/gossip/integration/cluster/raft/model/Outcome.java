@@ -5,12 +5,12 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What came of an operation.
+ * The result of an operation.
  *
- * @param done whether it did what its name says; false for what did not meet its condition
- * @param number a counter's value, a map's size, or the fencing number of a lock
- * @param value of a map's entry, before the change if there was one; {@code null} if there is none
- * @param all keys and values in turn
+ * @param done false if the operation's condition was not met
+ * @param number a counter's value, a map's size, or a lock's fencing token
+ * @param value the map entry's value, before any change; {@code null} if there is none
+ * @param all alternating keys and values
  */
 public record Outcome(boolean done, long number, @Nullable Bytes value, List<Bytes> all) {
   /**
