@@ -3,7 +3,8 @@ package io.gossip.bus;
 import io.vertx.core.json.JsonObject;
 
 /**
- * An audited HTTP request ({@code schema/audit-entry.json}). Contains no key, password, token, payload or value.
+ * An audited HTTP request ({@code schema/audit-entry.json}). Contains no key, password, token,
+ * payload or value.
  *
  * @param at the time of the request in epoch milliseconds, which precedes its effects
  * @param user the authenticated user; empty if there is none
@@ -23,9 +24,7 @@ public record AuditEntry(
     String about,
     String outcome,
     int status) {
-  /**
- * The outcome of a request that lacked permission.
- */
+  /** The outcome of a request that lacked permission. */
   public static final String REFUSED = "refused";
 
   public JsonObject toJson() {

@@ -3,7 +3,8 @@ package io.gossip.bus;
 import io.gossip.member.Bytes;
 
 /**
- * Internal messages between cluster managers. They use the transport of application messages, but applications can neither send nor receive them.
+ * Internal messages between cluster managers. They use the transport of application messages, but
+ * applications can neither send nor receive them.
  */
 public final class ClusterMessage {
   /** No text and no JSON begins so. */
@@ -11,9 +12,7 @@ public final class ClusterMessage {
 
   private ClusterMessage() {}
 
-  /**
- * Wraps content in the payload of a cluster message.
- */
+  /** Wraps content in the payload of a cluster message. */
   public static Bytes payload(Bytes content) {
     byte[] all = new byte[MARK.length + content.length()];
     System.arraycopy(MARK, 0, all, 0, MARK.length);
@@ -21,9 +20,7 @@ public final class ClusterMessage {
     return Bytes.wrap(all);
   }
 
-  /**
- * Returns whether the payload is a cluster message.
- */
+  /** Returns whether the payload is a cluster message. */
   public static boolean is(Bytes payload) {
     if (payload.length() < MARK.length) {
       return false;
@@ -36,9 +33,7 @@ public final class ClusterMessage {
     return true;
   }
 
-  /**
- * Returns the content that {@link #payload} wrapped.
- */
+  /** Returns the content that {@link #payload} wrapped. */
   public static Bytes content(Bytes payload) {
     return payload.slice(MARK.length, payload.length() - MARK.length);
   }

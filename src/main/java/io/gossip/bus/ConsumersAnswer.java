@@ -21,11 +21,11 @@ public final class ConsumersAnswer {
   private ConsumersAnswer() {}
 
   /**
- * Builds the reply from the registrations that present members publish.
- *
- * @param address the only address to list; empty for all
- * @param state the shared state of all members
- */
+   * Builds the reply from the registrations that present members publish.
+   *
+   * @param address the only address to list; empty for all
+   * @param state the shared state of all members
+   */
   public static JsonObject of(
       Optional<String> address, Collection<Member> members, List<StateEntry> state) {
     Map<String, VertxNode> nodes = new TreeMap<>();

@@ -5,18 +5,14 @@ import java.util.Comparator;
 import java.util.Locale;
 import java.util.Optional;
 
-/**
- * Suggests a known word for a misspelled one.
- */
+/** Suggests a known word for a misspelled one. */
 public final class DidYouMean {
   /** Shorter beginnings fit too much. */
   private static final int LEAST_COMMON = 3;
 
   private DidYouMean() {}
 
-  /**
- * Returns {@code "; did you mean X?"}, or an empty string if no known word is similar.
- */
+  /** Returns {@code "; did you mean X?"}, or an empty string if no known word is similar. */
   public static String hint(String word, Collection<String> known) {
     return best(word, known).map(meant -> "; did you mean " + meant + "?").orElse("");
   }

@@ -18,7 +18,9 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Parses JSON that users have written. Vert.x's parser keeps the last of two duplicate fields, and its errors quote the input, which may contain a key. This parser rejects duplicate fields, and its errors give the line and column.
+ * Parses JSON that users have written. Vert.x's parser keeps the last of two duplicate fields, and
+ * its errors quote the input, which may contain a key. This parser rejects duplicate fields, and
+ * its errors give the line and column.
  */
 public final class JsonText {
   private static final Pattern SOURCE =
@@ -59,9 +61,7 @@ public final class JsonText {
     return read(text, JsonArray.class, "array");
   }
 
-  /**
- * Parses JSON, falling back to a string, for example for the commit 12e4567.
- */
+  /** Parses JSON, falling back to a string, for example for the commit 12e4567. */
   public static @Nullable Object valueOrText(String typed) {
     try {
       Object value = Json.decodeValue(typed);
@@ -71,9 +71,7 @@ public final class JsonText {
     }
   }
 
-  /**
- * Describes a value for an error message: a short one literally, others by their type.
- */
+  /** Describes a value for an error message: a short one literally, others by their type. */
   public static String described(Object value) {
     if (value instanceof String text) {
       return text.length() > LONGEST_SHOWN ? "a long string" : "the string \"" + text + "\"";

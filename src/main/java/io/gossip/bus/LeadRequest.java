@@ -8,9 +8,7 @@ import io.vertx.core.json.JsonObject;
  * @param id identifies the candidacy across requests
  */
 public record LeadRequest(String task, String id, boolean ends) {
-  /**
- * Parses a request body, or fails with BAD_REQUEST.
- */
+  /** Parses a request body, or fails with BAD_REQUEST. */
   public static LeadRequest of(Object body) {
     Fields fields = Fields.ofRequest(body, "task", "id", "ends");
     return new LeadRequest(

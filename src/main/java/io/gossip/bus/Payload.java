@@ -4,9 +4,7 @@ import io.gossip.member.Bytes;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.json.JsonObject;
 
-/**
- * A message that carries an application payload.
- */
+/** A message that carries an application payload. */
 public interface Payload {
   /** The payload as it was sent. */
   Bytes payload();

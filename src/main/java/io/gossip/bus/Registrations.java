@@ -13,15 +13,17 @@ import java.util.function.ObjIntConsumer;
 import java.util.function.UnaryOperator;
 
 /**
- * The event bus addresses that a node consumes, with the number of handlers for each. A node hashes them into up to 1,000 state keys, so that a new consumer costs one packet instead of the whole list. Within a key, the addresses are sorted and prefix-compressed: {@code {"run":"…","on":["0orders.new","7paid",3]}} means one handler for {@code orders.new} and three for {@code orders.paid}.
+ * The event bus addresses that a node consumes, with the number of handlers for each. A node hashes
+ * them into up to 1,000 state keys, so that a new consumer costs one packet instead of the whole
+ * list. Within a key, the addresses are sorted and prefix-compressed: {@code
+ * {"run":"…","on":["0orders.new","7paid",3]}} means one handler for {@code orders.new} and three
+ * for {@code orders.paid}.
  */
 public final class Registrations {
   /** What the keys begin with; the shard number follows. */
   public static final String KEY_PREFIX = "vertx.on.";
 
-  /**
- * The registrations of a node without consumers.
- */
+  /** The registrations of a node without consumers. */
   public static final Registrations NONE = new Registrations("", new String[0], new int[0]);
 
   /** How many characters are left out is itself one character, from here to {@code ~}. */
@@ -58,10 +60,10 @@ public final class Registrations {
   }
 
   /**
- * Encodes the value of one state key.
- *
- * @param handlers the number of handlers for each address, at least 1
- */
+   * Encodes the value of one state key.
+   *
+   * @param handlers the number of handlers for each address, at least 1
+   */
   public static Bytes encode(String run, SortedMap<String, Integer> handlers) {
     JsonArray on = new JsonArray();
     String before = "";
@@ -90,11 +92,11 @@ public final class Registrations {
   }
 
   /**
- * Decodes the value of one state key.
- *
- * @param one interns an address, because many nodes may consume it
- * @throws RuntimeException if the value is malformed
- */
+   * Decodes the value of one state key.
+   *
+   * @param one interns an address, because many nodes may consume it
+   * @throws RuntimeException if the value is malformed
+   */
   public static Registrations decode(Bytes value, UnaryOperator<String> one) {
     JsonObject json = new JsonObject(Buffer.buffer(value.toArray()));
     List<String> addresses = new ArrayList<>();
@@ -116,31 +118,23 @@ public final class Registrations {
         Arrays.copyOf(handlers, addresses.size()));
   }
 
-  /**
- * The run of the peer that published them, as in {@link VertxNode}.
- */
+  /** The run of the peer that published them, as in {@link VertxNode}. */
   public String run() {
     return run;
   }
 
-  /**
- * Returns the number of addresses.
- */
+  /** Returns the number of addresses. */
   public int size() {
     return addresses.length;
   }
 
-  /**
- * Returns the number of handlers for an address; 0 if it is not consumed.
- */
+  /** Returns the number of handlers for an address; 0 if it is not consumed. */
   public int handlers(String address) {
     int index = Arrays.binarySearch(addresses, address);
     return index < 0 ? 0 : handlers[index];
   }
 
-  /**
- * Passes each address and its number of handlers to the consumer.
- */
+  /** Passes each address and its number of handlers to the consumer. */
   public void forEach(ObjIntConsumer<String> each) {
     for (int i = 0; i < addresses.length; i++) {
       each.accept(addresses[i], handlers[i]);

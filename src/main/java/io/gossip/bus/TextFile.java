@@ -26,12 +26,11 @@ import java.nio.file.attribute.PosixFileAttributes;
 import java.util.List;
 
 /**
- * Reads text files in UTF-8 or UTF-16, with or without a byte-order mark. Other encodings are rejected instead of guessed.
+ * Reads text files in UTF-8 or UTF-16, with or without a byte-order mark. Other encodings are
+ * rejected instead of guessed.
  */
 public final class TextFile {
-  /**
- * The maximum file size, which allows thousands of seeds, users or scenario lines.
- */
+  /** The maximum file size, which allows thousands of seeds, users or scenario lines. */
   public static final int MAX_BYTES = 4 << 20;
 
   private static final char MARK = '\ufeff';
@@ -39,10 +38,10 @@ public final class TextFile {
   private TextFile() {}
 
   /**
- * Reads a text file. Blocks.
- *
- * @throws IllegalArgumentException with the file name and the cause
- */
+   * Reads a text file. Blocks.
+   *
+   * @throws IllegalArgumentException with the file name and the cause
+   */
   public static String read(Path file) {
     try (InputStream in = Files.newInputStream(file)) {
       byte[] bytes = in.readNBytes(MAX_BYTES + 1);
@@ -58,10 +57,10 @@ public final class TextFile {
   }
 
   /**
- * Decodes text and removes its byte-order mark.
- *
- * @throws IllegalArgumentException naming the first invalid byte
- */
+   * Decodes text and removes its byte-order mark.
+   *
+   * @throws IllegalArgumentException naming the first invalid byte
+   */
   public static String decode(byte[] bytes) {
     Charset charset = charset(bytes);
     ByteBuffer in = ByteBuffer.wrap(bytes);
@@ -78,19 +77,19 @@ public final class TextFile {
   }
 
   /**
- * Replaces a file atomically and durably.
- *
- * @param fresh a temporary file in the same directory; if it exists, its permissions are kept
- */
+   * Replaces a file atomically and durably.
+   *
+   * @param fresh a temporary file in the same directory; if it exists, its permissions are kept
+   */
   public static void replace(Path file, Path fresh, String text) throws IOException {
     replace(file, fresh, List.of(text));
   }
 
   /**
- * Replaces a file atomically and durably, with only one part of the text in memory at a time.
- *
- * @param fresh a temporary file in the same directory; if it exists, its permissions are kept
- */
+   * Replaces a file atomically and durably, with only one part of the text in memory at a time.
+   *
+   * @param fresh a temporary file in the same directory; if it exists, its permissions are kept
+   */
   public static void replace(Path file, Path fresh, Iterable<String> parts) throws IOException {
     try {
       write(fresh, parts);
@@ -187,9 +186,7 @@ public final class TextFile {
     }
   }
 
-  /**
- * Describes an I/O error for users, without Java class names.
- */
+  /** Describes an I/O error for users, without Java class names. */
   public static String reason(Path file, IOException problem) {
     if (problem instanceof NoSuchFileException) {
       return "no such file";

@@ -31,34 +31,28 @@ public record VertxNode(String run, String host, int port, @Nullable JsonObject 
     }
   }
 
-  /**
- * Returns the node ID. A peer that restarts under its name is a different node.
- */
+  /** Returns the node ID. A peer that restarts under its name is a different node. */
   public static String id(String member, String run) {
     return member + "@" + run;
   }
 
-  /**
- * Returns the member name in a node {@link #id}, or the text itself if it is not a node ID.
- */
+  /** Returns the member name in a node {@link #id}, or the text itself if it is not a node ID. */
   public static String member(String id) {
     int end = id.lastIndexOf('@');
     return end < 0 ? id : id.substring(0, end);
   }
 
-  /**
- * Encodes the value of the state key.
- */
+  /** Encodes the value of the state key. */
   public Bytes toBytes() {
     JsonObject json = new JsonObject().put("run", run).put("host", host).put("port", port);
     return StateJson.bytes(metadata == null ? json : json.put("metadata", metadata));
   }
 
   /**
- * Decodes a value of the state key, ignoring unknown fields.
- *
- * @throws RuntimeException if the value is malformed
- */
+   * Decodes a value of the state key, ignoring unknown fields.
+   *
+   * @throws RuntimeException if the value is malformed
+   */
   public static VertxNode of(Bytes value) {
     JsonObject json = new JsonObject(Buffer.buffer(value.toArray()));
     Fields fields = Fields.of(json);

@@ -8,7 +8,9 @@ import java.util.regex.PatternSyntaxException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Translates a Go (RE2) regular expression to Java syntax. Groups do not capture, so there are no backreferences. Like Go, it rejects lookaround, possessive and doubled repetitions, and repeat counts above 1,000. It also rejects octal escapes and {@code \C}, which it cannot translate.
+ * Translates a Go (RE2) regular expression to Java syntax. Groups do not capture, so there are no
+ * backreferences. Like Go, it rejects lookaround, possessive and doubled repetitions, and repeat
+ * counts above 1,000. It also rejects octal escapes and {@code \C}, which it cannot translate.
  */
 public final class GoExpression {
   public static final int MAX_EMPTY_WAYS = 16;
@@ -77,9 +79,7 @@ public final class GoExpression {
     return Pattern.compile(out.toString(), Pattern.UNIX_LINES);
   }
 
-  /**
- * An upper bound on the number of paths between two characters that consume no input.
- */
+  /** An upper bound on the number of paths between two characters that consume no input. */
   public int emptyWays() {
     return emptyWays;
   }

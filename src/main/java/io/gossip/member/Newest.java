@@ -3,9 +3,7 @@ package io.gossip.member;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
-/**
- * A map of bounded size that evicts its eldest entry.
- */
+/** A map of bounded size that evicts its eldest entry. */
 public final class Newest<K, V> extends LinkedHashMap<K, V> {
   private static final long serialVersionUID = 1;
 
@@ -16,16 +14,12 @@ public final class Newest<K, V> extends LinkedHashMap<K, V> {
     this.most = most;
   }
 
-  /**
- * Creates a map that evicts in insertion order.
- */
+  /** Creates a map that evicts in insertion order. */
   public static <K, V> Newest<K, V> added(int most) {
     return new Newest<>(most, false);
   }
 
-  /**
- * Creates a map that evicts the least recently used entry.
- */
+  /** Creates a map that evicts the least recently used entry. */
   public static <K, V> Newest<K, V> used(int most) {
     return new Newest<>(most, true);
   }

@@ -14,22 +14,19 @@ import java.util.Optional;
  *
  * @param sense the kind of statement
  * @param key the signer's public key
- * @param incarnation the member's incarnation when it signed; a plain alive message may have a newer one
+ * @param incarnation the member's incarnation when it signed; a plain alive message may have a
+ *     newer one
  * @param awayMillis the duration of the maintenance window announced with it; 0 for none
  * @param value the signature of {@link #text}
  */
 public record Signature(Sense sense, Bytes key, long incarnation, long awayMillis, Bytes value)
     implements Field {
-  /**
- * Marks an unsigned statement.
- */
+  /** Marks an unsigned statement. */
   public static final Signature NONE = new Signature(Sense.HERE, Bytes.EMPTY, 0, 0, Bytes.EMPTY);
 
   private static final byte[] PURPOSE = "vertx-gossip".getBytes(StandardCharsets.US_ASCII);
 
-  /**
- * The kinds of signed statement.
- */
+  /** The kinds of signed statement. */
   public enum Sense {
     /** "I am here, and this is what I am." */
     HERE(0),
@@ -46,16 +43,12 @@ public record Signature(Sense sense, Bytes key, long incarnation, long awayMilli
       this.number = number;
     }
 
-    /**
- * The code of this kind, on the wire and in the signed text.
- */
+    /** The code of this kind, on the wire and in the signed text. */
     public int number() {
       return number;
     }
 
-    /**
- * Returns the kind with this code; empty if it is unknown, as from a later version.
- */
+    /** Returns the kind with this code; empty if it is unknown, as from a later version. */
     public static Optional<Sense> of(int number) {
       return Arrays.stream(values()).filter(sense -> sense.number == number).findFirst();
     }
@@ -67,17 +60,13 @@ public record Signature(Sense sense, Bytes key, long incarnation, long awayMilli
     return empty.with(signer.sign(empty.text(name)));
   }
 
-  /**
- * Signs a statement of the layer above SWIM.
- */
+  /** Signs a statement of the layer above SWIM. */
   public static Signature word(Signer signer, String name, List<Bytes> what) {
     Signature empty = new Signature(Sense.WORD, signer.key(), 0, 0, Bytes.EMPTY);
     return empty.with(signer.sign(empty.text(name, what)));
   }
 
-  /**
- * Signs a member's description of itself.
- */
+  /** Signs a member's description of itself. */
   public static Signature here(
       Signer signer,
       String name,
@@ -90,9 +79,7 @@ public record Signature(Sense sense, Bytes key, long incarnation, long awayMilli
     return empty.with(signer.sign(empty.text(name, address, meta, versions)));
   }
 
-  /**
- * Returns the announcement's signature, or {@link #NONE}.
- */
+  /** Returns the announcement's signature, or {@link #NONE}. */
   public static Signature in(Announcement announcement) {
     Signature found = announcement.field(Signature.class);
     return found == null ? NONE : found;
@@ -103,9 +90,7 @@ public record Signature(Sense sense, Bytes key, long incarnation, long awayMilli
     return key.isEmpty();
   }
 
-  /**
- * Whether it states that the member is leaving or has left.
- */
+  /** Whether it states that the member is leaving or has left. */
   public boolean parting() {
     return sense == Sense.LEFT || sense == Sense.FORCED;
   }
@@ -114,16 +99,12 @@ public record Signature(Sense sense, Bytes key, long incarnation, long awayMilli
     return new Signature(sense, key, incarnation, awayMillis, signed);
   }
 
-  /**
- * Returns the signed text of a departure.
- */
+  /** Returns the signed text of a departure. */
   public byte[] text(String name) {
     return text(name, List.of());
   }
 
-  /**
- * Returns the signed text of a member's description.
- */
+  /** Returns the signed text of a member's description. */
   public byte[] text(String name, MemberAddress address, Bytes meta, Bytes versions) {
     return text(name, List.of(address.ip(), port(address), meta, versions));
   }
@@ -132,9 +113,7 @@ public record Signature(Sense sense, Bytes key, long incarnation, long awayMilli
     return Bytes.wrap(new byte[] {(byte) (address.port() >> 8), (byte) address.port()});
   }
 
-  /**
- * Prefixes each part with its length, so that different statements never have the same text.
- */
+  /** Prefixes each part with its length, so that different statements never have the same text. */
   public byte[] text(String name, List<Bytes> parts) {
     Bytes who = Bytes.ofText(name);
     int size = PURPOSE.length + 1 + 2 * Long.BYTES + Integer.BYTES + who.length();

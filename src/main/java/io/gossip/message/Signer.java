@@ -2,9 +2,7 @@ package io.gossip.message;
 
 import io.gossip.member.Bytes;
 
-/**
- * Signs with a key pair and verifies signatures. It performs no I/O, so the core may call it.
- */
+/** Signs with a key pair and verifies signatures. It performs no I/O, so the core may call it. */
 public interface Signer {
   /** The public key: 32 bytes. */
   Bytes key();

@@ -8,7 +8,8 @@ import java.nio.file.Path;
 import java.util.Map;
 
 /**
- * The default member name, {@code HOST-vertx-PORT}. Serf and Consul agents use the host name, so this name cannot conflict with theirs. The port distinguishes peers on one host.
+ * The default member name, {@code HOST-vertx-PORT}. Serf and Consul agents use the host name, so
+ * this name cannot conflict with theirs. The port distinguishes peers on one host.
  */
 public final class DefaultName {
   /** Leaves room for the rest within the 255 bytes of a name, whatever the characters. */
@@ -17,20 +18,20 @@ public final class DefaultName {
   private DefaultName() {}
 
   /**
- * Returns the default name of a peer on this host. May block.
- *
- * @param port the port that the peer is bound to
- * @throws IllegalStateException if the host name cannot be determined
- */
+   * Returns the default name of a peer on this host. May block.
+   *
+   * @param port the port that the peer is bound to
+   * @throws IllegalStateException if the host name cannot be determined
+   */
   public static String of(int port) {
     return of(host(), port);
   }
 
   /**
- * Returns the variable {@code HOSTNAME}, or else the system's host name.
- *
- * @throws IllegalStateException if neither is available
- */
+   * Returns the variable {@code HOSTNAME}, or else the system's host name.
+   *
+   * @throws IllegalStateException if neither is available
+   */
   public static String host() {
     return host(System.getenv(), DefaultName::systemName);
   }

@@ -15,9 +15,7 @@ public record ViewAgreement(List<String> differing, List<String> unheard, String
     unheard = List.copyOf(unheard);
   }
 
-  /**
- * Whether the peer is in contact with the cluster, and all peers report the same view.
- */
+  /** Whether the peer is in contact with the cluster, and all peers report the same view. */
   public boolean agreed() {
     return why.isEmpty();
   }

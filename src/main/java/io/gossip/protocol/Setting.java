@@ -13,7 +13,8 @@ import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
 
 /**
- * The configurable values of a {@link ProtocolConfig}, each with its option name and range. Options, scenario files and the manual take both from here. Booleans are 0 or 1.
+ * The configurable values of a {@link ProtocolConfig}, each with its option name and range.
+ * Options, scenario files and the manual take both from here. Booleans are 0 or 1.
  */
 public enum Setting {
   PROBE_INTERVAL("probeIntervalMillis", 1, Range.DAY, set -> set.probing().intervalMillis()),
@@ -91,9 +92,7 @@ public enum Setting {
     this.value = value;
   }
 
-  /**
- * Returns the setting for an option name.
- */
+  /** Returns the setting for an option name. */
   public static Optional<Setting> of(String option) {
     return Stream.of(values()).filter(setting -> setting.option.equals(option)).findAny();
   }
@@ -103,16 +102,12 @@ public enum Setting {
     return option;
   }
 
-  /**
- * Whether it is a boolean, represented as 1 or 0.
- */
+  /** Whether it is a boolean, represented as 1 or 0. */
   public boolean isSwitch() {
     return toggle;
   }
 
-  /**
- * Returns its value in a configuration.
- */
+  /** Returns its value in a configuration. */
   public long in(ProtocolConfig config) {
     return value.applyAsLong(config);
   }
@@ -132,10 +127,10 @@ public enum Setting {
   }
 
   /**
- * Returns a copy of a profile with the given values.
- *
- * @throws IllegalArgumentException if a value is out of range, or two values conflict
- */
+   * Returns a copy of a profile with the given values.
+   *
+   * @throws IllegalArgumentException if a value is out of range, or two values conflict
+   */
   public static ProtocolConfig change(ProtocolConfig profile, Map<Setting, Long> changed) {
     Map<Setting, Long> all = new EnumMap<>(Setting.class);
     for (Setting setting : values()) {

@@ -7,7 +7,8 @@ import io.gossip.message.Watch;
 import java.util.List;
 
 /**
- * The effects that a peer requests from its Vert.x node or the simulator. They return nothing: responses arrive later as input.
+ * The effects that a peer requests from its Vert.x node or the simulator. They return nothing:
+ * responses arrive later as input.
  */
 public interface World {
   /**

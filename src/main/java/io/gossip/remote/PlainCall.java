@@ -22,7 +22,8 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Fetches a peer's member list over a blocking socket, because starting an event loop would cost more than the single request. For other uses, see {@link RemoteGossipClient}.
+ * Fetches a peer's member list over a blocking socket, because starting an event loop would cost
+ * more than the single request. For other uses, see {@link RemoteGossipClient}.
  */
 public final class PlainCall {
   private static final int MOST_ADDRESSES = 8;
@@ -35,10 +36,10 @@ public final class PlainCall {
   }
 
   /**
- * Returns the members that the peer knows. Tries each address of its host in turn.
- *
- * @throws ProbeFailure with the most informative cause
- */
+   * Returns the members that the peer knows. Tries each address of its host in turn.
+   *
+   * @throws ProbeFailure with the most informative cause
+   */
   public RemoteMembers list(HostAndPort peer) {
     InetAddress[] found;
     try {

@@ -6,9 +6,7 @@ import io.gossip.protocol.MemberChange;
 import io.gossip.protocol.Wakeup;
 import java.util.Map;
 
-/**
- * The behavior above SWIM that differs between the dialects: {@link Serf}, or plain memberlist.
- */
+/** The behavior above SWIM that differs between the dialects: {@link Serf}, or plain memberlist. */
 public interface DialectRules {
   /** Turns what SWIM saw of a member into what users see of it. */
   void changed(long now, MemberChange change, SerfEffects out);

@@ -4,7 +4,9 @@ import java.util.List;
 import java.util.Random;
 
 /**
- * Models scheduling delays on an overloaded machine. Each process alternates between running and waiting. Most waits are short. Some are long, as during swapping or garbage collection, and some affect all processes at once.
+ * Models scheduling delays on an overloaded machine. Each process alternates between running and
+ * waiting. Most waits are short. Some are long, as during swapping or garbage collection, and some
+ * affect all processes at once.
  *
  * @param workMillis the mean time that a process runs without waiting
  * @param waitMillis the mean duration of a short wait
@@ -17,9 +19,7 @@ public record Overload(
   /** No wait is longer than so many of its means: hosts that hang longer are another fault. */
   private static final int MOST_MEANS = 4;
 
-  /**
- * Ten or more processes per core: nearly every timer is late, sometimes by seconds.
- */
+  /** Ten or more processes per core: nearly every timer is late, sometimes by seconds. */
   public static final Overload HEAVY = new Overload(500, 250, 2_000, 0.1, 20_000);
 
   public Overload {

@@ -3,9 +3,7 @@ package io.gossip.state;
 import io.gossip.member.Bytes;
 import java.util.List;
 
-/**
- * Gives shared state access to the members' signing keys.
- */
+/** Gives shared state access to the members' signing keys. */
 public interface Signing {
   /** Where nobody signs. */
   Signing NONE = new Unsigned();

@@ -11,7 +11,8 @@ import org.sqlite.util.LibraryLoaderUtil;
 import org.sqlite.util.OSInfo;
 
 /**
- * Loads SQLite's native library. The driver unpacks it into the temporary directory, which many hosts and Docker's {@code tmpfs} mount as {@code noexec}. For internal use.
+ * Loads SQLite's native library. The driver unpacks it into the temporary directory, which many
+ * hosts and Docker's {@code tmpfs} mount as {@code noexec}. For internal use.
  */
 public final class SqliteLibrary {
   private static final Logger LOG = LoggerFactory.getLogger(StorageVerticle.class);
@@ -20,10 +21,10 @@ public final class SqliteLibrary {
   private SqliteLibrary() {}
 
   /**
- * Loads the library, from the database's directory if necessary. Blocks.
- *
- * @throws IOException if it cannot be loaded from either directory
- */
+   * Loads the library, from the database's directory if necessary. Blocks.
+   *
+   * @throws IOException if it cannot be loaded from either directory
+   */
   public static synchronized void load(Path folder) throws IOException {
     if (System.getProperty(FOLDER) != null) {
       return; // the user has chosen a folder: the first connection says what is wrong there

@@ -8,7 +8,8 @@ import java.nio.file.Path;
 import java.util.List;
 
 /**
- * A build step that bundles {@code src/main/page} into one script and one style sheet. Their URLs contain a content digest, so browsers can cache them indefinitely.
+ * A build step that bundles {@code src/main/page} into one script and one style sheet. Their URLs
+ * contain a content digest, so browsers can cache them indefinitely.
  */
 public final class PageBundle {
   static final String INDEX = "index.html";
@@ -28,10 +29,10 @@ public final class PageBundle {
   }
 
   /**
- * Writes the bundled page.
- *
- * @param args the source directory, and the output directory, which contains the libraries
- */
+   * Writes the bundled page.
+   *
+   * @param args the source directory, and the output directory, which contains the libraries
+   */
   public static void main(String[] args) throws IOException {
     new PageBundle(Path.of(args[0]), Path.of(args[1])).write();
   }

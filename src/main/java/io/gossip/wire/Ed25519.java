@@ -13,7 +13,8 @@ import java.security.spec.X509EncodedKeySpec;
 import java.util.Arrays;
 
 /**
- * A peer's Ed25519 key pair (RFC 8032). It is stored as 64 bytes, private key first, because the JDK cannot derive the public key from the private one.
+ * A peer's Ed25519 key pair (RFC 8032). It is stored as 64 bytes, private key first, because the
+ * JDK cannot derive the public key from the private one.
  */
 public final class Ed25519 implements Signer {
   private static final String NAME = "Ed25519";
@@ -32,9 +33,7 @@ public final class Ed25519 implements Signer {
     this.key = key;
   }
 
-  /**
- * Generates a key pair. The 64 bytes are secret.
- */
+  /** Generates a key pair. The 64 bytes are secret. */
   public static Bytes generate() {
     try {
       KeyPair pair = KeyPairGenerator.getInstance(NAME).generateKeyPair();
@@ -52,10 +51,10 @@ public final class Ed25519 implements Signer {
   }
 
   /**
- * Creates a signer from a stored key pair.
- *
- * @throws IllegalArgumentException if the bytes are not a 64-byte key pair
- */
+   * Creates a signer from a stored key pair.
+   *
+   * @throws IllegalArgumentException if the bytes are not a 64-byte key pair
+   */
   public static Ed25519 of(Bytes both) {
     if (both.length() != 2 * KEY) {
       throw new IllegalArgumentException(

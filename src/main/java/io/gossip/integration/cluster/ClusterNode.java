@@ -29,9 +29,7 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/**
- * This Vert.x instance as a cluster node, from its join to its leave. Thread-safe.
- */
+/** This Vert.x instance as a cluster node, from its join to its leave. Thread-safe. */
 final class ClusterNode {
   private final InnerPeer peer;
   private final ClusterNodes nodes;

@@ -28,7 +28,8 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Relays a peer's event bus API to another Vert.x instance in the same process: requests in one direction, events and queries in the other.
+ * Relays a peer's event bus API to another Vert.x instance in the same process: requests in one
+ * direction, events and queries in the other.
  */
 final class GossipRelay extends VerticleBase {
   /** Whoever asks has a limit of its own; this one only ends what is forgotten. */

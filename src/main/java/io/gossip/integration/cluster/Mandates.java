@@ -15,7 +15,8 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Serves {@code gossip.lead} by holding a task's lock while its leader renews it. Used on one event loop.
+ * Serves {@code gossip.lead} by holding a task's lock while its leader renews it. Used on one event
+ * loop.
  */
 final class Mandates {
   private static final long WAIT_MILLIS = 5_000;

@@ -3,9 +3,7 @@ package io.gossip.integration.cluster.encoding;
 import io.vertx.core.Future;
 import io.vertx.core.shareddata.Counter;
 
-/**
- * A counter that implements all updates except compare-and-set as additions.
- */
+/** A counter that implements all updates except compare-and-set as additions. */
 public interface SummedCounter extends Counter {
   @Override
   default Future<Long> incrementAndGet() {

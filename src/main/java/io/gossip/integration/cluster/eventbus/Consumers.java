@@ -10,7 +10,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
 
 /**
- * The nodes that consume each address, with their numbers of handlers. Modified on one thread; readers on any thread see each change atomically.
+ * The nodes that consume each address, with their numbers of handlers. Modified on one thread;
+ * readers on any thread see each change atomically.
  */
 final class Consumers {
   /** Numbers of handlers only weigh nodes against each other; Vert.x wants a list of them all. */

@@ -35,7 +35,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A node's peer, which runs in its own small Vert.x instance. The application's instance closes its sockets before the cluster manager can leave, and its event loops may be blocked.
+ * A node's peer, which runs in its own small Vert.x instance. The application's instance closes its
+ * sockets before the cluster manager can leave, and its event loops may be blocked.
  */
 public final class InnerPeer {
   private static final Logger LOG =

@@ -18,7 +18,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 
 /**
- * This node's consumers. Changes are published in batches, and the next batch accumulates while one is in flight, so that thousands of consumers register quickly. Used only on the peer's context.
+ * This node's consumers. Changes are published in batches, and the next batch accumulates while one
+ * is in flight, so that thousands of consumers register quickly. Used only on the peer's context.
  */
 public final class OwnRegistrations {
   /** No batch waits longer for the one before it: somebody may have died who should answer. */

@@ -3,9 +3,7 @@ package io.gossip.integration.cluster.postgres;
 import io.gossip.integration.cluster.encoding.SummedCounter;
 import io.vertx.core.Future;
 
-/**
- * A counter stored as a row of {@code gossip_counter}. A missing row means 0.
- */
+/** A counter stored as a row of {@code gossip_counter}. A missing row means 0. */
 public record PostgresCounter(PostgresDatabase database, String name) implements SummedCounter {
   /** Wraps like a Java long, where bigint would fail: (sum + 3 * 2^63) mod 2^64 - 2^63. */
   private static final String ADD =

@@ -24,9 +24,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
 
-/**
- * Maps, locks and counters that are replicated with Raft. Without a quorum, calls time out.
- */
+/** Maps, locks and counters that are replicated with Raft. Without a quorum, calls time out. */
 public final class RaftAgreement implements Agreement {
   /** After it a map or a counter gives up on an answer. */
   private static final long TIMEOUT_MILLIS = 10_000;

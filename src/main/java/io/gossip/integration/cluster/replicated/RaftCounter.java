@@ -7,9 +7,7 @@ import io.gossip.integration.cluster.raft.model.Outcome;
 import io.gossip.member.Bytes;
 import io.vertx.core.Future;
 
-/**
- * A counter that is replicated with Raft.
- */
+/** A counter that is replicated with Raft. */
 record RaftCounter(RaftAgreement agreement, String name) implements SummedCounter {
   @Override
   public Future<Long> get() {

@@ -34,7 +34,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Connects Raft to the peer's event loop, messages and shared state. Until shared data is first used, it only records what other nodes announce.
+ * Connects Raft to the peer's event loop, messages and shared state. Until shared data is first
+ * used, it only records what other nodes announce.
  */
 public final class RaftHost implements Host, NodeListener {
   private static final Logger LOG =

@@ -13,9 +13,7 @@ import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.List;
 
-/**
- * Adds the Raft group's status to {@code gossip.stats} and the metrics.
- */
+/** Adds the Raft group's status to {@code gossip.stats} and the metrics. */
 final class Voting {
   private Voting() {}
 

@@ -26,7 +26,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The replicated state of all maps, locks and counters. Operations carry the time, so entries expire at the same log position on every replica.
+ * The replicated state of all maps, locks and counters. Operations carry the time, so entries
+ * expire at the same log position on every replica.
  */
 public final class DataStateMachine {
   /** Nodes whose end is remembered; each has had to run and end since. */

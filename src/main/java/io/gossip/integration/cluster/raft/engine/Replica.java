@@ -61,9 +61,7 @@ import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 
-/**
- * One replica of the state, driven by MicroRaft. It ends with its node, or when it is replaced.
- */
+/** One replica of the state, driven by MicroRaft. It ends with its node, or when it is replaced. */
 public final class Replica {
   /** A fallback: snapshots are triggered by bytes, at moments that disturb no transfer. */
   private static final int SNAPSHOT_ENTRIES = 200_000;

@@ -11,7 +11,8 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Splits and reassembles messages that exceed the size of a peer message. An incomplete message is dropped after many newer ones have arrived; its sender retries.
+ * Splits and reassembles messages that exceed the size of a peer message. An incomplete message is
+ * dropped after many newer ones have arrived; its sender retries.
  */
 public final class Fragments {
   private static final int PART_BYTES = 512 * 1024;

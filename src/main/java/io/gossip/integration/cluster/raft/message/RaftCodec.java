@@ -29,9 +29,7 @@ import io.microraft.model.message.VoteResponse;
 import java.util.Collection;
 import java.util.List;
 
-/**
- * Encodes MicroRaft messages. The format contains no class names.
- */
+/** Encodes MicroRaft messages. The format contains no class names. */
 public final class RaftCodec {
   public static final RaftModelFactory MODEL = new DefaultRaftModelFactory();
 

@@ -7,7 +7,8 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads the output of {@link ByteWriter}. Truncated input or an excessive length causes an {@link IllegalArgumentException}.
+ * Reads the output of {@link ByteWriter}. Truncated input or an excessive length causes an {@link
+ * IllegalArgumentException}.
  */
 public final class ByteReader {
   private final Bytes source;

@@ -6,9 +6,7 @@ import java.util.Collection;
 import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Writes variable-length integers and length-prefixed bytes, which {@link ByteReader} reads.
- */
+/** Writes variable-length integers and length-prefixed bytes, which {@link ByteReader} reads. */
 public final class ByteWriter {
   /** Room for the fields after a large value, which would otherwise double the buffer. */
   private static final int SLACK = 256;

@@ -3,7 +3,8 @@ package io.gossip.integration.cluster.raft.model;
 import io.microraft.RaftEndpoint;
 
 /**
- * Identifies a replica. A node that is added again gets a new number, so the group never relies on votes or entries that the node has lost.
+ * Identifies a replica. A node that is added again gets a new number, so the group never relies on
+ * votes or entries that the node has lost.
  *
  * @param node the ID of the node that hosts it
  * @param number the log index from which it was added; 0 for the first voters

@@ -3,9 +3,7 @@ package io.gossip.integration.cluster.raft.model;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiConsumer;
 
-/**
- * Runs a callback when a future completes, where no caller needs the result.
- */
+/** Runs a callback when a future completes, where no caller needs the result. */
 public final class Later {
   private Later() {}
 

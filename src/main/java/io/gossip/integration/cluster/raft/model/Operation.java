@@ -3,7 +3,8 @@ package io.gossip.integration.cluster.raft.model;
 import io.gossip.member.Bytes;
 
 /**
- * An operation on a map, lock or counter. Writes go through the log and carry their caller and request number, by which {@link DataStateMachine} deduplicates them.
+ * An operation on a map, lock or counter. Writes go through the log and carry their caller and
+ * request number, by which {@link DataStateMachine} deduplicates them.
  *
  * @param caller identifies the request; {@link Caller#NONE} for reads
  * @param time epoch milliseconds on the leader that accepted it
