@@ -101,7 +101,7 @@ final class LiveKey implements GroupFollower {
   /** Stops following and writing the key. Completes when no write is in flight, and never fails. */
   Future<Void> close() {
     wanted = null;
-    return Future.join(write, feed.close()).transform(ended -> Future.succeededFuture());
+    return write.transform(ended -> feed.close()).otherwiseEmpty();
   }
 
   /**
