@@ -48,7 +48,8 @@ import org.slf4j.LoggerFactory;
  *
  * <p>Each node publishes its event bus subscriptions, which are removed when it leaves or fails.
  * Cluster-wide maps, locks and counters require MicroRaft on the class path, or an {@link
- * Agreement}. High availability ({@code VertxOptions.setHAEnabled}) is not supported.
+ * Agreement}. High availability ({@code VertxOptions.setHAEnabled}) is not supported; use {@code
+ * GossipClient.singleton} instead.
  *
  * <p>The peer runs in a separate Vert.x instance, so the node remains a member when the application
  * blocks its event loops, and leaves only after its last consumer is unregistered. Each manager
