@@ -43,14 +43,15 @@ class LayersTest {
           entry("serf", Set.of("member", "message", "protocol")),
           entry("state", Set.of("member", "message")),
           entry("peer", Set.of("protocol", "serf", "state", "message", "member")),
-          entry("bus", Set.of("member")),
+          entry("keyed", Set.of("member")),
+          entry("bus", Set.of("keyed", "member")),
           entry(
               "node",
               Set.of("peer", "protocol", "serf", "state", "wire", "message", "member", "bus")),
           entry("remote", Set.of("wire", "message", "member")),
           entry("storage", Set.of("bus", "member")),
-          entry("client", Set.of("bus", "member")),
-          entry("testing", Set.of("client", "bus", "member")),
+          entry("client", Set.of("keyed", "bus", "member")),
+          entry("testing", Set.of("client", "keyed", "bus", "member")),
           entry("sim", Set.of("peer", "protocol", "serf", "state", "message", "member", "wire")),
           entry("health", Set.of("bus", "member")),
           entry("web", Set.of("client", "health", "bus", "member")),
@@ -153,6 +154,7 @@ class LayersTest {
       Set.of(
           RAFT,
           "config",
+          "keyed",
           "bench",
           "cli.agent",
           "cli.bench",
@@ -170,7 +172,7 @@ class LayersTest {
           "(?s)/\\*.*?\\*/|//[^\\n]*|\"\"\".*?\"\"\"|'\\\\?.'|\"(?:[^\"\\\\]++|\\\\.)*+\"");
 
   private static final Set<String> PURE =
-      Set.of("member", "message", "protocol", "serf", "state", "peer");
+      Set.of("member", "message", "protocol", "serf", "state", "peer", "keyed");
 
   private static final Set<String> VERTX =
       Set.of(

@@ -52,6 +52,10 @@ class VertxInternalsTest {
               "NetSocketInternal",
               "NetServerOptions cannot allow half-closed connections"),
           new Use(
+              "KeyedTracing",
+              "ContextInternal",
+              CONTEXT_PROMISE + ", and neither the tracer nor a duplicate context is public"),
+          new Use(
               "PortPair",
               "ContextInternal",
               "a port is free after its selector's next round, and Vert.x timers end with the"

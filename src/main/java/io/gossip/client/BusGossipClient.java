@@ -99,6 +99,11 @@ final class BusGossipClient implements GossipClient {
   }
 
   @Override
+  public KeyedService keyed(String name) {
+    return BusKeyedService.of(vertx, this, addresses.prefix(), name);
+  }
+
+  @Override
   public Registration onMembers(Handler<MemberEvent> handler) {
     given("handler", handler);
     MessageConsumer<JsonObject> consumer =

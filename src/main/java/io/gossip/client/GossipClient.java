@@ -147,6 +147,15 @@ public interface GossipClient {
   }
 
   /**
+   * Returns the keyed service with this name, which this member can serve and send requests to.
+   *
+   * @param name 1 to 64 letters, digits or {@code _.:-}
+   */
+  default KeyedService keyed(String name) {
+    throw new UnsupportedOperationException("This client does not support keyed services");
+  }
+
+  /**
    * Registers a handler for subsequent membership changes. To track the complete member list
    * without gaps, use {@link #follow}.
    */

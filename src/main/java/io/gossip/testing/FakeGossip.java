@@ -8,6 +8,7 @@ import io.gossip.bus.QuorumLoss;
 import io.gossip.bus.Recovery;
 import io.gossip.bus.SharedDataConflict;
 import io.gossip.bus.StateJson;
+import io.gossip.client.KeyedRequest;
 import io.gossip.member.Bytes;
 import io.gossip.member.Member;
 import io.gossip.member.MemberEventType;
@@ -136,13 +137,15 @@ public final class FakeGossip {
         () -> {
           peer.members().restart();
           peer.state().restart(SELF);
+          peer.keyed().removeServers();
           return SELF;
         });
   }
 
   /**
    * Simulates elections by consensus, as under the cluster manager, so that exclusive singletons
-   * run and leaders get fencing tokens. Call it before deploying the application.
+   * and keyed services run and leaders get fencing tokens. Call it before deploying the
+   * application.
    */
   public FakeGossip enableConsensus() {
     peer.enableConsensus();
@@ -155,6 +158,20 @@ public final class FakeGossip {
    */
   public void singleton(String member, String name) {
     peer.runSingleton(member, name);
+  }
+
+  /**
+   * Makes another member serve a keyed service while it is live. It takes its share of the keys, so
+   * the application releases those, and its requests for them go to the handler.
+   *
+   * @param handler returns the response to a request, or throws to fail it
+   */
+  public void serveKeyed(String member, String service, Function<KeyedRequest, Object> handler) {
+    peer.locked(
+        () -> {
+          peer.keyed().addServer(member, service, handler);
+          return member;
+        });
   }
 
   /**

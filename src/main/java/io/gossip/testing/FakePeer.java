@@ -34,6 +34,7 @@ import io.gossip.bus.TagUpdate;
 import io.gossip.bus.TalkRequests;
 import io.gossip.bus.Testimony;
 import io.gossip.bus.WatchesAnswer;
+import io.gossip.bus.internal.KeyedRosters;
 import io.gossip.bus.internal.Operation;
 import io.gossip.bus.internal.PeerLifecycle;
 import io.gossip.bus.internal.SingletonMarker;
@@ -94,6 +95,8 @@ final class FakePeer {
   private final FakeMembers members;
   private final FakeState state;
   private final FakeRaft raft;
+  private final FakeKeyed keyed;
+  private final Runnable withdrawCalls;
   private final List<MessageConsumer<?>> served = new ArrayList<>();
   private final List<FakeGossip.SentMessage> sent = new ArrayList<>();
 
@@ -112,6 +115,8 @@ final class FakePeer {
     this.members = new FakeMembers(self, event -> bus.publish(addresses.members(), event));
     this.state = new FakeState(entry -> bus.publish(addresses.state(), entry));
     this.raft = new FakeRaft(self, bus, addresses);
+    this.keyed = new FakeKeyed(this, vertx, members, state, raft);
+    this.withdrawCalls = keyed.publish(vertx, addresses.prefix());
     for (Operation operation : Operation.values()) {
       Function<Object, Future<JsonObject>> handler = handler(operation);
       if (handler != null) {
@@ -206,6 +211,10 @@ final class FakePeer {
       FakeMandates created = new FakeMandates(members, state, raft);
       mandates = created;
       served.add(bus.serve(addresses.lead(), atomic(body -> created.serve(LeadRequest.of(body)))));
+      served.add(
+          bus.serve(
+              KeyedRosters.address(addresses.prefix()),
+              atomic(body -> keyed.roster((JsonObject) body))));
     }
   }
 
@@ -228,6 +237,10 @@ final class FakePeer {
 
   FakeMembers members() {
     return members;
+  }
+
+  FakeKeyed keyed() {
+    return keyed;
   }
 
   FakeState state() {
@@ -282,7 +295,9 @@ final class FakePeer {
     return bytes <= MAX_QUERY_BYTES;
   }
 
-  Future<Void> close() {
+  synchronized Future<Void> close() {
+    withdrawCalls.run();
+    keyed.removeServers();
     return Future.join(served.stream().map(MessageConsumer::unregister).toList()).mapEmpty();
   }
 

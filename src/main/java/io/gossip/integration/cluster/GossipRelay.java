@@ -5,6 +5,7 @@ import io.gossip.bus.FailureCode;
 import io.gossip.bus.LocalBus;
 import io.gossip.bus.Why;
 import io.gossip.bus.WhyRequest;
+import io.gossip.bus.internal.KeyedRosters;
 import io.gossip.bus.internal.MemberCalls;
 import io.gossip.bus.internal.Operation;
 import io.gossip.bus.internal.PeerLifecycle;
@@ -90,6 +91,8 @@ final class GossipRelay extends VerticleBase {
     Mandates mandates = new Mandates(vertx, agreement);
     // First: a client that finds members, but not this, takes it that the nodes do not agree.
     consumers.add(here.serve(addresses.lead(), mandates::serve));
+    consumers.add(
+        here.serve(KeyedRosters.address(addresses.prefix()), new Rosters(agreement)::serve));
     for (String address : requests(addresses)) {
       consumers.add(
           here.serve(

@@ -1,4 +1,4 @@
-package io.gossip.client;
+package io.gossip.keyed;
 
 import java.nio.charset.StandardCharsets;
 
@@ -6,14 +6,14 @@ import java.nio.charset.StandardCharsets;
  * The hash functions behind key ownership. They are specified in the manual and must never change:
  * members of different versions have to compute the same owners.
  */
-final class RendezvousHash {
+public final class RendezvousHash {
   private static final long FNV_OFFSET_BASIS = 0xcbf29ce484222325L;
   private static final long FNV_PRIME = 0x100000001b3L;
 
   private RendezvousHash() {}
 
   /** Hashes a key or a member name: 64-bit FNV-1a of the UTF-8 bytes, then {@link #mix}. */
-  static long of(String text) {
+  public static long of(String text) {
     long hash = FNV_OFFSET_BASIS;
     for (byte each : text.getBytes(StandardCharsets.UTF_8)) {
       hash = (hash ^ (each & 0xff)) * FNV_PRIME;
@@ -22,7 +22,7 @@ final class RendezvousHash {
   }
 
   /** Returns a member's pseudorandom draw for a key, from 0 to 2^52 - 1. */
-  static long draw(long keyHash, long nameHash) {
+  public static long draw(long keyHash, long nameHash) {
     return mix(keyHash + nameHash) >>> 12;
   }
 
@@ -31,7 +31,7 @@ final class RendezvousHash {
    * weight (Schindelhauer and Schomaker, "Weighted distributed hash tables"). StrictMath returns
    * the same bits on every platform.
    */
-  static double score(long draw, double weight) {
+  public static double score(long draw, double weight) {
     return -weight / StrictMath.log((draw + 0.5) * 0x1p-52);
   }
 

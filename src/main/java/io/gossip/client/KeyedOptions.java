@@ -1,0 +1,91 @@
+package io.gossip.client;
+
+import io.gossip.bus.OptionRule;
+import io.gossip.keyed.Settings;
+import org.jspecify.annotations.NullMarked;
+
+/** Options for serving a {@link KeyedService}. Use the same ones on all members. */
+@NullMarked
+public final class KeyedOptions {
+  public static final int DEFAULT_MAX_ACTIVE_KEYS = 100_000;
+  public static final long DEFAULT_IDLE_MILLIS = 120_000;
+  public static final long DEFAULT_TIMEOUT_MILLIS = 10_000;
+
+  private static final long MAX_MILLIS = 366L * 24 * 60 * 60 * 1_000;
+
+  private boolean exclusive;
+  private int maxActiveKeys = DEFAULT_MAX_ACTIVE_KEYS;
+  private long idleMillis = DEFAULT_IDLE_MILLIS;
+  private long timeoutMillis = DEFAULT_TIMEOUT_MILLIS;
+
+  /** Creates the default options. */
+  public KeyedOptions() {}
+
+  /** Copies the given options. */
+  public KeyedOptions(KeyedOptions other) {
+    exclusive = other.exclusive;
+    maxActiveKeys = other.maxActiveKeys;
+    idleMillis = other.idleMillis;
+    timeoutMillis = other.timeoutMillis;
+  }
+
+  /**
+   * Sets whether a member serves only while the cluster manager's shared data confirms it, and
+   * gives each instance a {@linkplain ActiveKey#token fencing token}. The default is false.
+   */
+  public KeyedOptions setExclusive(boolean value) {
+    exclusive = value;
+    return this;
+  }
+
+  public boolean isExclusive() {
+    return exclusive;
+  }
+
+  /**
+   * Sets the maximum number of instances on this member, at least 1. At the limit, a new key waits
+   * for the release of the least recently used one.
+   */
+  public KeyedOptions setMaxActiveKeys(int value) {
+    maxActiveKeys = OptionRule.range("maxActiveKeys", value, 1, Integer.MAX_VALUE);
+    return this;
+  }
+
+  public int getMaxActiveKeys() {
+    return maxActiveKeys;
+  }
+
+  /** Sets the time without a request after which a key is released, from 1 ms to 366 days. */
+  public KeyedOptions setIdleMillis(long value) {
+    idleMillis = duration("idleMillis", value);
+    return this;
+  }
+
+  public long getIdleMillis() {
+    return idleMillis;
+  }
+
+  /**
+   * Sets the time limit for each call of load, handle and release, from 1 ms to 366 days. After it,
+   * the instance is given up, and the key can be loaded again.
+   */
+  public KeyedOptions setTimeoutMillis(long value) {
+    timeoutMillis = duration("timeoutMillis", value);
+    return this;
+  }
+
+  public long getTimeoutMillis() {
+    return timeoutMillis;
+  }
+
+  Settings toSettings() {
+    return new Settings(exclusive, maxActiveKeys, idleMillis, timeoutMillis);
+  }
+
+  private static long duration(String field, long value) {
+    if (value < 1 || value > MAX_MILLIS) {
+      throw OptionRule.broken(field, "be between 1 and " + MAX_MILLIS, value);
+    }
+    return value;
+  }
+}

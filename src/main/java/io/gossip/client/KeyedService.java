@@ -1,0 +1,69 @@
+package io.gossip.client;
+
+import io.vertx.core.Future;
+import io.vertx.core.eventbus.DeliveryOptions;
+import java.util.function.BiFunction;
+import java.util.function.Function;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A service with one instance per key, such as a shopping cart per user. The keys are spread over
+ * the members that {@linkplain #serve serve} it, and any member can send it a {@linkplain #request
+ * request}. Thread-safe.
+ *
+ * <p>When a server joins or stops in order, requests wait until the old owner has released the key
+ * and the new one has loaded it. During a network partition, each side can have an instance of the
+ * same key, unless the service is {@linkplain KeyedOptions#setExclusive exclusive}.
+ *
+ * @see GossipClient#keyed
+ */
+@NullMarked
+public interface KeyedService {
+  /** Serves a share of the keys with the default options. */
+  default <S> Future<Registration> serve(
+      Function<ActiveKey, Future<S>> load,
+      BiFunction<S, KeyedRequest, Future<?>> handle,
+      BiFunction<ActiveKey, S, Future<?>> release) {
+    return serve(new KeyedOptions(), load, handle, release);
+  }
+
+  /**
+   * Serves a share of the keys on the caller's context. If several verticle instances call this,
+   * each key is assigned to one of them. The functions never run concurrently for the same key:
+   * each call waits for the future of the previous one.
+   *
+   * <p>The keys are released and handed over when the registration is closed, before the calling
+   * verticle's {@code stop} method, and when Vert.x closes. The member also gives up its keys while
+   * it has left the cluster or is {@linkplain GossipClient#away in maintenance}.
+   *
+   * @param load creates a key's instance for its first request
+   * @param handle runs one request; the result is the response
+   * @param release ends an instance that is idle or moves to another member
+   * @param <S> the type of an instance
+   * @return succeeds once this member serves. Fails with NOT_STARTED if no peer is running, and
+   *     with CONFLICT if the service is already served here with other options, or is exclusive
+   *     without the cluster manager's shared data
+   */
+  <S> Future<Registration> serve(
+      KeyedOptions options,
+      Function<ActiveKey, Future<S>> load,
+      BiFunction<S, KeyedRequest, Future<?>> handle,
+      BiFunction<ActiveKey, S, Future<?>> release);
+
+  /** Sends a request with a timeout of 30 seconds. */
+  default <T> Future<T> request(String key, @Nullable Object body) {
+    return request(key, body, new DeliveryOptions());
+  }
+
+  /**
+   * Sends a request to the instance of a key. It runs at most once, and after the requests for that
+   * key that the caller has made before.
+   *
+   * @param key 1 to 1,024 bytes in UTF-8
+   * @param body any type that the clustered event bus can send, up to 512 KiB with the headers
+   * @param options the timeout, headers, codec name and tracing policy
+   * @return the response, on the caller's context. Fails with a {@link KeyedException}
+   */
+  <T> Future<T> request(String key, @Nullable Object body, DeliveryOptions options);
+}

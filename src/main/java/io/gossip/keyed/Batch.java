@@ -1,0 +1,28 @@
+package io.gossip.keyed;
+
+import java.util.List;
+
+/**
+ * The unit of transfer between two endpoints. It is repeated until it is acknowledged.
+ *
+ * @param from the sender's session
+ * @param to the receiver's session
+ * @param epoch see {@link Channel}
+ * @param number the position in the epoch, from 1
+ */
+public record Batch(long from, long to, long epoch, long number, List<KeyedMessage> messages) {
+  /** The response to a batch, with the receiver's epoch. */
+  public record Ack(Verdict verdict, long epoch) {}
+
+  /** What the receiver did with a batch. The order is part of the wire format. */
+  public enum Verdict {
+    /** It was processed, now or earlier. */
+    ACCEPTED,
+    /** The receiver does not consider the sender a live member yet. */
+    DEFERRED,
+    /** The receiver has begun a later epoch. */
+    OUTDATED,
+    /** The addressed session has ended for good. */
+    NO_SESSION
+  }
+}

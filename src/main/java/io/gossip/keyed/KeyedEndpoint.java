@@ -1,0 +1,350 @@
+package io.gossip.keyed;
+
+import io.gossip.keyed.Batch.Ack;
+import io.gossip.keyed.Batch.Verdict;
+import io.gossip.keyed.KeyedMessage.Claim;
+import io.gossip.keyed.KeyedMessage.Cleared;
+import io.gossip.keyed.KeyedMessage.Hello;
+import io.gossip.keyed.KeyedMessage.Hint;
+import io.gossip.keyed.KeyedMessage.Redirect;
+import io.gossip.keyed.KeyedMessage.Released;
+import io.gossip.keyed.KeyedMessage.Request;
+import io.gossip.keyed.KeyedMessage.Response;
+import io.gossip.keyed.KeyedMessage.Resume;
+import io.gossip.keyed.KeyedMessage.Superseded;
+import io.gossip.keyed.Peer.Presence;
+import io.gossip.member.Bytes;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One member's part in one keyed service: it sends requests, and serves keys while it has workers.
+ * Single-threaded. Call {@link #flush} after any number of inputs, and {@link #tick} every {@link
+ * #TICK_MILLIS}.
+ */
+public final class KeyedEndpoint {
+  /** The resolution of all timeouts. */
+  public static final long TICK_MILLIS = 50;
+
+  /** How long a drained endpoint waits for the others to acknowledge its last messages. */
+  private static final long FAREWELL_MILLIS = 5_000;
+
+  /** An endpoint that is not announced and refuses batches for this long has been restarted. */
+  private static final long UNDELIVERABLE_MILLIS = 2_000;
+
+  private final KeyedEffects effects;
+  private final Counts counts = new Counts();
+  private final Peers peers;
+  private final Router router;
+  private final Fencing fencing;
+  private final Instances instances;
+
+  /** The servers as of the last {@link #settle}. */
+  private List<Status> servers = List.of();
+
+  private boolean changed;
+  private boolean suspended;
+  private long announcedVersion = -1;
+  private long idleSince = Long.MIN_VALUE;
+
+  /**
+   * Creates an idle endpoint.
+   *
+   * @param session a random number
+   */
+  public KeyedEndpoint(String member, long session, KeyedEffects effects) {
+    this.effects = effects;
+    peers = new Peers(member, session, new PeerChanges());
+    router = new Router(peers, counts);
+    fencing = new Fencing(peers, effects);
+    instances = new Instances(peers, fencing, effects, counts);
+  }
+
+  private final class PeerChanges implements Peers.Listener {
+    @Override
+    public void disconnected(Peer peer, Channel old) {
+      router.disconnected(peer, old);
+    }
+
+    @Override
+    public void changed() {
+      changed = true;
+    }
+  }
+
+  /** Sends a request. The consumer receives exactly one result, and must not call this endpoint. */
+  public void request(
+      long now, String key, Bytes payload, long timeoutMillis, Consumer<Result> done) {
+    router.request(now, key, payload, timeoutMillis, done);
+  }
+
+  /** Fails all requests that this endpoint has sent. */
+  public void abort(String reason) {
+    router.abort(reason);
+  }
+
+  /** Adds a place where instances can run. All workers must have the same settings. */
+  public void addWorker(int worker, Settings settings) {
+    instances.addWorker(worker, settings);
+  }
+
+  /** Releases a worker's instances. Removing the last worker drains this endpoint. */
+  public void removeWorker(long now, int worker) {
+    instances.removeWorker(now, worker);
+  }
+
+  /** Drains this endpoint although it has workers, or lets it serve again. */
+  public void suspend(boolean value) {
+    suspended = value;
+  }
+
+  /** Sets the names of the live members. */
+  public void members(long now, Set<String> names) {
+    peers.members(names);
+    settle(now);
+  }
+
+  /** Sets the status that a member announces in shared state, or null if it announces none. */
+  public void listed(long now, String member, @Nullable Status status) {
+    peers.listed(now, member, status);
+    settle(now);
+  }
+
+  /** See {@link KeyedEffects#announce}. */
+  public void announced(Status status) {
+    announcedVersion = Math.max(announcedVersion, status.version());
+  }
+
+  /** Processes a batch from a member, and returns the response. */
+  public Ack received(long now, String member, Batch batch) {
+    if (batch.to() != status().session()) {
+      return new Ack(Verdict.NO_SESSION, 0);
+    }
+    Peer peer = peers.sender(now, member, batch.from());
+    if (peer != null && batch.epoch() > peer.channel.epoch) {
+      peers.adopt(peer, batch.epoch());
+    }
+    settle(now);
+    if (peer == null) {
+      return new Ack(Verdict.DEFERRED, 0);
+    }
+    if (batch.epoch() < peer.channel.epoch) {
+      return new Ack(Verdict.OUTDATED, peer.channel.epoch);
+    }
+    if (peer.channel.receive(batch.number())) {
+      batch.messages().forEach(message -> apply(now, peer, message));
+    }
+    return new Ack(Verdict.ACCEPTED, batch.epoch());
+  }
+
+  private void apply(long now, Peer from, KeyedMessage message) {
+    if (message instanceof Request request) {
+      instances.deliver(now, from, request);
+    } else if (message instanceof Response response) {
+      router.responded(now, from, response);
+    } else if (message instanceof Redirect redirect) {
+      router.redirected(now, from, redirect);
+    } else if (message instanceof Resume resume) {
+      from.redirectedKeys.remove(resume.key());
+    } else if (message instanceof Hello hello) {
+      Status status = new Status(from.status.member(), from.status.session(), hello.version());
+      peers.learn(now, status);
+      peers.connected(from);
+      if (status.phase() == Phase.IDLE) {
+        router.drained(from, status.version());
+        changed = true;
+      }
+    } else if (message instanceof Hint hint) {
+      peers.learn(now, hint.status());
+    } else if (message instanceof Claim claim) {
+      instances.claimed(now, from, claim.key());
+    } else if (message instanceof Released released) {
+      instances.promised(from, released);
+    } else if (message instanceof Cleared cleared) {
+      instances.promised(from, cleared);
+    } else if (message instanceof Superseded) {
+      instances.evict(now, slot -> true);
+    }
+    settle(now);
+  }
+
+  public void acknowledged(long now, Transfer transfer, Ack ack) {
+    if (!transfer.current()) {
+      return;
+    }
+    if (ack.verdict() == Verdict.ACCEPTED) {
+      transfer.channel.acknowledged();
+      transfer.peer.superseded = false;
+      return;
+    }
+    transfer.channel.failed(now, true);
+    if (ack.verdict() == Verdict.NO_SESSION) {
+      peers.remove(transfer.peer, Presence.ENDED);
+    } else if (ack.verdict() == Verdict.OUTDATED && ack.epoch() > transfer.channel.epoch) {
+      peers.adopt(transfer.peer, ack.epoch());
+    }
+    settle(now);
+  }
+
+  public void transferFailed(long now, Transfer transfer, Transfer.Failure failure) {
+    if (!transfer.current()) {
+      return;
+    }
+    transfer.channel.failed(now, failure != Transfer.Failure.UNKNOWN);
+    if (failure == Transfer.Failure.UNSUPPORTED
+        || (!transfer.peer.listed
+            && transfer.channel.undeliverableSince(now - UNDELIVERABLE_MILLIS))) {
+      peers.remove(transfer.peer, Presence.ENDED);
+      settle(now);
+    }
+  }
+
+  public void loaded(long now, Task task, @Nullable Object state) {
+    instances.loaded(now, task, state);
+  }
+
+  public void loadFailed(Task task, int code, String cause) {
+    instances.loadFailed(task, code, cause);
+  }
+
+  public void handled(long now, Task task, Result result) {
+    instances.handled(now, task, result);
+  }
+
+  public void released(long now, Task task, boolean succeeded) {
+    instances.released(now, task, succeeded);
+  }
+
+  /** Ends a read or change of the roster with the roster that is now stored. */
+  public void roster(long now, Roster roster) {
+    Fencing.Change change = fencing.received(now, roster);
+    if (change != Fencing.Change.NONE && instances.settings().exclusive()) {
+      instances.evict(now, slot -> change == Fencing.Change.GAP || !fencing.owns(slot.key));
+    }
+    settle(now);
+  }
+
+  public void rosterFailed() {
+    fencing.failed();
+  }
+
+  /** Applies the timeouts. */
+  public void tick(long now) {
+    peers.tick(now);
+    settle(now);
+    instances.tick(now);
+    router.tick(now);
+  }
+
+  /** Starts all work that the preceding inputs have made possible. */
+  public void flush(long now) {
+    Channel loopback = peers.self.channel;
+    do {
+      for (KeyedMessage message; (message = loopback.poll()) != null; ) {
+        apply(now, peers.self, message);
+      }
+      changePhase(now);
+      instances.advance(now);
+    } while (!loopback.empty());
+    if (instances.settings().exclusive()) {
+      fencing.poll(now);
+    }
+    for (Peer peer : peers.others()) {
+      Batch batch =
+          peer.presence == Presence.PRESENT
+              ? peer.channel.next(now, status().session(), peer.status.session())
+              : null;
+      if (batch != null) {
+        effects.send(new Transfer(peer, batch));
+      }
+    }
+  }
+
+  private void changePhase(long now) {
+    boolean wanted = wantsToServe();
+    Phase next =
+        switch (peers.phase()) {
+          case IDLE -> wanted ? Phase.JOINING : Phase.IDLE;
+          case JOINING -> !wanted ? Phase.IDLE : knownToAll(now) ? Phase.SERVING : Phase.JOINING;
+          case SERVING -> wanted ? Phase.SERVING : Phase.DRAINING;
+          case DRAINING -> instances.active() == 0 ? Phase.IDLE : Phase.DRAINING;
+        };
+    if (next != peers.phase()) {
+      peers.enter(next);
+      idleSince = now;
+      effects.announce(status());
+      settle(now);
+    }
+  }
+
+  private boolean wantsToServe() {
+    return instances.hasWorkers() && !suspended;
+  }
+
+  private boolean knownToAll(long now) {
+    return announcedVersion == status().version()
+        && peers.others().stream().allMatch(peer -> peer.connected || !peer.participates())
+        && (!instances.settings().exclusive() || fencing.leased(now));
+  }
+
+  /** Applies a change of the servers. No message is processed between the change and this. */
+  private void settle(long now) {
+    if (changed) {
+      changed = false;
+      List<Status> before = servers;
+      servers = peers.ranking().servers();
+      boolean lostKeys = peers.phase() != Phase.SERVING || !before.containsAll(servers);
+      instances.serversChanged(now, lostKeys);
+      fencing.review(now);
+      router.retry(now);
+    }
+  }
+
+  public Status status() {
+    return peers.self.status;
+  }
+
+  /** Whether this endpoint has no instances, and the others have heard so or had the time to. */
+  public boolean drained(long now) {
+    return peers.phase() == Phase.IDLE
+        && (idleSince <= now - FAREWELL_MILLIS
+            || peers.others().stream().allMatch(peer -> peer.channel.empty()));
+  }
+
+  /** Whether a removed worker may end. The last one waits for the drain. */
+  public boolean finished(long now, int worker) {
+    return !instances.uses(worker) && (wantsToServe() || drained(now));
+  }
+
+  /** The members that own keys, sorted by name. */
+  public List<String> servers() {
+    return servers.stream().map(Status::member).distinct().toList();
+  }
+
+  public int activeKeys() {
+    return instances.active();
+  }
+
+  /** The requests that wait here for their keys. */
+  public int waitingRequests() {
+    return instances.waitingRequests();
+  }
+
+  /** The requests made here that have not ended. */
+  public int pendingRequests() {
+    return router.pending();
+  }
+
+  /** The token that a new instance would get; 0 unless the service is exclusive. */
+  public long token() {
+    return instances.settings().exclusive() ? fencing.token() : 0;
+  }
+
+  /** The counters, by the lower-case names of {@link KeyedCounter}. */
+  public Map<String, Long> counters() {
+    return counts.byName();
+  }
+}

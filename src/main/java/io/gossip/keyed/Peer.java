@@ -1,0 +1,75 @@
+package io.gossip.keyed;
+
+import java.util.HashSet;
+import java.util.Set;
+
+/** What an endpoint knows about an endpoint of the same service, which may be itself. */
+final class Peer {
+  enum Presence {
+    /** Another endpoint has named it, but the member list does not show its member yet. */
+    AWAITED,
+    PRESENT,
+    /** Its member has failed or left. It may return. */
+    ABSENT,
+    /** Its session is over. */
+    ENDED
+  }
+
+  Status status;
+  Presence presence;
+  Channel channel;
+  long awaitedUntil;
+
+  /** Whether its member currently announces this session in shared state. */
+  boolean listed;
+
+  /** Whether it has spoken in this epoch. It then knows this endpoint, and reports its changes. */
+  boolean connected;
+
+  /**
+   * Whether it was removed and has not spoken since. A member that returns has usually restarted,
+   * so its old session gets no keys back until it does.
+   */
+  boolean doubtful;
+
+  /** Whether it has sent {@code Cleared} for the current versions. */
+  boolean cleared;
+
+  /** Whether it was sent {@code Cleared} for the current versions. */
+  boolean clearedByUs;
+
+  /** Whether it has yet to learn that this endpoint served keys in its absence. */
+  boolean superseded;
+
+  /** The keys for which its requests are redirected until it sends {@code Resume}. */
+  final Set<String> redirectedKeys = new HashSet<>();
+
+  Peer(Status status, Presence presence, long epoch) {
+    this.status = status;
+    this.presence = presence;
+    this.channel = new Channel(epoch);
+  }
+
+  boolean live() {
+    return presence == Presence.AWAITED || presence == Presence.PRESENT;
+  }
+
+  /** Whether it has instances, or may soon have some. */
+  boolean participates() {
+    return live() && !doubtful && status.phase() != Phase.IDLE;
+  }
+
+  long version() {
+    return status.version();
+  }
+
+  void send(KeyedMessage message) {
+    channel.add(message);
+  }
+
+  /** A clearance holds only for the versions that it names. */
+  void resetClearance() {
+    cleared = false;
+    clearedByUs = false;
+  }
+}

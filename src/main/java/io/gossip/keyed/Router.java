@@ -1,0 +1,324 @@
+package io.gossip.keyed;
+
+import io.gossip.keyed.KeyedMessage.Redirect;
+import io.gossip.keyed.KeyedMessage.Request;
+import io.gossip.keyed.KeyedMessage.Response;
+import io.gossip.keyed.KeyedMessage.Resume;
+import io.gossip.member.Bytes;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The sending side of an endpoint. It keeps each request until it ends, and sends it again only if
+ * it certainly did not run. The requests for one key are at one server at a time, which keeps their
+ * order when the key moves.
+ */
+final class Router {
+  /** How long a request waits while the service has no server at all. */
+  static final long NO_SERVER_MILLIS = 5_000;
+
+  /** A server gives up this much earlier than the sender, to report that a request did not run. */
+  private static final long MAX_REPLY_MARGIN_MILLIS = 500;
+
+  private static final class Call {
+    final Flow flow;
+    final Bytes payload;
+    final long started;
+    final long timeoutMillis;
+    final Consumer<Result> done;
+
+    /** The ID of the attempt that is at a server; 0 if there is none. */
+    long attempt;
+
+    long position;
+    boolean ended;
+
+    Call(Flow flow, Bytes payload, long started, long timeoutMillis, Consumer<Result> done) {
+      this.flow = flow;
+      this.payload = payload;
+      this.started = started;
+      this.timeoutMillis = timeoutMillis;
+      this.done = done;
+    }
+
+    long deadline() {
+      return started + timeoutMillis;
+    }
+  }
+
+  /** The requests for one key, oldest first. Ended ones are skipped and removed lazily. */
+  private static final class Flow {
+    final String key;
+    final ArrayDeque<Call> sent = new ArrayDeque<>(1);
+    final ArrayDeque<Call> held = new ArrayDeque<>(1);
+    Peer target;
+    long targetVersion = -1;
+    int attempts;
+
+    /** Whether the target has redirected a request and waits for {@link Resume}. */
+    boolean redirected;
+
+    Flow(String key, Peer target) {
+      this.key = key;
+      this.target = target;
+    }
+  }
+
+  private final Peers peers;
+  private final Counts counts;
+  private final Map<String, Flow> flows = new HashMap<>();
+  private final Map<Long, Call> attempts = new HashMap<>();
+
+  /** The flows with requests that can be sent only after a change or a pause. */
+  private final Set<Flow> stalled = new LinkedHashSet<>();
+
+  private long lastAttempt;
+  private int pending;
+  private long pendingBytes;
+  private long nextDeadline = Long.MAX_VALUE;
+  private long lastSeenServer = Long.MIN_VALUE;
+
+  Router(Peers peers, Counts counts) {
+    this.peers = peers;
+    this.counts = counts;
+  }
+
+  int pending() {
+    return pending;
+  }
+
+  void request(long now, String key, Bytes payload, long timeoutMillis, Consumer<Result> done) {
+    counts.add(KeyedCounter.SENT);
+    Flow flow = flows.computeIfAbsent(key, any -> new Flow(key, peers.self));
+    Call call = new Call(flow, payload, now, timeoutMillis, done);
+    pending++;
+    pendingBytes += payload.length();
+    if (pending > Settings.MAX_REQUESTS || pendingBytes > Settings.MAX_BYTES) {
+      refuse(
+          call,
+          "this member has reached the limit of %d unanswered requests or %d bytes"
+              .formatted(Settings.MAX_REQUESTS, Settings.MAX_BYTES));
+    } else {
+      flow.held.add(call);
+      nextDeadline = Math.min(nextDeadline, call.deadline());
+    }
+    if (!stalled.contains(flow)) {
+      dispatch(now, flow, false);
+    }
+  }
+
+  void responded(long now, Peer from, Response response) {
+    Call call = attempts.get(response.id());
+    if (call != null && call.flow.target.equals(from)) {
+      end(call, response.result());
+      dispatch(now, call.flow, false);
+    }
+  }
+
+  void redirected(long now, Peer from, Redirect redirect) {
+    Flow flow = flows.get(redirect.key());
+    if (flow == null || flow.attempts == 0 || !flow.target.equals(from)) {
+      from.send(new Resume(redirect.key()));
+      return;
+    }
+    flow.redirected = true;
+    Call call = attempts.get(redirect.id());
+    if (call != null && call.flow.equals(flow)) {
+      withdraw(call);
+    }
+    dispatch(now, flow, false);
+  }
+
+  /** A server that has drained has answered all that it ran, and will run no earlier attempt. */
+  void drained(Peer peer, long version) {
+    for (Call call : attemptsAt(peer)) {
+      if (call.flow.targetVersion < version) {
+        withdraw(call);
+        stalled.add(call.flow);
+      }
+    }
+  }
+
+  void disconnected(Peer peer, Channel old) {
+    for (Call call : attemptsAt(peer)) {
+      if (old.exposed(call.position)) {
+        end(call, Result.unknown("member " + peer.status.member() + " failed or was cut off"));
+      } else {
+        withdraw(call);
+      }
+      stalled.add(call.flow);
+    }
+  }
+
+  private List<Call> attemptsAt(Peer peer) {
+    return attempts.values().stream().filter(call -> call.flow.target.equals(peer)).toList();
+  }
+
+  /** Sends the requests that have been waiting, where possible. */
+  void retry(long now) {
+    List<Flow> waiting = List.copyOf(stalled);
+    stalled.clear();
+    waiting.forEach(flow -> dispatch(now, flow, true));
+  }
+
+  void tick(long now) {
+    if (!peers.ranking().servers().isEmpty()) {
+      lastSeenServer = now;
+    } else if (lastSeenServer <= now - NO_SERVER_MILLIS) {
+      endAll(call -> call.attempt == 0 && call.started <= now - NO_SERVER_MILLIS, null);
+    }
+    if (now >= nextDeadline) {
+      endAll(call -> call.deadline() <= now, null);
+    }
+    retry(now);
+  }
+
+  /** Ends all requests, because this endpoint closes. */
+  void abort(String reason) {
+    endAll(call -> true, reason);
+  }
+
+  private void endAll(Predicate<Call> due, @Nullable String reason) {
+    nextDeadline = Long.MAX_VALUE;
+    List<Call> calls = new ArrayList<>();
+    for (Flow flow : flows.values()) {
+      calls.addAll(flow.sent);
+      calls.addAll(flow.held);
+    }
+    Set<Flow> affected = new LinkedHashSet<>();
+    for (Call call : calls) {
+      if (!call.ended && due.test(call)) {
+        String text = reason == null ? delayOf(call) : reason;
+        end(
+            call,
+            call.attempt == 0 ? Result.notRun(Result.UNAVAILABLE, text) : Result.unknown(text));
+        affected.add(call.flow);
+      } else if (!call.ended) {
+        nextDeadline = Math.min(nextDeadline, call.deadline());
+      }
+    }
+    for (Flow flow : affected) {
+      flow.sent.removeIf(call -> call.ended);
+      flow.held.removeIf(call -> call.ended);
+      stalled.add(flow);
+    }
+  }
+
+  private String delayOf(Call call) {
+    Peer server = call.attempt == 0 ? peers.owner(call.flow.key) : call.flow.target;
+    if (server == null) {
+      return "no member serves this service";
+    }
+    return "member %s did not %s within %d ms"
+        .formatted(
+            server.status.member(),
+            call.attempt == 0 ? "accept it" : "respond",
+            call.timeoutMillis);
+  }
+
+  /**
+   * Sends the requests of a flow that may be sent.
+   *
+   * @param paused whether time has passed or the servers have changed since the last redirection
+   */
+  private void dispatch(long now, Flow flow, boolean paused) {
+    while (!flow.sent.isEmpty() && flow.sent.getFirst().ended) {
+      flow.sent.removeFirst();
+    }
+    boolean wasRedirected = flow.attempts == 0 && flow.redirected;
+    if (flow.attempts == 0) {
+      takeBack(flow);
+    }
+    if (!flow.held.isEmpty()) {
+      Peer owner = peers.owner(flow.key);
+      boolean sameTarget = flow.target.equals(owner) && flow.targetVersion == flow.target.version();
+      if (flow.attempts > 0 && (flow.redirected || !sameTarget)) {
+        return; // The end of the last attempt continues the flow.
+      }
+      if (owner == null || !owner.connected || (wasRedirected && sameTarget && !paused)) {
+        stalled.add(flow);
+        return;
+      }
+      flow.target = owner;
+      flow.targetVersion = owner.version();
+      while (!flow.held.isEmpty()) {
+        send(now, flow.held.removeFirst());
+      }
+    }
+    if (flow.attempts == 0) {
+      flows.remove(flow.key, flow);
+    }
+  }
+
+  /** Puts the requests that did not run in front of those that were never sent. */
+  private void takeBack(Flow flow) {
+    if (flow.redirected && flow.target.live()) {
+      flow.target.send(new Resume(flow.key));
+    }
+    flow.redirected = false;
+    while (!flow.sent.isEmpty()) {
+      Call call = flow.sent.removeLast();
+      if (!call.ended) {
+        counts.add(KeyedCounter.RETRIED);
+        flow.held.addFirst(call);
+      }
+    }
+  }
+
+  private void send(long now, Call call) {
+    Flow flow = call.flow;
+    long left = call.deadline() - now;
+    if (left <= 0) {
+      end(call, Result.notRun(Result.UNAVAILABLE, delayOf(call)));
+    } else if (flow.target.channel.full()) {
+      refuse(
+          call,
+          "the queue to member %s has reached the limit of %d bytes"
+              .formatted(flow.target.status.member(), Settings.MAX_BYTES));
+    } else {
+      call.attempt = ++lastAttempt;
+      long budget = left - Math.min(left / 5, MAX_REPLY_MARGIN_MILLIS);
+      call.position =
+          flow.target.channel.add(
+              new Request(call.attempt, flow.targetVersion, budget, flow.key, call.payload));
+      attempts.put(call.attempt, call);
+      flow.attempts++;
+      flow.sent.add(call);
+    }
+  }
+
+  private void withdraw(Call call) {
+    if (call.attempt != 0) {
+      attempts.remove(call.attempt);
+      call.attempt = 0;
+      call.flow.attempts--;
+    }
+  }
+
+  private void refuse(Call call, String reason) {
+    counts.add(KeyedCounter.REFUSED);
+    end(call, Result.notRun(Result.TOO_MANY, reason));
+  }
+
+  private void end(Call call, Result result) {
+    withdraw(call);
+    call.ended = true;
+    pending--;
+    pendingBytes -= call.payload.length();
+    switch (result.kind()) {
+      case SUCCEEDED -> {}
+      case FAILED -> counts.add(KeyedCounter.FAILED);
+      case NOT_RUN -> counts.add(KeyedCounter.NOT_RUN);
+      case UNKNOWN -> counts.add(KeyedCounter.UNKNOWN);
+    }
+    call.done.accept(result);
+  }
+}

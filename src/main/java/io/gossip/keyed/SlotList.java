@@ -1,0 +1,37 @@
+package io.gossip.keyed;
+
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** Slots in the order of their arrival. The oldest is the next to time out, so none has a timer. */
+final class SlotList {
+  private final Slot head = new Slot("");
+
+  /** Moves a slot from its list to the end of this one. */
+  void add(Slot slot) {
+    slot.unlink();
+    slot.previous = head.previous;
+    slot.next = head;
+    head.previous.next = slot;
+    head.previous = slot;
+  }
+
+  @Nullable Slot first() {
+    return head.next.equals(head) ? null : head.next;
+  }
+
+  /** Returns the oldest slot if it arrived at this time or earlier. */
+  @Nullable Slot firstSince(long time) {
+    Slot first = first();
+    return first != null && first.since <= time ? first : null;
+  }
+
+  List<Slot> toList() {
+    List<Slot> slots = new ArrayList<>();
+    for (Slot slot = head.next; !slot.equals(head); slot = slot.next) {
+      slots.add(slot);
+    }
+    return slots;
+  }
+}
