@@ -1,5 +1,5 @@
 # Three pods of a clustered Vert.x application whose maps and counters survive a full restart.
-# See the durability page of the manual. Create the cluster key once, then apply the manifest:
+# See "Operating shared data" in the manual. Create the cluster key once, then apply the manifest:
 #   kubectl create secret generic orders-gossip \
 #     --from-literal=keyring="[\"$(java -jar target/gossip.jar keygen)\"]"
 #   kubectl apply --server-side -f deploy/kubernetes/clustered/statefulset.yaml
