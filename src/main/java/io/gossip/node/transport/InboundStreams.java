@@ -62,7 +62,7 @@ public final class InboundStreams {
 
   private final Map<Long, Stream> streams = new HashMap<>();
   private final Map<String, Integer> perHost = new HashMap<>();
-  private final StreamQueue queue = new StreamQueue(MOST_WAITING);
+  private final StreamQueue queue;
   private final Vertx vertx;
   private final long timeoutMillis;
   private final Answerer answerer;
@@ -91,6 +91,7 @@ public final class InboundStreams {
     this.codec = codec;
     this.counters = counters;
     this.foreign = foreign;
+    queue = new StreamQueue(MOST_WAITING, () -> counters.add("streams.gone"));
     calls = new CallBack(vertx, this::reply, quorum);
     messagesIn = new Kinds(counters, "streams.in.");
     messagesOut = new Kinds(counters, "streams.replied.");

@@ -20,7 +20,7 @@ final class OneWayQueue<T> {
   /** Leaves a quarter of the outbound streams to probes and state exchanges. */
   static final int MAX_OPEN = OutboundStreams.MOST * 3 / 4;
 
-  static final int MAX_OPEN_PER_ADDRESS = 32;
+  static final int MAX_OPEN_PER_ADDRESS = 16;
   static final int MAX_BYTES = 64 * 1024 * 1024;
   static final int MAX_BYTES_PER_ADDRESS = MAX_BYTES / 2;
 

@@ -97,7 +97,9 @@ public final class OutboundStreams {
       socket.handler(this::read);
       Buffer sealed = Buffer.buffer(codec.sealRequest(request));
       counters.add("streams.bytes.out", sealed.length());
-      if (unanswered()) {
+      // A receiver closes after it has read a message, which paces the next ones. If the sender
+      // closed first, a receiver without a free place would discard the message.
+      if (unanswered() && !(request instanceof Notice || request instanceof UserMessage)) {
         socket.end(sealed);
       } else {
         socket.write(sealed);

@@ -17,16 +17,24 @@ import java.util.function.Predicate;
 final class StreamQueue {
   private final Map<String, Deque<NetSocket>> hosts = new LinkedHashMap<>();
   private final int most;
+  private final Runnable abandoned;
   private int waiting;
 
-  StreamQueue(int most) {
+  /** Runs {@code abandoned} for each stream that its sender closes while it waits. */
+  StreamQueue(int most, Runnable abandoned) {
     this.most = most;
+    this.abandoned = abandoned;
   }
 
   /** Lets a stream wait; returns the one that has to go for lack of room, or null. */
   NetSocket add(String host, NetSocket socket) {
     socket.pause();
-    socket.closeHandler(closed -> remove(host, socket));
+    socket.closeHandler(
+        closed -> {
+          if (remove(host, socket)) {
+            abandoned.run();
+          }
+        });
     hosts.computeIfAbsent(host, first -> new ArrayDeque<>()).addLast(socket);
     if (++waiting <= most) {
       return null;
@@ -72,13 +80,15 @@ final class StreamQueue {
     all.forEach(NetSocket::close);
   }
 
-  private void remove(String host, NetSocket socket) {
+  private boolean remove(String host, NetSocket socket) {
     Deque<NetSocket> sockets = hosts.get(host);
     if (sockets != null && sockets.remove(socket)) {
       waiting--;
       if (sockets.isEmpty()) {
         hosts.remove(host);
       }
+      return true;
     }
+    return false;
   }
 }

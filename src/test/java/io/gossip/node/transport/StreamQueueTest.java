@@ -12,7 +12,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class StreamQueueTest {
-  private final StreamQueue queue = new StreamQueue(4);
+  private final StreamQueue queue = new StreamQueue(4, () -> {});
   private final List<Handler<Void>> ends = new ArrayList<>();
   private int closed;
 
