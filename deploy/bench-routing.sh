@@ -8,11 +8,11 @@ cd "$(dirname "$0")/.."
 mkdir -p target
 build=$(mktemp -d "$PWD/target/bench-routing-XXXXXX")
 trap 'rm -rf "$build"' EXIT
+classpath=$(deploy/bench-classpath.sh "$build"):$(deploy/classpath.sh pom.xml)
 ./mvnw -q -B test-compile
-./mvnw -q -B -Pbench dependency:build-classpath "-Dmdep.outputFile=$build/classpath"
 # Nodes start throughout the run, so a later build must not change their classes.
-cp -r target/{classes,test-classes} "$build"
+cp -r target/test-classes "$build"
 
 src/build/namespace/bin/java -XX:+UseSerialGC -XX:TieredStopAtLevel=1 \
-  -cp "$build/test-classes:$build/classes:$(cat "$build/classpath")" \
+  -cp "$build/test-classes:$classpath" \
   io.gossip.faults.routing.RoutingBench "$@"

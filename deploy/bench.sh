@@ -21,7 +21,6 @@ done
 
 rules=(--config conf/memberlist-rules.json) # configurable protocol extensions disabled
 theirs=(--peer scalecube)
-build=target/with-scalecube
 out=target/bench
 classpath=
 skipped=()
@@ -50,12 +49,9 @@ run() {
 }
 
 if [ "$list" = 0 ]; then
-  ./mvnw -q -B -Pbench compile dependency:build-classpath \
-    -Dmdep.outputFile="$build/classpath" -Dmdep.includeScope=runtime
   rm -rf "$out"
   mkdir -p "$out"
-  cp -r "$build/classes" "$out/classes" # isolates this run from concurrent builds
-  classpath="$out/classes:$(cat "$build/classpath")"
+  classpath=$(deploy/bench-classpath.sh "$out")
 fi
 
 # Propagation, joins and idle cost.

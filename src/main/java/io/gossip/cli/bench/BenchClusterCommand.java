@@ -40,7 +40,7 @@ final class BenchClusterCommand implements Callable<Integer> {
       description = {
         "Comma-separated cluster managers to measure (default: ${DEFAULT-VALUE}). The variants"
             + " gossip-encrypted and gossip-durable use a cluster key and a data directory. A build"
-            + " with the bench Maven profile also supports hazelcast and infinispan. The name etcd"
+            + " with src/bench also supports hazelcast and infinispan. The name etcd"
             + " measures the put, get and throughput rows with the etcd program that is on the"
             + " PATH or named by ETCD."
       })

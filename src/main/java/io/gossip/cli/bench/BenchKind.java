@@ -24,7 +24,7 @@ final class BenchKind {
       paramLabel = "LIBRARY",
       defaultValue = OURS,
       description = {
-        "Library to measure: gossip, or scalecube in a build with the bench Maven profile"
+        "Library to measure: gossip, or scalecube with src/bench on the class path"
             + " (default: ${DEFAULT-VALUE})."
       })
   private String library;
