@@ -61,7 +61,8 @@ public interface KeyedService {
    * key that the caller has made before.
    *
    * @param key 1 to 1,024 bytes in UTF-8
-   * @param body any type that the clustered event bus can send, up to 512 KiB with the headers
+   * @param body null, a string, a boxed primitive, a byte array, a buffer, JSON, or an object with
+   *     a codec on the event bus; up to 512 KiB with the headers
    * @param options the timeout, headers, codec name and tracing policy
    * @return the response, on the caller's context. Fails with a {@link KeyedException}
    */

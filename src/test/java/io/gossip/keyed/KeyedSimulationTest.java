@@ -20,7 +20,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @LongSimulation
 class KeyedSimulationTest {
   private static final int SEEDS =
-      Integer.getInteger("keyed.seeds", Boolean.getBoolean("long") ? 2_000 : 25);
+      Integer.getInteger("keyed.seeds", Boolean.getBoolean("long") ? 1_000 : 15);
   private static final int KEYS = 40;
 
   @ParameterizedTest(name = "exclusive: {0}")

@@ -62,7 +62,7 @@ public final class KeyedBodies {
           Type.ofText("char", Character.class, text -> text.charAt(0)));
 
   private final EventBus bus;
-  private volatile @Nullable Method createMessage;
+  private volatile @Nullable Lookup lookup;
 
   public KeyedBodies(EventBus bus) {
     this.bus = bus;
@@ -168,17 +168,13 @@ public final class KeyedBodies {
   @SuppressWarnings("unchecked")
   private MessageCodec<Object, Object> codec(@Nullable Object body, @Nullable String name) {
     try {
-      Method create = createMessage;
-      if (create == null) {
-        Class<?>[] parameters = {
-          boolean.class, boolean.class, String.class, MultiMap.class, Object.class, String.class
-        };
-        create = bus.getClass().getMethod("createMessage", parameters);
-        createMessage = create;
+      Lookup found = lookup;
+      if (found == null) {
+        found = Lookup.in(bus.getClass());
+        lookup = found;
       }
-      Object message = create.invoke(bus, true, false, "keyed", null, body, name);
-      return (MessageCodec<Object, Object>)
-          create.getReturnType().getMethod("codec").invoke(message);
+      Object message = found.createMessage.invoke(bus, true, false, "keyed", null, body, name);
+      return (MessageCodec<Object, Object>) found.codec.invoke(message);
     } catch (InvocationTargetException e) {
       throw new IllegalArgumentException(
           name != null || body == null
@@ -189,10 +185,23 @@ public final class KeyedBodies {
           e);
     } catch (ReflectiveOperationException e) {
       throw new UnsupportedOperationException(
-          "cannot use the codecs of the event bus; on the module path, export the package of "
-              + bus.getClass().getName()
-              + " and that of its superclass to io.gossip with --add-exports",
+          "cannot use the codecs of the event bus; on the module path, pass --add-exports"
+              + " io.vertx.core/io.vertx.core.eventbus.impl=io.gossip",
           e);
+    }
+  }
+
+  private record Lookup(Method createMessage, Method codec) {
+    /** Uses the base class, so that the clustered event bus needs no further export. */
+    static Lookup in(Class<?> bus) throws NoSuchMethodException {
+      if (bus.getSuperclass() != Object.class) {
+        return in(bus.getSuperclass());
+      }
+      Class<?>[] parameters = {
+        boolean.class, boolean.class, String.class, MultiMap.class, Object.class, String.class
+      };
+      Method create = bus.getMethod("createMessage", parameters);
+      return new Lookup(create, create.getReturnType().getMethod("codec"));
     }
   }
 }

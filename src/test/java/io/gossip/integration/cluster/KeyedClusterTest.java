@@ -20,6 +20,7 @@ import io.vertx.core.Vertx;
 import io.vertx.core.VertxOptions;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.eventbus.DeliveryOptions;
+import io.vertx.core.eventbus.MessageCodec;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -45,6 +46,25 @@ class KeyedClusterTest {
   private record Node(Vertx vertx, String name, String deployment, GossipVerticle peer) {}
 
   private record Owner(String member, long token) {}
+
+  private record Step(int size) {}
+
+  private record StepCodec(String name, byte systemCodecID) implements MessageCodec<Step, Step> {
+    @Override
+    public void encodeToWire(Buffer buffer, Step step) {
+      buffer.appendInt(step.size());
+    }
+
+    @Override
+    public Step decodeFromWire(int position, Buffer buffer) {
+      return new Step(buffer.getInt(position));
+    }
+
+    @Override
+    public Step transform(Step step) {
+      return step;
+    }
+  }
 
   private final Managers managers = new Managers();
   private final List<Vertx> instances = new ArrayList<>();
@@ -76,6 +96,7 @@ class KeyedClusterTest {
             ? await(Managers.start(new GossipClusterManager(options), small))
             : Vertx.vertx(small);
     instances.add(vertx);
+    vertx.eventBus().registerDefaultCodec(Step.class, new StepCodec("step", (byte) -1));
     GossipVerticle peer = new GossipVerticle(gossip);
     if (!exclusive) {
       await(vertx.deployVerticle(peer));
@@ -91,7 +112,8 @@ class KeyedClusterTest {
         .serve(
             new KeyedOptions().setExclusive(exclusive).setTimeoutMillis(120_000),
             key -> succeededFuture(load(member, key)),
-            (count, request) -> succeededFuture(++count[0]),
+            (count, request) ->
+                succeededFuture(count[0] += request.body() instanceof Step step ? step.size() : 1),
             (key, count) ->
                 vertx
                     .timer(5)
@@ -161,7 +183,7 @@ class KeyedClusterTest {
           if (!sending.get()) {
             stopped.tryComplete();
           } else if (sent.get() - answered.get() < 2_000) {
-            IntStream.range(0, 10).forEach(i -> increment(front, null));
+            IntStream.range(0, 10).forEach(i -> increment(front, new Step(1)));
           }
         });
     letRun();
