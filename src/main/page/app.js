@@ -21,6 +21,7 @@ import { MemberPage } from "./member.js";
 import { Menu } from "./menu.js";
 import { Name } from "./names.js";
 import { Actions } from "./panel.js";
+import { ServicesPage } from "./services.js";
 import { session } from "./session.js";
 import { clock, shortTime, span, timeOfDay } from "./time.js";
 import { Events } from "./timeline.js";
@@ -111,6 +112,7 @@ const PARTS = {
   latency: () => drawing("Latency", false, "round-trip times", Matrix, h(GroupChoice), SaveRoundTrips()),
   views: () => drawing("Views", false, "membership views", ViewOfViews, saveViews()),
   cluster: () => h(ClusterPage),
+  services: () => h(ServicesPage),
   events: () => h(Events, { whole: true }),
   history: () => h(History),
   charts: () => h(Charts),

@@ -5,8 +5,7 @@ import { count, Figures, number, percent, size } from "./figures.js";
 import { findings, withCommands } from "./health.js";
 import { About, MemberLink, Names } from "./links.js";
 import { NotKept } from "./machine.js";
-import { Mark } from "./marks.js";
-import { visible } from "./names.js";
+import { nameCell, Notice, Part, StateLabel } from "./parts.js";
 import { signals } from "./signals.js";
 import { Ago, clock, Dash, exact, shortTime, timeOfDay } from "./time.js";
 import { quorumLoss } from "./voting.js";
@@ -25,7 +24,6 @@ const REPLICA_STATES = {
 
 const Member = (name) => h(MemberLink, { name });
 const Code = (text) => h("code", text);
-const Notice = (kind, title, ...content) => h("p", { class: ["notice", `is-${kind}`], role: "status", key: title }, [h("strong", `${title}. `), ...content]);
 const namesIn = (replicas, state) => replicas.filter((replica) => replica.state === state).map(({ name }) => name);
 
 /** The advice is the server's, because it depends on whether the voters have data directories. */
@@ -83,30 +81,7 @@ function BackendNotice(sharedData) {
   }
 }
 
-/** A titled table of `{ total, matching, items }`. Each column is `[heading, cell, isNumber]`; the first one names the row. */
-function Part(key, title, { total, matching = total, items }, columns, empty, stale, note) {
-  const shown = items.length < matching ? `first ${number(items.length)} of ${number(matching)}` : number(matching);
-  const cells = (item) => columns.map(([heading, cell, isNumber], i) => h(i ? "td" : "th", { scope: i ? null : "row", "data-label": heading, class: { number: isNumber } }, [cell(item)]));
-  return h("div", { class: ["panel", `is-${key}`], key }, [
-    h("div", { class: "toolbar" }, [
-      h("h3", title),
-      h("span", { class: "found" }, matching < total ? `${shown} matching, ${number(total)} in total` : shown),
-      stale ? h("span", { class: "badge stale" }, "stale") : null,
-      note,
-    ]),
-    items.length ? h("div", { class: "scroll", tabindex: 0, role: "region", "aria-label": title }, h("table", { class: "plain-table" }, [
-      h("thead", h("tr", columns.map(([heading, , isNumber]) => h("th", { scope: "col", class: { number: isNumber } }, heading)))),
-      h("tbody", items.map((item) => h("tr", cells(item)))),
-    ])) : h("p", { class: "empty" }, total ? "No name matches the filter." : empty),
-  ]);
-}
-
-const nameCell = ({ name }) => name ? h("bdi", visible(name)) : h("em", "(empty name)");
-
-function ReplicaState({ state }) {
-  const [label, tone] = REPLICA_STATES[state] ?? [state, "left"];
-  return h("span", { class: ["state", `tone-${tone}`] }, [h(Mark, { shape: tone }), label]);
-}
+const ReplicaState = ({ state }) => StateLabel(...REPLICA_STATES[state] ?? [state, "left"]);
 
 const Replicas = ({ replicas, leader, dataId }) => Part("replicas", "Raft group", { total: replicas.length, items: replicas }, [
   ["Node", ({ name }) => Member(name)],

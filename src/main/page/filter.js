@@ -33,6 +33,7 @@ export const PAGES = [
   { key: "latency", label: "Latency" },
   { key: "views", label: "Views" },
   { key: "cluster", label: "Cluster" },
+  { key: "services", label: "Services" },
   { key: "events", label: "Events" },
   { key: "history", label: "History" },
   { key: "charts", label: "Metrics" },

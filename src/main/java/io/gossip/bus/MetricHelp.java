@@ -109,6 +109,27 @@ final class MetricHelp {
     say("storage.collapsed", "Changes superseded before they were written");
     say("storage.dropped", "Changes dropped because the write queue was full");
     say("storage.failed", "Writes that failed");
+    // Keyed services and singletons
+    say("keyed.serving", "Whether this member owns keys of the service (1) or not (0)");
+    say("keyed.members", "Members that own keys of the service");
+    say("keyed.active.keys", "Keys that have an instance on this member");
+    say("keyed.max.active.keys", "The limit on this member's active keys");
+    say("keyed.waiting.requests", "Requests that wait for their key on this member");
+    say("keyed.pending.requests", "Requests sent by this member that have not ended");
+    say("keyed.sent", "Requests sent by this member");
+    say("keyed.retried", "Attempts repeated after one that certainly did not run");
+    say("keyed.not.run", "Sent requests that ended without having run");
+    say("keyed.failed", "Sent requests whose handler failed");
+    say("keyed.unknown", "Sent requests whose outcome is unknown");
+    say("keyed.handled", "Requests passed to a handler on this member");
+    say("keyed.redirected", "Requests returned because this member did not own the key");
+    say("keyed.refused", "Requests refused because of a limit");
+    say("keyed.loads", "Loads of keys");
+    say("keyed.load.failures", "Loads that failed");
+    say("keyed.releases", "Releases of keys");
+    say("keyed.release.failures", "Releases that failed");
+    say("keyed.timeouts", "Loads, handlers and releases that timed out");
+    say("singleton.running", "Whether this candidate runs the singleton (1) or not (0)");
   }
 
   private static void say(String name, String text) {

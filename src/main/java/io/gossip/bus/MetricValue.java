@@ -37,6 +37,7 @@ public record MetricValue(Metric metric, boolean counter, double value) {
           String name = "storage." + key;
           values.add(STORE_COUNTERS.contains(key) ? counter(name, value) : gauge(name, value));
         });
+    values.addAll(ServiceMetrics.of(stats));
     return values;
   }
 

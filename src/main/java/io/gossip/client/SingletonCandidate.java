@@ -2,6 +2,7 @@ package io.gossip.client;
 
 import io.gossip.bus.internal.Contexts;
 import io.gossip.bus.internal.PeerLifecycle;
+import io.gossip.bus.internal.ServiceStats;
 import io.gossip.bus.internal.SingletonMarker;
 import io.gossip.bus.internal.SingletonMarker.Phase;
 import io.vertx.core.Context;
@@ -11,6 +12,7 @@ import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import org.jspecify.annotations.NullMarked;
@@ -43,6 +45,7 @@ final class SingletonCandidate {
   private final SingletonOptions options;
   private final Function<Mandate, ? extends Deployable> verticle;
   private final SingletonMarkers markers;
+  private final Map<String, Boolean> running;
 
   /** Waiting for this member to have neither an instance nor a candidacy. */
   private final List<Promise<Void>> awaitingIdle = new ArrayList<>();
@@ -75,13 +78,14 @@ final class SingletonCandidate {
   SingletonCandidate(
       Vertx vertx,
       GossipClient client,
-      PeerLifecycle peer,
+      String prefix,
       String name,
       SingletonOptions options,
       Function<Mandate, ? extends Deployable> verticle) {
     this.context = Contexts.detached(vertx);
     this.client = client;
-    this.peer = peer;
+    this.peer = PeerLifecycle.of(vertx, prefix);
+    this.running = ServiceStats.singletons(vertx, prefix);
     this.name = name;
     this.options = options;
     this.verticle = verticle;
@@ -114,7 +118,15 @@ final class SingletonCandidate {
 
   /** Stops the instance and withdraws for good. Call it once. */
   Future<Void> close() {
-    return whenIdle(() -> closed = true).compose(idle -> markers.close());
+    return whenIdle(() -> closed = true).compose(idle -> dismiss());
+  }
+
+  private Future<Void> dismiss() {
+    if (admitted) {
+      admitted = false;
+      running.remove(name);
+    }
+    return markers.close();
   }
 
   private Future<Void> whenIdle(Runnable cause) {
@@ -149,9 +161,11 @@ final class SingletonCandidate {
     } else {
       withdraw();
     }
-    if (admitted) {
+    // Vert.x would warn of the event that the withdrawing candidacy no longer consumes.
+    if (admitted && withdrawal.isComplete()) {
       boolean exclusive = turn != null && turn.mandate instanceof Mandate.Agreed;
       markers.publish(new SingletonMarker(phase(), term, exclusive));
+      running.put(name, phase() == Phase.RUNNING);
     }
     if (turn == null && leadership == null && withdrawal.isComplete()) {
       List<Promise<Void>> waiting = List.copyOf(awaitingIdle);

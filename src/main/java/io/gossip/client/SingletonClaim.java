@@ -3,6 +3,7 @@ package io.gossip.client;
 import io.gossip.bus.internal.PeerLifecycle;
 import io.gossip.member.Member;
 import io.gossip.member.MemberState;
+import io.gossip.member.Printable;
 import io.gossip.member.StateEntry;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
@@ -113,7 +114,10 @@ final class SingletonClaim {
           JOIN_MILLIS,
           name);
     } else if (!missing.isEmpty()) {
-      LOG.warn("Members {} have not confirmed this member's claim to singleton {}", missing, name);
+      LOG.warn(
+          "Members {} have not confirmed this member's claim to singleton {}",
+          missing.stream().map(Printable::of).toList(),
+          name);
     }
   }
 

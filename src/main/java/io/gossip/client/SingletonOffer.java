@@ -48,7 +48,8 @@ final class SingletonOffer implements SingletonDeployment, Deployable {
     this.peer = PeerLifecycle.of(vertx, prefix);
     this.lockName = prefix + " " + SingletonMarker.PREFIX + name;
     this.candidate =
-        new SingletonCandidate(vertx, client, peer, name, new SingletonOptions(options), verticle);
+        new SingletonCandidate(
+            vertx, client, prefix, name, new SingletonOptions(options), verticle);
   }
 
   /** Returns a mandate's fencing token, or throws if it was not granted by consensus. */

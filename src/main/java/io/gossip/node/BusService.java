@@ -30,6 +30,7 @@ import io.gossip.bus.TalkRequests;
 import io.gossip.bus.WatchesAnswer;
 import io.gossip.bus.internal.Operation;
 import io.gossip.bus.internal.PeerLifecycle;
+import io.gossip.bus.internal.ServiceStats;
 import io.gossip.member.HostAndPort;
 import io.gossip.member.StateEntry;
 import io.gossip.node.tracking.Joins;
@@ -195,7 +196,10 @@ final class BusService {
   }
 
   private Future<JsonObject> stats() {
-    return node.countLost().transform(counted -> node.stats()).compose(this::withStoreStats);
+    return node.countLost()
+        .transform(counted -> node.stats())
+        .map(stats -> ServiceStats.addTo(stats, vertx, addresses.prefix()))
+        .compose(this::withStoreStats);
   }
 
   /** Adds the store's statistics and problems, if there is a store and it responds in time. */

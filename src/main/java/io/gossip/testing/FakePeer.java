@@ -37,6 +37,7 @@ import io.gossip.bus.WatchesAnswer;
 import io.gossip.bus.internal.KeyedRosters;
 import io.gossip.bus.internal.Operation;
 import io.gossip.bus.internal.PeerLifecycle;
+import io.gossip.bus.internal.ServiceStats;
 import io.gossip.bus.internal.SingletonMarker;
 import io.gossip.member.Bytes;
 import io.gossip.member.GoExpression;
@@ -376,7 +377,7 @@ final class FakePeer {
             .put("histograms", new JsonObject())
             .put("agreement", agreement());
     raft.addTo(stats);
-    return stats;
+    return ServiceStats.addTo(stats, vertx, addresses.prefix());
   }
 
   FakeRaft raft() {

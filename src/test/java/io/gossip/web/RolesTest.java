@@ -44,6 +44,7 @@ class RolesTest {
           "film",
           "openapi.json",
           "rtts",
+          "services",
           "cluster");
 
   private static final List<String> FOR_ADMINS =

@@ -9,6 +9,7 @@ import io.gossip.bus.internal.KeyedRosters;
 import io.gossip.bus.internal.MemberCalls;
 import io.gossip.bus.internal.Operation;
 import io.gossip.bus.internal.PeerLifecycle;
+import io.gossip.bus.internal.ServiceStats;
 import io.gossip.integration.cluster.calls.ObservedCalls;
 import io.gossip.integration.cluster.eventbus.BusMonitor;
 import io.gossip.integration.cluster.eventbus.CallbackThread;
@@ -157,6 +158,7 @@ final class GossipRelay extends VerticleBase {
     if (address.equals(of.stats())) {
       calls.addTo(answer);
       monitor.addTo(answer);
+      ServiceStats.addTo(answer, vertx, of.prefix());
     }
     if (agreement.get() instanceof RaftAgreement raft) {
       if (address.equals(of.stats())) {

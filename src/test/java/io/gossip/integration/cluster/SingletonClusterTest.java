@@ -176,17 +176,8 @@ class SingletonClusterTest {
   @ValueSource(booleans = {false, true})
   void aLeaveWaitsForTheInstance(boolean exclusive) throws Exception {
     this.exclusive = exclusive;
-    three(300);
+    three(exclusive ? 5_500 : 300); // longer than a lease, which must be renewed meanwhile
     await(GossipClient.create(nodes.get("a").vertx()).leave());
-    assertEquals("stopped a", events.next());
-    assertTrue(Set.of("start b", "start c").contains(events.next()));
-  }
-
-  @Test
-  void theMandateIsRenewedDuringAStopThatOutlastsItsLease() throws Exception {
-    exclusive = true;
-    three(5_500);
-    nodes.get("a").vertx().close().await(60, TimeUnit.SECONDS);
     assertEquals("stopped a", events.next());
     assertTrue(Set.of("start b", "start c").contains(events.next()));
   }

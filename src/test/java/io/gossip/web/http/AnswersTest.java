@@ -72,6 +72,7 @@ class AnswersTest {
           "/api/v1/stats",
           "/api/v1/drift",
           "/api/v1/rtts",
+          "/api/v1/services",
           "/api/v1/samples",
           "/api/v1/consumers",
           "/api/v1/cluster",

@@ -1,0 +1,49 @@
+package io.gossip.bus.internal;
+
+import io.vertx.core.Vertx;
+import io.vertx.core.json.JsonObject;
+import io.vertx.core.shareddata.LocalMap;
+import java.util.TreeMap;
+import org.jspecify.annotations.NullMarked;
+
+/** The keyed services and singletons of one Vert.x instance in {@code gossip.stats}. */
+@NullMarked
+public final class ServiceStats {
+  private ServiceStats() {}
+
+  /** Whether each singleton for which this member is a candidate runs here, by name. */
+  public static LocalMap<String, Boolean> singletons(Vertx vertx, String prefix) {
+    return vertx.sharedData().getLocalMap(ServiceStats.class.getName() + "." + prefix);
+  }
+
+  /** Adds the fields {@code keyed} and {@code singletons}, unless they would be empty. */
+  public static JsonObject addTo(JsonObject stats, Vertx vertx, String prefix) {
+    for (KeyedStats service : KeyedStats.of(vertx, prefix)) {
+      field(stats, "keyed").put(service.service(), encode(service));
+    }
+    new TreeMap<>(singletons(vertx, prefix))
+        .forEach((name, running) -> field(stats, "singletons").put(name, running));
+    return stats;
+  }
+
+  private static JsonObject field(JsonObject stats, String name) {
+    if (!stats.containsKey(name)) {
+      stats.put(name, new JsonObject());
+    }
+    return stats.getJsonObject(name);
+  }
+
+  private static JsonObject encode(KeyedStats service) {
+    JsonObject counters = new JsonObject();
+    service.counters().forEach((name, count) -> counters.put(name.replace('_', '.'), count));
+    JsonObject gauges =
+        new JsonObject()
+            .put("serving", service.state().equals("serving") ? 1 : 0)
+            .put("members", service.members().size())
+            .put("active.keys", service.activeKeys())
+            .put("max.active.keys", service.maxActiveKeys())
+            .put("waiting.requests", service.waitingRequests())
+            .put("pending.requests", service.pendingRequests());
+    return new JsonObject().put("counters", counters).put("gauges", gauges);
+  }
+}
