@@ -133,7 +133,7 @@ public final class BatchCodec {
 
   private static void put(ByteBuffer out, Bytes bytes) {
     out.putInt(bytes.length());
-    bytes.copyTo(out.array(), out.position());
+    bytes.copyTo(out.array(), out.arrayOffset() + out.position());
     out.position(out.position() + bytes.length());
   }
 

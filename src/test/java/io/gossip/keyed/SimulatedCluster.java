@@ -305,7 +305,7 @@ final class SimulatedCluster {
     }
 
     private long latency() {
-      return 1 + random.nextInt(random.nextInt(10) == 0 ? 40 : 3);
+      return 1L + random.nextInt(random.nextInt(10) == 0 ? 40 : 3);
     }
 
     @Override
