@@ -301,11 +301,6 @@ public final class Replica {
     raftClock.scale(flushMillis.applyAsLong(effectiveView().voterNodes()));
   }
 
-  /** The longest time that disks add to a request and its response. */
-  public long roundMillis() {
-    return raftClock.roundMillis();
-  }
-
   /** Its data, or {@code null} if it has not received any yet. */
   public @Nullable DataCopy copy() {
     if (partialSnapshot) {
