@@ -38,7 +38,6 @@
     <pico.version>2.1.1</pico.version>
     <hamcrest.version>3.0</hamcrest.version>
     <assertj.version>3.27.7</assertj.version>
-    <scalecube.version>2.7.7</scalecube.version>
     <echarts.version>6.0.0</echarts.version>
     <jmh.version>1.37</jmh.version>
     <jol.version>0.17</jol.version>
@@ -72,7 +71,7 @@
         <type>pom</type>
         <scope>import</scope>
       </dependency>
-      <!-- Newer than Vert.x' own, which has published holes. -->
+      <!-- Newer than the version that Vert.x selects, which has known vulnerabilities. -->
       <dependency>
         <groupId>io.netty</groupId>
         <artifactId>netty-bom</artifactId>
@@ -80,7 +79,7 @@
         <type>pom</type>
         <scope>import</scope>
       </dependency>
-      <!-- 5.0.12 closes CVE-2026-6860 and brings a Netty without known holes to applications too. -->
+      <!-- 5.0.12 closes CVE-2026-6860 and brings a Netty without known vulnerabilities to applications too. -->
       <dependency>
         <groupId>io.vertx</groupId>
         <artifactId>vertx-core</artifactId>
@@ -161,7 +160,7 @@
       <scope>provided</scope>
     </dependency>
 
-    <!-- Storage. Not optional: who adds the library has to look up no name and no version. -->
+    <!-- Storage. Required, so that one dependency is enough. -->
     <dependency>
       <groupId>io.vertx</groupId>
       <artifactId>vertx-jdbc-client</artifactId>
@@ -257,7 +256,7 @@
       <optional>true</optional>
     </dependency>
 
-    <!-- Raft for cluster-wide maps, locks and counters: whoever uses them adds it. -->
+    <!-- Raft for cluster-wide maps, locks and counters. Applications that use them add it. -->
     <dependency>
       <groupId>io.microraft</groupId>
       <artifactId>microraft</artifactId>
@@ -465,7 +464,7 @@
         <version>3.3.1</version>
       </plugin>
       <!-- The few files that the dashboard and the simulator's report take from others, into our own
-           jar: who uses it needs no WebJar, and a module reads them like the rest of its own files. -->
+           jar: applications need no WebJar, and a module reads them like the rest of its own files. -->
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-dependency-plugin</artifactId>
@@ -624,15 +623,14 @@
           </systemPropertyVariables>
         </configuration>
         <executions>
-          <!-- For deploy/test.sh, which runs it beside other tests. Long simulations gain from the
-               optimizing compiler. -->
+          <!-- For deploy/test.sh, which runs it beside other tests. -->
           <execution>
             <id>simulations</id>
             <phase>none</phase>
             <configuration>
               <groups>simulation</groups>
               <failIfNoTests>true</failIfNoTests>
-              <argLine>-XX:+UseSerialGC -Xmn256m</argLine>
+              <forkCount>2</forkCount>
               <tempDir>simulations</tempDir>
               <reportsDirectory>${project.build.directory}/simulation-reports</reportsDirectory>
             </configuration>
@@ -956,82 +954,6 @@
   </build>
 
   <profiles>
-    <!-- Another library in the bench's harness (src/bench/java): a normal build needs none of it.
-         deploy/bench.sh runs ours and theirs. -->
-    <profile>
-      <id>bench</id>
-      <dependencies>
-        <dependency>
-          <groupId>io.scalecube</groupId>
-          <artifactId>scalecube-cluster</artifactId>
-          <version>${scalecube.version}</version>
-        </dependency>
-        <dependency>
-          <groupId>io.scalecube</groupId>
-          <artifactId>scalecube-transport-netty</artifactId>
-          <version>${scalecube.version}</version>
-        </dependency>
-        <!-- Other cluster managers, for bench cluster. -->
-        <dependency>
-          <groupId>io.vertx</groupId>
-          <artifactId>vertx-hazelcast</artifactId>
-          <version>5.0.10</version>
-        </dependency>
-        <dependency>
-          <groupId>io.vertx</groupId>
-          <artifactId>vertx-infinispan</artifactId>
-          <version>5.0.7</version>
-        </dependency>
-      </dependencies>
-      <build>
-        <!-- Apart, so that a normal build never meets classes that need ScaleCube. -->
-        <directory>${project.basedir}/target/with-scalecube</directory>
-        <plugins>
-          <!-- What is measured brings versions that differ, and none of it is delivered. -->
-          <plugin>
-            <groupId>org.apache.maven.plugins</groupId>
-            <artifactId>maven-enforcer-plugin</artifactId>
-            <executions>
-              <execution>
-                <id>sound</id>
-                <configuration>
-                  <rules combine.self="override">
-                    <requireJavaVersion>
-                      <version>[17,)</version>
-                    </requireJavaVersion>
-                  </rules>
-                </configuration>
-              </execution>
-            </executions>
-          </plugin>
-          <plugin>
-            <groupId>org.codehaus.mojo</groupId>
-            <artifactId>build-helper-maven-plugin</artifactId>
-            <version>3.6.1</version>
-            <executions>
-              <execution>
-                <id>other-libraries</id>
-                <phase>generate-sources</phase>
-                <goals>
-                  <goal>add-source</goal>
-                  <goal>add-resource</goal>
-                </goals>
-                <configuration>
-                  <sources>
-                    <source>src/bench/java</source>
-                  </sources>
-                  <resources>
-                    <resource>
-                      <directory>src/bench/resources</directory>
-                    </resource>
-                  </resources>
-                </configuration>
-              </execution>
-            </executions>
-          </plugin>
-        </plugins>
-      </build>
-    </profile>
     <!-- PIT plants mistakes in a package and counts those that its tests notice: deploy/mutation.sh. -->
     <profile>
       <id>mutation</id>
@@ -1145,12 +1067,12 @@
               </sourceFileIncludes>
               <!-- Utility types that are public only because other packages use them. -->
               <sourceFileExcludes>
-                <exclude>%regex[.*bus.(AvoidedShare|BuildInfo|ClusterMessage|ClusterStatus|ConditionJson|DidYouMean).java]</exclude>
+                <exclude>%regex[.*bus.(AvoidedShare|BuildInfo|ClusterMessage|ClusterStatus|ConditionJson|ConfigReader).java]</exclude>
                 <exclude>%regex[.*bus.(ConsumersAnswer|EvidenceJson|HistoryNote|JsonEnvelope|JsonText|LocalBus).java]</exclude>
                 <exclude>%regex[.*bus.(Metric|MetricValue|OptionRule|PartitionJson|Registrations|RequestHandlers).java]</exclude>
                 <exclude>%regex[.*bus.(EventRequest|ForceLeaveRequest|KeysRequest|LeadRequest|MessageRequest).java]</exclude>
                 <exclude>%regex[.*bus.(RoutingRequest|RttRequest|StateGetRequest|StateSetRequest|StateRequests).java]</exclude>
-                <exclude>%regex[.*bus.(Requests|SecretFile|StorageOpened|TalkRequests|TextFile|VertxNode).java]</exclude>
+                <exclude>%regex[.*bus.(DidYouMean|Requests|SecretFile|StorageOpened|TalkRequests|TextFile|VertxNode).java]</exclude>
                 <exclude>%regex[.*client.(GroupFeed|GroupFollower|ServicePorts).java]</exclude>
                 <exclude>%regex[.*cluster.(GossipServiceProvider).java]</exclude>
                 <exclude>%regex[.*member.(EventReasons|GoExpression|Newest|Printable|SomeNames).java]</exclude>
@@ -1273,12 +1195,12 @@
       </build>
     </profile>
     <!-- The session and discovery suites of Vert.x (src/suites/java). They are built separately because
-         their test jars would replace the logging and the discovery backend of every other test. -->
+         their test jars would replace the logging and the discovery backend of every other test.
+         They use the main classes of the normal build, which must have run. -->
     <profile>
       <id>vertx-suites</id>
       <properties>
         <test>*Suite</test>
-        <spotless.check.skip>true</spotless.check.skip>
       </properties>
       <dependencies>
         <dependency>
@@ -1309,7 +1231,18 @@
       </dependencies>
       <build>
         <directory>${project.basedir}/target/vertx-suites</directory>
+        <outputDirectory>${project.basedir}/target/classes</outputDirectory>
         <plugins>
+          <plugin>
+            <artifactId>maven-compiler-plugin</artifactId>
+            <configuration>
+              <!-- The compiler adds the helpers that these use. -->
+              <testIncludes>
+                <include>**/*Suite.java</include>
+                <include>**/OutcomeLog.java</include>
+              </testIncludes>
+            </configuration>
+          </plugin>
           <plugin>
             <groupId>org.codehaus.mojo</groupId>
             <artifactId>build-helper-maven-plugin</artifactId>

@@ -17,7 +17,7 @@ found() { # found PROGRAM...: at least one is installed
 }
 
 missing_packages() {
-  found "${CHROMIUM:-chromium}" chromium-browser google-chrome || echo chromium fonts-dejavu-core
+  found "${CHROMIUM:-chromium-headless-shell}" || echo chromium-headless-shell fonts-dejavu-core
   found "${SERF:-serf}" || echo serf
   found "${SHELLCHECK:-shellcheck}" || echo shellcheck
   found systemd-analyze || echo systemd

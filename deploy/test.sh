@@ -67,9 +67,7 @@ namespaces='-P!namespaces'
 if src/build/namespace/bin/java -version >/dev/null 2>&1; then namespaces=-Pnamespaces; fi
 retry=-Dfailsafe.rerunFailingTestsCount=$retries
 
-# Stages that only compute. They get the CPU time that the others leave while they wait.
 computing_stages() {
-  renice -n 19 -p "$BASHPID" >/dev/null 2>&1 || true
   command -v "${SHELLCHECK:-shellcheck}" >/dev/null || record skipped 'Shell lint' 'shellcheck is not installed'
   command -v npm >/dev/null || record skipped 'JavaScript lint' 'npm is not installed'
   stage Lint deploy/lint.sh
@@ -77,14 +75,29 @@ computing_stages() {
   stage Simulations maven surefire:test@simulations
 }
 
-real_time_stages() {
-  local version home jdks
-  stage 'Unit tests' maven surefire:test -DexcludedGroups=simulation "$namespaces"
-  stage 'Integration tests' maven failsafe:integration-test failsafe:verify "$retry"
-  stage Applications maven invoker:run
-  stage 'Vert.x session and discovery suites' maven test -Pvertx-suites "$namespaces"
+# These stages get only the CPU time that the others leave. Linux divides CPU time between sessions
+# before it applies priorities, and browsers start sessions, so the stages need one of their own.
+start_computing_stages() {
+  local session
+  session=$(command -v setsid) || true
+  $session bash -c "$(declare -f record say stage maven computing_stages; declare -p outcomes logs full)
+    SECONDS=$SECONDS
+    { renice -n 19 -p \$\$; [ -z '$session' ] || echo 19 >/proc/self/autogroup; } >/dev/null 2>&1
+    computing_stages" &
+  computing=$!
+  trap 'kill -- "-$computing" 2>/dev/null || true' EXIT
+}
+
+user_stages() {
   stage 'README walkthrough' deploy/newcomer.sh
   stage 'README example from the release' deploy/newcomer.sh --from target/release
+}
+
+platform_stages() {
+  local version home jdks
+  stage Applications maven invoker:run
+  stage 'Vert.x session and discovery suites' maven -Pvertx-suites "$namespaces" \
+    build-helper:add-test-source@vertx-suites resources:testResources compiler:testCompile surefire:test
   stage 'Newest Vert.x' maven surefire:test -Pnewest-vertx "$namespaces"
   jdks=$(newer_jdks)
   [ -n "$jdks" ] || record skipped 'Newer JDKs' 'needs a newer JDK in /usr/lib/jvm'
@@ -102,9 +115,12 @@ if $full; then
   stage Build maven package invoker:install deploy:deploy -Prelease \
     -DskipTests -Dmaven.test.skip=false -Dinvoker.skip=false
   if ! grep -q ^FAILED "$outcomes/stages.tsv"; then
-    computing_stages &
-    real_time_stages
-    wait $!
+    start_computing_stages
+    stage 'Unit tests' maven surefire:test -DexcludedGroups=simulation "$namespaces"
+    stage 'Integration tests' maven failsafe:integration-test failsafe:verify "$retry"
+    user_stages &
+    platform_stages
+    wait $! "$computing"
   fi
 else
   stage 'Quick tests' maven test -DexcludedGroups=io.gossip.Slow,simulation -Dspotless.check.skip \

@@ -9,6 +9,7 @@ import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.PlaywrightException;
 import com.microsoft.playwright.options.ColorScheme;
+import com.microsoft.playwright.options.ReducedMotion;
 import com.microsoft.playwright.options.ScreenshotAnimations;
 import java.io.IOException;
 import java.io.InputStream;
@@ -51,6 +52,8 @@ final class Dashboard implements AutoCloseable {
                 new Browser.NewContextOptions()
                     .setViewportSize(1280, 900)
                     .setLocale("en-GB")
+                    // Without a GPU, the pulsing connection indicator keeps a core busy.
+                    .setReducedMotion(ReducedMotion.REDUCE)
                     .setIgnoreHTTPSErrors(url.startsWith("https")));
     page = context.newPage();
     page.route(
@@ -130,7 +133,10 @@ final class Dashboard implements AutoCloseable {
     return page.locator(selector, new Page.LocatorOptions().setHasText(text));
   }
 
-  /** Both schemes, at desktop and phone width; nothing may scroll sideways. */
+  /**
+   * Fails if the page scrolls sideways at desktop or phone width. Saves pictures with {@code
+   * -Dscreenshots}.
+   */
   void shots(String name) {
     shots(name, true);
   }
@@ -147,6 +153,9 @@ final class Dashboard implements AutoCloseable {
     for (int width : List.of(1280, PHONE)) {
       page.setViewportSize(width, width == PHONE ? 740 : 900);
       assertEquals(width, page.evaluate("document.documentElement.scrollWidth"), name);
+      if (!Boolean.getBoolean("screenshots")) {
+        continue;
+      }
       for (ColorScheme scheme : List.of(ColorScheme.LIGHT, ColorScheme.DARK)) {
         page.emulateMedia(new Page.EmulateMediaOptions().setColorScheme(scheme));
         String file = name + (width == PHONE ? "-phone-" : "-") + scheme;

@@ -10,6 +10,7 @@ import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.assertions.PlaywrightAssertions;
 import com.microsoft.playwright.options.ColorScheme;
+import com.microsoft.playwright.options.ReducedMotion;
 import com.microsoft.playwright.options.ScreenshotAnimations;
 import io.gossip.member.Member;
 import io.gossip.member.MemberEventType;
@@ -310,6 +311,7 @@ class DashboardIT {
                 new Browser.NewContextOptions()
                     .setViewportSize(width, height)
                     .setColorScheme(scheme)
+                    .setReducedMotion(ReducedMotion.REDUCE)
                     .setLocale("en-GB"));
     page = context.newPage();
     page.onConsoleMessage(

@@ -15,7 +15,8 @@ public final class SystemChromium implements AutoCloseable {
 
   public SystemChromium() {
     Path program =
-        InstalledProgram.require("CHROMIUM", "chromium", "chromium-browser", "google-chrome");
+        InstalledProgram.require(
+            "CHROMIUM", "chromium-headless-shell", "chromium", "chromium-browser", "google-chrome");
     playwright =
         Playwright.create(
             new Playwright.CreateOptions().setEnv(Map.of("PLAYWRIGHT_SKIP_BROWSER_DOWNLOAD", "1")));
