@@ -54,6 +54,7 @@
     <!-- For Surefire and Failsafe. The optimizing compiler would take half of the tests' CPU time. -->
     <argLine>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m -XX:+UseSerialGC</argLine>
     <main.class>io.gossip.cli.Main</main.class>
+    <main.classes>${project.build.directory}/classes</main.classes>
     <!-- -DskipTests is for those who only want the jars: it leaves out the tests' compilation, the
          applications of src/it and the check of the format too. -->
     <skipTests>false</skipTests>
@@ -415,6 +416,7 @@
   </dependencies>
 
   <build>
+    <outputDirectory>${main.classes}</outputDirectory>
     <resources>
       <resource>
         <directory>src/main/resources</directory>
@@ -1201,6 +1203,7 @@
       <id>vertx-suites</id>
       <properties>
         <test>*Suite</test>
+        <main.classes>${project.basedir}/target/classes</main.classes>
       </properties>
       <dependencies>
         <dependency>
@@ -1231,7 +1234,6 @@
       </dependencies>
       <build>
         <directory>${project.basedir}/target/vertx-suites</directory>
-        <outputDirectory>${project.basedir}/target/classes</outputDirectory>
         <plugins>
           <plugin>
             <artifactId>maven-compiler-plugin</artifactId>
