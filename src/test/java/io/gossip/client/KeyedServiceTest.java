@@ -11,6 +11,8 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.gossip.OnNewestVertx;
+import io.gossip.Slow;
 import io.gossip.bus.FailureCode;
 import io.gossip.bus.internal.KeyedStats;
 import io.gossip.client.KeyedException.Outcome;
@@ -50,6 +52,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 /** The API of keyed services, on a fake peer. */
+@Slow
+@OnNewestVertx
 class KeyedServiceTest {
   private final List<String> spans = new CopyOnWriteArrayList<>();
   private final Vertx vertx = Vertx.builder().withTracer(options -> new Tracer()).build();
