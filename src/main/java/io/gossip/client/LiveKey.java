@@ -11,7 +11,6 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -95,7 +94,7 @@ final class LiveKey implements GroupFollower {
   /** Whether the peer has the value of the last {@link #put}. */
   boolean written() {
     StateEntry own = entries.get(self);
-    return own != null && Objects.equals(own.value(), StateJson.bytes(wanted));
+    return own != null && wanted != null && own.value().equals(StateJson.bytes(wanted));
   }
 
   /** Stops following and writing the key. Completes when no write is in flight, and never fails. */

@@ -3,6 +3,7 @@ package io.gossip.bus.internal;
 import io.vertx.core.Closeable;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
+import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import io.vertx.core.internal.CloseFuture;
 import io.vertx.core.internal.ContextInternal;
@@ -67,7 +68,7 @@ public final class Contexts {
   private static Runnable add(CloseFuture owner, Supplier<Future<?>> hook) {
     Closeable closeable = done -> hook.get().<Void>mapEmpty().onComplete(done);
     if (!owner.add(closeable)) {
-      hook.get();
+      closeable.close(Promise.promise());
     }
     return () -> owner.remove(closeable);
   }
