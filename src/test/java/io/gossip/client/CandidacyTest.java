@@ -145,7 +145,7 @@ class CandidacyTest {
 
   @Test
   void aVerticleThatFailsAtOnceLeavesNoFollowerBehind() throws Exception {
-    FakeGossip.create(vertx);
+    FakeGossip gossip = FakeGossip.create(vertx);
     Promise<LiveGroup> created = Promise.promise();
     Deployable verticle =
         context -> {
@@ -153,8 +153,11 @@ class CandidacyTest {
           throw new IllegalStateException("broken");
         };
     assertThrows(IllegalStateException.class, () -> await(vertx.deployVerticle(verticle)));
-    await(client.group().ready());
-    assertFalse(created.future().result().ready().isComplete());
+    LiveGroup open = client.group();
+    await(open.ready());
+    gossip.join("late");
+    Waiting.until(vertx, 30, () -> Future.succeededFuture(open.members()), all -> all.size() == 2);
+    assertTrue(created.future().result().members().size() < 2);
   }
 
   @ParameterizedTest
@@ -219,7 +222,6 @@ class CandidacyTest {
     }
     await(lead(client));
     gossip.join("a");
-    await(client.group().ready());
     gossip.deleteState("a", "leader.cron");
     gossip.join("b");
     awaitLeads(true, false);

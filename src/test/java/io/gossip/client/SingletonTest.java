@@ -215,17 +215,20 @@ class SingletonTest {
 
   @Test
   void aStartThatHangsIsAbandonedAndStoppedIfItEnds() throws Exception {
+    Promise<Void> begun = Promise.promise();
     Promise<Void> start = Promise.promise();
     Deployable hanging =
         verticle(
             context -> {
               vertx.eventBus().consumer("work", message -> message.reply(""));
+              begun.tryComplete();
               return start.future();
             },
             context -> recorded("stop"));
-    SingletonOptions options = quick.setStartTimeoutMillis(500).setRetryMillis(60_000);
-    await(client.singleton("job", () -> hanging, options));
-    awaitPhase(SingletonMarker.Phase.FAILED);
+    Supplier<Deployable> verticle =
+        () -> begun.future().isComplete() ? context -> Future.succeededFuture() : hanging;
+    await(client.singleton("job", verticle, quick.setStartTimeoutMillis(500)));
+    awaitPhase(SingletonMarker.Phase.RUNNING);
     assertNoConsumer("work");
     start.complete();
     assertEquals("stop", events.next());

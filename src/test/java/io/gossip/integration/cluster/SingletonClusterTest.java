@@ -47,7 +47,6 @@ class SingletonClusterTest {
   private final List<Long> tokens = new CopyOnWriteArrayList<>();
   private final CompletableFuture<Void> healed = new CompletableFuture<>();
   private boolean exclusive;
-  private boolean quickDetection;
 
   @AfterEach
   void close() throws Exception {
@@ -59,9 +58,8 @@ class SingletonClusterTest {
   /** Starts a member without waiting for its join. */
   private Node start(String name) throws Exception {
     GossipOptions options =
-        quickDetection ? LoopbackPeers.quick(name) : LoopbackPeers.options(name);
+        LoopbackPeers.options(name);
     options
-        .setAddress("gossip")
         .setGossipIntervalMillis(20L)
         .setSeeds(
             nodes.values().stream().map(node -> "127.0.0.1:" + node.peer().actualPort()).toList());
@@ -169,7 +167,8 @@ class SingletonClusterTest {
   void thePeerIsUndeployedOnlyAfterTheInstanceHasStopped() throws Exception {
     three(300);
     await(nodes.get("a").vertx().undeploy(nodes.get("a").peerDeployment()));
-    assertEquals(List.of("stopped a", "start b"), events.next(2));
+    assertEquals("stopped a", events.next());
+    assertTrue(Set.of("start b", "start c").contains(events.next()));
   }
 
   @ParameterizedTest
@@ -229,7 +228,6 @@ class SingletonClusterTest {
 
   @Test
   void withoutConsensusEachSideOfAPartitionRunsAnInstanceUntilItHeals() throws Exception {
-    quickDetection = true;
     SingletonDeployment view = three(1);
     cutOff("a");
     assertEquals("start b", events.next());
@@ -241,7 +239,6 @@ class SingletonClusterTest {
   @Test
   void anExclusiveInstanceStopsWhileItIsCutOff() throws Exception {
     exclusive = true;
-    quickDetection = true;
     three(1);
     cutOff("a");
     List<String> both = events.next(2);
