@@ -24,6 +24,7 @@ import org.slf4j.LoggerFactory;
 final class LiveKey implements GroupFollower {
   private static final Logger LOG = LoggerFactory.getLogger(GossipClient.class);
   private static final long RETRY_MILLIS = 1_000;
+  private static final long LINGER_MILLIS = 1_000;
 
   private final Context context;
   private final GossipClient client;
@@ -37,6 +38,7 @@ final class LiveKey implements GroupFollower {
   private @Nullable JsonObject wanted;
   private Future<?> write = Future.succeededFuture();
   private boolean busy;
+  private boolean closed;
   private int failures;
 
   /**
@@ -100,7 +102,11 @@ final class LiveKey implements GroupFollower {
   /** Stops following and writing the key. Completes when no write is in flight, and never fails. */
   Future<Void> close() {
     wanted = null;
-    return write.transform(ended -> feed.close()).otherwiseEmpty();
+    closed = true;
+    // Vert.x warns of each event that is in flight to a removed consumer, and a withdrawal causes
+    // many.
+    context.owner().setTimer(LINGER_MILLIS, due -> feed.close());
+    return write.transform(ended -> Future.succeededFuture());
   }
 
   /**
@@ -138,7 +144,7 @@ final class LiveKey implements GroupFollower {
   }
 
   private void update() {
-    if (filled) {
+    if (filled && !closed) {
       changed.run();
       write();
     }

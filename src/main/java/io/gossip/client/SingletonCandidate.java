@@ -161,8 +161,7 @@ final class SingletonCandidate {
     } else {
       withdraw();
     }
-    // Vert.x would warn of the event that the withdrawing candidacy no longer consumes.
-    if (admitted && withdrawal.isComplete()) {
+    if (admitted) {
       boolean exclusive = turn != null && turn.mandate instanceof Mandate.Agreed;
       markers.publish(new SingletonMarker(phase(), term, exclusive));
       running.put(name, phase() == Phase.RUNNING);

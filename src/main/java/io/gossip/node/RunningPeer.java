@@ -10,6 +10,7 @@ import io.gossip.member.HostAndPort;
 import io.gossip.member.Member;
 import io.gossip.member.MemberAddress;
 import io.gossip.member.MemberCounts;
+import io.gossip.member.MemberState;
 import io.gossip.member.StateEntry;
 import io.gossip.member.StateVersion;
 import io.gossip.member.UnknownMember;
@@ -56,6 +57,7 @@ final class RunningPeer {
   private final EvidenceQueries witnesses;
   private final String name;
   private final AvoidedMembers avoided;
+  private boolean rejoined;
 
   RunningPeer(
       PeerConfig config,
@@ -169,6 +171,16 @@ final class RunningPeer {
    * @param patient whether to also wait while no seed has responded
    */
   Future<Void> caughtUp(boolean patient) {
+    if (patient && rejoined && !parts.leave().begun()) {
+      // A rejoin contacts no seed that is already a member, so the wait would last some seconds.
+      rejoined = false;
+      joinAll(
+          peer.members(now()).stream()
+              .filter(member -> !member.self() && member.state() == MemberState.ALIVE)
+              .map(Member::address)
+              .limit(1)
+              .toList());
+    }
     return parts.confirmations().await(peer.state().catchUp(now(), patient, effects)).mapEmpty();
   }
 
@@ -264,6 +276,7 @@ final class RunningPeer {
     if (parts.leave().begun()) {
       parts.leave().reset();
       peer.rejoin(now(), effects);
+      rejoined = true;
     }
   }
 

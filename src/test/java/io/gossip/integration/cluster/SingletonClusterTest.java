@@ -57,8 +57,7 @@ class SingletonClusterTest {
 
   /** Starts a member without waiting for its join. */
   private Node start(String name) throws Exception {
-    GossipOptions options =
-        LoopbackPeers.options(name);
+    GossipOptions options = LoopbackPeers.options(name);
     options
         .setGossipIntervalMillis(20L)
         .setSeeds(
