@@ -5,6 +5,7 @@ import io.gossip.bus.internal.KeyedBodies;
 import io.gossip.keyed.Result;
 import io.gossip.keyed.Task;
 import io.gossip.member.Bytes;
+import io.gossip.member.LimitExceeded;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
@@ -52,7 +53,7 @@ record KeyedWorker<S>(
             call("decode", () -> Future.succeededFuture(bodies.decode(payload)))
                 .onComplete(
                     content -> run(own, task, content, done),
-                    cause -> done.accept(failure(Result.Kind.NOT_RUN, cause))));
+                    cause -> done.accept(undecodable(cause))));
   }
 
   private void run(Context own, Task task, KeyedBodies.Content content, Consumer<Result> done) {
@@ -60,13 +61,33 @@ record KeyedWorker<S>(
     Consumer<@Nullable Throwable> endSpan = KeyedTracing.receiving(own, service, content.headers());
     // The response may be part of the instance, so it is encoded before the next request runs.
     call("handle", () -> handler.apply(stateOf(task), request))
-        .map(bodies::encodeResponse)
+        .map(this::encode)
         .onComplete(
             (response, cause) -> {
               done.accept(
                   cause == null ? Result.success(response) : failure(Result.Kind.FAILED, cause));
               endSpan.accept(cause);
             });
+  }
+
+  private static Result undecodable(Throwable cause) {
+    ReplyException failure = FailureCode.of(cause);
+    return Result.failure(
+        Result.Kind.NOT_RUN,
+        failure.failureCode(),
+        "the key's owner cannot decode it: " + failure.getMessage());
+  }
+
+  /** A response without a codec is not the sender's fault. */
+  private Bytes encode(@Nullable Object response) {
+    try {
+      return bodies.encodeResponse(response);
+    } catch (LimitExceeded e) {
+      throw e;
+    } catch (IllegalArgumentException e) {
+      throw FailureCode.INTERNAL.failure(
+          "the key's owner cannot encode the response: " + e.getMessage());
+    }
   }
 
   /** Converts an exception to the result of a request, with the code of {@link FailureCode#of}. */

@@ -157,11 +157,25 @@ class KeyedServiceTest {
     assertFails(service.request("k", tea, named), Outcome.NOT_RUN, 400, "codecName must");
 
     vertx.eventBus().registerCodec(new ItemCodec("named"));
-    assertFails(service.request("k", tea, named), Outcome.FAILED, 400, Item.class.getName());
+    assertFails(
+        service.request("k", tea, named), Outcome.FAILED, 500, "cannot encode the response");
 
     vertx.eventBus().registerDefaultCodec(Item.class, new ItemCodec("default"));
     assertEquals(new Item("default:default:tea"), call("k", tea));
     assertEquals(new Item("default:named:tea"), await(service.request("k", tea, named)));
+  }
+
+  @Test
+  void aCodecThatTheOwnerLacksIsReportedAsSuch() throws Exception {
+    vertx.eventBus().registerCodec(new ItemCodec("named"));
+    await(
+        service.serve(
+            key -> succeededFuture(vertx.eventBus().unregisterCodec("named")),
+            (state, request) -> succeededFuture(),
+            (key, state) -> succeededFuture()));
+    Future<?> request =
+        service.request("k", new Item("tea"), new DeliveryOptions().setCodecName("named"));
+    assertFails(request, Outcome.NOT_RUN, 400, "owner cannot decode it: codecName must");
   }
 
   @Test
@@ -362,7 +376,13 @@ class KeyedServiceTest {
               boolean own =
                   current.deploymentID().equals(context.deploymentID())
                       && current.threadingModel() == model;
-              return vertx.timer(1).map(due -> JsonArray.of(id, count[0] = before + 1, own));
+              return vertx
+                  .timer(1)
+                  .map(
+                      due -> {
+                        count[0] = before + 1;
+                        return JsonArray.of(id, count[0], own);
+                      });
             },
             (key, count) -> succeededFuture());
   }

@@ -112,8 +112,10 @@ class KeyedClusterTest {
         .serve(
             new KeyedOptions().setExclusive(exclusive).setTimeoutMillis(120_000),
             key -> succeededFuture(load(member, key)),
-            (count, request) ->
-                succeededFuture(count[0] += request.body() instanceof Step step ? step.size() : 1),
+            (count, request) -> {
+              count[0] += request.body() instanceof Step step ? step.size() : 1;
+              return succeededFuture(count[0]);
+            },
             (key, count) ->
                 vertx
                     .timer(5)
