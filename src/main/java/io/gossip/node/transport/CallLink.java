@@ -7,7 +7,6 @@ import io.gossip.message.Announcement;
 import io.gossip.message.Ping;
 import io.gossip.message.Source;
 import io.gossip.node.stats.Counters;
-import io.gossip.node.transport.CallMessage.Type;
 import io.gossip.wire.DecodeException;
 import io.gossip.wire.LinkHandshake;
 import io.gossip.wire.StreamCodec;
@@ -235,7 +234,7 @@ final class CallLink {
 
   private void ping(CallSocket to) {
     pings++;
-    to.send(CallMessage.signal(Type.PING, 0));
+    to.send(CallMessage.signal(CallMessage.Type.PING, 0));
   }
 
   private void fail(String cause) {

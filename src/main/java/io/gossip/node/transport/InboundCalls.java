@@ -7,7 +7,6 @@ import io.gossip.message.GossipMessage;
 import io.gossip.message.Ping;
 import io.gossip.message.UserMessage;
 import io.gossip.node.stats.Counters;
-import io.gossip.node.transport.CallMessage.Type;
 import io.gossip.wire.DecodeException;
 import io.gossip.wire.LinkHandshake;
 import io.gossip.wire.WireOptions;
@@ -155,9 +154,9 @@ final class InboundCalls implements InboundStreams.Upgrade {
       if (ended) {
         return;
       }
-      if (message.type() == Type.PING) {
-        messages.send(CallMessage.signal(Type.PONG, 0));
-      } else if (message.type() != Type.REQUEST || superseded) {
+      if (message.type() == CallMessage.Type.PING) {
+        messages.send(CallMessage.signal(CallMessage.Type.PONG, 0));
+      } else if (message.type() != CallMessage.Type.REQUEST || superseded) {
         closeInOrder();
       } else {
         if (lastId == 0) {
@@ -198,7 +197,7 @@ final class InboundCalls implements InboundStreams.Upgrade {
 
     /** Tells the caller which of its requests will never be dispatched. */
     void closeInOrder() {
-      messages.send(CallMessage.signal(Type.CLOSING, lastId));
+      messages.send(CallMessage.signal(CallMessage.Type.CLOSING, lastId));
       close();
     }
 
