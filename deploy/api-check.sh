@@ -25,7 +25,8 @@ jar -cf "$out/new.jar" -C target/classes .
 packages=$(sed -n 's|.*<include>\(io/gossip/.*\)/\*\.java</include>|\1|p' pom.xml | tr / . | paste -s -d ';' -)
 libraries=$(deploy/classpath.sh pom.xml)
 java -cp "$(deploy/classpath.sh src/build/api/pom.xml)" japicmp.JApiCmp \
-  --old "$old.jar" --new "$out/new.jar" --old-classpath "$libraries" --new-classpath "$libraries" \
+  --old "$old.jar" --old-classpath "$old.jar:$libraries" \
+  --new "$out/new.jar" --new-classpath "$out/new.jar:$libraries" \
   --include "$packages;io.gossip.cli.Main" --include-exclusively \
   --only-incompatible --error-on-binary-incompatibility
 echo "The API is compatible with $release"
