@@ -18,8 +18,6 @@ import org.jspecify.annotations.Nullable;
  */
 @NullMarked
 final class KeyedTracing {
-  private static final Consumer<@Nullable Throwable> NO_SPAN = failure -> {};
-
   private static final TagExtractor<String> TAGS =
       new TagExtractor<>() {
         @Override
@@ -60,7 +58,7 @@ final class KeyedTracing {
       Context context, String service, TracingPolicy policy, MultiMap headers) {
     VertxTracer<Object, Object> tracer = tracer(context);
     if (tracer == null) {
-      return NO_SPAN;
+      return failure -> {};
     }
     Object span =
         tracer.sendRequest(context, SpanKind.RPC, policy, service, service, headers::set, TAGS);
@@ -72,7 +70,7 @@ final class KeyedTracing {
       Context context, String service, MultiMap headers) {
     VertxTracer<Object, Object> tracer = tracer(context);
     if (tracer == null) {
-      return NO_SPAN;
+      return failure -> {};
     }
     Object span =
         tracer.receiveRequest(
