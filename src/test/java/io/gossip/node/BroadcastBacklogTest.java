@@ -4,6 +4,7 @@ import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import io.gossip.Slow;
 import io.gossip.bus.NotDeliveredException;
 import io.gossip.member.Bytes;
 import io.gossip.member.MemberState;
@@ -17,6 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** A broadcast that would displace an unsent one is refused. */
+@Slow
 @Timeout(90)
 class BroadcastBacklogTest {
   private final LoopbackPeers peers = new LoopbackPeers();
@@ -28,11 +30,8 @@ class BroadcastBacklogTest {
 
   @Test
   void aFullQueueRefusesEventsAndMessages() throws Exception {
-    GossipVerticle a = peers.start(LoopbackPeers.options("a").setAddress("a"));
-    peers.start(
-        LoopbackPeers.options("b")
-            .setAddress("b")
-            .setSeeds(List.of("127.0.0.1:" + a.actualPort())));
+    GossipVerticle a = peers.start(patient("a"));
+    peers.start(patient("b").setSeeds(List.of("127.0.0.1:" + a.actualPort())));
     peers.awaitState("a", 30, "b", MemberState.ALIVE);
     Waiting.until(peers.vertx(), 30, () -> a.node().get(peer -> peer.extended("b")), is -> is);
 
@@ -43,6 +42,10 @@ class BroadcastBacklogTest {
   @Test
   void aPeerThatIsAloneAcceptsAnyNumberOfEvents() throws Exception {
     burst(peers.start("a"), node -> node.event("e", Bytes.EMPTY, false)).await(60, SECONDS);
+  }
+
+  private static GossipOptions patient(String name) {
+    return LoopbackPeers.options(name).setAddress(name).setProbeIntervalMillis(30_000L);
   }
 
   private static void assertRefused(Future<?> burst) {

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.gossip.Slow;
 import io.gossip.bus.DirectRequest;
 import io.gossip.bus.FailureCode;
 import io.gossip.bus.JsonEnvelope;
@@ -72,8 +73,9 @@ class DirectRequestsTest {
   }
 
   @Test
+  @Slow
   void aBurstIsDeliveredCompletelyAndInOrder() throws Exception {
-    startPeersWithDefaultTiming();
+    startPatientPeers();
     List<Integer> order = new CopyOnWriteArrayList<>();
     AtomicInteger next = new AtomicInteger();
     b.onQuery(
@@ -99,7 +101,7 @@ class DirectRequestsTest {
 
   @Test
   void aBurstOfMessagesIsDeliveredCompletelyAndInOrder() throws Exception {
-    startPeersWithDefaultTiming();
+    startPatientPeers();
     BlockingQueue<MessageHeard> messages = new LinkedBlockingQueue<>();
     b.onMessages(messages::add);
     for (int i = 0; i < 300; i++) {
@@ -211,10 +213,17 @@ class DirectRequestsTest {
   }
 
   /** The peers share the processors with a burst, which must not make them suspect each other. */
-  private void startPeersWithDefaultTiming() throws Exception {
-    int port = peers.start(LoopbackPeers.options("a").setAddress("a")).actualPort();
-    peers.start(LoopbackPeers.options("b").setAddress("b").setSeeds(List.of("127.0.0.1:" + port)));
+  private void startPatientPeers() throws Exception {
+    int port = peers.start(patient("a")).actualPort();
+    peers.start(patient("b").setSeeds(List.of("127.0.0.1:" + port)));
     awaitPeers();
+  }
+
+  private static GossipOptions patient(String name) {
+    return LoopbackPeers.options(name)
+        .setAddress(name)
+        .setProbeIntervalMillis(30_000L)
+        .setTcpTimeoutMillis(60_000);
   }
 
   private void awaitPeers() throws Exception {

@@ -32,6 +32,8 @@ import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import io.vertx.core.eventbus.ReplyException;
 import io.vertx.core.net.NetSocket;
+import java.net.InetSocketAddress;
+import java.net.Socket;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -73,7 +75,7 @@ class PeerCallsTest implements InboundStreams.Answerer {
           new ForeignSources(new MonotonicClock(), counters, "", traffic -> {}),
           () -> QuorumStatus.UNKNOWN);
   private final InboundStreams.Upgrade receiver = start(b, "b", keysOfB);
-  private volatile MemberAddress address = MemberAddress.parse("127.0.0.1:1");
+  private volatile MemberAddress address;
 
   private InboundStreams.Upgrade start(PeerCalls calls, String name, Keyring keys) {
     return calls.start(
@@ -154,10 +156,13 @@ class PeerCallsTest implements InboundStreams.Answerer {
   }
 
   @Test
-  void aRefusedConnectionFailsTheWaitingCalls() {
-    address = MemberAddress.parse("127.0.0.1:1");
+  void aRefusedConnectionFailsTheWaitingCalls() throws Exception {
+    try (Socket notListening = new Socket()) {
+      notListening.bind(new InetSocketAddress("127.0.0.1", 0));
+      address = MemberAddress.parse("127.0.0.1:" + notListening.getLocalPort());
 
-    assertNotDelivered(503, "cannot connect to 127.0.0.1:1", call("echo", Bytes.EMPTY));
+      assertNotDelivered(503, "cannot connect to " + address, call("echo", Bytes.EMPTY));
+    }
   }
 
   @Test
@@ -239,9 +244,11 @@ class PeerCallsTest implements InboundStreams.Answerer {
   void aStoppingMemberReportsWhichCallsItHasNotDispatched() throws Exception {
     Future<Bytes> dispatched = connectAndHold();
     run(() -> accepted.get(0).pause());
-    long before = on(() -> counters.get("streams.bytes.out"));
     Future<Bytes> unread = call("echo", Bytes.EMPTY);
-    until(() -> counters.get("streams.bytes.out") > before);
+    // After a round trip on the same event loop, the call is in the paused socket's buffer.
+    PeerCalls other = new PeerCalls(NEVER);
+    start(other, "c", keysOfA);
+    other.call("b", "echo", Bytes.EMPTY, NEVER).await(30, SECONDS);
 
     run(receiver::close);
 
