@@ -15,7 +15,7 @@ import java.util.concurrent.TimeoutException;
 
 /** Controls a {@link MemberMain}. */
 final class MemberProcess implements AutoCloseable {
-  static final List<String> JVM_FLAGS = List.of("-Xms256m", "-Xmx3g", "-XX:+UseParallelGC");
+  static final List<String> JVM_FLAGS = List.of("-Xms256m", "-Xmx6g", "-XX:+UseParallelGC");
 
   private static final int PATIENCE_SECONDS = Integer.getInteger("patience", 100);
 
