@@ -17,6 +17,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicLongArray;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 
 /** The workloads, which are the same for all systems. Each returns its figures by row. */
 final class Load {
@@ -179,14 +180,14 @@ final class Load {
   }
 
   /** Activates keys on this member, and divides the growth of the live heap by their number. */
-  static Map<Row, Double> memory(Counters counters) throws InterruptedException {
+  static Map<Row, Double> memory(Counters counters, Consumer<Map<Row, Double>> early)
+      throws InterruptedException {
     activate(counters, 0, KEYS);
     long base = liveHeap();
     activate(counters, KEYS, KEYS + 100_000);
-    double few = (liveHeap() - base) / 100_000.0;
+    early.accept(Map.of(Row.MEMORY_100K, (liveHeap() - base) / 100_000.0));
     activate(counters, KEYS + 100_000, KEYS + 1_000_000);
-    double many = (liveHeap() - base) / 1_000_000.0;
-    return Map.of(Row.MEMORY_100K, few, Row.MEMORY_1M, many);
+    return Map.of(Row.MEMORY_1M, (liveHeap() - base) / 1_000_000.0);
   }
 
   private static void activate(Counters counters, int from, int to) throws InterruptedException {

@@ -24,10 +24,7 @@ final class MemberMain {
       Counters counters = start(MemberSetup.parse(args));
       answers.println();
       while (true) {
-        answers.println(
-            run(counters, commands.take().split(" "), commands, answers).entrySet().stream()
-                .map(figure -> figure.getKey() + "=" + figure.getValue())
-                .collect(Collectors.joining(" ")));
+        answers.println(line(run(counters, commands.take().split(" "), commands, answers)));
       }
     } catch (Exception e) {
       e.printStackTrace();
@@ -43,6 +40,12 @@ final class MemberMain {
       e.printStackTrace();
     }
     Runtime.getRuntime().halt(0);
+  }
+
+  private static String line(Map<Row, Double> figures) {
+    return figures.entrySet().stream()
+        .map(figure -> figure.getKey() + "=" + figure.getValue())
+        .collect(Collectors.joining(" "));
   }
 
   private static Counters start(MemberSetup setup) throws Exception {
@@ -66,7 +69,7 @@ final class MemberMain {
       // Answers once when it has started, and again when the next command has stopped it.
       case "steady" -> Load.steady(counters, answers::println, () -> next.poll() == null);
       case "kill" -> Load.kill(counters, Integer.parseInt(command[1]), Long.parseLong(command[2]));
-      case "memory" -> Load.memory(counters);
+      case "memory" -> Load.memory(counters, early -> answers.println(line(early)));
       default -> throw new IllegalArgumentException("unknown command " + command[0]);
     };
   }

@@ -59,7 +59,9 @@ final class Run implements AutoCloseable {
 
   /** One server that sends requests to itself. */
   void measureMemory() throws Exception {
-    results.accept(ready(launch(true)).run("memory"));
+    MemberProcess server = ready(launch(true));
+    results.accept(server.run("memory"));
+    results.accept(server.answer());
   }
 
   private MemberProcess launch(boolean serves) throws IOException {
