@@ -77,7 +77,9 @@ class KeyedRollingUpdateIT {
     assertEquals(List.of(), List.copyOf(problems));
   }
 
-  /** Increments a key about ten times a second. The last request is sent after the update has ended. */
+  /**
+   * Increments a key about ten times a second. The last request is sent after the update has ended.
+   */
   private void send(KeyedService counters, int key, int expected, Runnable done) {
     boolean last = !sending;
     counters

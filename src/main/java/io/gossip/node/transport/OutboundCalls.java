@@ -15,6 +15,7 @@ import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.Function;
 import org.jspecify.annotations.NullMarked;
@@ -92,7 +93,7 @@ final class OutboundCalls {
    */
   void memberChanged(String member, @Nullable MemberAddress address, boolean left) {
     Destination destination = destinations.get(member);
-    if (destination == null || destination.address.equals(address)) {
+    if (destination == null || Objects.equals(destination.address, address)) {
       return;
     }
     destinations.remove(member);

@@ -32,6 +32,7 @@ import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import io.vertx.core.eventbus.ReplyException;
 import io.vertx.core.net.NetSocket;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.util.ArrayList;
@@ -158,7 +159,7 @@ class PeerCallsTest implements InboundStreams.Answerer {
   @Test
   void aRefusedConnectionFailsTheWaitingCalls() throws Exception {
     try (Socket notListening = new Socket()) {
-      notListening.bind(new InetSocketAddress("127.0.0.1", 0));
+      notListening.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
       address = MemberAddress.parse("127.0.0.1:" + notListening.getLocalPort());
 
       assertNotDelivered(503, "cannot connect to " + address, call("echo", Bytes.EMPTY));
