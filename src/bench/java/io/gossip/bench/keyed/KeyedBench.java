@@ -77,7 +77,10 @@ public final class KeyedBench implements Callable<Integer> {
       Collections.reverse(order);
     }
     for (String system : noMemory ? List.<String>of() : systems) {
-      measure(system, logs.resolve(system + "-memory"), Run::measureMemory);
+      // One Pekko node takes longer to activate this many entities than the benchmark waits.
+      if (!system.equals("pekko")) {
+        measure(system, logs.resolve(system + "-memory"), Run::measureMemory);
+      }
     }
     System.out.printf(
         Locale.ROOT,
