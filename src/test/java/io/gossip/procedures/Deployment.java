@@ -29,6 +29,7 @@ final class Deployment {
   private final List<String> seeds = new ArrayList<>();
   private final JsonObject options = new JsonObject();
   private final Set<Order> givenUp = new HashSet<>();
+  private final Set<Order> foreignInvoices = new HashSet<>();
 
   Deployment(Path root) {
     this.root = root;
@@ -115,6 +116,11 @@ final class Deployment {
     givenUp.addAll(orders);
   }
 
+  /** Still expects this order, but lets it repeat an invoice because another counter issued it. */
+  void allowForeignInvoice(Order order) {
+    foreignInvoices.add(order);
+  }
+
   /** Checks that these nodes write, and serve every acknowledged order with its own invoice. */
   void verify(Machine... some) throws IOException, InterruptedException {
     for (Machine machine : some) {
@@ -124,6 +130,7 @@ final class Deployment {
     for (Machine machine : some) {
       assertContains(expected, machine.orders(), machine.toString());
     }
+    expected.removeAll(foreignInvoices);
     Map<Long, Order> invoices = new HashMap<>();
     for (Order order : expected) {
       assertNull(invoices.put(order.invoice(), order), () -> "Same counter value as " + order);

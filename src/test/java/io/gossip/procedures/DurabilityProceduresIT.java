@@ -240,6 +240,13 @@ class DurabilityProceduresIT {
     Set<Order> replaced = Order.inSnapshot(cluster.file("replaced.snapshot"));
     assertTrue(replaced.stream().noneMatch(original::contains), "Exported the kept data");
     cluster.giveUp(replaced);
+    // The seed can switch between an order's increment of the discarded counter and its put.
+    cluster.awaitOrder(seed);
+    cluster.allowForeignInvoice(
+        seed.acknowledged().stream()
+            .filter(order -> !original.contains(order) && !replaced.contains(order))
+            .findFirst()
+            .orElseThrow());
     verifyThreeVoters(true);
     await("health to recover", () -> !second.health().getString("status").equals("critical"));
   }
