@@ -70,9 +70,10 @@ retry=-Dfailsafe.rerunFailingTestsCount=$retries
 computing_stages() {
   command -v "${SHELLCHECK:-shellcheck}" >/dev/null || record skipped 'Shell lint' 'shellcheck is not installed'
   command -v npm >/dev/null || record skipped 'JavaScript lint' 'npm is not installed'
+  stage Simulations maven surefire:test@simulations &
   stage Lint deploy/lint.sh
   stage 'Compilation with the newest Vert.x' maven compiler:compile@newest-vertx -Pnewest-vertx
-  stage Simulations maven surefire:test@simulations
+  wait
 }
 
 # These stages get only the CPU time that the others leave. Linux divides CPU time between sessions
@@ -86,11 +87,6 @@ start_computing_stages() {
     computing_stages" &
   computing=$!
   trap 'kill -- "-$computing" 2>/dev/null || true' EXIT
-}
-
-user_stages() {
-  stage 'README walkthrough' deploy/newcomer.sh
-  stage 'README example from the release' deploy/newcomer.sh --from target/release
 }
 
 platform_stages() {
@@ -112,15 +108,20 @@ if $full; then progress 120 & else progress 20 & fi
 reporter=$!
 
 if $full; then
+  stage 'README walkthrough' deploy/newcomer.sh & # It has its own build, and each uses one core.
+  walkthrough=$!
   stage Build maven package invoker:install deploy:deploy -Prelease \
     -DskipTests -Dmaven.test.skip=false -Dinvoker.skip=false
-  if ! grep -q ^FAILED "$outcomes/stages.tsv"; then
+  if grep -q '^passed.Build' "$outcomes/stages.tsv"; then
     start_computing_stages
+    wait "$walkthrough" # Tests that are not retried should not compete with it.
     stage 'Unit tests' maven surefire:test -DexcludedGroups=simulation "$namespaces"
     stage 'Integration tests' maven failsafe:integration-test failsafe:verify "$retry"
-    user_stages &
+    stage 'README example from the release' deploy/newcomer.sh --from target/release &
     platform_stages
     wait $! "$computing"
+  else
+    wait "$walkthrough"
   fi
 else
   stage 'Quick tests' maven test -DexcludedGroups=io.gossip.Slow,simulation -Dspotless.check.skip \
