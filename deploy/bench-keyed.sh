@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # Compares keyed services with Pekko Cluster Sharding on real processes, and prints one table.
-# Use an otherwise idle machine. It takes about seven minutes, in a network namespace of its own.
+# Use an otherwise idle machine. It takes about twelve minutes, in a network namespace of its own.
 # For the options, run: deploy/bench-keyed.sh --help
 set -euo pipefail
 cd "$(dirname "$0")/.."
