@@ -122,7 +122,7 @@ public final class LiveGroup implements Registration {
     context = Optional.of(Vertx.currentContext());
     update(
         view.members().stream()
-            .filter(member -> present(member) && belongs.test(member))
+            .filter(member -> aliveOrSuspect(member) && belongs.test(member))
             .sorted(Comparator.comparing(Member::name))
             .toList());
     ready.tryComplete(members);
@@ -137,7 +137,7 @@ public final class LiveGroup implements Registration {
     all.forEach(listener -> listener.tell(now));
   }
 
-  private static boolean present(Member member) {
+  static boolean aliveOrSuspect(Member member) {
     return member.state() == MemberState.ALIVE || member.state() == MemberState.SUSPECT;
   }
 

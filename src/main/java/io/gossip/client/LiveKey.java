@@ -2,7 +2,6 @@ package io.gossip.client;
 
 import io.gossip.bus.StateJson;
 import io.gossip.member.Member;
-import io.gossip.member.MemberState;
 import io.gossip.member.StateEntry;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
@@ -73,8 +72,7 @@ final class LiveKey implements GroupFollower {
   /** Whether a member is alive or suspect. */
   boolean live(String name) {
     Member member = members.get(name);
-    return member != null
-        && (member.state() == MemberState.ALIVE || member.state() == MemberState.SUSPECT);
+    return member != null && LiveGroup.aliveOrSuspect(member);
   }
 
   /** Whether a member is known to be leaving, to have left or to have failed. */

@@ -1,8 +1,6 @@
 package io.gossip.client;
 
 import io.gossip.bus.internal.PeerLifecycle;
-import io.gossip.member.Member;
-import io.gossip.member.MemberState;
 import io.gossip.member.Printable;
 import io.gossip.member.StateEntry;
 import io.vertx.core.Context;
@@ -136,11 +134,7 @@ final class SingletonClaim {
                     .expecting(
                         list ->
                             list.members().stream()
-                                .filter(SingletonClaim::live)
+                                .filter(LiveGroup::aliveOrSuspect)
                                 .noneMatch(member -> occupants.contains(member.name()))));
-  }
-
-  private static boolean live(Member member) {
-    return member.state() == MemberState.ALIVE || member.state() == MemberState.SUSPECT;
   }
 }
