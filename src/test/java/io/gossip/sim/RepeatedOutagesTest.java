@@ -16,6 +16,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Past outages do not delay the detection of a hang, but lossy links still get more time. */
+@LongSimulation
 class RepeatedOutagesTest {
   private static final long SECOND = 1_000;
   private static final int SEEDS = Integer.getInteger("seeds", 5);
@@ -124,7 +125,6 @@ class RepeatedOutagesTest {
   }
 
   @Test
-  @LongSimulation
   void flappingOnALossyLinkIsDamped() {
     ProtocolConfig lan = ProtocolConfig.lan();
     ProtocolConfig off = Setting.change(lan, Map.of(Setting.FLAP_HALF_LIFE, 0L));

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.gossip.Slow;
 import io.gossip.bus.LocalBus;
 import io.gossip.bus.internal.HttpRoute;
 import io.gossip.bus.internal.Operation;
@@ -33,6 +34,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Checks that a row in the operation table is enough for a guarded and audited route. */
 @Timeout(60)
+@Slow
 class OperationRoutesTest {
   private static final List<String> ROLES = List.of("reader", "operator", "admin");
   private static final List<Operation> ROUTED =
