@@ -39,8 +39,6 @@ class AllAddressesChangeIT {
   private static final String RESOLVER = "198.18.78.1"; // a network for tests alone (RFC 2544)
   private static final String BEFORE = "198.18.76.";
   private static final String AFTER = "198.18.77.";
-  private static final List<String> QUICK_START =
-      List.of("-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC");
   private static final Duration PATIENCE = Duration.ofSeconds(90);
 
   @TempDir private Path folder;
@@ -89,7 +87,6 @@ class AllAddressesChangeIT {
               "--name=pod-" + i,
               "--bind=" + network + i + ":" + PORT,
               "--config=" + config(dns));
-      process.command().addAll(1, QUICK_START);
       agents.add(Agent.of(hosts.on("pod-" + i, process).start()));
     }
     Map<String, String> all = new TreeMap<>();

@@ -11,6 +11,10 @@ import java.util.concurrent.TimeUnit;
 
 /** The runnable jar that the build made, run the way users run it. */
 public final class Jar {
+  /** The JVM flags of {@code deploy/gossip} that shorten the start. */
+  public static final List<String> QUICK_START =
+      List.of("-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1");
+
   private static final int SECONDS = 60;
 
   private Jar() {}
@@ -41,7 +45,7 @@ public final class Jar {
   public static ProcessBuilder process(Path folder, String command, String... options) {
     List<String> line = new ArrayList<>();
     line.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
-    line.addAll(List.of("-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1")); // as deploy/gossip does
+    line.addAll(QUICK_START);
     line.add("-Dstdout.encoding=" + StandardCharsets.UTF_8);
     line.addAll(List.of("-jar", System.getProperty("gossip.jar"), command));
     line.addAll(List.of(options));

@@ -28,9 +28,6 @@ final class GossipOnHost implements Watched {
   /** The stream says something every 5 s. */
   private static final int READ_MILLIS = 12_000;
 
-  private static final List<String> JVM =
-      List.of("-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "-Xmx96m");
-
   private final FaultyNetwork network;
   private final String name;
   private final Path folder;
@@ -63,7 +60,7 @@ final class GossipOnHost implements Watched {
     options.add("--db=" + folder.resolve(name + ".db"));
     seeds.forEach(seed -> options.add("--join=" + network.address(seed) + ":" + PORT));
     ProcessBuilder agent = Jar.process(folder, "agent", options.toArray(String[]::new));
-    agent.command().addAll(1, JVM);
+    agent.command().add(1, "-Xmx96m");
     File log = folder.resolve(name + ".log").toFile();
     process.start(
         network

@@ -148,7 +148,6 @@ class ConsulIT {
             "--tag=dc=" + datacenter,
             "--tag=build=1.7.3"));
     ProcessBuilder agent = Jar.process(folder, "agent", flags.toArray(String[]::new));
-    agent.command().addAll(1, List.of("-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC"));
     return network.start(agent, folder.resolve(name + ".log"));
   }
 

@@ -39,8 +39,6 @@ class NetworksIT {
   private static final int PATIENCE_SECONDS = 150;
   private static final String NAME_SERVER = "fd42::53";
   private static final String CLUSTER_DOMAIN = "shop.svc.cluster.test";
-  private static final List<String> QUICK_START =
-      List.of("-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC");
 
   @TempDir private Path folder;
   private final List<Process> processes = new ArrayList<>();
@@ -280,9 +278,7 @@ class NetworksIT {
   }
 
   private ProcessBuilder gossip(String command, String... options) {
-    ProcessBuilder program = Jar.process(folder, command, options);
-    program.command().addAll(1, QUICK_START);
-    return program;
+    return Jar.process(folder, command, options);
   }
 
   /** The host has its own mount namespace, in which only the test's name server is known. */
@@ -341,7 +337,7 @@ class NetworksIT {
 
     Member(String kind, String name, String seed) throws IOException {
       this.name = name;
-      List<String> line = new ArrayList<>(QUICK_START);
+      List<String> line = new ArrayList<>(Jar.QUICK_START);
       line.add(0, Path.of(System.getProperty("java.home"), "bin", "java").toString());
       line.add("-Dorg.slf4j.simpleLogger.defaultLogLevel=info");
       line.addAll(List.of("-cp", classPath(), NetworkMember.class.getName(), kind, name, seed));
