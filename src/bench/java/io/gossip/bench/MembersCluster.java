@@ -67,16 +67,7 @@ final class MembersCluster {
   private void update(long version, BenchReport report) throws Exception {
     BenchPeer origin = anyMember();
     Spread spread = new Spread(origin.name(), setup.peers() - 1);
-    Sightings listener =
-        new Sightings() {
-          @Override
-          public void updated(String peer, String member, long seen) {
-            if (member.equals(origin.name()) && seen == version) {
-              spread.reached(peer);
-            }
-          }
-        };
-    follow(spread, listener, () -> origin.update(version));
+    follow(spread, spread.ofUpdate(version), () -> origin.update(version));
     spread.report(field(report, MembersRow.UPDATE_EACH), field(report, MembersRow.UPDATE));
   }
 
@@ -86,16 +77,7 @@ final class MembersCluster {
     Bytes payload = Bytes.wrap(bytes);
     BenchPeer origin = anyMember();
     Spread spread = new Spread(origin.name(), setup.peers() - 1);
-    Sightings listener =
-        new Sightings() {
-          @Override
-          public void delivered(String peer, Bytes received) {
-            if (received.equals(payload)) {
-              spread.reached(peer);
-            }
-          }
-        };
-    follow(spread, listener, () -> origin.broadcast(payload));
+    follow(spread, spread.ofBroadcast(payload), () -> origin.broadcast(payload));
     spread.report(field(report, MembersRow.BROADCAST_EACH), field(report, MembersRow.BROADCAST));
   }
 

@@ -1,14 +1,15 @@
 package io.gossip.bench;
 
 import io.vertx.core.json.JsonObject;
-import java.io.BufferedReader;
 import java.io.IOException;
 import java.net.BindException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.file.Path;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Deque;
 import java.util.List;
 import java.util.Random;
 import java.util.UUID;
@@ -37,11 +38,6 @@ public final class ClusterBench {
           "--add-opens=jdk.management/com.sun.management.internal=ALL-UNNAMED");
 
   static final int NODES = 3;
-  static final String FIGURES = "FIGURES ";
-  static final String PROGRESS = "PROGRESS ";
-
-  /** How Java tells why it has ended. */
-  private static final String PROBLEM = "Exception in thread \"main\" ";
 
   private final List<String> managers;
   private final ClusterPlan plan;
@@ -74,7 +70,7 @@ public final class ClusterBench {
     this.progress = progress;
   }
 
-  /** The figures of each manager, taken in turn so that a busy machine is so for all. */
+  /** The figures of each manager, from this many rounds that each start new clusters. */
   public JsonObject run(int repeat) throws IOException, InterruptedException {
     return run(repeat, new ClusterResults(null));
   }
@@ -88,43 +84,44 @@ public final class ClusterBench {
       throws IOException, InterruptedException {
     List<String> order = new ArrayList<>(managers);
     for (int round = 1; round <= repeat; round++) {
-      for (String manager : order) {
-        progress.accept(manager + ", " + round + " of " + repeat);
-        ClusterPlan run = plan.in(plan.directory().resolve(UUID.randomUUID().toString()));
-        results.add(manager, plan, once(manager, run));
-      }
+      progress.accept("round " + round + " of " + repeat);
+      round(order, results);
       Collections.rotate(order, -1);
     }
     return results.toJson();
   }
 
-  private JsonObject once(String manager, ClusterPlan run)
+  /**
+   * Starts and warms up the clusters one after the other, and then lets them take short turns. The
+   * speed of a shared machine varies from second to second, which thus affects all of them alike.
+   */
+  private void round(List<String> order, ClusterResults results)
       throws IOException, InterruptedException {
-    Consumer<String> steps = step -> progress.accept("  " + step);
-    if (manager.equals(EtcdCluster.NAME)) {
-      return EtcdCluster.measure(run, steps);
-    }
-    List<String> line = ClusterRun.command(manager, 0, freePorts(NODES), run);
-    Process process = new ProcessBuilder(line).redirectErrorStream(true).start();
-    try (BufferedReader output = process.inputReader()) {
-      String found = null;
-      String problem = "no output";
-      for (String said = output.readLine(); said != null; said = output.readLine()) {
-        if (said.startsWith(PROGRESS)) {
-          steps.accept(said.substring(PROGRESS.length()));
+    Deque<ClusterProcess> running = new ArrayDeque<>();
+    try {
+      for (String manager : order) {
+        ClusterPlan run = plan.in(plan.directory().resolve(UUID.randomUUID().toString()));
+        Consumer<String> steps = step -> progress.accept("  " + manager + ": " + step);
+        if (manager.equals(EtcdCluster.NAME)) {
+          results.add(manager, plan, EtcdCluster.measure(run, steps));
+        } else {
+          running.add(
+              new ClusterProcess(
+                  manager, ClusterRun.command(manager, 0, freePorts(NODES), run), steps));
+          running.getLast().turn();
         }
-        found = said.startsWith(FIGURES) ? said.substring(FIGURES.length()) : found;
-        problem = said.startsWith(PROBLEM) ? said.substring(PROBLEM.length()) : problem;
       }
-      if (found == null) {
-        throw new IOException("the benchmark with " + manager + " did not finish: " + problem);
+      while (!running.isEmpty()) {
+        ClusterProcess next = running.getFirst();
+        if (next.turn()) {
+          running.add(next);
+        } else {
+          results.add(next.manager(), plan, next.figures());
+        }
+        running.removeFirst();
       }
-      if (process.waitFor() != 0) {
-        steps.accept("keeping only the figures so far, because the run failed: " + problem);
-      }
-      return new JsonObject(found);
     } finally {
-      process.destroyForcibly().waitFor();
+      running.forEach(ClusterProcess::close);
     }
   }
 

@@ -1,6 +1,5 @@
 package io.gossip.bench;
 
-import io.vertx.core.Vertx;
 import io.vertx.core.spi.cluster.ClusterManager;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -58,9 +57,6 @@ public interface ClusterKind {
   default Optional<ClusterManager> client(int port, List<Integer> ports) {
     return Optional.empty();
   }
-
-  /** Called once a node has joined its cluster. */
-  default void started(Vertx vertx) {}
 
   /**
    * The one of this name.

@@ -13,6 +13,7 @@ import java.util.Locale;
 import java.util.Random;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
@@ -26,12 +27,20 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 final class ClusterLoad {
   private static final int KEYS = 1_000;
-  private static final long WARM_UP_SLICE_MILLIS = 250;
+  private static final long TURN_MILLIS = 250;
+
+  /** Not measured, because connections and threads may have ended since the warm-up. */
+  private static final int FIRST_TURNS = 2;
+
+  private static final long WARM_UP_SLICE_MILLIS = 50;
+
+  /** Above this share of the compilers, the warm-up pauses after each slice to leave them cores. */
+  private static final double BUSY_COMPILER_PERCENT = 25;
 
   /** The warm-up ends when the JIT compilers use less of the CPU time than this. */
   private static final double SETTLED_COMPILER_PERCENT = 2;
 
-  private static final int SLICES_PER_CHECK = 18;
+  private static final int SLICES_PER_CHECK = 63;
   private static final long TIMEOUT_MILLIS = 120_000;
 
   /** A replicated map. */
@@ -60,16 +69,19 @@ final class ClusterLoad {
   private final List<Workload> workloads = new ArrayList<>();
 
   /**
-   * Selects the map workloads of the plan.
+   * Creates it without workloads.
    *
    * @param pids the processes whose CPU time counts
    */
-  ClusterLoad(
-      ClusterPlan plan, Context context, Store store, List<Long> pids, Consumer<String> progress) {
+  ClusterLoad(ClusterPlan plan, Context context, List<Long> pids, Consumer<String> progress) {
     this.plan = plan;
     this.context = context;
     this.pids = pids;
     this.progress = progress;
+  }
+
+  /** Adds the puts and gets of the plan. */
+  void addMapRows(Store store) {
     for (int bytes : plan.valueBytes()) {
       String name = "put" + bytes;
       if (plan.has(Row.PUT)) {
@@ -109,42 +121,33 @@ final class ClusterLoad {
     return prefix + "/" + number % KEYS;
   }
 
-  /** Runs the workloads and adds their results to the figures. */
-  void measure(JsonObject figures) throws IOException, TimeoutException {
+  /** Runs the workloads until their code is compiled, and returns the first figures. */
+  JsonObject warmUp() throws IOException, TimeoutException {
     if (workloads.isEmpty()) {
-      return;
+      return new JsonObject();
     }
     progress.accept("warming up for at most " + plan.warmUpMillis() / 1_000 + " s");
     for (Workload put : preparations) {
       run(put, 0, KEYS);
     }
     long begun = System.nanoTime();
-    warmUp(begun + TimeUnit.MILLISECONDS.toNanos(plan.warmUpMillis()));
-    figures.put("warmUpSeconds", (System.nanoTime() - begun) / 1e9);
-    CompilerShare compilers = new CompilerShare(pids);
-    for (Workload workload : workloads) {
-      measure(workload, figures);
-    }
-    figures.put("compilerPercent", compilers.percent());
+    warmUpUntil(begun + TimeUnit.MILLISECONDS.toNanos(plan.warmUpMillis()));
+    return JsonObject.of("warmUpSeconds", (System.nanoTime() - begun) / 1e9);
   }
 
-  /** Measures calls from several nodes, after running them for as long without measuring. */
-  void measure(String name, int inFlight, List<Caller> callers, JsonObject figures)
-      throws IOException, TimeoutException {
-    Workload workload = new Workload(name, inFlight, callers);
-    run(workload, plan.durationMillis(), 1);
-    measure(workload, figures);
-  }
-
-  private void warmUp(long end) throws IOException, TimeoutException {
+  private void warmUpUntil(long end) throws IOException, TimeoutException {
     CompilerShare compilers = new CompilerShare(pids);
-    for (int turn = 0; System.nanoTime() - end < 0; turn++) {
-      Workload workload = workloads.get(turn % workloads.size());
+    double percent = 0;
+    for (int slice = 0; System.nanoTime() - end < 0; slice++) {
+      Workload workload = workloads.get(slice % workloads.size());
       // Concurrent rounds reach the thresholds of the JIT compilers sooner.
-      boolean concurrent = turn / workloads.size() % 3 == 0;
+      boolean concurrent = slice / workloads.size() % 3 == 0;
       run(concurrent ? workload.with(plan.inFlight()) : workload, WARM_UP_SLICE_MILLIS, 1);
-      if ((turn + 1) % SLICES_PER_CHECK == 0) {
-        double percent = compilers.percent();
+      if (percent > BUSY_COMPILER_PERCENT) {
+        LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(WARM_UP_SLICE_MILLIS));
+      }
+      if ((slice + 1) % SLICES_PER_CHECK == 0) {
+        percent = compilers.percent();
         progress.accept(String.format(Locale.ROOT, "JIT compilers: %.1f%% of CPU time", percent));
         if (percent < SETTLED_COMPILER_PERCENT) {
           return;
@@ -154,29 +157,53 @@ final class ClusterLoad {
     }
   }
 
-  private void measure(Workload workload, JsonObject figures) throws IOException, TimeoutException {
+  /**
+   * Measures the workloads in alternating turns, and adds their results to the figures.
+   *
+   * @param awaitTurn blocks while other systems are being measured
+   */
+  void measure(JsonObject figures, Runnable awaitTurn) throws IOException, TimeoutException {
+    if (workloads.isEmpty()) {
+      return;
+    }
+    inTurns(FIRST_TURNS * TURN_MILLIS, awaitTurn);
+    CompilerShare compilers = new CompilerShare(pids);
+    inTurns(plan.durationMillis(), awaitTurn).forEach(times -> report(times, figures));
+    figures.put("compilerPercent", compilers.percent());
+  }
+
+  /** Measures calls from several nodes, after running them for as long without measuring. */
+  void measure(String name, int inFlight, List<Caller> callers, JsonObject figures)
+      throws IOException, TimeoutException {
+    Workload workload = new Workload(name, inFlight, callers);
+    run(workload, plan.durationMillis(), 1);
+    CallTimes times = new CallTimes(name);
+    time(workload, plan.durationMillis(), times);
+    report(times, figures);
+  }
+
+  private List<CallTimes> inTurns(long millis, Runnable awaitTurn)
+      throws IOException, TimeoutException {
+    List<CallTimes> all = workloads.stream().map(each -> new CallTimes(each.name)).toList();
+    for (long left = millis; left > 0; left -= TURN_MILLIS) {
+      for (int i = 0; i < all.size(); i++) {
+        awaitTurn.run();
+        time(workloads.get(i), Math.min(left, TURN_MILLIS), all.get(i));
+      }
+    }
+    return all;
+  }
+
+  private void time(Workload workload, long millis, CallTimes times)
+      throws IOException, TimeoutException {
     long cpuBefore = cpuMillis();
     long begun = System.nanoTime();
-    long[] nanos = run(workload, plan.durationMillis(), 1);
-    double perSecond = nanos.length * 1e9 / (System.nanoTime() - begun);
-    double cpuMicros = (cpuMillis() - cpuBefore) * 1e3 / nanos.length;
-    long[] sorted = LongStream.of(nanos).sorted().toArray();
-    double meanMicros = LongStream.of(nanos).average().orElseThrow() / 1e3;
-    figures
-        .put(workload.name + "PerSecond", perSecond)
-        .put(workload.name + "MeanMicros", meanMicros)
-        .put(workload.name + "MedianMicros", sorted[sorted.length / 2] / 1e3)
-        .put(workload.name + "P99Micros", sorted[(int) (sorted.length * 0.99)] / 1e3)
-        .put(workload.name + "CpuMicros", cpuMicros);
-    progress.accept(
-        String.format(
-            Locale.ROOT,
-            "%s: %,.0f calls/s, mean %,.0f us, median %,.0f us, CPU %,.0f us per call",
-            workload.name,
-            perSecond,
-            meanMicros,
-            sorted[sorted.length / 2] / 1e3,
-            cpuMicros));
+    long[] nanos = run(workload, millis, 1);
+    times.add(nanos, System.nanoTime() - begun, cpuMillis() - cpuBefore);
+  }
+
+  private void report(CallTimes times, JsonObject figures) {
+    progress.accept(times.addTo(figures));
   }
 
   private long cpuMillis() throws IOException {

@@ -22,13 +22,12 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Queue;
-import java.util.Random;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.IntFunction;
 
 /**
@@ -36,9 +35,6 @@ import java.util.function.IntFunction;
  * others, measures, and prints what it found as one line of JSON.
  */
 public final class ClusterRun {
-  /** As many again are registered first, without being measured. */
-  private static final int CONSUMERS = 200;
-
   private static final List<Integer> CLIENTS = List.of(3, 10, 30);
   private static final int FIRST_PUT_ATTEMPTS = 6;
   private static final int PUTS_PER_CLIENT = 8;
@@ -82,10 +78,7 @@ public final class ClusterRun {
     Thread.currentThread().setUncaughtExceptionHandler(ClusterRun::fail);
     try {
       if (number == 0) {
-        Thread parent = new Thread(ClusterRun::endWithParent, "parent");
-        parent.setDaemon(true);
-        parent.start();
-        System.out.println(ClusterBench.FIGURES + run.measure().encode());
+        System.out.println(ClusterProcess.FIGURES + run.measure(Turns.start()).encode());
       } else {
         run.serve(number);
       }
@@ -98,20 +91,8 @@ public final class ClusterRun {
   }
 
   /** Vert.x threads would otherwise keep the process alive, and the command would wait forever. */
-  private static void fail(Thread main, Throwable problem) {
+  static void fail(Thread main, Throwable problem) {
     main.getThreadGroup().uncaughtException(main, problem);
-    System.exit(1);
-  }
-
-  /** Whoever wanted the figures is gone; the other nodes end with this one. */
-  private static void endWithParent() {
-    try {
-      while (System.in.read() >= 0) {
-        // Nobody says anything here: only the end counts.
-      }
-    } catch (IOException e) {
-      // That is an end too.
-    }
     System.exit(1);
   }
 
@@ -123,11 +104,10 @@ public final class ClusterRun {
         start(named.manager(number, ports, plan.directory().resolve("node-" + number)))
             .await(120, TimeUnit.SECONDS);
     figures.put("startMillis", millisSince(begun));
-    named.started(vertx);
     return vertx;
   }
 
-  private static Future<Vertx> start(ClusterManager manager) {
+  static Future<Vertx> start(ClusterManager manager) {
     // With more, it depends on how many contexts a manager has made whether a connection and those
     // who use it share an event loop, and that makes more of a difference than the managers do.
     VertxOptions options = new VertxOptions().setEventLoopPoolSize(1);
@@ -143,8 +123,7 @@ public final class ClusterRun {
     JsonObject figures = new JsonObject();
     Vertx vertx = start(number, figures);
     EventBus bus = vertx.eventBus();
-    bus.<String>consumer(
-        "reach." + number, wanted -> reached(vertx, wanted.body()).onSuccess(wanted::reply));
+    NewConsumers.serve(vertx, number);
     bus.consumer("echo." + number, message -> message.reply(message.body()));
     bus.consumer("work", message -> message.reply("")).completion().await(30, TimeUnit.SECONDS);
     System.out.println(figures.encode());
@@ -153,16 +132,7 @@ public final class ClusterRun {
     }
   }
 
-  /** Sends a request every millisecond until a consumer responds. */
-  private static Future<String> reached(Vertx vertx, String address) {
-    return vertx
-        .eventBus()
-        .request(address, "", new DeliveryOptions().setSendTimeout(TIMEOUT_MILLIS))
-        .map("")
-        .recover(nobody -> vertx.timer(1).compose(again -> reached(vertx, address)));
-  }
-
-  private JsonObject measure() throws Exception {
+  private JsonObject measure(Turns turns) throws Exception {
     JsonObject figures = new JsonObject();
     Vertx vertx = start(0, new JsonObject());
     for (int number = 1; number < ports.size(); number++) {
@@ -180,15 +150,20 @@ public final class ClusterRun {
       progress("blocking calls");
       agreement(vertx, figures);
     }
-    load(vertx, store).measure(figures);
+    ClusterLoad load = load(vertx, store);
+    NewConsumers consumers = new NewConsumers(vertx, ports.size());
+    warmUp(load, consumers, figures);
+    load.measure(figures, turns::await);
     if (kind.startsWith(ClusterKind.GOSSIP.name())) {
       figures.put("callerLeads", leads(vertx) ? 1 : 0);
     }
     if (plan.has(Row.BUS)) {
       figures.put("requestCpuMicros", figures.remove("requestsCpuMicros"));
       progress("new consumers");
-      consumers(vertx, figures);
+      consumers.measure(figures, turns::await);
     }
+    // The remaining rows are one turn, which starts after all other clusters have come this far.
+    turns.await();
     boolean kills = plan.has(Row.KILL) || plan.has(Row.OUTAGES);
     if (kills) {
       progress("killing a node");
@@ -211,7 +186,7 @@ public final class ClusterRun {
     // After the outages, because Hazelcast would still be busy with the departure of the clients.
     if (plan.has(Row.CLIENTS)) {
       // So many nodes can overload a small machine, which must not cost the figures so far.
-      System.out.println(ClusterBench.FIGURES + figures.encode());
+      System.out.println(ClusterProcess.FIGURES + figures.encode());
       clients(load(vertx, store), figures);
     }
     // Last, because the addresses would slow down every later step.
@@ -219,6 +194,17 @@ public final class ClusterRun {
       registrations(vertx, figures);
     }
     return figures;
+  }
+
+  /** Registrations mostly wait, so they are repeated throughout the warm-up of the other calls. */
+  private void warmUp(ClusterLoad load, NewConsumers consumers, JsonObject figures)
+      throws Exception {
+    FutureTask<JsonObject> calls = new FutureTask<>(load::warmUp);
+    new Thread(calls, "warm-up").start();
+    while (plan.has(Row.BUS) && !calls.isDone()) {
+      consumers.registerSome();
+    }
+    figures.mergeIn(calls.get());
   }
 
   /** On a busy machine this node may win the election, which saves each call two messages. */
@@ -231,7 +217,7 @@ public final class ClusterRun {
   }
 
   private static void progress(String step) {
-    System.out.println(ClusterBench.PROGRESS + step);
+    System.out.println(ClusterProcess.PROGRESS + step);
   }
 
   private static ClusterLoad.Store store(Vertx vertx) throws TimeoutException {
@@ -260,7 +246,8 @@ public final class ClusterRun {
     List<Long> pids = new ArrayList<>(List.of(ProcessHandle.current().pid()));
     others.stream().filter(Process::isAlive).forEach(other -> pids.add(other.pid()));
     ClusterLoad load =
-        new ClusterLoad(plan, vertx.getOrCreateContext(), store, pids, ClusterRun::progress);
+        new ClusterLoad(plan, vertx.getOrCreateContext(), pids, ClusterRun::progress);
+    load.addMapRows(store);
     if (plan.has(Row.LOCK)) {
       SharedData shared = vertx.sharedData();
       load.add("lock", 1, n -> shared.getLock("load " + n % LOCKS).onSuccess(Lock::release));
@@ -379,42 +366,9 @@ public final class ClusterRun {
     return new JsonObject(said);
   }
 
-  /** The time until a consumer is complete, and until it has a message from both other nodes. */
-  private void consumers(Vertx vertx, JsonObject figures) throws Exception {
-    List<Double> complete = new ArrayList<>();
-    List<Double> reachable = new ArrayList<>();
-    Random random = new Random(0);
-    for (int i = 0; i < 2 * CONSUMERS; i++) {
-      String address = "consumer." + i;
-      List<Future<?>> reached = new ArrayList<>();
-      for (int number = 1; number < ports.size(); number++) {
-        reached.add(vertx.eventBus().request("reach." + number, address));
-      }
-      // The others are sending by then, and the registration falls anywhere between two attempts.
-      LockSupport.parkNanos(random.nextLong(2_000_000, 3_000_000));
-      AtomicLong arrived = new AtomicLong();
-      long begun = System.nanoTime();
-      vertx
-          .eventBus()
-          .consumer(
-              address,
-              message -> {
-                arrived.set(System.nanoTime());
-                message.reply("");
-              })
-          .completion()
-          .await(30, TimeUnit.SECONDS);
-      complete.add(millisSince(begun));
-      Future.all(reached).await(30, TimeUnit.SECONDS);
-      reachable.add((arrived.get() - begun) / 1e6);
-    }
-    addSecondHalf("complete", complete, figures);
-    addSecondHalf("reachable", reachable, figures);
-  }
-
-  /** Adds the median and the 99th percentile. The first half of the times is the warm-up. */
-  private static void addSecondHalf(String name, List<Double> times, JsonObject figures) {
-    List<Double> sorted = times.stream().skip(times.size() / 2).sorted().toList();
+  /** Adds the median and the 99th percentile. */
+  static void addPercentiles(String name, List<Double> times, JsonObject figures) {
+    List<Double> sorted = times.stream().sorted().toList();
     figures.put(name, sorted.get(sorted.size() / 2));
     figures.put(name + "P99", sorted.get(sorted.size() * 99 / 100));
   }
@@ -439,7 +393,8 @@ public final class ClusterRun {
       operation.apply(i).await(30, TimeUnit.SECONDS);
       times.add(millisSince(begun));
     }
-    addSecondHalf(what, times, figures);
+    // The first half is the warm-up.
+    addPercentiles(what, times.subList(OPERATIONS, times.size()), figures);
   }
 
   /** Something that happens to other nodes. */

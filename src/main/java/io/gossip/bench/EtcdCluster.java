@@ -81,8 +81,10 @@ final class EtcdCluster {
       Promise<Integer> follower = Promise.promise();
       findFollower(vertx, vertx.createHttpClient(), ports, 0, follower);
       int port = follower.future().await(START_SECONDS, TimeUnit.SECONDS);
-      JsonObject figures = new JsonObject();
-      new ClusterLoad(plan, context, new Client(vertx, port), pids, progress).measure(figures);
+      ClusterLoad load = new ClusterLoad(plan, context, pids, progress);
+      load.addMapRows(new Client(vertx, port));
+      JsonObject figures = load.warmUp();
+      load.measure(figures, () -> {});
       return figures;
     } catch (TimeoutException e) {
       throw new IOException("the benchmark with etcd did not finish: etcd did not respond", e);

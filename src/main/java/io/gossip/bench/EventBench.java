@@ -61,15 +61,7 @@ public final class EventBench {
     BenchPeer origin = peers.get(random.nextInt(peers.size()));
     IdleRate.Window window = rate.open(group);
     Spread spread = new Spread(origin.name(), peers.size() - 1);
-    Sightings sightings =
-        new Sightings() {
-          @Override
-          public void delivered(String peer, Bytes got) {
-            if (got.equals(payload)) {
-              spread.reached(peer);
-            }
-          }
-        };
+    Sightings sightings = spread.ofBroadcast(payload);
     group.listen(sightings);
     BenchGroup.await(origin.broadcast(payload));
     spread.await(PATIENCE.toNanos());

@@ -1,5 +1,6 @@
 package io.gossip.bench;
 
+import io.gossip.member.Bytes;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
@@ -26,6 +27,30 @@ final class Spread {
     if (!peer.equals(origin) && reached.putIfAbsent(peer, System.nanoTime()) == null) {
       notifyAll();
     }
+  }
+
+  /** A listener that counts the peers that see this version of the origin's metadata. */
+  Sightings ofUpdate(long version) {
+    return new Sightings() {
+      @Override
+      public void updated(String peer, String member, long seen) {
+        if (member.equals(origin) && seen == version) {
+          reached(peer);
+        }
+      }
+    };
+  }
+
+  /** A listener that counts the peers to which this broadcast is delivered. */
+  Sightings ofBroadcast(Bytes payload) {
+    return new Sightings() {
+      @Override
+      public void delivered(String peer, Bytes received) {
+        if (received.equals(payload)) {
+          reached(peer);
+        }
+      }
+    };
   }
 
   /** Waits until all have it or so much time is over since the start. */

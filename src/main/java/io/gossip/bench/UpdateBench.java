@@ -43,15 +43,7 @@ public final class UpdateBench {
   private void update(BenchGroup group, BenchPeer origin, long version, BenchReport report)
       throws Exception {
     Spread spread = new Spread(origin.name(), setup.peers() - 1);
-    Sightings sightings =
-        new Sightings() {
-          @Override
-          public void updated(String peer, String member, long seen) {
-            if (member.equals(origin.name()) && seen == version) {
-              spread.reached(peer);
-            }
-          }
-        };
+    Sightings sightings = spread.ofUpdate(version);
     group.listen(sightings);
     BenchGroup.await(origin.update(version));
     spread.await(PATIENCE.toNanos());

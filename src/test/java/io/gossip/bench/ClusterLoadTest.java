@@ -113,9 +113,11 @@ class ClusterLoadTest {
   }
 
   private JsonObject measure(Row row) throws Exception {
-    JsonObject figures = new JsonObject();
-    new ClusterLoad(plan(row), vertx.getOrCreateContext(), new MapStore(), List.of(), step -> {})
-        .measure(figures);
+    ClusterLoad load =
+        new ClusterLoad(plan(row), vertx.getOrCreateContext(), List.of(), step -> {});
+    load.addMapRows(new MapStore());
+    JsonObject figures = load.warmUp();
+    load.measure(figures, () -> {});
     return figures;
   }
 
