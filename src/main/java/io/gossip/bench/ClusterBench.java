@@ -38,6 +38,7 @@ public final class ClusterBench {
           "--add-opens=jdk.management/com.sun.management.internal=ALL-UNNAMED");
 
   static final int NODES = 3;
+  private static final int MAX_STARTS = 10;
 
   private final List<String> managers;
   private final ClusterPlan plan;
@@ -100,15 +101,11 @@ public final class ClusterBench {
     Deque<ClusterProcess> running = new ArrayDeque<>();
     try {
       for (String manager : order) {
-        ClusterPlan run = plan.in(plan.directory().resolve(UUID.randomUUID().toString()));
         Consumer<String> steps = step -> progress.accept("  " + manager + ": " + step);
         if (manager.equals(EtcdCluster.NAME)) {
-          results.add(manager, plan, EtcdCluster.measure(run, steps));
+          results.add(manager, plan, EtcdCluster.measure(inNewDirectory(), steps));
         } else {
-          running.add(
-              new ClusterProcess(
-                  manager, ClusterRun.command(manager, 0, freePorts(NODES), run), steps));
-          running.getLast().turn();
+          running.add(warmedUp(manager, steps));
         }
       }
       while (!running.isEmpty()) {
@@ -123,6 +120,26 @@ public final class ClusterBench {
     } finally {
       running.forEach(ClusterProcess::close);
     }
+  }
+
+  /** Starts a cluster, again if its caller has become the leader, and runs its first turn. */
+  private ClusterProcess warmedUp(String manager, Consumer<String> steps)
+      throws IOException, InterruptedException {
+    for (int start = 0; start < MAX_STARTS; start++) {
+      List<String> command = ClusterRun.command(manager, 0, freePorts(NODES), inNewDirectory());
+      ClusterProcess process = new ClusterProcess(manager, command, steps);
+      if (process.turn()) {
+        return process;
+      }
+      process.figures(); // throws if the run has failed
+      steps.accept("starting again, because the calling node is the leader");
+    }
+    throw new IOException(
+        "the calling node of " + manager + " became the leader in " + MAX_STARTS + " starts");
+  }
+
+  private ClusterPlan inNewDirectory() {
+    return plan.in(plan.directory().resolve(UUID.randomUUID().toString()));
   }
 
   /** Below the ephemeral range, so that no outgoing connection takes one before its node starts. */

@@ -140,6 +140,10 @@ public final class ClusterRun {
     }
     ClusterLoad.Store store = store(vertx);
     firstPut(store, FIRST_PUT_ATTEMPTS).await(120, TimeUnit.SECONDS);
+    boolean raft = kind.startsWith(ClusterKind.GOSSIP.name());
+    if (raft && leads(vertx)) {
+      return figures; // without asking for a turn, so the command starts a new cluster
+    }
     if (plan.has(Row.BUS)) {
       // Before any load, which would make the JVM fill whatever heap it has.
       Thread.sleep(REST_MILLIS);
@@ -154,7 +158,7 @@ public final class ClusterRun {
     NewConsumers consumers = new NewConsumers(vertx, ports.size());
     warmUp(load, consumers, figures);
     load.measure(figures, turns::await);
-    if (kind.startsWith(ClusterKind.GOSSIP.name())) {
+    if (raft) {
       figures.put("callerLeads", leads(vertx) ? 1 : 0);
     }
     if (plan.has(Row.BUS)) {

@@ -3,6 +3,7 @@ package io.gossip.member;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.HexFormat;
+import java.util.Objects;
 
 /**
  * An immutable byte sequence with value equality, used for addresses, metadata and payloads that
@@ -11,7 +12,7 @@ import java.util.HexFormat;
  * <p>The wire format distinguishes <i>nil</i> from <i>empty</i>. {@link #NIL} preserves the
  * distinction for re-encoding, but the two values are equal, as they are in memberlist.
  */
-public final class Bytes {
+public final class Bytes implements ByteSource {
   /** An empty value that is encoded as MessagePack nil. */
   public static final Bytes NIL = new Bytes(new byte[0]);
 
@@ -19,9 +20,17 @@ public final class Bytes {
   public static final Bytes EMPTY = new Bytes(new byte[0]);
 
   private final byte[] content;
+  private final int start;
+  private final int length;
 
   private Bytes(byte[] content) {
+    this(content, 0, content.length);
+  }
+
+  private Bytes(byte[] content, int start, int length) {
     this.content = content;
+    this.start = start;
+    this.length = length;
   }
 
   /** Copies the given bytes. */
@@ -53,12 +62,13 @@ public final class Bytes {
     return wrap(HexFormat.of().parseHex(hex));
   }
 
+  @Override
   public int length() {
-    return content.length;
+    return length;
   }
 
   public boolean isEmpty() {
-    return content.length == 0;
+    return length == 0;
   }
 
   /** Returns whether this is {@link #NIL}. The distinction matters only for encoding. */
@@ -68,40 +78,58 @@ public final class Bytes {
 
   /** Returns the unsigned byte at an index, 0 to 255. */
   public int at(int index) {
-    return content[index] & 0xff;
+    return content[start + Objects.checkIndex(index, length)] & 0xff;
   }
 
-  /** Returns a copy of {@code length} bytes starting at {@code offset}. */
-  public Bytes slice(int offset, int length) {
-    return copyOf(content, offset, length);
+  /** Returns a copy of {@code count} bytes starting at {@code offset}. */
+  public Bytes slice(int offset, int count) {
+    return offset >= 0 && count <= length - offset
+        ? copyOf(content, start + offset, count)
+        : copyOf(toArray(), offset, count);
+  }
+
+  /**
+   * Returns {@code count} bytes starting at {@code offset} without copying them. The result keeps
+   * all of these bytes in memory, so use {@link #slice} for values that are stored.
+   */
+  public Bytes view(int offset, int count) {
+    Objects.checkFromIndexSize(offset, count, length);
+    return count == 0 ? EMPTY : new Bytes(content, start + offset, count);
   }
 
   public byte[] toArray() {
-    return content.clone();
+    return Arrays.copyOfRange(content, start, start + length);
   }
 
-  /** Copies all bytes into the target array, which must be large enough. */
+  @Override
   public void copyTo(byte[] target, int offset) {
-    System.arraycopy(content, 0, target, offset, content.length);
+    System.arraycopy(content, start, target, offset, length);
   }
 
   /** Decodes the bytes as UTF-8. Malformed sequences become replacement characters. */
   public String text() {
-    return new String(content, StandardCharsets.UTF_8);
+    return new String(content, start, length, StandardCharsets.UTF_8);
   }
 
   public String hex() {
-    return HexFormat.of().formatHex(content);
+    return HexFormat.of().formatHex(content, start, start + length);
   }
 
   @Override
   public boolean equals(Object other) {
-    return other instanceof Bytes bytes && Arrays.equals(content, bytes.content);
+    return other instanceof Bytes that
+        && Arrays.equals(
+            content, start, start + length, that.content, that.start, that.start + that.length);
   }
 
+  /** The same as {@link Arrays#hashCode(byte[])}. Nodes exchange it, so it must not change. */
   @Override
   public int hashCode() {
-    return Arrays.hashCode(content);
+    int hash = 1;
+    for (int i = start; i < start + length; i++) {
+      hash = 31 * hash + content[i];
+    }
+    return hash;
   }
 
   @Override

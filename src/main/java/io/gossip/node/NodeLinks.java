@@ -1,5 +1,6 @@
 package io.gossip.node;
 
+import io.gossip.member.ByteSource;
 import io.gossip.member.Bytes;
 import io.gossip.member.Member;
 import io.gossip.member.MemberAddress;
@@ -38,9 +39,14 @@ public final class NodeLinks implements NodeListener {
    *
    * @return false if no connection is ready, so that the message must be sent another way
    */
-  public boolean send(String member, Bytes message) {
+  public boolean send(String member, ByteSource message) {
     MemberAddress address = addresses.get(member);
     return !left && outbound != null && address != null && outbound.send(member, address, message);
+  }
+
+  /** See {@link #send(String, ByteSource)}. */
+  public boolean send(String member, Bytes message) {
+    return send(member, (ByteSource) message);
   }
 
   /** Whether the connection to the member is known not to work at the moment. */

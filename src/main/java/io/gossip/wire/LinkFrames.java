@@ -1,5 +1,6 @@
 package io.gossip.wire;
 
+import io.gossip.member.ByteSource;
 import io.gossip.member.Bytes;
 import io.gossip.member.LimitExceeded;
 import java.nio.ByteBuffer;
@@ -36,8 +37,13 @@ public final class LinkFrames {
   }
 
   /** The space that a message takes in a frame. */
-  public static int size(Bytes message) {
+  public static int size(ByteSource message) {
     return LENGTH + message.length();
+  }
+
+  /** See {@link #size(ByteSource)}. */
+  public static int size(Bytes message) {
+    return size((ByteSource) message);
   }
 
   /**
@@ -45,9 +51,9 @@ public final class LinkFrames {
    *
    * @throws LimitExceeded if the messages exceed {@link #CAPACITY}
    */
-  public byte[] encode(List<Bytes> messages) {
+  public byte[] encode(List<? extends ByteSource> messages) {
     int size = 0;
-    for (Bytes message : messages) {
+    for (ByteSource message : messages) {
       size += size(message);
     }
     if (size > CAPACITY) {
@@ -55,7 +61,7 @@ public final class LinkFrames {
     }
     byte[] frame = new byte[LENGTH + size + (key == null ? 0 : TAG)];
     ByteBuffer out = ByteBuffer.wrap(frame).putInt(frame.length - LENGTH);
-    for (Bytes message : messages) {
+    for (ByteSource message : messages) {
       message.copyTo(frame, out.putInt(message.length()).position());
       out.position(out.position() + message.length());
     }
@@ -71,6 +77,7 @@ public final class LinkFrames {
 
   /**
    * Takes the next bytes of the link, and returns the messages of the frames that they complete.
+   * The messages share the memory of their frame, so the chunk must not be modified afterwards.
    *
    * @throws DecodeException if a frame is invalid; the link must then be closed
    */
@@ -93,7 +100,7 @@ public final class LinkFrames {
       in.drop(LENGTH + (int) size);
     }
     if (!messages.isEmpty()) {
-      // An idle link must not keep the buffer of its largest frame.
+      // The buffer now belongs to the messages, and an idle link must not keep a large one.
       in = new ByteQueue(in.take(in.size()));
     }
     return messages;
@@ -127,7 +134,7 @@ public final class LinkFrames {
       if (length < 0 || length > content.remaining()) {
         throw new DecodeException(DropReason.TRUNCATED);
       }
-      messages.add(Bytes.copyOf(content.array(), content.position(), length));
+      messages.add(Bytes.wrap(content.array()).view(content.position(), length));
       content.position(content.position() + length);
     } while (content.hasRemaining());
   }

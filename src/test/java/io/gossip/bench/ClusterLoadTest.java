@@ -11,6 +11,8 @@ import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.List;
@@ -48,6 +50,41 @@ class ClusterLoadTest {
     assertEquals(Set.of("putsPerSecond"), rates(figures));
     assertEquals(Set.of(50), valueSizes());
     assertEquals(7, maxInFlight);
+  }
+
+  @Test
+  void makesCallsOnlyDuringItsTurns() throws Exception {
+    List<Integer> openCalls = new ArrayList<>();
+    ClusterLoad load = load(Row.PUT);
+
+    load.measure(new JsonObject(), () -> openCalls.add(inFlight));
+
+    // Each of the two value sizes has two unmeasured turns, and one for the 200 ms of the plan.
+    assertEquals(Collections.nCopies(6, 0), openCalls);
+  }
+
+  @Test
+  void combinesTheTimesOfAllTurns() {
+    CallTimes times = new CallTimes("put");
+    times.add(new long[] {4_000, 1_000}, 100_000_000, 1);
+    times.add(new long[] {13_000}, 400_000_000, 2);
+    JsonObject figures = new JsonObject();
+
+    times.addTo(figures);
+
+    assertEquals(
+        JsonObject.of(
+            "putPerSecond",
+            6.0,
+            "putMeanMicros",
+            6.0,
+            "putMedianMicros",
+            4.0,
+            "putP99Micros",
+            13.0,
+            "putCpuMicros",
+            1_000.0),
+        figures);
   }
 
   @Test
@@ -112,10 +149,15 @@ class ClusterLoadTest {
     return new ClusterPlan(Set.of(row), List.of(3, 300), 50, 7, 0, 200, Path.of("unused"));
   }
 
-  private JsonObject measure(Row row) throws Exception {
+  private ClusterLoad load(Row row) {
     ClusterLoad load =
         new ClusterLoad(plan(row), vertx.getOrCreateContext(), List.of(), step -> {});
     load.addMapRows(new MapStore());
+    return load;
+  }
+
+  private JsonObject measure(Row row) throws Exception {
+    ClusterLoad load = load(row);
     JsonObject figures = load.warmUp();
     load.measure(figures, () -> {});
     return figures;

@@ -41,6 +41,26 @@ class LinkFramesTest {
   }
 
   @Test
+  void laterChunksDoNotOverwriteEarlierMessages() throws Exception {
+    List<Bytes> sent = new ArrayList<>();
+    StringBuilder hex = new StringBuilder();
+    for (int i = 0; i < 8; i++) {
+      sent.add(Bytes.ofText(String.valueOf(i).repeat(20 - 2 * i)));
+      hex.append(Bytes.wrap(new LinkFrames(null).encode(List.of(sent.get(i)))).hex());
+    }
+    Bytes stream = Bytes.ofHex(hex.toString());
+
+    for (int size = 1; size <= stream.length(); size++) {
+      LinkFrames in = new LinkFrames(null);
+      List<Bytes> decoded = new ArrayList<>();
+      for (int at = 0; at < stream.length(); at += size) {
+        decoded.addAll(in.decode(stream.slice(at, Math.min(size, stream.length() - at)).toArray()));
+      }
+      assertEquals(sent, decoded);
+    }
+  }
+
+  @Test
   void encryptedFramesArriveInChunksOfAnySize() throws Exception {
     LinkFrames out = sender.complete(challenge);
     Bytes stream =

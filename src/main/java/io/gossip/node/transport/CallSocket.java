@@ -84,7 +84,7 @@ final class CallSocket {
     totalBytes += size;
     bytesOut.add(size);
     unwritten.accept(size);
-    socket.write(Buffer.buffer(frame)).onComplete(written -> unwritten.accept(-size));
+    socket.write(FrameBuffers.wrap(frame)).onComplete(written -> unwritten.accept(-size));
   }
 
   /** Returns the messages that these bytes complete. */
@@ -92,7 +92,7 @@ final class CallSocket {
     totalBytes += chunk.length();
     bytesIn.add(chunk.length());
     List<CallMessage> messages = new ArrayList<>();
-    for (Bytes message : in.decode(chunk.getBytes())) {
+    for (Bytes message : in.decode(FrameBuffers.unwrap(chunk))) {
       messages.add(CallMessage.decode(message));
     }
     return messages;

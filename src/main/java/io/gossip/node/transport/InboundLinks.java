@@ -132,7 +132,7 @@ public final class InboundLinks implements InboundStreams.Upgrade {
       progressed = true;
       List<Bytes> messages;
       try {
-        messages = frames.decode(chunk.getBytes());
+        messages = frames.decode(FrameBuffers.unwrap(chunk));
       } catch (DecodeException e) {
         counters.add("drops", e.reason().text());
         close();

@@ -1,6 +1,6 @@
 package io.gossip.node.transport;
 
-import io.gossip.member.Bytes;
+import io.gossip.member.ByteSource;
 import io.gossip.member.MemberAddress;
 import io.gossip.node.stats.Counters;
 import io.gossip.wire.DecodeException;
@@ -85,7 +85,7 @@ public final class OutboundLinks {
    * Queues a message, which is written at the end of this turn of the event loop and is lost if the
    * link fails. Returns false if the caller has to send it another way.
    */
-  public boolean send(String member, MemberAddress address, Bytes message) {
+  public boolean send(String member, MemberAddress address, ByteSource message) {
     if (closed || !address.dialable() || LinkFrames.size(message) > LinkFrames.CAPACITY) {
       return false;
     }
@@ -142,7 +142,7 @@ public final class OutboundLinks {
     private final MemberAddress address;
     private final LinkHandshake handshake;
     private final Buffer challenge = Buffer.buffer();
-    private final List<Bytes> queued = new ArrayList<>();
+    private final List<ByteSource> queued = new ArrayList<>();
     private @Nullable NetSocket socket;
     private @Nullable LinkFrames frames;
     private int queuedBytes;
@@ -211,7 +211,7 @@ public final class OutboundLinks {
       silentTicks = 0;
     }
 
-    boolean offer(Bytes message) {
+    boolean offer(ByteSource message) {
       int size = LinkFrames.size(message);
       if (ended
           || frames == null
@@ -249,7 +249,7 @@ public final class OutboundLinks {
       sentBytes += size;
       unwrittenBytes += size;
       bytesOut.add(size);
-      to.write(Buffer.buffer(bytes)).onComplete(written -> unwrittenBytes -= size);
+      to.write(FrameBuffers.wrap(bytes)).onComplete(written -> unwrittenBytes -= size);
     }
 
     /** Returns whether to keep it. A failed link is kept for a while, to delay the next attempt. */

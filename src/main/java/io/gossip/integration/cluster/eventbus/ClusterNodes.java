@@ -118,9 +118,9 @@ public final class ClusterNodes implements io.gossip.node.NodeListener {
     return orderly.containsKey(id);
   }
 
-  /** The feature level of another node; on the peer's context only. */
-  public int featureLevel(String id) {
-    Told told = members.get(VertxNode.member(id));
+  /** The feature level of another member's node; on the peer's context only. */
+  public int featureLevel(String member) {
+    Told told = members.get(member);
     return told == null ? 0 : told.featureLevel;
   }
 

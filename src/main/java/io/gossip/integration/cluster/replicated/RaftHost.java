@@ -9,6 +9,7 @@ import io.gossip.integration.cluster.eventbus.FeatureLevel;
 import io.gossip.integration.cluster.eventbus.InnerPeer;
 import io.gossip.integration.cluster.raft.Consensus;
 import io.gossip.integration.cluster.raft.message.Fragments;
+import io.gossip.integration.cluster.raft.model.ByteWriter;
 import io.gossip.integration.cluster.raft.model.Group;
 import io.gossip.integration.cluster.raft.model.Host;
 import io.gossip.integration.cluster.raft.model.Place;
@@ -325,7 +326,7 @@ public final class RaftHost implements Host, NodeListener {
 
   @Override
   public int featureLevel(String node) {
-    return node.equals(self) ? Consensus.FEATURE_LEVEL : nodes.featureLevel(ids.node(node));
+    return node.equals(self) ? Consensus.FEATURE_LEVEL : nodes.featureLevel(member(node));
   }
 
   @Override
@@ -365,7 +366,7 @@ public final class RaftHost implements Host, NodeListener {
 
   /** The name of the member behind a Raft ID. */
   public String member(String node) {
-    return VertxNode.member(ids.node(node));
+    return ids.member(node);
   }
 
   @Override
@@ -392,14 +393,14 @@ public final class RaftHost implements Host, NodeListener {
   public void send(String node, Bytes message) {
     String member = member(node);
     boolean acceptsLinks = featureLevel(node) > 0;
-    for (Bytes part : Fragments.of(message, random.nextLong())) {
+    for (ByteWriter part : Fragments.of(message, random.nextLong())) {
       if (acceptsLinks && links.send(member, part)) {
         continue;
       }
       peer()
           .node()
           .commands()
-          .message(ClusterMessage.payload(part), member)
+          .message(ClusterMessage.payload(part.done()), member)
           .onFailure(cause -> sendFailed(node, cause));
     }
   }

@@ -27,7 +27,11 @@ final class ReplicaIds {
   private static final Comparator<Claim> SENIORITY =
       Comparator.comparingLong(Claim::since).thenComparing(Claim::node);
 
-  private record Claim(String node, String id, boolean durable, long since) {}
+  private record Claim(String node, String member, String id, boolean durable, long since) {
+    Claim(String node, String id, boolean durable, long since) {
+      this(node, VertxNode.member(node), id, durable, since);
+    }
+  }
 
   private final Supplier<List<String>> nodes;
   private final Predicate<String> nodeEnded;
@@ -120,6 +124,12 @@ final class ReplicaIds {
     return holder == null ? id : holder.node;
   }
 
+  /** The name of the member that runs or last ran a Raft ID. */
+  String member(String id) {
+    Claim holder = id.equals(own.id) ? own : holder(id);
+    return holder == null ? VertxNode.member(id) : holder.member;
+  }
+
   /** Whether a present or former node has the client role. */
   boolean client(String id) {
     return id.equals(own.id) ? client : clients.containsKey(id);
@@ -135,7 +145,7 @@ final class ReplicaIds {
     if (!durable(id)) {
       return nodeEnded.test(id);
     }
-    String member = VertxNode.member(node(id));
+    String member = member(id);
     return !holders().containsKey(id)
         && nodes.get().stream().anyMatch(node -> VertxNode.member(node).equals(member));
   }

@@ -46,7 +46,7 @@ public final class WriteBatches {
 
   /** The operations of a {@link Kind#BATCH}. */
   static List<Operation> unpack(Operation batch) {
-    return new ByteReader(batch.value()).all(Operation::read);
+    return Operation.readAll(new ByteReader(batch.value()));
   }
 
   public CompletableFuture<Outcome> write(Operation operation) {

@@ -26,19 +26,16 @@ public final class Fragments {
    *
    * @param id random
    */
-  public static List<Bytes> of(Bytes message, long id) {
+  public static List<ByteWriter> of(Bytes message, long id) {
     int count = Math.max(1, (message.length() + PART_BYTES - 1) / PART_BYTES);
     if (count > MOST_PARTS) {
       throw new IllegalArgumentException("a message of " + message.length() + " bytes is too long");
     }
-    List<Bytes> parts = new ArrayList<>(count);
+    List<ByteWriter> parts = new ArrayList<>(count);
     for (int i = 0; i < count; i++) {
       int start = i * PART_BYTES;
-      Bytes part =
-          count == 1
-              ? message
-              : message.slice(start, Math.min(PART_BYTES, message.length() - start));
-      parts.add(new ByteWriter().number(id).number(i).number(count).bytes(part).done());
+      Bytes part = message.view(start, Math.min(PART_BYTES, message.length() - start));
+      parts.add(new ByteWriter().number(id).number(i).number(count).bytes(part));
     }
     return parts;
   }
@@ -53,7 +50,8 @@ public final class Fragments {
     long id = in.number();
     int index = in.small();
     int count = in.small();
-    Bytes content = in.bytes();
+    // Only the parts of a longer message are kept.
+    Bytes content = count == 1 ? in.view() : in.bytes();
     if (count > MOST_PARTS || index >= count) {
       throw new IllegalArgumentException("invalid message part " + index + " of " + count);
     }

@@ -276,7 +276,7 @@ public final class RaftCodec {
         .setSnapshotChunkIndex(in.small())
         .setSnapshotChunkCount(in.small())
         .setGroupMembersView(members(in))
-        .setOperation(new Saved(in.all(Operation::read)))
+        .setOperation(new Saved(Operation.readAll(in)))
         .build();
   }
 

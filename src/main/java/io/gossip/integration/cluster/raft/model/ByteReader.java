@@ -54,13 +54,39 @@ public final class ByteReader {
   }
 
   public String text() {
-    return bytes().text();
+    return text("");
+  }
+
+  /** Returns {@code likely} itself if that is the next text, which saves decoding and hashing. */
+  String text(String likely) {
+    Bytes next = view();
+    return isAscii(next, likely) ? likely : next.text();
+  }
+
+  private static boolean isAscii(Bytes bytes, String text) {
+    int length = bytes.length();
+    if (text.length() != length) {
+      return false;
+    }
+    for (int i = 0; i < length; i++) {
+      char expected = text.charAt(i);
+      if (expected >= 0x80 || expected != bytes.at(i)) {
+        return false;
+      }
+    }
+    return true;
   }
 
   public Bytes bytes() {
+    Bytes view = view();
+    return view.slice(0, view.length());
+  }
+
+  /** Like {@link #bytes}, but without a copy. For values that are not kept. */
+  public Bytes view() {
     int length = small();
     need(length);
-    Bytes value = source.slice(at, length);
+    Bytes value = source.view(at, length);
     at += length;
     return value;
   }

@@ -1,5 +1,6 @@
 package io.gossip.integration.cluster.raft.model;
 
+import io.gossip.member.ByteSource;
 import io.gossip.member.Bytes;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -9,7 +10,7 @@ import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
 /** Writes variable-length integers and length-prefixed bytes, which {@link ByteReader} reads. */
-public final class ByteWriter {
+public final class ByteWriter implements ByteSource {
   /** Values of this size or more are copied only once, into the result. */
   private static final int LARGE_BYTES = 128;
 
@@ -70,18 +71,28 @@ public final class ByteWriter {
   }
 
   public Bytes done() {
-    byte[] all = new byte[Math.addExact(length, insertedBytes)];
+    byte[] all = new byte[length()];
+    copyTo(all, 0);
+    return Bytes.wrap(all);
+  }
+
+  @Override
+  public int length() {
+    return Math.addExact(length, insertedBytes);
+  }
+
+  @Override
+  public void copyTo(byte[] target, int offset) {
     int from = 0;
-    int to = 0;
+    int to = offset;
     for (Insert insert : inserts) {
-      System.arraycopy(buffer, from, all, to, insert.position - from);
+      System.arraycopy(buffer, from, target, to, insert.position - from);
       to += insert.position - from;
       from = insert.position;
-      insert.value.copyTo(all, to);
+      insert.value.copyTo(target, to);
       to += insert.value.length();
     }
-    System.arraycopy(buffer, from, all, to, length - from);
-    return Bytes.wrap(all);
+    System.arraycopy(buffer, from, target, to, length - from);
   }
 
   private void room(int more) {

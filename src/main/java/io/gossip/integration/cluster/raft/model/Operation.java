@@ -1,6 +1,7 @@
 package io.gossip.integration.cluster.raft.model;
 
 import io.gossip.member.Bytes;
+import java.util.List;
 
 /**
  * An operation on a map, lock or counter. Writes go through the log and carry their caller and
@@ -25,6 +26,8 @@ public record Operation(
     Bytes expected,
     long number,
     long second) {
+
+  private static final Operation BLANK = of(Kind.PUT, "", Bytes.EMPTY);
 
   /** What can be done. Others know it by its name. */
   public enum Kind {
@@ -139,11 +142,21 @@ public record Operation(
   }
 
   public static Operation read(ByteReader in) {
+    return read(in, BLANK);
+  }
+
+  /** Reads a list of operations. Neighbors often have the same texts, and then share them. */
+  public static List<Operation> readAll(ByteReader in) {
+    Operation[] previous = {BLANK};
+    return in.all(each -> previous[0] = read(each, previous[0]));
+  }
+
+  private static Operation read(ByteReader in, Operation similar) {
     return new Operation(
-        Kind.valueOf(in.text()),
-        new Caller(in.text(), in.number(), in.number(), in.number()),
+        Kind.valueOf(in.text(similar.kind.name())),
+        new Caller(in.text(similar.caller.node), in.number(), in.number(), in.number()),
         in.number(),
-        in.text(),
+        in.text(similar.name),
         in.bytes(),
         in.bytes(),
         in.bytes(),

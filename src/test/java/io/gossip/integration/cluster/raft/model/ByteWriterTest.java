@@ -21,6 +21,9 @@ class ByteWriterTest {
     String expected = "8001" + large + "ac02" + larger + "7f" + small + "05" + "8001" + large;
 
     assertEquals(expected, out.done().hex());
+    byte[] frame = new byte[out.length() + 2];
+    out.copyTo(frame, 1);
+    assertEquals("00" + expected + "00", Bytes.wrap(frame).hex());
     assertEquals(expected + "06", out.number(6).done().hex());
   }
 }
