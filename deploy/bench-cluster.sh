@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # Compares the cluster manager with Hazelcast, Infinispan and etcd, in a network namespace that has
-# only a loopback interface. Needs etcd on the PATH. A round takes up to 15 minutes.
+# only a loopback interface. Needs etcd on the PATH. A round takes about 17 minutes.
 # usage: deploy/bench-cluster.sh [ROUNDS [DIRECTORY]]    default: 3 target/bench-cluster
 #   Each run is added to the files in DIRECTORY when it ends. With 0 rounds, they are only printed.
 set -euo pipefail
@@ -14,34 +14,29 @@ trap 'rm -rf "$build"' EXIT
 classpath=$(deploy/bench-classpath.sh "$build")
 failed=0
 
-# measure FILE MANAGER OPTION...
+# The temporary directory may be in memory, where a flush would cost nothing.
+java=(src/build/namespace/bin/java -Djava.io.tmpdir="$build" -cp "$classpath")
+
+# measure FILE MANAGERS OPTION...
 measure() {
-  # The temporary directory may be in memory, where a flush would cost nothing.
-  src/build/namespace/bin/java -Djava.io.tmpdir="$build" -cp "$classpath" io.gossip.cli.Main \
-    bench cluster --repeat 1 --duration 2s --append "$results/$1.json" --managers "${@:2}" \
-    >/dev/null || failed=1
+  "${java[@]}" io.gossip.cli.Main bench cluster --repeat 1 --warm-up 100s --duration 3s \
+    --append "$results/$1.json" --managers "${@:2}" >/dev/null || failed=1
 }
 
-# Prints the arguments, starting with a different one in each round.
+# Prints the arguments with commas, starting with a different one in each round.
 in_turn() {
-  local first=$(((round - 1) % $#))
-  echo "${@:first+1}" "${@:1:first}"
+  local first=$(((round - 1) % $#)) IFS=,
+  local order=("${@:first+1}" "${@:1:first}")
+  echo "${order[*]}"
 }
 
 for ((round = 1; round <= rounds; round++)); do
   echo "Round $round of $rounds, after $SECONDS s" >&2
-  for manager in $(in_turn gossip hazelcast infinispan); do
-    measure managers "$manager" --rows bus,put,get,lock,throughput,clients --warm-up 75s
-    measure kill "$manager" --rows kill
-  done
-  for manager in $(in_turn gossip-encrypted gossip-durable etcd); do
-    rows=put,get,lock,throughput
-    [ "$manager" != gossip-encrypted ] || rows=put,throughput
-    measure managers "$manager" --rows "$rows" --warm-up 75s
-  done
-  for manager in $(in_turn gossip gossip-no-interceptors); do
-    measure interceptors "$manager" --rows bus --warm-up 75s
-  done
+  measure managers "$(in_turn gossip hazelcast infinispan gossip-encrypted)" \
+    --rows bus,put,get,lock,throughput,clients
+  measure kill "$(in_turn gossip hazelcast infinispan)" --rows kill
+  measure managers "$(in_turn gossip-durable etcd)" --rows put,get,lock,throughput
+  "${java[@]}" io.gossip.bench.InterceptorsBench "$results/interceptors.json" || failed=1
 done
 
 # One block per file and field, with a line per manager.

@@ -69,7 +69,7 @@ public final class InterceptorsBench {
             System.err::println);
     load.add("withInterceptors", plan.inFlight(), requests(caller, true));
     load.add("withoutInterceptors", plan.inFlight(), requests(caller, false));
-    JsonObject figures = load.warmUp();
+    JsonObject figures = load.warmUp(() -> {});
     load.measure(figures, () -> {});
     return figures;
   }

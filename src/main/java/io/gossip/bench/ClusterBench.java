@@ -93,8 +93,8 @@ public final class ClusterBench {
   }
 
   /**
-   * Starts and warms up the clusters one after the other, and then lets them take short turns. The
-   * speed of a shared machine varies from second to second, which thus affects all of them alike.
+   * Starts the clusters one after the other, and then lets them take short turns. The speed of a
+   * shared machine varies from second to second, which thus affects all of them alike.
    */
   private void round(List<String> order, ClusterResults results)
       throws IOException, InterruptedException {
@@ -105,7 +105,7 @@ public final class ClusterBench {
         if (manager.equals(EtcdCluster.NAME)) {
           results.add(manager, plan, EtcdCluster.measure(inNewDirectory(), steps));
         } else {
-          running.add(warmedUp(manager, steps));
+          running.add(started(manager, steps));
         }
       }
       while (!running.isEmpty()) {
@@ -123,7 +123,7 @@ public final class ClusterBench {
   }
 
   /** Starts a cluster, again if its caller has become the leader, and runs its first turn. */
-  private ClusterProcess warmedUp(String manager, Consumer<String> steps)
+  private ClusterProcess started(String manager, Consumer<String> steps)
       throws IOException, InterruptedException {
     for (int start = 0; start < MAX_STARTS; start++) {
       List<String> command = ClusterRun.command(manager, 0, freePorts(NODES), inNewDirectory());

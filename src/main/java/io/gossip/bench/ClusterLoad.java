@@ -29,18 +29,15 @@ final class ClusterLoad {
   private static final int KEYS = 1_000;
   private static final long TURN_MILLIS = 250;
 
-  /** Not measured, because connections and threads may have ended since the warm-up. */
-  private static final int FIRST_TURNS = 2;
-
+  private static final long WARM_UP_TURN_MILLIS = 4_000;
   private static final long WARM_UP_SLICE_MILLIS = 50;
 
   /** Above this share of the compilers, the warm-up pauses after each slice to leave them cores. */
   private static final double BUSY_COMPILER_PERCENT = 25;
 
-  /** The warm-up ends when the JIT compilers use less of the CPU time than this. */
+  /** The warm-up has succeeded when the JIT compilers use less of the CPU time than this. */
   private static final double SETTLED_COMPILER_PERCENT = 2;
 
-  private static final int SLICES_PER_CHECK = 63;
   private static final long TIMEOUT_MILLIS = 120_000;
 
   /** A replicated map. */
@@ -67,6 +64,7 @@ final class ClusterLoad {
   private final Consumer<String> progress;
   private final List<Workload> preparations = new ArrayList<>();
   private final List<Workload> workloads = new ArrayList<>();
+  private int slices;
 
   /**
    * Creates it without workloads.
@@ -121,8 +119,13 @@ final class ClusterLoad {
     return prefix + "/" + number % KEYS;
   }
 
-  /** Runs the workloads until their code is compiled, and returns the first figures. */
-  JsonObject warmUp() throws IOException, TimeoutException {
+  /**
+   * Runs the workloads until their code is compiled, and returns the first figures. The remaining
+   * turns are short, and keep this system in step with those that need longer.
+   *
+   * @param awaitTurn blocks while other systems have their turn
+   */
+  JsonObject warmUp(Runnable awaitTurn) throws IOException, TimeoutException {
     if (workloads.isEmpty()) {
       return new JsonObject();
     }
@@ -130,45 +133,44 @@ final class ClusterLoad {
     for (Workload put : preparations) {
       run(put, 0, KEYS);
     }
-    long begun = System.nanoTime();
-    warmUpUntil(begun + TimeUnit.MILLISECONDS.toNanos(plan.warmUpMillis()));
-    return JsonObject.of("warmUpSeconds", (System.nanoTime() - begun) / 1e9);
-  }
-
-  private void warmUpUntil(long end) throws IOException, TimeoutException {
-    CompilerShare compilers = new CompilerShare(pids);
-    double percent = 0;
-    for (int slice = 0; System.nanoTime() - end < 0; slice++) {
-      Workload workload = workloads.get(slice % workloads.size());
-      // Concurrent rounds reach the thresholds of the JIT compilers sooner.
-      boolean concurrent = slice / workloads.size() % 3 == 0;
-      run(concurrent ? workload.with(plan.inFlight()) : workload, WARM_UP_SLICE_MILLIS, 1);
-      if (percent > BUSY_COMPILER_PERCENT) {
-        LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(WARM_UP_SLICE_MILLIS));
-      }
-      if ((slice + 1) % SLICES_PER_CHECK == 0) {
+    long spent = 0;
+    double percent = 100;
+    for (long left = plan.warmUpMillis(); left > 0; left -= WARM_UP_TURN_MILLIS) {
+      awaitTurn.run();
+      if (percent < SETTLED_COMPILER_PERCENT) {
+        exercise(TURN_MILLIS, false);
+      } else {
+        long millis = Math.min(left, WARM_UP_TURN_MILLIS);
+        CompilerShare compilers = new CompilerShare(pids);
+        exercise(millis, percent > BUSY_COMPILER_PERCENT);
+        spent += millis;
         percent = compilers.percent();
         progress.accept(String.format(Locale.ROOT, "JIT compilers: %.1f%% of CPU time", percent));
-        if (percent < SETTLED_COMPILER_PERCENT) {
-          return;
-        }
-        compilers = new CompilerShare(pids);
+      }
+    }
+    return JsonObject.of("warmUpSeconds", spent / 1e3);
+  }
+
+  private void exercise(long millis, boolean pausing) throws TimeoutException {
+    long end = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(millis);
+    for (; System.nanoTime() - end < 0; slices++) {
+      Workload workload = workloads.get(slices % workloads.size());
+      // Concurrent rounds reach the thresholds of the JIT compilers sooner.
+      boolean concurrent = slices / workloads.size() % 3 == 0;
+      run(concurrent ? workload.with(plan.inFlight()) : workload, WARM_UP_SLICE_MILLIS, 1);
+      if (pausing) {
+        LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(WARM_UP_SLICE_MILLIS));
       }
     }
   }
 
-  /**
-   * Measures the workloads in alternating turns, and adds their results to the figures.
-   *
-   * @param awaitTurn blocks while other systems are being measured
-   */
+  /** Measures the workloads in alternating turns, and adds their results to the figures. */
   void measure(JsonObject figures, Runnable awaitTurn) throws IOException, TimeoutException {
     if (workloads.isEmpty()) {
       return;
     }
-    inTurns(FIRST_TURNS * TURN_MILLIS, awaitTurn);
     CompilerShare compilers = new CompilerShare(pids);
-    inTurns(plan.durationMillis(), awaitTurn).forEach(times -> report(times, figures));
+    inTurns(awaitTurn).forEach(times -> report(times, figures));
     figures.put("compilerPercent", compilers.percent());
   }
 
@@ -182,10 +184,9 @@ final class ClusterLoad {
     report(times, figures);
   }
 
-  private List<CallTimes> inTurns(long millis, Runnable awaitTurn)
-      throws IOException, TimeoutException {
+  private List<CallTimes> inTurns(Runnable awaitTurn) throws IOException, TimeoutException {
     List<CallTimes> all = workloads.stream().map(each -> new CallTimes(each.name)).toList();
-    for (long left = millis; left > 0; left -= TURN_MILLIS) {
+    for (long left = plan.durationMillis(); left > 0; left -= TURN_MILLIS) {
       for (int i = 0; i < all.size(); i++) {
         awaitTurn.run();
         time(workloads.get(i), Math.min(left, TURN_MILLIS), all.get(i));

@@ -25,6 +25,7 @@ import java.util.Queue;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.FutureTask;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicLong;
@@ -154,9 +155,10 @@ public final class ClusterRun {
       progress("blocking calls");
       agreement(vertx, figures);
     }
+    turns.await();
     ClusterLoad load = load(vertx, store);
     NewConsumers consumers = new NewConsumers(vertx, ports.size());
-    warmUp(load, consumers, figures);
+    warmUp(load, consumers, turns, figures);
     load.measure(figures, turns::await);
     if (raft) {
       figures.put("callerLeads", leads(vertx) ? 1 : 0);
@@ -201,12 +203,21 @@ public final class ClusterRun {
   }
 
   /** Registrations mostly wait, so they are repeated throughout the warm-up of the other calls. */
-  private void warmUp(ClusterLoad load, NewConsumers consumers, JsonObject figures)
+  private void warmUp(ClusterLoad load, NewConsumers consumers, Turns turns, JsonObject figures)
       throws Exception {
-    FutureTask<JsonObject> calls = new FutureTask<>(load::warmUp);
+    Semaphore inTurn = new Semaphore(1, true);
+    Runnable awaitTurn =
+        () -> {
+          inTurn.acquireUninterruptibly();
+          turns.await();
+          inTurn.release();
+        };
+    FutureTask<JsonObject> calls = new FutureTask<>(() -> load.warmUp(awaitTurn));
     new Thread(calls, "warm-up").start();
     while (plan.has(Row.BUS) && !calls.isDone()) {
+      inTurn.acquire();
       consumers.registerSome();
+      inTurn.release();
     }
     figures.mergeIn(calls.get());
   }

@@ -83,7 +83,7 @@ final class EtcdCluster {
       int port = follower.future().await(START_SECONDS, TimeUnit.SECONDS);
       ClusterLoad load = new ClusterLoad(plan, context, pids, progress);
       load.addMapRows(new Client(vertx, port));
-      JsonObject figures = load.warmUp();
+      JsonObject figures = load.warmUp(() -> {});
       load.measure(figures, () -> {});
       return figures;
     } catch (TimeoutException e) {

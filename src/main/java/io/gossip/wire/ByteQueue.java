@@ -21,9 +21,15 @@ final class ByteQueue {
   }
 
   void append(byte[] chunk) {
+    append(chunk, Long.MAX_VALUE);
+  }
+
+  /** Appends a chunk, and reserves no room beyond the expected size of the queue. */
+  void append(byte[] chunk, long expected) {
     if (chunk.length > bytes.length - end) {
       int size = end - start;
-      byte[] roomy = start >= chunk.length && size <= start ? bytes : grown(size + chunk.length);
+      byte[] roomy =
+          start >= chunk.length && size <= start ? bytes : grown(size + chunk.length, expected);
       System.arraycopy(bytes, start, roomy, 0, size);
       bytes = roomy;
       start = 0;
@@ -33,8 +39,9 @@ final class ByteQueue {
     end += chunk.length;
   }
 
-  private byte[] grown(int needed) {
-    return new byte[Math.max(needed, Math.min(2 * bytes.length, needed + (1 << 20)))];
+  private byte[] grown(int needed, long expected) {
+    int roomy = Math.min(2 * bytes.length, needed + (1 << 20));
+    return new byte[(int) Math.max(needed, Math.min(roomy, expected))];
   }
 
   int size() {

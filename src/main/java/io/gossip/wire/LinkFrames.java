@@ -85,7 +85,7 @@ public final class LinkFrames {
     if (in.size() == 0) {
       in = new ByteQueue(chunk);
     } else {
-      in.append(chunk);
+      in.append(chunk, in.size() < LENGTH ? 0 : LENGTH + in.number(0));
     }
     List<Bytes> messages = new ArrayList<>();
     while (in.size() >= LENGTH) {

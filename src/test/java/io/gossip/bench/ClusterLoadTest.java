@@ -59,8 +59,8 @@ class ClusterLoadTest {
 
     load.measure(new JsonObject(), () -> openCalls.add(inFlight));
 
-    // Each of the two value sizes has two unmeasured turns, and one for the 200 ms of the plan.
-    assertEquals(Collections.nCopies(6, 0), openCalls);
+    // Each of the two value sizes needs two turns for the 300 ms of the plan.
+    assertEquals(Collections.nCopies(4, 0), openCalls);
   }
 
   @Test
@@ -146,7 +146,7 @@ class ClusterLoadTest {
   }
 
   private static ClusterPlan plan(Row row) {
-    return new ClusterPlan(Set.of(row), List.of(3, 300), 50, 7, 0, 200, Path.of("unused"));
+    return new ClusterPlan(Set.of(row), List.of(3, 300), 50, 7, 0, 300, Path.of("unused"));
   }
 
   private ClusterLoad load(Row row) {
@@ -158,7 +158,7 @@ class ClusterLoadTest {
 
   private JsonObject measure(Row row) throws Exception {
     ClusterLoad load = load(row);
-    JsonObject figures = load.warmUp();
+    JsonObject figures = load.warmUp(() -> {});
     load.measure(figures, () -> {});
     return figures;
   }
