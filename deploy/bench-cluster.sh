@@ -19,7 +19,7 @@ java=(src/build/namespace/bin/java -Djava.io.tmpdir="$build" -cp "$classpath")
 
 # measure FILE MANAGERS OPTION...
 measure() {
-  "${java[@]}" io.gossip.cli.Main bench cluster --repeat 1 --warm-up 100s --duration 3s \
+  "${java[@]}" io.gossip.cli.Main bench cluster --repeat 1 --duration 3s \
     --append "$results/$1.json" --managers "${@:2}" >/dev/null || failed=1
 }
 
@@ -32,11 +32,12 @@ in_turn() {
 
 for ((round = 1; round <= rounds; round++)); do
   echo "Round $round of $rounds, after $SECONDS s" >&2
-  measure managers "$(in_turn gossip hazelcast infinispan gossip-encrypted)" \
-    --rows bus,put,get,lock,throughput,clients
+  measure managers "$(in_turn gossip hazelcast infinispan)" \
+    --rows bus,put,get,lock,throughput,clients --warm-up 200s
   measure kill "$(in_turn gossip hazelcast infinispan)" --rows kill
-  measure managers "$(in_turn gossip-durable etcd)" --rows put,get,lock,throughput
-  "${java[@]}" io.gossip.bench.InterceptorsBench "$results/interceptors.json" || failed=1
+  measure managers "$(in_turn gossip-durable etcd)" --rows put,get,lock,throughput \
+    --warm-up 80s
+  "${java[@]}" io.gossip.bench.OverheadBench "$results/overhead.json" || failed=1
 done
 
 # One block per file and field, with a line per manager.

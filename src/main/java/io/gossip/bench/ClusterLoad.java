@@ -36,7 +36,7 @@ final class ClusterLoad {
   private static final double BUSY_COMPILER_PERCENT = 25;
 
   /** The warm-up has succeeded when the JIT compilers use less of the CPU time than this. */
-  private static final double SETTLED_COMPILER_PERCENT = 2;
+  private static final double SETTLED_COMPILER_PERCENT = 5;
 
   private static final long TIMEOUT_MILLIS = 120_000;
 
@@ -97,6 +97,11 @@ final class ClusterLoad {
 
   void add(String name, int inFlight, IntFunction<Future<?>> call) {
     workloads.add(workload(name, inFlight, call));
+  }
+
+  /** Adds the calls of another node in this process. */
+  void add(String name, int inFlight, Context caller, IntFunction<Future<?>> call) {
+    workloads.add(new Workload(name, inFlight, List.of(new Caller(caller, call))));
   }
 
   private Workload workload(String name, int inFlight, IntFunction<Future<?>> call) {

@@ -142,7 +142,7 @@ public final class ClusterRun {
     ClusterLoad.Store store = store(vertx);
     firstPut(store, FIRST_PUT_ATTEMPTS).await(120, TimeUnit.SECONDS);
     boolean raft = kind.startsWith(ClusterKind.GOSSIP.name());
-    if (raft && leads(vertx)) {
+    if (raft && leads(vertx, ports)) {
       return figures; // without asking for a turn, so the command starts a new cluster
     }
     if (plan.has(Row.BUS)) {
@@ -161,7 +161,7 @@ public final class ClusterRun {
     warmUp(load, consumers, turns, figures);
     load.measure(figures, turns::await);
     if (raft) {
-      figures.put("callerLeads", leads(vertx) ? 1 : 0);
+      figures.put("callerLeads", leads(vertx, ports) ? 1 : 0);
     }
     if (plan.has(Row.BUS)) {
       figures.put("requestCpuMicros", figures.remove("requestsCpuMicros"));
@@ -223,7 +223,7 @@ public final class ClusterRun {
   }
 
   /** On a busy machine this node may win the election, which saves each call two messages. */
-  private boolean leads(Vertx vertx) throws TimeoutException {
+  static boolean leads(Vertx vertx, List<Integer> ports) throws TimeoutException {
     JsonObject stats =
         new LocalBus(vertx)
             .request(Addresses.DEFAULT.stats(), new JsonObject())
@@ -235,7 +235,7 @@ public final class ClusterRun {
     System.out.println(ClusterProcess.PROGRESS + step);
   }
 
-  private static ClusterLoad.Store store(Vertx vertx) throws TimeoutException {
+  static ClusterLoad.Store store(Vertx vertx) throws TimeoutException {
     AsyncMap<String, String> map =
         vertx.sharedData().<String, String>getAsyncMap("load").await(30, TimeUnit.SECONDS);
     return new ClusterLoad.Store() {
