@@ -37,7 +37,8 @@ for ((round = 1; round <= rounds; round++)); do
   measure kill "$(in_turn gossip hazelcast infinispan)" --rows kill
   measure managers "$(in_turn gossip-durable etcd)" --rows put,get,lock,throughput \
     --warm-up 80s
-  "${java[@]}" io.gossip.bench.OverheadBench "$results/overhead.json" || failed=1
+  "${java[@]}" -Dorg.slf4j.simpleLogger.defaultLogLevel=warn io.gossip.bench.OverheadBench \
+    "$results/overhead.json" || failed=1
 done
 
 # One block per file and field, with a line per manager.
