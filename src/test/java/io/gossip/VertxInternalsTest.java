@@ -39,6 +39,10 @@ class VertxInternalsTest {
               "neither a close hook nor a context outside the current deployment is public"),
           new Use("DeploymentHook", "CloseFuture", FAILED_START),
           new Use("DeploymentHook", "ContextInternal", FAILED_START),
+          new Use(
+              "FrameBuffers",
+              "BufferInternal",
+              "Buffer has no public way to wrap an array, or to expose its own, without a copy"),
           new Use("GossipClusterManager", "VertxBootstrap", SERVICE_PROVIDER),
           new Use(
               "GossipClusterManager", "VertxInternal", VERTX_CLOSING + ", or to get its manager"),
