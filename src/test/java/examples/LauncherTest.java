@@ -4,13 +4,12 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.gossip.LocalHttp;
 import io.gossip.Slow;
 import io.gossip.client.GossipClient;
 import io.gossip.interop.LoopbackPorts;
 import io.gossip.member.Member;
 import io.vertx.core.Vertx;
-import io.vertx.core.http.HttpClientResponse;
-import io.vertx.core.http.HttpMethod;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import io.vertx.launcher.application.HookContext;
@@ -83,12 +82,7 @@ class LauncherTest {
     Vertx vertx = launch(MainVerticle.class.getName(), sample(port));
     try {
       JsonObject list =
-          vertx
-              .createHttpClient()
-              .request(HttpMethod.GET, port, "127.0.0.1", "/api/v1/members")
-              .compose(request -> request.send().compose(HttpClientResponse::body))
-              .await(10, TimeUnit.SECONDS)
-              .toJsonObject();
+          LocalHttp.body(vertx, port, "/api/v1/members").await(10, TimeUnit.SECONDS).toJsonObject();
       JsonObject self = list.getJsonArray("members").getJsonObject(0);
       assertEquals("a", self.getString("name"));
       assertEquals(new JsonObject().put("role", "web"), self.getJsonObject("tags"));

@@ -1,9 +1,8 @@
 package io.gossip.packaging;
 
+import io.gossip.LocalHttp;
 import io.vertx.core.Deployable;
 import io.vertx.core.Vertx;
-import io.vertx.core.http.HttpClientResponse;
-import io.vertx.core.http.HttpMethod;
 import io.vertx.core.json.JsonObject;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -94,11 +93,6 @@ public final class ServedPage {
   }
 
   private static String read(Vertx vertx, int port, String path) throws Exception {
-    return vertx
-        .createHttpClient()
-        .request(HttpMethod.GET, port, "127.0.0.1", path)
-        .compose(request -> request.send().compose(HttpClientResponse::body))
-        .await(10, TimeUnit.SECONDS)
-        .toString();
+    return LocalHttp.body(vertx, port, path).await(10, TimeUnit.SECONDS).toString();
   }
 }

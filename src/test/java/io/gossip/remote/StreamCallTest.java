@@ -10,6 +10,7 @@ import io.gossip.message.Source;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
+import io.vertx.core.net.NetClient;
 import io.vertx.core.net.NetServer;
 import io.vertx.core.net.NetSocket;
 import java.net.InetAddress;
@@ -29,8 +30,8 @@ class StreamCallTest {
       hasty.connectHandler(
           socket -> socket.end(Buffer.buffer("HTTP/1.1 400\r\n")).onComplete(ended));
       int port = hasty.listen(0, "127.0.0.1").await(5, TimeUnit.SECONDS).actualPort();
-      NetSocket socket =
-          vertx.createNetClient().connect(port, "127.0.0.1").await(5, TimeUnit.SECONDS);
+      NetClient client = vertx.createNetClient();
+      NetSocket socket = client.connect(port, "127.0.0.1").await(5, TimeUnit.SECONDS);
       ended.future().await(5, TimeUnit.SECONDS);
       Thread.sleep(100); // the client's side closes on the event loop, and tells nobody
       MemberAddress peer = MemberAddress.of(InetAddress.getLoopbackAddress(), port);
@@ -40,6 +41,7 @@ class StreamCallTest {
           assertThrows(
               ProbeFailure.class, () -> call.ask(socket, ping).await(10, TimeUnit.SECONDS));
       assertEquals(Trouble.CLOSED, failure.trouble(), failure.getMessage());
+      client.close();
     } finally {
       vertx.close().await(5, TimeUnit.SECONDS);
     }

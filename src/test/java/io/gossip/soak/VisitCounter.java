@@ -1,9 +1,9 @@
 package io.gossip.soak;
 
+import io.gossip.LocalHttp;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpClientResponse;
-import io.vertx.core.http.HttpMethod;
 import io.vertx.core.json.JsonObject;
 import io.vertx.ext.web.Router;
 import io.vertx.ext.web.handler.SessionHandler;
@@ -33,10 +33,12 @@ final class VisitCounter {
         .listen(0, "127.0.0.1")
         .compose(
             server ->
-                vertx
-                    .createHttpClient()
-                    .request(HttpMethod.GET, server.actualPort(), "127.0.0.1", "/"))
-        .compose(request -> request.putHeader("Cookie", cookie).send().compose(VisitCounter::read));
+                LocalHttp.get(
+                    vertx,
+                    server.actualPort(),
+                    "/",
+                    request ->
+                        request.putHeader("Cookie", cookie).send().compose(VisitCounter::read)));
   }
 
   private static Future<JsonObject> read(HttpClientResponse response) {

@@ -104,10 +104,9 @@ class GuardsTest {
 
   private String raw(int port, String request) throws Exception {
     BlockingQueue<String> heard = new LinkedBlockingQueue<>();
+    NetClient client = peers.vertx().createNetClient();
     NetSocket socket =
-        peers
-            .vertx()
-            .createNetClient()
+        client
             .connect(port, "127.0.0.1")
             .await(10, TimeUnit.SECONDS)
             .handler(bytes -> heard.add(bytes.toString()));
@@ -118,7 +117,7 @@ class GuardsTest {
       assertTrue(part != null, () -> "no more than " + answer);
       answer.append(part);
     }
-    socket.close();
+    client.close();
     return answer.toString();
   }
 

@@ -3,6 +3,7 @@ package io.gossip.integration.cluster;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.gossip.LocalHttp;
 import io.gossip.Slow;
 import io.gossip.bus.LocalBus;
 import io.gossip.bus.Schemas;
@@ -17,8 +18,6 @@ import io.gossip.web.WebVerticle;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.VertxOptions;
-import io.vertx.core.http.HttpClientResponse;
-import io.vertx.core.http.HttpMethod;
 import io.vertx.core.json.JsonObject;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -56,12 +55,7 @@ class VotersTest {
   }
 
   private static Future<String> metrics(Vertx vertx, int port) {
-    return vertx
-        .createHttpClient()
-        .request(HttpMethod.GET, port, "127.0.0.1", "/metrics")
-        .compose(request -> request.send())
-        .compose(HttpClientResponse::body)
-        .map(body -> "\n" + body);
+    return LocalHttp.body(vertx, port, "/metrics").map(body -> "\n" + body);
   }
 
   @Test
