@@ -151,9 +151,10 @@ public final class MembersBench implements Callable<Integer> {
         workers.stream().filter(each -> !compared.contains(each)).forEach(MembersProcess::close);
         inTurn(compared, "victim", "victim");
         sleep(pause);
-        // Staggered, so that no two clusters react to a signal at the same moment.
-        together(compared, "fail " + MembersRow.KILLED, Duration.ofMillis(500));
-        together(compared, "fail " + MembersRow.SILENT, Duration.ofMillis(500));
+        // A JVM compiles for seconds after its first failure, which would slow the next cluster.
+        Duration stagger = Duration.ofSeconds(pause).dividedBy(2);
+        together(compared, "fail " + MembersRow.KILLED, stagger);
+        together(compared, "fail " + MembersRow.SILENT, stagger);
       }
     } finally {
       workers.forEach(MembersProcess::close);
