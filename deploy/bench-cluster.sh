@@ -36,7 +36,7 @@ for ((round = 1; round <= rounds; round++)); do
     --rows bus,put,get,lock,throughput,clients --warm-up 200s
   measure kill "$(in_turn gossip hazelcast infinispan)" --rows kill
   measure managers "$(in_turn gossip-durable etcd)" --rows put,get,lock,throughput \
-    --warm-up 80s
+    --warm-up 200s
   "${java[@]}" -Dorg.slf4j.simpleLogger.defaultLogLevel=warn io.gossip.bench.OverheadBench \
     "$results/overhead.json" || failed=1
 done

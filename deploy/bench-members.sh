@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # Compares membership with memberlist and ScaleCube, and the agent's footprint with serf agent.
-# Use an otherwise idle machine. It takes about twelve minutes, in network namespaces of its own.
+# Use an otherwise idle machine. It takes about 15 minutes, in network namespaces of its own.
 # Results are saved in target/bench after every step.
 # usage: deploy/bench-members.sh [--quick] [--no-agent] [OPTION...]
 #   --quick is a short trial with 10 members; its figures mean little. --help lists the options.
