@@ -97,6 +97,11 @@ public final class Bytes implements ByteSource {
     return count == 0 ? EMPTY : new Bytes(content, start + offset, count);
   }
 
+  /** Returns equal bytes for storing: a copy, unless these fill nearly all of their array. */
+  public Bytes compact() {
+    return content.length - length <= length / 32 ? this : slice(0, length);
+  }
+
   public byte[] toArray() {
     return Arrays.copyOfRange(content, start, start + length);
   }
@@ -109,6 +114,12 @@ public final class Bytes implements ByteSource {
   /** Decodes the bytes as UTF-8. Malformed sequences become replacement characters. */
   public String text() {
     return new String(content, start, length, StandardCharsets.UTF_8);
+  }
+
+  /** Compares the unsigned bytes in lexicographic order. */
+  public static int compare(Bytes a, Bytes b) {
+    return Arrays.compareUnsigned(
+        a.content, a.start, a.start + a.length, b.content, b.start, b.start + b.length);
   }
 
   public String hex() {

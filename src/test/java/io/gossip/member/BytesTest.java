@@ -41,6 +41,24 @@ class BytesTest {
   }
 
   @Test
+  void onlyBytesThatNearlyFillTheirArrayAreStoredWithoutACopy() {
+    byte[] frame = new byte[33];
+    Bytes shared = Bytes.wrap(frame).view(0, 32).compact();
+    Bytes copied = Bytes.wrap(frame).view(0, 32).view(0, 31).compact();
+    frame[0] = 1;
+
+    assertEquals("01" + "00".repeat(31), shared.hex());
+    assertEquals("00".repeat(31), copied.hex());
+  }
+
+  @Test
+  void comparesTheUnsignedBytesOfAView() {
+    assertEquals(0, Bytes.compare(view, Bytes.copyOf(CONTENT)));
+    assertEquals(1, Integer.signum(Bytes.compare(view, Bytes.ofHex("617fff"))));
+    assertEquals(-1, Integer.signum(Bytes.compare(Bytes.ofHex("61c3"), view)));
+  }
+
+  @Test
   void aSliceDoesNotKeepItsSource() {
     Bytes slice = view.slice(0, 3);
     array[2] = 'b';

@@ -17,6 +17,7 @@ import io.gossip.integration.cluster.raft.message.Outbox;
 import io.gossip.integration.cluster.raft.message.RaftCodec;
 import io.gossip.integration.cluster.raft.message.Routes;
 import io.gossip.integration.cluster.raft.model.ByteReader;
+import io.gossip.integration.cluster.raft.model.ByteWriter;
 import io.gossip.integration.cluster.raft.model.Endpoint;
 import io.gossip.integration.cluster.raft.model.Group;
 import io.gossip.integration.cluster.raft.model.GroupView;
@@ -417,7 +418,7 @@ public final class Consensus {
   }
 
   /** The response of a node without MicroRaft to any message. */
-  public static Bytes unable(String node) {
+  public static ByteWriter unable(String node) {
     return new ControlMessage.Unable().encode(node);
   }
 

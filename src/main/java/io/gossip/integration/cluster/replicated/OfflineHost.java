@@ -1,5 +1,6 @@
 package io.gossip.integration.cluster.replicated;
 
+import io.gossip.integration.cluster.raft.model.ByteWriter;
 import io.gossip.integration.cluster.raft.model.Host;
 import io.gossip.member.Bytes;
 import java.util.List;
@@ -38,7 +39,7 @@ record OfflineHost(String self, Random random) implements Host {
   }
 
   @Override
-  public void send(String node, Bytes message) {
+  public void send(String node, ByteWriter message) {
     throw stopped();
   }
 

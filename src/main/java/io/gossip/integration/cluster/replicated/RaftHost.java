@@ -390,7 +390,7 @@ public final class RaftHost implements Host, NodeListener {
   }
 
   @Override
-  public void send(String node, Bytes message) {
+  public void send(String node, ByteWriter message) {
     String member = member(node);
     boolean acceptsLinks = featureLevel(node) > 0;
     for (ByteWriter part : Fragments.of(message, random.nextLong())) {

@@ -27,7 +27,7 @@ class ControlMessageTest {
   void releasedMessagesKeepTheirBytes(String type, String hex) {
     ControlMessage.Envelope read = ControlMessage.decode(Bytes.ofHex(hex));
     assertEquals(type.replaceFirst("/.*", ""), read.message().getClass().getSimpleName());
-    assertEquals(hex, read.message().encode(read.from()).hex());
+    assertEquals(hex, read.message().encode(read.from()).done().hex());
   }
 
   @Test
@@ -52,9 +52,9 @@ class ControlMessageTest {
   }
 
   private static void assertExtends(ControlMessage released, ControlMessage current) {
-    assertTrue(current.encode("a").hex().startsWith(released.encode("a").hex()));
-    assertEquals(released, ControlMessage.decode(released.encode("a")).message());
-    assertEquals(current, ControlMessage.decode(current.encode("a")).message());
+    assertTrue(current.encode("a").done().hex().startsWith(released.encode("a").done().hex()));
+    assertEquals(released, ControlMessage.decode(released.encode("a").done()).message());
+    assertEquals(current, ControlMessage.decode(current.encode("a").done()).message());
   }
 
   @Test
@@ -62,7 +62,7 @@ class ControlMessageTest {
     for (long lineage : new long[] {5, 9}) {
       Group group = new Group(2, 1, 9, "a/1\n/2@0f", List.of("b"), lineage);
       ControlMessage sent = new ControlMessage.CopyDeclined(group);
-      assertEquals(sent, ControlMessage.decode(sent.encode("a")).message());
+      assertEquals(sent, ControlMessage.decode(sent.encode("a").done()).message());
     }
   }
 

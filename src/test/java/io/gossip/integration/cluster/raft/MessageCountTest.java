@@ -156,7 +156,7 @@ class MessageCountTest {
   /** Whether the node responds to a read without hearing from any other node. */
   private boolean answers(Node leader, TermWitness witness) {
     sent.clear();
-    leader.consensus.received(new ControlMessage.Request(GET, 1, witness).encode("caller"));
+    leader.consensus.received(new ControlMessage.Request(GET, 1, witness).encode("caller").done());
     return sent.stream().anyMatch(ControlMessage.Response.class::isInstance);
   }
 }

@@ -2,6 +2,7 @@ package io.gossip.integration.cluster.raft;
 
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
+import io.gossip.integration.cluster.raft.model.ByteWriter;
 import io.gossip.integration.cluster.raft.model.Host;
 import io.gossip.integration.cluster.raft.model.Limits;
 import io.gossip.integration.cluster.raft.model.Place;
@@ -455,7 +456,8 @@ public final class SimulatedNodes {
     }
 
     @Override
-    public void send(String to, Bytes message) {
+    public void send(String to, ByteWriter written) {
+      Bytes message = written.done();
       observer.accept(message);
       if (message.length() > DATAGRAM_BYTES && !connected(to)) {
         return;

@@ -197,7 +197,7 @@ class StaleCopyTest {
     nodes
         .get(1)
         .consensus
-        .received(new ControlMessage.Raft(group, 7, vote).encode(nodes.get(0).self()));
+        .received(new ControlMessage.Raft(group, 7, vote).encode(nodes.get(0).self()).done());
     cluster.write(nodes.get(1), "later", 1);
     cluster.assertIntact(11);
   }

@@ -44,11 +44,7 @@ final class MapStore {
   private long bytes;
 
   private static int compare(Bytes a, Bytes b) {
-    int order = Integer.compare(a.length(), b.length());
-    for (int i = 0; order == 0 && i < a.length(); i++) {
-      order = Integer.compare(a.at(i), b.at(i));
-    }
-    return order;
+    return a.length() == b.length() ? Bytes.compare(a, b) : Integer.compare(a.length(), b.length());
   }
 
   static long size(Bytes key, @Nullable Bytes value) {

@@ -86,10 +86,11 @@ public sealed interface ControlMessage {
     void onTime(String from, Time message);
   }
 
-  default Bytes encode(String sender) {
+  /** Encodes it without copying its large values yet. */
+  default ByteWriter encode(String sender) {
     ByteWriter out = new ByteWriter().number(type()).text(sender);
     write(out);
-    return out.done();
+    return out;
   }
 
   /** A decoded message and its sender. */

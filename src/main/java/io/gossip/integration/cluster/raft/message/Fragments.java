@@ -26,18 +26,26 @@ public final class Fragments {
    *
    * @param id random
    */
-  public static List<ByteWriter> of(Bytes message, long id) {
+  public static List<ByteWriter> of(ByteWriter message, long id) {
     int count = Math.max(1, (message.length() + PART_BYTES - 1) / PART_BYTES);
     if (count > MOST_PARTS) {
       throw new IllegalArgumentException("a message of " + message.length() + " bytes is too long");
     }
+    if (count == 1) {
+      return List.of(header(id, 0, 1).bytes(message));
+    }
+    Bytes whole = message.done();
     List<ByteWriter> parts = new ArrayList<>(count);
     for (int i = 0; i < count; i++) {
       int start = i * PART_BYTES;
-      Bytes part = message.view(start, Math.min(PART_BYTES, message.length() - start));
-      parts.add(new ByteWriter().number(id).number(i).number(count).bytes(part));
+      Bytes part = whole.view(start, Math.min(PART_BYTES, message.length() - start));
+      parts.add(header(id, i, count).bytes(part));
     }
     return parts;
+  }
+
+  private static ByteWriter header(long id, int index, int count) {
+    return new ByteWriter().number(id).number(index).number(count);
   }
 
   /**

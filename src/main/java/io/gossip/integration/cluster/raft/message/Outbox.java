@@ -1,5 +1,6 @@
 package io.gossip.integration.cluster.raft.message;
 
+import io.gossip.integration.cluster.raft.model.ByteWriter;
 import io.gossip.integration.cluster.raft.model.Host;
 import io.gossip.integration.cluster.raft.model.Operation.Caller;
 import io.gossip.integration.cluster.raft.model.Outcome;
@@ -40,7 +41,7 @@ public final class Outbox {
   private final Map<String, Long> transitMillis = Newest.added(MAX_NODES);
 
   private final Host host;
-  private final BiConsumer<String, Bytes> network;
+  private final BiConsumer<String, ByteWriter> network;
   private final Executor whenFlushed;
   private final BooleanSupplier stalled;
   private final Consumer<ControlMessage> local;
@@ -57,7 +58,7 @@ public final class Outbox {
    */
   public Outbox(
       Host host,
-      BiConsumer<String, Bytes> network,
+      BiConsumer<String, ByteWriter> network,
       Executor whenFlushed,
       BooleanSupplier stalled,
       Consumer<ControlMessage> local) {
@@ -87,14 +88,14 @@ public final class Outbox {
     if (node.equals(host.self())) {
       gate.execute(() -> local.accept(message));
     } else {
-      Bytes bytes = message.encode(host.self());
+      ByteWriter bytes = message.encode(host.self());
       if (bytes.length() >= LARGE_BYTES) {
         long allowed = RECEIPT_MILLIS + (backlog(node) + bytes.length()) / MIN_BYTES_PER_MILLI;
         allowed += 3 * transitMillis.getOrDefault(node, 0L);
         transfers.add(
             new Transfer(
                 node,
-                fingerprint(bytes),
+                fingerprint(bytes.first(FINGERPRINT_BYTES), bytes.length()),
                 bytes.length(),
                 host.now(),
                 host.now() + Math.min(MAX_RECEIPT_MILLIS, allowed)));
@@ -115,13 +116,13 @@ public final class Outbox {
 
   public void acknowledge(String sender, Bytes message) {
     if (message.length() >= LARGE_BYTES) {
-      send(sender, new ControlMessage.Receipt(fingerprint(message)));
+      send(sender, new ControlMessage.Receipt(fingerprint(message, message.length())));
     }
   }
 
   /** The header identifies a message well enough, and hashing all of it would be costly. */
-  private static int fingerprint(Bytes large) {
-    return 31 * large.slice(0, FINGERPRINT_BYTES).hashCode() + large.length();
+  private static int fingerprint(Bytes start, int length) {
+    return 31 * start.view(0, FINGERPRINT_BYTES).hashCode() + length;
   }
 
   public void acknowledged(String node, int hash) {

@@ -71,20 +71,20 @@ public final class Routes {
   }
 
   /** Sends an encoded {@link ControlMessage}. */
-  public void send(String node, Bytes message) {
+  public void send(String node, ByteWriter message) {
     send(node, expect(node, PING_MILLIS), message, MAX_HOPS);
   }
 
-  private void send(String node, String via, Bytes message, int hops) {
+  private void send(String node, String via, ByteWriter message, int hops) {
     if (via.equals(DIRECT)) {
       host.send(node, message);
     } else {
-      host.send(via, wrap(node, message, hops));
+      host.send(via, wrap(node, message.done(), hops));
     }
   }
 
-  private Bytes wrap(String node, Bytes message, int hops) {
-    return header(RELAYED).text(node).number(hops).bytes(message).done();
+  private ByteWriter wrap(String node, Bytes message, int hops) {
+    return header(RELAYED).text(node).number(hops).bytes(message);
   }
 
   private ByteWriter header(int type) {
@@ -155,7 +155,7 @@ public final class Routes {
   }
 
   private void ping(String node, String via) {
-    send(node, via, header(PING).done(), MAX_HOPS);
+    send(node, via, header(PING), MAX_HOPS);
   }
 
   /** Forgets absent nodes, and tests whether the detours are still necessary. */
@@ -206,7 +206,7 @@ public final class Routes {
       route.silentMillis = 0;
     }
     switch (type) {
-      case PING -> send(from, via, header(PONG).number(owner.flushMillis()).done(), MAX_HOPS);
+      case PING -> send(from, via, header(PONG).number(owner.flushMillis()), MAX_HOPS);
       case PONG -> {
         owner.flushMillisOf(from, in.number());
         if (route != null) {

@@ -78,8 +78,7 @@ public final class ByteReader {
   }
 
   public Bytes bytes() {
-    Bytes view = view();
-    return view.slice(0, view.length());
+    return view().compact();
   }
 
   /** Like {@link #bytes}, but without a copy. For values that are not kept. */

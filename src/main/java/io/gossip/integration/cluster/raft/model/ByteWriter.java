@@ -59,6 +59,19 @@ public final class ByteWriter implements ByteSource {
     return this;
   }
 
+  /** Like {@code bytes(nested.done())}, without copying its large values. */
+  public ByteWriter bytes(ByteWriter nested) {
+    number(nested.length());
+    for (Insert insert : nested.inserts) {
+      inserts.add(new Insert(length + insert.position, insert.value));
+    }
+    insertedBytes = Math.addExact(insertedBytes, nested.insertedBytes);
+    room(nested.length);
+    System.arraycopy(nested.buffer, 0, buffer, length, nested.length);
+    length += nested.length;
+    return this;
+  }
+
   ByteWriter optional(@Nullable Bytes value) {
     flag(value != null);
     return value == null ? this : bytes(value);
@@ -71,9 +84,14 @@ public final class ByteWriter implements ByteSource {
   }
 
   public Bytes done() {
-    byte[] all = new byte[length()];
-    copyTo(all, 0);
-    return Bytes.wrap(all);
+    return first(length());
+  }
+
+  /** The given number of bytes from the start. */
+  public Bytes first(int count) {
+    byte[] first = new byte[count];
+    copyTo(first, 0, count);
+    return Bytes.wrap(first);
   }
 
   @Override
@@ -83,16 +101,22 @@ public final class ByteWriter implements ByteSource {
 
   @Override
   public void copyTo(byte[] target, int offset) {
+    copyTo(target, offset, offset + length());
+  }
+
+  private void copyTo(byte[] target, int offset, int end) {
     int from = 0;
     int to = offset;
     for (Insert insert : inserts) {
-      System.arraycopy(buffer, from, target, to, insert.position - from);
-      to += insert.position - from;
-      from = insert.position;
-      insert.value.copyTo(target, to);
-      to += insert.value.length();
+      int before = Math.min(insert.position - from, end - to);
+      System.arraycopy(buffer, from, target, to, before);
+      from += before;
+      to += before;
+      int inserted = Math.min(insert.value.length(), end - to);
+      insert.value.view(0, inserted).copyTo(target, to);
+      to += inserted;
     }
-    System.arraycopy(buffer, from, target, to, length - from);
+    System.arraycopy(buffer, from, target, to, end - to);
   }
 
   private void room(int more) {

@@ -75,7 +75,7 @@ public interface Host {
   }
 
   /** Sends a message, which may be lost, delayed or duplicated. */
-  void send(String node, Bytes message);
+  void send(String node, ByteWriter message);
 
   /** False while the connection to the node fails, so that at most small messages arrive. */
   default boolean connected(String node) {

@@ -26,4 +26,27 @@ class ByteWriterTest {
     assertEquals("00" + expected + "00", Bytes.wrap(frame).hex());
     assertEquals(expected + "06", out.number(6).done().hex());
   }
+
+  @Test
+  void aNestedWriterIsEncodedLikeItsBytes() {
+    assertEquals(
+        mixed().bytes(mixed().done()).number(9).done(), mixed().bytes(mixed()).number(9).done());
+  }
+
+  @Test
+  void theFirstBytesCanEndAnywhere() {
+    Bytes all = mixed().done();
+
+    for (int count = 0; count <= all.length(); count++) {
+      assertEquals(all.slice(0, count), mixed().first(count));
+    }
+  }
+
+  private static ByteWriter mixed() {
+    return new ByteWriter()
+        .text("abc".repeat(50))
+        .text("de".repeat(60))
+        .text("fg".repeat(70))
+        .text("the end");
+  }
 }
