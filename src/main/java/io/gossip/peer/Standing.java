@@ -331,8 +331,8 @@ final class Standing {
   }
 
   private void blocked(Transport transport, List<String> reported, List<Trouble> troubles) {
-    List<String> members =
-        swim.blocked(transport).stream().filter(name -> !reported.contains(name)).toList();
+    List<String> members = new ArrayList<>(swim.blocked(transport));
+    members.removeAll(reported);
     if (!members.isEmpty()) {
       boolean udp = transport == Transport.UDP;
       troubles.add(
@@ -346,7 +346,7 @@ final class Standing {
                   + transport
                   + " on the gossip port in both directions",
               transport + " is no longer blocked to any running member",
-              members));
+              List.copyOf(members)));
     }
   }
 

@@ -96,8 +96,12 @@ public final class Vivaldi {
    * another's for good; Serf itself never makes one.
    */
   static boolean usable(Coordinate coordinate) {
+    for (double component : coordinate.vector()) {
+      if (!plausible(component)) {
+        return false;
+      }
+    }
     return coordinate.vector().size() == DIMENSIONS
-        && coordinate.vector().stream().allMatch(Vivaldi::plausible)
         && plausible(coordinate.adjustment())
         && plausible(coordinate.error())
         && plausible(coordinate.height())
@@ -198,12 +202,11 @@ public final class Vivaldi {
     if (apart) {
       height = Math.max((height + from.height()) * force / length + height, MIN_HEIGHT);
     }
-    double[] moved = times(unit, force);
+    Double[] moved = new Double[unit.length];
     for (int i = 0; i < moved.length; i++) {
-      moved[i] += own.vector().get(i);
+      moved[i] = unit[i] * force + own.vector().get(i);
     }
-    List<Double> vector = Arrays.stream(moved).boxed().toList();
-    own = new Coordinate(vector, own.error(), own.adjustment(), height);
+    own = new Coordinate(List.of(moved), own.error(), own.adjustment(), height);
   }
 
   private double[] anyDirection() {

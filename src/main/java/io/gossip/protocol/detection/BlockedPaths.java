@@ -254,6 +254,9 @@ public final class BlockedPaths {
 
   /** The sorted names of the members to which a transport is blocked; at most eight. */
   public List<String> names(Transport transport) {
+    if (checks.isEmpty()) {
+      return List.of();
+    }
     return checks.values().stream()
         .filter(check -> check.blocked(transport) && !gone(check.member))
         .map(check -> check.member.name())

@@ -139,6 +139,9 @@ public final class RejectedPorts {
 
   /** Checks whether the firewalls are still there, and forgets what has expired. */
   public void due(long now, Effects out) {
+    if (ports.isEmpty()) {
+      return;
+    }
     ports.keySet().removeIf(name -> context.members().get(name) == null);
     ports
         .values()
@@ -166,6 +169,9 @@ public final class RejectedPorts {
 
   /** The names of the running members that reject this peer, sorted. */
   public List<String> names() {
+    if (ports.isEmpty()) {
+      return List.of();
+    }
     return ports.entrySet().stream()
         .filter(each -> each.getValue().state == State.REJECTED && present(each.getKey()))
         .map(Map.Entry::getKey)

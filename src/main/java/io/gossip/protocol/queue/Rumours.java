@@ -180,7 +180,7 @@ public final class Rumours {
 
   /** Whether any rumour that was heard lately is still worth telling, as far as this says. */
   public boolean any(long now, Predicate<Heard> worthTelling) {
-    if (now >= nextExpiry) {
+    if (now >= nextExpiry && !(heard.isEmpty() && stale.isEmpty())) {
       lately(now);
       stale.values().removeIf(came -> now - came > STALE_MILLIS);
     }
