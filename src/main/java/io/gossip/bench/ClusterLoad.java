@@ -31,6 +31,7 @@ final class ClusterLoad {
 
   private static final long WARM_UP_TURN_MILLIS = 4_000;
   private static final long WARM_UP_SLICE_MILLIS = 50;
+  private static final long NEW_NODES_WARM_UP_MILLIS = 32_000;
 
   /** Above this share of the compilers, the warm-up pauses after each slice to leave them cores. */
   private static final double BUSY_COMPILER_PERCENT = 25;
@@ -179,14 +180,25 @@ final class ClusterLoad {
     figures.put("compilerPercent", compilers.percent());
   }
 
-  /** Measures calls from several nodes, after running them for as long without measuring. */
+  /**
+   * Measures calls from new nodes, which first make the JIT compilers repeat some of their work.
+   */
   void measure(String name, int inFlight, List<Caller> callers, JsonObject figures)
       throws IOException, TimeoutException {
     Workload workload = new Workload(name, inFlight, callers);
-    run(workload, plan.durationMillis(), 1);
+    double percent = 100;
+    for (long left = Math.min(plan.warmUpMillis(), NEW_NODES_WARM_UP_MILLIS);
+        left > 0 && percent >= SETTLED_COMPILER_PERCENT;
+        left -= WARM_UP_TURN_MILLIS) {
+      CompilerShare compilers = new CompilerShare(pids);
+      run(workload, Math.min(left, WARM_UP_TURN_MILLIS), 1);
+      percent = compilers.percent();
+    }
+    CompilerShare compilers = new CompilerShare(pids);
     CallTimes times = new CallTimes(name);
     time(workload, plan.durationMillis(), times);
     report(times, figures);
+    figures.put(name + "CompilerPercent", compilers.percent());
   }
 
   private List<CallTimes> inTurns(Runnable awaitTurn) throws IOException, TimeoutException {

@@ -2,6 +2,7 @@ package io.gossip.bench;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gossip.bench.ClusterPlan.Row;
 import io.vertx.core.Future;
@@ -18,7 +19,9 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -61,6 +64,26 @@ class ClusterLoadTest {
 
     // Each of the two value sizes needs two turns for the 300 ms of the plan.
     assertEquals(Collections.nCopies(4, 0), openCalls);
+  }
+
+  @Test
+  void measuresTheCallsOfAllClientNodes() throws Exception {
+    Set<Integer> called = ConcurrentHashMap.newKeySet();
+    List<ClusterLoad.Caller> clients =
+        Stream.of(1, 2, 3)
+            .map(
+                client ->
+                    new ClusterLoad.Caller(
+                        vertx.getOrCreateContext(),
+                        n -> vertx.timer(1).map(due -> called.add(client))))
+            .toList();
+    JsonObject figures = new JsonObject();
+
+    load(Row.CLIENTS).measure("clients3", 2, clients, figures);
+
+    assertEquals(Set.of(1, 2, 3), called);
+    assertEquals(Set.of("clients3PerSecond"), rates(figures));
+    assertTrue(figures.containsKey("clients3CompilerPercent"));
   }
 
   @Test
