@@ -3,21 +3,21 @@ package io.gossip.bus;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assertions.fail;
 
+import io.gossip.Seeds;
 import io.gossip.Slow;
 import io.vertx.core.json.JsonObject;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
-import java.util.Random;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 
 /**
  * A slice of fuzzing in every build: requests damaged from a seed. {@code -Dfuzz.inputs=} asks for
- * more, {@code -Dfuzz.seed=} for those of a run that failed.
+ * more, {@code -Dseed=} for those of a run that failed.
  */
 class SeededJsonTest {
   private static final int INPUTS = Integer.getInteger("fuzz.inputs", 4_000);
-  private static final long SEED = Long.getLong("fuzz.seed", new Random().nextLong());
+  private static final long SEED = Seeds.first();
 
   @Test
   @Slow

@@ -3,6 +3,8 @@ package io.gossip.cli;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.gossip.NoRetry;
+import io.gossip.Seeds;
 import io.gossip.client.GossipClient;
 import io.gossip.member.Member;
 import io.gossip.member.MemberEvent;
@@ -40,6 +42,7 @@ import org.junit.jupiter.api.io.TempDir;
  * time. Its database opens each time, holds what it once told of, and hands out no incarnation a
  * second time. Eight times, with {@code -Plong} 200 times, or {@code -Dkills=N} times.
  */
+@NoRetry
 class CrashIT {
   private static final int KILLS =
       Integer.getInteger("kills", Boolean.getBoolean("long") ? 200 : 8);
@@ -66,7 +69,7 @@ class CrashIT {
 
   @Test
   void nothingThatItToldOfIsLostAndNoIncarnationComesTwice() throws Exception {
-    long seed = Long.getLong("seed", System.nanoTime());
+    long seed = Seeds.first();
     try {
       GossipVerticle beside = besideIt();
       Random random = new Random(seed);

@@ -3,6 +3,7 @@ package io.gossip.client;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.gossip.Seeds;
 import io.gossip.client.Register.Write;
 import io.vertx.core.json.JsonObject;
 import java.util.ArrayList;
@@ -17,12 +18,12 @@ import org.junit.jupiter.api.Test;
 
 /** Values that many write: what merging must not depend on, and what survives. */
 class MergedValuesTest {
-  private static final int SEEDS = Integer.getInteger("seeds", 200);
+  private static final int SEEDS = 200;
   private static final int PEERS = 4;
 
   @Test
   void mergingSetsDependsOnNothingButWhatIsMerged() {
-    for (int seed = 0; seed < SEEDS; seed++) {
+    for (long seed : Seeds.stream(SEEDS).toArray()) {
       Random random = new Random(seed);
       List<ObservedRemoveSet> replicas = new ArrayList<>();
       for (int i = 0; i < PEERS; i++) {
@@ -54,7 +55,7 @@ class MergedValuesTest {
 
   @Test
   void mergingRegistersDependsOnNothingButWhatIsMerged() {
-    for (int seed = 0; seed < SEEDS; seed++) {
+    for (long seed : Seeds.stream(SEEDS).toArray()) {
       Random random = new Random(seed);
       List<Register> replicas = new ArrayList<>();
       for (int i = 0; i < PEERS; i++) {
@@ -90,7 +91,7 @@ class MergedValuesTest {
 
   @Test
   void aSetDoesWhatItsAuthorsHaveSeen() {
-    for (int seed = 0; seed < SEEDS; seed++) {
+    for (long seed : Seeds.stream(SEEDS).toArray()) {
       Random random = new Random(seed);
       ObservedRemoveSet all = ObservedRemoveSet.EMPTY;
       Set<String> expected = new TreeSet<>();

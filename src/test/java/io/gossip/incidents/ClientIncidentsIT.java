@@ -3,6 +3,7 @@ package io.gossip.incidents;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.gossip.NoRetry;
+import io.gossip.Seeds;
 import io.gossip.cli.NetworkNamespaces;
 import io.gossip.harness.ProcessCluster;
 import io.gossip.incidents.Incidents.Kind;
@@ -41,7 +42,7 @@ class ClientIncidentsIT {
 
   static LongStream seeds() {
     return SEEDS.isEmpty()
-        ? LongStream.of(1)
+        ? LongStream.of(Seeds.first())
         : Arrays.stream(SEEDS.split(",")).mapToLong(Long::parseLong);
   }
 

@@ -2,6 +2,7 @@ package io.gossip.interop;
 
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.gossip.Seeds;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
@@ -22,7 +23,7 @@ class ChurnIT {
   @ParameterizedTest
   @EnumSource
   void afterMuchChurnAllAgreeAndNoAgentComplains(Secrecy secrecy) throws Exception {
-    long seed = System.nanoTime();
+    long seed = Seeds.first();
     List<String> story = new ArrayList<>(List.of("seed " + seed));
     try (Pool pool = Pool.ofSix("churn", secrecy)) {
       SplittableRandom random = new SplittableRandom(seed);

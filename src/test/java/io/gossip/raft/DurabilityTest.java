@@ -11,6 +11,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gossip.LongSimulation;
+import io.gossip.Seeds;
 import io.gossip.raft.SimulatedNodes.Node;
 import io.gossip.raft.model.Later;
 import io.gossip.raft.model.Limits;
@@ -46,7 +47,7 @@ class DurabilityTest {
   }
 
   static LongStream seeds() {
-    return LongStream.range(0, Integer.getInteger("seeds", 8));
+    return Seeds.stream(8);
   }
 
   private Node start(SimulatedDisk disk) {
@@ -117,7 +118,7 @@ class DurabilityTest {
   }
 
   /** The power cuts hit background snapshots and transfers to a follower that has fallen behind. */
-  @ParameterizedTest
+  @ParameterizedTest(name = "seed {0}")
   @MethodSource("seeds")
   void powerCutsUnderLoadLoseNoAcknowledgedWrite(long seed) {
     cluster = cluster(seed);
@@ -238,7 +239,7 @@ class DurabilityTest {
     assertEquals(ids(nodes), voters(cluster.network.up().get(0)), "the directories are reusable");
   }
 
-  @ParameterizedTest
+  @ParameterizedTest(name = "seed {0}")
   @MethodSource("seeds")
   void aRollingRestartMakesAnInMemoryClusterDurable(long seed) {
     cluster = cluster(seed);

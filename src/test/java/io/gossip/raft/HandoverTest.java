@@ -5,12 +5,12 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gossip.LongSimulation;
+import io.gossip.Seeds;
 import io.gossip.raft.SimulatedNodes.Node;
 import io.gossip.raft.model.Operation.Kind;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletionException;
-import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -118,12 +118,8 @@ class HandoverTest {
   /** {@code -Dseeds=2000} runs more, {@code -Dseed=N} one. */
   @Test
   void randomDeploymentsKeepEveryAcknowledgedWrite() {
-    Long only = Long.getLong("seed");
     List<String> failures = new ArrayList<>();
-    for (long seed :
-        only == null
-            ? LongStream.range(0, Integer.getInteger("seeds", 20)).toArray()
-            : new long[] {only}) {
+    for (long seed : Seeds.stream(20).toArray()) {
       try {
         new DeploymentRun(seed).run();
       } catch (AssertionError | CompletionException e) {

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gossip.LongSimulation;
+import io.gossip.Seeds;
 import io.gossip.raft.FaultyRun.Mode;
 import io.gossip.raft.Linearizability.Step;
 import java.util.List;
@@ -45,11 +46,8 @@ class LinearizabilityTest {
   }
 
   private static LongStream seeds(int slice) {
-    Long one = Long.getLong("seed");
-    return one == null
-        ? LongStream.concat(
-            LongStream.of(FAILED), LongStream.range(0, Integer.getInteger("seeds", slice)))
-        : LongStream.of(one);
+    return LongStream.concat(
+        Seeds.single() ? LongStream.empty() : LongStream.of(FAILED), Seeds.stream(slice));
   }
 
   @ParameterizedTest

@@ -3,6 +3,7 @@ package io.gossip.raft;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gossip.LongSimulation;
+import io.gossip.Seeds;
 import java.util.EnumMap;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -13,26 +14,22 @@ import org.junit.jupiter.api.Test;
  */
 @LongSimulation
 class RandomDataIncidentsTest {
-  private static final int SEEDS = Integer.getInteger("seeds", 12);
-  private static final int FIRST_SEED = Integer.getInteger("firstSeed", 1);
+  private static final int SEEDS = 12;
 
   @Test
   void healthMatchesWhatTheClientsExperience() {
-    Integer one = Integer.getInteger("seed");
     Map<IncidentOracle.Rule, Long> checks = new EnumMap<>(IncidentOracle.Rule.class);
-    int first = one == null ? FIRST_SEED : one;
-    int end = first + (one == null ? SEEDS : 1);
-    for (int seed = first; seed < end; seed++) {
+    for (int seed : Seeds.stream(SEEDS).mapToInt(Math::toIntExact).toArray()) {
       IncidentRun run = new IncidentRun(seed, checks);
       try {
         run.play();
       } catch (AssertionError | RuntimeException e) {
         throw new AssertionError(
-            "repeat with -Dseed=%d; after %s: %s".formatted(seed, run.log, e.getMessage()), e);
+            "seed %d after %s: %s".formatted(seed, run.log, e.getMessage()), e);
       }
     }
     System.out.println("Checks: " + checks);
-    if (one == null && SEEDS >= 12) {
+    if (Seeds.defaults()) {
       assertTrue(checks.size() == IncidentOracle.Rule.values().length, checks::toString);
     }
   }

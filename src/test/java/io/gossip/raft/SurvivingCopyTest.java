@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gossip.LongSimulation;
+import io.gossip.Seeds;
 import io.gossip.raft.SimulatedNodes.Node;
 import io.gossip.raft.model.Operation;
 import java.util.List;
@@ -21,8 +22,7 @@ class SurvivingCopyTest {
 
   static LongStream seeds() {
     // With seed 30, the message that tells the first voter of its new group is lost.
-    return LongStream.concat(
-        LongStream.of(30), LongStream.rangeClosed(1, Long.getLong("seeds", 10)));
+    return LongStream.concat(LongStream.of(30), Seeds.stream(10));
   }
 
   private long fence(Node node, String lock) {
@@ -38,7 +38,7 @@ class SurvivingCopyTest {
     cluster.network.up().forEach(node -> assertEquals(entries, cluster.size(node)));
   }
 
-  @ParameterizedTest
+  @ParameterizedTest(name = "seed {0}")
   @MethodSource("seeds")
   void rollingRestartWithoutAQuorumKeepsTheCopy(long seed) {
     cluster = new SimulatedCluster(seed);
@@ -98,7 +98,7 @@ class SurvivingCopyTest {
     assertEquals(0, cluster.size(heir));
   }
 
-  @ParameterizedTest
+  @ParameterizedTest(name = "seed {0}")
   @MethodSource("seeds")
   void emptyRecoveryBehindAPartitionDoesNotReplaceTheData(long seed) {
     cluster = new SimulatedCluster(seed, SimulatedNodes.settings(1, 3, 10_000, 5_000));
@@ -119,7 +119,7 @@ class SurvivingCopyTest {
     assertEquals(3, isolated.consensus.status().group().voters().size());
   }
 
-  @ParameterizedTest
+  @ParameterizedTest(name = "seed {0}")
   @MethodSource("seeds")
   void newNodesThatStartApartDoNotReplaceTheData(long seed) {
     cluster = new SimulatedCluster(seed);
@@ -133,7 +133,7 @@ class SurvivingCopyTest {
     assertTrue(fence(old, "l") > fence);
   }
 
-  @ParameterizedTest
+  @ParameterizedTest(name = "seed {0}")
   @MethodSource("seeds")
   void tokensOfADiscardedGroupAreNeverUndercut(long seed) {
     cluster = new SimulatedCluster(seed);

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gossip.LongSimulation;
+import io.gossip.Seeds;
 import io.gossip.health.Finding;
 import io.gossip.raft.SimulatedNodes.Node;
 import io.gossip.raft.model.Endpoint;
@@ -140,10 +141,10 @@ class ZonesTest {
   }
 
   static LongStream seeds() {
-    return LongStream.range(0, Integer.getInteger("seeds", 3));
+    return Seeds.stream(3);
   }
 
-  @ParameterizedTest
+  @ParameterizedTest(name = "seed {0}")
   @MethodSource("seeds")
   void anyStartOrderSurvivesTheLossAndReturnOfEachZone(long seed) {
     int seats = seed % 3 == 0 ? 5 : 3;
@@ -206,7 +207,7 @@ class ZonesTest {
   }
 
   /** The standby is in the zone of the newest node, which is not that of the voter that leaves. */
-  @ParameterizedTest
+  @ParameterizedTest(name = "seed {0}")
   @MethodSource("seeds")
   void aRollingUpdateKeepsAVoterInEachZone(long seed) {
     create(seed, 3, false);

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assertions.fail;
 
 import io.gossip.LongSimulation;
+import io.gossip.Seeds;
 import io.gossip.member.Member;
 import io.gossip.member.MemberAddress;
 import io.gossip.member.MemberEvent;
@@ -25,7 +26,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Properties that hold whatever happens, over many seeds of random faults. {@code -Dseeds=N} tries
- * so many, {@code -DsignedSeeds=N} of each kind of signed groups, {@code -Dfrom=S} begins at
+ * so many, {@code -DsignedSeeds=N} of each kind of signed groups, {@code -DfirstSeed=S} begins at
  * another than the first, {@code -Dseed=S} repeats one.
  */
 @LongSimulation
@@ -34,7 +35,6 @@ class RandomFaultsTest {
   private static final boolean LONG = Boolean.getBoolean("long");
   private static final int SEEDS = Integer.getInteger("seeds", LONG ? 500 : 100);
   private static final int SIGNED_SEEDS = Integer.getInteger("signedSeeds", LONG ? 10 : 3);
-  private static final int FROM = Integer.getInteger("from", 1);
 
   /** Who signs what it says of itself. */
   enum Signing {
@@ -56,14 +56,12 @@ class RandomFaultsTest {
     soundWhateverHappens(SIGNED_SEEDS, signing);
   }
 
-  private static void soundWhateverHappens(int seeds, Signing signing) {
-    Integer one = Integer.getInteger("seed");
-    int first = one == null ? FROM : one;
-    int last = one == null ? FROM + seeds - 1 : one;
+  private static void soundWhateverHappens(int count, Signing signing) {
+    int[] seeds = Seeds.exactly(count).mapToInt(Math::toIntExact).toArray();
     List<String> broken = new ArrayList<>();
     int wrong = 0;
     List<String> wrongAmongUntouched = new ArrayList<>();
-    for (int seed = first; seed <= last; seed++) {
+    for (int seed : seeds) {
       Run run = new Run(seed, signing);
       try {
         String trace = run.whole();
@@ -80,7 +78,7 @@ class RandomFaultsTest {
         wrongAmongUntouched.add("seed " + seed + ": " + death);
       }
     }
-    int runs = last - first + 1;
+    int runs = seeds.length;
     System.out.printf(
         "%d seeds: %d wrong deaths, %d of them where nothing was done to either side%n",
         runs, wrong, wrongAmongUntouched.size());

@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gossip.LongSimulation;
+import io.gossip.Seeds;
 import io.gossip.bus.ConditionJson;
 import io.gossip.bus.Film;
 import io.gossip.bus.HistoryNote;
@@ -49,7 +50,7 @@ import org.junit.jupiter.api.Test;
  */
 @LongSimulation
 class RandomIncidentsTest {
-  private static final int SEEDS = Integer.getInteger("seeds", 40);
+  private static final int SEEDS = 40;
   private static final int INCIDENTS = 8;
 
   /** The longest time until the observer notices a failure. */
@@ -62,9 +63,8 @@ class RandomIncidentsTest {
 
   @Test
   void healthAndHistoryMatchWhatHappened() {
-    Integer one = Integer.getInteger("seed");
     Set<Kind> covered = EnumSet.noneOf(Kind.class);
-    for (int seed = one == null ? 1 : one; seed <= (one == null ? SEEDS : one); seed++) {
+    for (int seed : Seeds.stream(SEEDS).mapToInt(Math::toIntExact).toArray()) {
       Run run = new Run(seed);
       try {
         run.check().steps().forEach(step -> covered.add(step.kind()));
@@ -75,7 +75,7 @@ class RandomIncidentsTest {
             e);
       }
     }
-    if (one == null && SEEDS >= 20) {
+    if (Seeds.defaults()) {
       Set<Kind> rare =
           EnumSet.of(
               Kind.FOUND_FAILED, Kind.FOUND_LEFT, Kind.FORCE_LEFT, Kind.PARTITION_ENDED, Kind.BACK);

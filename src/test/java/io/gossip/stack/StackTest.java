@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 
 import io.gossip.LongSimulation;
+import io.gossip.Seeds;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -28,12 +29,10 @@ class StackTest {
   @Test
   @LongSimulation
   void theStackKeepsItsPromises() {
-    Long only = Long.getLong("seed");
-    long first = only != null ? only : Long.getLong("firstSeed", 0);
-    int seeds = only != null ? 1 : Integer.getInteger("seeds", SEEDS);
+    long[] seeds = Seeds.stream(SEEDS).toArray();
     Summary summary = new Summary();
     List<String> failures = new ArrayList<>();
-    for (long seed = first; seed < first + seeds; seed++) {
+    for (long seed : seeds) {
       StackRun run = StackRun.of(seed).play();
       summary.add(run.journal);
       for (String violation : run.journal.failures()) {
@@ -41,19 +40,19 @@ class StackTest {
         failures.add(failure);
         System.out.println(failure); // A long run would otherwise show it only after an hour.
       }
-      if (only != null) {
+      if (Seeds.single()) {
         run.journal.story.forEach(System.out::println);
       }
     }
     System.out.println(summary);
     assertEquals("", String.join("\n", failures));
-    if (seeds >= SAMPLE) {
+    if (seeds.length >= SAMPLE) {
       summary.assertFewExcuses();
     }
   }
 
   /** Rare accidents that the first seeds do not draw. */
-  @ParameterizedTest(name = "{1}")
+  @ParameterizedTest(name = "seed {0}: {1}")
   @LongSimulation
   @CsvSource({
     "749, a restarted peer remembers a returned member as left",

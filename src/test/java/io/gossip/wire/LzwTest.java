@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.gossip.Seeds;
 import io.gossip.wire.Vectors.Vector;
 import java.util.Random;
 import java.util.stream.Stream;
@@ -74,7 +75,7 @@ class LzwTest {
 
   @Test
   void everyTextComesBack() throws DecodeException {
-    long seed = new Random().nextLong();
+    long seed = Seeds.first();
     Random random = new Random(seed);
     for (int i = 0; i < 400; i++) {
       byte[] plain = new byte[random.nextInt(i % 40 == 0 ? 60_000 : 2_000)];

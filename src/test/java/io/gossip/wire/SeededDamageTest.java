@@ -4,19 +4,19 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.fail;
 
 import io.gossip.LongSimulation;
+import io.gossip.Seeds;
 import java.util.List;
-import java.util.Random;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /**
  * A slice of fuzzing in every build: valid inputs damaged from a seed. {@code -Dfuzz.inputs=} asks
- * for more of each kind, {@code -Dfuzz.seed=} for those of a run that failed.
+ * for more of each kind, {@code -Dseed=} for those of a run that failed.
  */
 @LongSimulation
 class SeededDamageTest {
   private static final int INPUTS = Integer.getInteger("fuzz.inputs", 7_000);
-  private static final long SEED = Long.getLong("fuzz.seed", new Random().nextLong());
+  private static final long SEED = Seeds.first();
 
   @ParameterizedTest
   @EnumSource

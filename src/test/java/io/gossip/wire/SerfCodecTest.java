@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assertions.fail;
 
+import io.gossip.Seeds;
 import io.gossip.member.Bytes;
 import io.gossip.member.MemberAddress;
 import io.gossip.message.Ack;
@@ -27,7 +28,6 @@ import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Random;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -287,7 +287,7 @@ class SerfCodecTest {
 
   @Test
   void damagedMessagesAreOnlyRefused() {
-    long seed = new Random().nextLong();
+    long seed = Seeds.first();
     List<byte[]> seeds = new ArrayList<>();
     messages().forEach(v -> seeds.add(v.bytes()));
     coordinates().forEach(v -> seeds.add(v.bytes()));

@@ -6,6 +6,7 @@ import static org.junit.Assert.assertEquals;
 import static org.junit.Assert.assertThrows;
 import static org.junit.Assert.assertTrue;
 
+import io.gossip.Seeds;
 import io.gossip.Slow;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
@@ -47,7 +48,7 @@ import org.junit.runners.Parameterized;
 @RunWith(Parameterized.class)
 @Category(Slow.class)
 public class SharedDataContractTest {
-  private static final int SEEDS = Integer.getInteger("seeds", 3);
+  private static final int SEEDS = 3;
   private static final int STEPS = 250;
   private static final long SHORT_TTL = 30;
   private static final List<Long> TTLS =
@@ -120,7 +121,7 @@ public class SharedDataContractTest {
 
   @Test
   public void behavesLikeTheLocalImplementations() throws Exception {
-    for (int seed = 1; seed <= SEEDS; seed++) {
+    for (long seed : Seeds.stream(SEEDS).toArray()) {
       random = new Random(seed);
       name = "seed-" + seed;
       for (int step = 0; step < STEPS; step++) {
