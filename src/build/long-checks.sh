@@ -1,12 +1,12 @@
 #!/usr/bin/env bash
 # Runs the checks that are too long for CI, one after the other, and prints a line for each. It takes
-# several hours. The soak tests need root, iproute2 and nftables. Logs are kept in target/long-checks.
-# usage: src/build/long-checks.sh [seeds] [soak] [durable-soak] [fuzz] [mutation], by default all
+# several hours. The tests need root, iproute2 and nftables. Logs are kept in target/long-checks.
+# usage: src/build/long-checks.sh [tests] [seeds] [soak] [durable-soak] [fuzz] [mutation], by default all
 set -euo pipefail
 cd "$(dirname "$0")/../.."
 release=57812bf8
 out=target/long-checks
-all=(seeds soak durable-soak fuzz mutation)
+all=(tests seeds soak durable-soak fuzz mutation)
 
 soak() { # soak [OPTION...]: starts on nodes of the latest release, so it includes the upgrade
   local tree=$out/$release
@@ -21,6 +21,7 @@ soak() { # soak [OPTION...]: starts on nodes of the latest release, so it includ
 check() {
   local packages
   case $1 in
+    tests) ./mvnw -B -ntp verify -Plong,namespaces -Dfull ;;
     seeds) ./mvnw -B -ntp test -DargLine= -Dtest=StackTest -Dseeds=2000 ;;
     soak) soak ;;
     durable-soak) soak --durable ;;

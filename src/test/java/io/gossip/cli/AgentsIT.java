@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.gossip.SpeedLimits;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -66,8 +67,7 @@ class AgentsIT {
       two.terminate();
       JsonObject left = seen.await("member-leave", "two", Duration.ofSeconds(10));
       assertEquals("left", left.getJsonObject("member").getString("state"));
-      long took = left.getLong("at") - asked;
-      assertTrue(took <= 5_000, "left after " + took + " ms, on a machine at rest within one");
+      SpeedLimits.assertWithin(5_000, left.getLong("at") - asked, "The leave");
       two.exitCode(Duration.ofSeconds(10));
       List<String> changes = seen.changesOf("two"); // on a busy machine a suspicion is among them
       assertTrue(changes.contains("member-update leaving"), changes.toString());
@@ -84,7 +84,7 @@ class AgentsIT {
       agent.await(Pattern.compile("WebVerticle - Dashboard"), Duration.ofSeconds(60));
       agent.terminate(); // the peer itself comes last
       agent.exitCode(Duration.ofSeconds(20));
-      for (String line : agent.lines()) {
+      for (String line : SpeedLimits.withoutLoadWarnings(agent.lines())) {
         assertTrue(line.contains(" INFO "), line);
       }
     }

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.gossip.SpeedLimits;
 import io.gossip.interop.InstalledProgram;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
@@ -84,7 +85,7 @@ class DeployedIT {
     third.terminate();
     String grace = services.getJsonObject("gossip-3").getString("stop_grace_period");
     assertEquals(TERMINATED, third.exitCode(seconds(grace)));
-    for (String line : third.lines()) {
+    for (String line : SpeedLimits.withoutLoadWarnings(third.lines())) {
       assertFalse(line.matches("\\s+at .*|.* (WARN|ERROR) .*"), line);
     }
     awaitStates("gossip-1", Map.of("gossip-1", "alive", "gossip-2", "alive", "gossip-3", "left"));

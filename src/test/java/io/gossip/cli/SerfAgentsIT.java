@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.gossip.SpeedLimits;
 import io.gossip.cli.common.Payload;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
@@ -169,7 +170,8 @@ class SerfAgentsIT {
     } while (rtt.exit() != 0 && System.nanoTime() < deadline);
     assertEquals(0, rtt.exit(), rtt.err());
     double millis = new JsonObject(rtt.out()).getDouble("rttMillis");
-    assertTrue(millis > 0 && millis < 1_000, rtt.out());
+    assertTrue(millis > 0, rtt.out());
+    SpeedLimits.assertWithin(1_000, Math.round(millis), "The round trip");
   }
 
   private void keysAreRotated(Agent by, String old, String next) throws Exception {

@@ -7,6 +7,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gossip.ChildJvm;
 import io.gossip.NoRetry;
+import io.gossip.Seeds;
+import io.gossip.SpeedLimits;
 import io.gossip.node.GossipOptions;
 import io.gossip.node.GossipVerticle;
 import io.vertx.core.Future;
@@ -43,6 +45,9 @@ class KeyedRollingUpdateIT {
   private static final List<String> ROLES = List.of("a", "b", FRONT_END);
   private static final int STORE_CONNECTIONS = 4;
   private static final int STORE_MILLIS = 50;
+
+  /** Per process. At a fixed rate, requests would queue until they time out on a slow machine. */
+  private static final int MAX_UNANSWERED = SpeedLimits.ENFORCED ? Integer.MAX_VALUE : 150;
 
   private final Map<String, Process> processes = new LinkedHashMap<>();
   private final List<String> seeds = new ArrayList<>();
@@ -121,6 +126,8 @@ class KeyedRollingUpdateIT {
     Path log = folder.resolve(name + ".log");
     Process process =
         ChildJvm.process(
+                "-Dseed=" + Seeds.first(),
+                "-Dlong=" + SpeedLimits.ENFORCED,
                 "-cp",
                 ChildJvm.classPath(),
                 Counters.class.getName(),
@@ -163,7 +170,8 @@ class KeyedRollingUpdateIT {
     private final String name;
     private final Path folder;
     private final int keys;
-    private final Random random = new Random();
+    private final Random random;
+    private final AtomicInteger unanswered = new AtomicInteger();
     private KeyedService counters;
     private WorkerExecutor store;
 
@@ -171,6 +179,7 @@ class KeyedRollingUpdateIT {
       this.name = name;
       this.folder = folder;
       this.keys = keys;
+      random = new Random(Seeds.first() + name.hashCode());
     }
 
     public static void main(String[] args) throws IOException {
@@ -241,15 +250,17 @@ class KeyedRollingUpdateIT {
 
     private void sendBatch(int size) {
       String key = randomKey();
-      for (int i = 0; i < size && sending; i++) {
+      for (int i = 0; i < size && sending && unanswered.get() < MAX_UNANSWERED; i++) {
         send(key, true);
       }
     }
 
     private void send(String key, boolean first) {
       System.out.println("sent " + key);
+      unanswered.incrementAndGet();
       counters
           .<String>request(key, first)
+          .onComplete(ended -> unanswered.decrementAndGet())
           .onSuccess(server -> System.out.println("served by " + server + "\nanswered " + key))
           .onFailure(cause -> System.out.println("failed " + key + " on " + name + ": " + cause));
     }

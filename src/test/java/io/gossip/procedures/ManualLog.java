@@ -3,6 +3,7 @@ package io.gossip.procedures;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.gossip.SpeedLimits;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -45,10 +46,8 @@ final class ManualLog {
 
   /** Leaves out what differs between runs: order, threads, host name and remembered members. */
   private static List<String> comparable(String log) {
-    return log.lines()
+    return SpeedLimits.withoutLoadWarnings(log.lines().toList()).stream()
         .filter(line -> !line.startsWith("Picked up JAVA_TOOL_OPTIONS"))
-        // These measure the load of the test machine.
-        .filter(line -> !line.startsWith("[vertx-blocked-thread-checker]"))
         .map(line -> line.replaceFirst("^\\[[^]]*] ", ""))
         .map(line -> line.replaceAll("\\S+-vertx-", "web-vertx-"))
         .map(line -> line.replaceFirst("with \\d other members? known", "with N known"))

@@ -13,6 +13,7 @@ import java.lang.management.ThreadMXBean;
 import java.util.Map;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
 /** The cluster manager's frequent writes never use the application's quota. */
 class ClusterBudgetTest {
@@ -83,6 +84,10 @@ class ClusterBudgetTest {
 
   /** 10,000 consumers register one by one while the application uses all its keys. */
   @Test
+  @EnabledIfSystemProperty(
+      named = "long",
+      matches = "true",
+      disabledReason = "needs ./mvnw verify -Plong")
   void aRegistrationCostsMicroseconds() {
     for (int i = 0; i < 1_000; i++) {
       group.set("a", "app-" + i, "1");

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Route;
 import com.microsoft.playwright.assertions.LocatorAssertions;
+import io.gossip.SpeedLimits;
 import io.gossip.member.Member;
 import io.gossip.member.MemberEventType;
 import io.gossip.member.MemberState;
@@ -32,8 +33,7 @@ class NeverFalseIT extends NineOnThePage {
     long closed = System.nanoTime();
     assertThat(look.find("[role=alert]")).containsText("Showing data from");
     assertThat(look.page).hasTitle(Pattern.compile("^No connection · "));
-    long seconds = (System.nanoTime() - closed) / 1_000_000_000;
-    assertTrue(seconds < 10, seconds + " s");
+    SpeedLimits.assertWithin(10_000, (System.nanoTime() - closed) / 1_000_000, "The alert");
   }
 
   @Test

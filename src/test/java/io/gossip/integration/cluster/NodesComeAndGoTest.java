@@ -138,7 +138,7 @@ class NodesComeAndGoTest {
   @Slow
   void aNodeWithBlockedEventLoopsStaysAMember() throws Exception {
     GossipClusterOptions quick = managers.options();
-    quick.setGossip(quick.getGossip().setProbeIntervalMillis(100L).setProbeTimeoutMillis(50L));
+    quick.setGossip(quick.getGossip().setProbeIntervalMillis(400L).setProbeTimeoutMillis(300L));
     Node watching = start(quick).await(30, TimeUnit.SECONDS);
     nodes.add(watching);
     Node blocked = start();

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gossip.Slow;
+import io.gossip.SpeedLimits;
 import io.gossip.member.Bytes;
 import io.gossip.member.MemberAddress;
 import io.gossip.member.QuorumStatus;
@@ -131,7 +132,8 @@ class SlowStreamsTest {
     awaitOpen(0);
     long millis = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - from);
 
-    assertTrue(millis >= 900 && millis < 5_000, millis + " ms");
+    assertTrue(millis >= 900, millis + " ms");
+    SpeedLimits.assertWithin(5_000, millis, "The timeout");
     assertTrue(dripped[0] > 5, dripped[0] + " bytes");
     assertEquals(1, counted("streams.timeout"));
   }

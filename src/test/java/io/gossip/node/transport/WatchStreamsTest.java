@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gossip.Slow;
+import io.gossip.SpeedLimits;
 import io.gossip.bus.Addresses;
 import io.gossip.bus.LocalBus;
 import io.gossip.member.Member;
@@ -47,6 +48,7 @@ class WatchStreamsTest {
           LoopbackPeers.quick(name)
               .setProbeIntervalMillis(5_000L)
               .setProbeTimeoutMillis(2_000L)
+              .setSuspicionMult(20)
               .setSeeds(first == null ? List.of() : List.of("127.0.0.1:" + first.actualPort()));
       last = peers.start(options);
       first = first == null ? last : first;
@@ -57,7 +59,8 @@ class WatchStreamsTest {
     long ended = System.nanoTime();
     last.node().close().await(10, TimeUnit.SECONDS);
     for (String name : List.of("a", "b", "c")) {
-      Member dead = peers.awaitState(name, 10, "d", MemberState.DEAD);
+      // The shortest suspicion takes 100 s here, so it cannot end these waits.
+      Member dead = peers.awaitState(name, 20, "d", MemberState.DEAD);
       assertEquals("d", dead.name());
     }
     long millis = (System.nanoTime() - ended) / 1_000_000;
@@ -66,8 +69,7 @@ class WatchStreamsTest {
       noticed += counter(name, "watches.ended") + counter(name, "watches.broken");
     }
     assertTrue(noticed > 0, "who watched it has noticed");
-    // The shortest suspicion takes 15 s here, behind a probe of 5 s.
-    assertTrue(millis < 5_000, millis + " ms");
+    SpeedLimits.assertWithin(5_000, millis, "Detection");
   }
 
   @Test
