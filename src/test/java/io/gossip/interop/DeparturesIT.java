@@ -149,6 +149,9 @@ class DeparturesIT {
       pool.client("ours-2").forceLeave("ours-3", true).await(5, TimeUnit.SECONDS);
       awaitPruned(pool, pruned);
       Figures.note("both pruned, forgotten " + pruned);
+      // A restarted Serf agent applies a prune that is still being gossiped, and then drops the
+      // returned member for good.
+      pool.awaitNoQueuedIntents();
       pool.startOurs("ours-3", pool.theirs("serf-1").address());
       pool.theirs("serf-3").start("-join=" + pool.address("ours-1"));
       pool.awaitEverywhere(Pool.RUMOUR, pool.allAlive());

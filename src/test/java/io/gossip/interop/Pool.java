@@ -220,6 +220,32 @@ final class Pool implements AutoCloseable {
         found -> found != null && fits.test(found));
   }
 
+  /** Waits until no running member has a join or leave intent left to gossip. */
+  void awaitNoQueuedIntents() throws Exception {
+    // An intent can move to a member that the first round has already asked.
+    Waiting.until(
+        peers.vertx(),
+        RUMOUR,
+        () -> queued().compose(first -> queued().map(second -> first + second)),
+        count -> count == 0);
+  }
+
+  private Future<Integer> queued() {
+    List<Future<Integer>> counts = new ArrayList<>();
+    agents().stream()
+        .filter(SerfAgent::running)
+        .forEach(agent -> counts.add(blocking(agent::queuedIntents)));
+    ours.keySet().stream()
+        .filter(this::runs)
+        .forEach(
+            name ->
+                counts.add(
+                    client(name)
+                        .stats()
+                        .map(stats -> stats.getJsonObject("gauges").getInteger("queue"))));
+    return Future.all(counts).map(all -> counts.stream().mapToInt(Future::result).sum());
+  }
+
   /** Waits for a line in an agent's log. */
   void awaitLog(int seconds, String name, Predicate<String> line) throws Exception {
     Waiting.until(

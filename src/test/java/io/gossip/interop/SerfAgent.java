@@ -141,6 +141,11 @@ final class SerfAgent implements AutoCloseable {
     kill();
   }
 
+  int queuedIntents() throws IOException, InterruptedException {
+    JsonObject info = new JsonObject(done("info", "-format=json"));
+    return Integer.parseInt(info.getJsonObject("serf").getString("intent_queue"));
+  }
+
   private String rpcAddress() {
     return "127.0.0.1:" + rpcPort;
   }
