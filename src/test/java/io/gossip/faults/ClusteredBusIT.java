@@ -103,7 +103,6 @@ class ClusteredBusIT {
 
   @Test
   void eachSideKeepsWorkingAndAllReconnectAfterThePartition() throws Exception {
-    assumeTrue(Boolean.getBoolean("long"), "needs ./mvnw verify -Plong");
     String problem = NetworkNamespaces.problem();
     assumeTrue(problem.isEmpty(), "network namespaces need root and iproute2: " + problem);
     InstalledProgram.assume("nft");
@@ -147,6 +146,22 @@ class ClusteredBusIT {
     nodes.get("d").process().destroyForcibly().waitFor(10, TimeUnit.SECONDS);
     start(network, "d");
     assertEquals("ready", nodes.get("d").out().readLine());
+    Set<String> running = new TreeSet<>();
+    for (Node node : nodes.values()) {
+      running.add(node.ask(BusNode.ID));
+    }
+    // At this loss, any TCP connection can stall for a minute. The routes must become right during
+    // the loss, and the connections that carried requests must work again after it.
+    for (String host : HOSTS) {
+      Node node = nodes.get(host);
+      new Poll(Duration.ofSeconds(PATIENCE_SECONDS), 100)
+          .until(
+              host + " to route to " + running,
+              () -> node.ask(BusNode.CONSUMERS).equals(running.toString()),
+              () -> "");
+      System.out.println("Under loss, " + host + " reaches " + node.reached());
+    }
+    network.heal();
     for (String host : HOSTS) {
       awaitReached(host, Set.copyOf(HOSTS));
     }

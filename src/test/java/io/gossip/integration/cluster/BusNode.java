@@ -1,26 +1,36 @@
 package io.gossip.integration.cluster;
 
+import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.VertxOptions;
 import io.vertx.core.eventbus.DeliveryOptions;
+import io.vertx.core.eventbus.Message;
+import io.vertx.core.spi.cluster.RegistrationInfo;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.Scanner;
 import java.util.concurrent.TimeUnit;
 
 /**
  * A clustered Vert.x process for tests that kill or isolate it. It reads its {@link ConfigFile},
  * replies to {@code here} with its name, and sends a request to each address on its standard input.
+ * For the line {@link #ID} it prints its node ID, and for {@link #CONSUMERS} the IDs of the nodes
+ * that consume {@code all}.
  */
 public final class BusNode {
+  public static final String ID = "?id";
+  public static final String CONSUMERS = "?consumers";
+
   private BusNode() {}
 
   /** The argument is its name. */
   public static void main(String[] arguments) throws Exception {
     String name = arguments[0];
+    GossipClusterManager manager = new GossipClusterManager();
     Vertx vertx =
         Vertx.builder()
             .with(new VertxOptions().setEventLoopPoolSize(1).setWorkerPoolSize(1))
-            .withClusterManager(new GossipClusterManager())
+            .withClusterManager(manager)
             .buildClustered()
             .await(60, TimeUnit.SECONDS);
     for (String address : new String[] {"all", name}) {
@@ -33,14 +43,26 @@ public final class BusNode {
     System.out.println("ready");
     try (Scanner lines = new Scanner(System.in, StandardCharsets.UTF_8)) {
       while (lines.hasNextLine()) {
-        vertx
-            .eventBus()
-            .<String>request(lines.nextLine(), "", new DeliveryOptions().setSendTimeout(2_000))
+        answer(vertx, manager, lines.nextLine())
             .onComplete(
-                answer -> System.out.println(answer.body()),
+                answer -> System.out.println(answer),
                 problem -> System.out.println("! " + problem.getMessage()));
       }
     }
     System.exit(0);
+  }
+
+  private static Future<String> answer(Vertx vertx, GossipClusterManager manager, String line) {
+    return switch (line) {
+      case ID -> Future.succeededFuture(manager.getNodeId());
+      case CONSUMERS ->
+          Future.<List<RegistrationInfo>>future(found -> manager.getRegistrations("all", found))
+              .map(all -> all.stream().map(RegistrationInfo::nodeId).sorted().toList().toString());
+      default ->
+          vertx
+              .eventBus()
+              .<String>request(line, "", new DeliveryOptions().setSendTimeout(2_000))
+              .map(Message::body);
+    };
   }
 }
