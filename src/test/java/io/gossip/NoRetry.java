@@ -7,8 +7,8 @@ import java.lang.annotation.Target;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /**
- * Denies an integration test its second attempt. Use it for tests of shared data, where an
- * intermittent failure is a bug in the product until proven otherwise.
+ * Denies an integration test its second attempt. Use it for checks of stored data, duplicates or
+ * tokens, where an intermittent failure is a bug in the product until proven otherwise.
  */
 @Target({ElementType.TYPE, ElementType.METHOD})
 @Retention(RetentionPolicy.RUNTIME)

@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.assertions.LocatorAssertions;
+import io.gossip.NoRetry;
 import io.gossip.web.SystemChromium;
 import io.vertx.core.json.JsonObject;
 import java.net.URI;
@@ -29,6 +30,7 @@ import org.junit.jupiter.api.io.TempDir;
  * on the dashboard; the file is kept under a dated name.
  */
 @Timeout(120)
+@NoRetry
 class DamagedStoreIT {
   private static final Duration PATIENCE = Duration.ofSeconds(30);
   private static final String ASIDE = "a\\.db\\.damaged-\\d{8}-\\d{6}";

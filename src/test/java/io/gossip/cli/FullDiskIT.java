@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.gossip.NoRetry;
 import io.gossip.client.GossipClient;
 import io.gossip.interop.InstalledProgram;
 import io.gossip.node.GossipVerticle;
@@ -34,6 +35,7 @@ import org.junit.jupiter.api.io.TempDir;
  * can be made this is left out; {@code StorageTroubleTest} has a disk that refuses all the same.
  */
 @Timeout(180)
+@NoRetry
 class FullDiskIT {
   private static final Duration PATIENCE = Duration.ofSeconds(60);
 

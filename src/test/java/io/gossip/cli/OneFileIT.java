@@ -3,6 +3,7 @@ package io.gossip.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import examples.Readiness;
+import io.gossip.NoRetry;
 import io.gossip.client.GossipClient;
 import io.gossip.integration.cluster.GossipClusterManager;
 import io.gossip.member.Member;
@@ -35,6 +36,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Real processes that share one configuration file and differ only in their environment. */
 @Timeout(300)
+@NoRetry
 public class OneFileIT {
   private static final Duration TIMEOUT = Duration.ofMinutes(2);
   private static final Pattern STARTED = Pattern.compile("started: gossip (\\S+), http (\\d+)");

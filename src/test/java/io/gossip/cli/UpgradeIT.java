@@ -3,6 +3,7 @@ package io.gossip.cli;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertLinesMatch;
 
+import io.gossip.NoRetry;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -21,6 +22,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Runs the executable jar on the database of each release. */
 @Timeout(120)
 @SuppressWarnings("try") // closing an agent waits for its process
+@NoRetry
 class UpgradeIT {
   private static final Path RELEASED = Path.of("src/test/resources/released");
 

@@ -2,6 +2,7 @@ package io.gossip.web;
 
 import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
 
+import io.gossip.NoRetry;
 import java.nio.file.Path;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -10,6 +11,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A data conflict between real clusters on the dashboard of a plain agent. */
 @Timeout(240)
+@NoRetry
 class DataConflictIT extends InTheBrowser {
   private final TwoClusters clusters = new TwoClusters();
   @TempDir private Path folder;

@@ -3,6 +3,7 @@ package io.gossip.web;
 import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.gossip.NoRetry;
 import java.nio.file.Path;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -11,6 +12,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Recovery of a real cluster from the dashboard of a plain agent. */
 @Timeout(240)
+@NoRetry
 class QuorumLossIT extends InTheBrowser {
   private final QuorumCluster cluster = new QuorumCluster();
   @TempDir private Path folder;
