@@ -1,9 +1,16 @@
 #!/usr/bin/env bash
 # Installs the missing programs that tests use, for deploy/test.sh --install: Debian packages (as root),
-# and Kubernetes, Compose, Consul and Node.js from conda-forge into target/conda. Existing services are not touched.
+# and pinned packages from conda-forge into target/conda. Existing services are not touched.
 # New services are not started, and are disabled so that they do not start at the next boot.
+# usage: src/build/install-test-tools.sh [gate | all]: what the gate needs, or by default all suites
 set -euo pipefail
 cd "$(dirname "$0")/../.."
+
+scope=${1:-all}
+[[ $scope =~ ^(gate|all)$ ]] || { echo "The argument must be gate or all, but is '$scope'" >&2 && exit 2; }
+pinned=(nodejs=26.10.0 shellcheck=0.11.0)
+[ "$scope" = gate ] ||
+  pinned+=(consul=1.7.3 docker-compose=5.5.1 etcd=3.4.16 kubernetes-client=1.34.3 kubernetes-server=1.34.3)
 
 root=${DPKG_ROOT:-} # as for dpkg: the file system that packages are installed into
 policy=$root/usr/sbin/policy-rc.d
@@ -19,11 +26,11 @@ found() { # found PROGRAM...: at least one is installed
 missing_packages() {
   found "${CHROMIUM:-chromium-headless-shell}" || echo chromium-headless-shell fonts-dejavu-core
   found "${SERF:-serf}" || echo serf
-  found "${SHELLCHECK:-shellcheck}" || echo shellcheck
-  found systemd-analyze || echo systemd
   found script || echo bsdutils
-  found promtool || echo prometheus
   found ip || echo iproute2
+  [ "$scope" = all ] || return 0
+  found systemd-analyze || echo systemd
+  found promtool || echo prometheus
   found nft || echo nftables
   found gcc || echo gcc libc6-dev
   for program in curl haproxy nginx openssl pgbouncer prometheus-alertmanager sqlite3 wget; do
@@ -76,13 +83,15 @@ if [ -n "$packages" ]; then
     apt-get install -y -qq --no-install-recommends $packages >/dev/null
 fi
 
-if ! { found kube-apiserver && found kubectl && found etcd && found docker-compose && found consul && found npm; }; then
+# The machine's own versions do not count: a newer linter would reject unchanged code.
+for package in "${pinned[@]}"; do
+  if compgen -G "$conda/conda-meta/${package/=/-}-*.json" >/dev/null; then continue; fi
   if ! found micromamba; then
-    echo '--install needs micromamba to install Kubernetes, etcd, docker-compose, Consul and Node.js' >&2
+    echo "--install needs micromamba to install: ${pinned[*]}" >&2
     exit 1
   fi
-  echo "Installing Kubernetes, etcd, docker-compose, Consul and Node.js into $conda"
+  echo "Installing ${pinned[*]} into $conda"
   rm -rf "$conda"
-  micromamba create -y -q -p "$conda" -c conda-forge --override-channels \
-    kubernetes-server kubernetes-client etcd docker-compose consul=1.7.3 nodejs >/dev/null
-fi
+  micromamba create -y -q -p "$conda" -c conda-forge --override-channels "${pinned[@]}" >/dev/null
+  break
+done

@@ -54,18 +54,34 @@ class InstallTestToolsTest {
   }
 
   @Test
-  void installsConsulFromCondaForgeOnlyIfItIsMissing() throws Exception {
-    for (String program : List.of("kube-apiserver", "kubectl", "etcd", "docker-compose", "npm")) {
-      sandbox.mock("bin/" + program, "");
-    }
-    sandbox.run(0, INSTALL);
+  void theGateInstallsOnlyItsOwnPrograms() throws Exception {
+    sandbox.run(0, INSTALL + " gate");
+    assertThat(sandbox.calls("apt-get").get(1))
+        .endsWith("recommends chromium-headless-shell fonts-dejavu-core serf bsdutils iproute2");
     assertThat(sandbox.calls("micromamba"))
         .singleElement()
         .asString()
-        .contains("-c conda-forge --override-channels", " consul=1.7.3");
+        .matches(".* --override-channels nodejs=[0-9.]+ shellcheck=[0-9.]+");
+  }
 
-    sandbox.mock("bin/consul", "");
-    assertThat(sandbox.run(0, INSTALL)).doesNotContain("Consul");
+  @Test
+  void installsPinnedVersionsFromCondaForgeUntilTheyArePresent() throws Exception {
+    sandbox.mock("bin/shellcheck", "");
+    Files.createFile(sandbox.file("target/conda/conda-meta/shellcheck-0.1.0-0.json"));
+    sandbox.run(0, INSTALL);
+    String call = sandbox.calls("micromamba").get(0);
+    List<String> packages =
+        List.of(call.replaceFirst(".* -c conda-forge --override-channels ", "").split(" "));
+    assertThat(packages)
+        .contains("consul=1.7.3")
+        .allMatch(each -> each.matches("[a-z-]+=[0-9]+[.][0-9]+[.][0-9]+"));
+
+    for (String each : packages) {
+      Files.createFile(
+          sandbox.file("target/conda/conda-meta/" + each.replace('=', '-') + "-0.json"));
+    }
+    sandbox.run(0, INSTALL);
+    assertThat(sandbox.calls("micromamba")).hasSize(1);
   }
 
   @Test

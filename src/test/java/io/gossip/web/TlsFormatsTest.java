@@ -24,6 +24,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** The server and the command line accept the same OpenSSL files, and name the same problems. */
 @Timeout(60)
+@Slow
 class TlsFormatsTest {
   private static final Vertx VERTX = Vertx.vertx();
 
@@ -55,7 +56,6 @@ class TlsFormatsTest {
 
   @ParameterizedTest
   @CsvSource({"rsa.crt,rsa.key", "rsa.crt,pkcs1.key", "chain.crt,sec1.key"})
-  @Slow
   void clientAuthenticatesWithAKeyThatTheServerAccepts(String certificate, String key)
       throws Exception {
     FakePeer peer = new FakePeer(VERTX, key, "r");
@@ -81,7 +81,6 @@ class TlsFormatsTest {
     "ec.crt,ca.crt,contains no PEM private key",
     "ec.key,ec.key,contains no PEM certificate"
   })
-  @Slow
   void serverAndClientNameTheCause(String certificate, String key, String cause) {
     assertRefused(cause, options(certificate, key));
     Console done = leave("https://127.0.0.1:1", certificate, key);

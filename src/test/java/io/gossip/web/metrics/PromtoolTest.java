@@ -20,6 +20,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Checks the metrics and the files in {@code deploy} with Prometheus' promtool. */
 @Timeout(60)
+@Slow
 class PromtoolTest {
   private static final String PROMTOOL = "promtool";
 
@@ -38,7 +39,6 @@ class PromtoolTest {
         "check config deploy/prometheus/production.yml",
         "test rules src/test/resources/alerts.yml"
       })
-  @Slow
   void acceptsTheRuleFilesAndTheAlertsFire(String arguments) throws Exception {
     assertEquals("", complaint(new File("/dev/null"), arguments.split(" ", -1)));
   }
