@@ -47,9 +47,7 @@
     <snakeyaml.version>2.7</snakeyaml.version>
     <snakeyaml.engine.version>3.2</snakeyaml.engine.version>
     <jspecify.version>1.0.1</jspecify.version>
-    <!-- Most of them wait for other programs: three at a time are done sooner. -->
-    <it.forks>3</it.forks>
-    <unit.forks>3</unit.forks>
+    <unit.forks>2</unit.forks>
     <!-- For Surefire and Failsafe. The optimizing compiler would take half of the tests' CPU time. -->
     <argLine>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m -XX:+UseSerialGC</argLine>
     <main.class>io.gossip.cli.Main</main.class>
@@ -598,7 +596,7 @@
           </systemPropertyVariables>
         </configuration>
         <executions>
-          <!-- For deploy/test.sh, which runs it beside other tests. -->
+          <!-- For deploy/test.sh. -->
           <execution>
             <id>simulations</id>
             <phase>none</phase>
@@ -621,10 +619,7 @@
         <artifactId>maven-failsafe-plugin</artifactId>
         <version>3.5.4</version>
         <configuration>
-          <forkCount>${it.forks}</forkCount>
-          <!-- The number selects the fork's ports and subnet. As the whole value of a system property,
-               Maven would replace the placeholder with an empty string. -->
-          <argLine>${argLine} -Dfork=${surefire.forkNumber}</argLine>
+          <runOrder>alphabetical</runOrder>
           <classesDirectory>${project.build.outputDirectory}</classesDirectory>
           <trimStackTrace>false</trimStackTrace>
           <systemPropertyVariables>
@@ -1248,7 +1243,8 @@
       </build>
     </profile>
     <!-- Runs unit tests in several JVMs, each in its own network namespace. On a shared loopback, a test
-         could take a port that another has just freed. -->
+         could take a port that another has just freed. Integration tests run in one such JVM, so that
+         the servers that they start cannot reach the machine's network. -->
     <profile>
       <id>namespaces</id>
       <build>
@@ -1260,6 +1256,16 @@
               <forkCount>${unit.forks}</forkCount>
               <!-- Starts the long cluster suites early enough for other tests to overlap them. -->
               <runOrder>alphabetical</runOrder>
+              <jvm>${project.basedir}/src/build/namespace/bin/java</jvm>
+              <environmentVariables>
+                <JAVA_HOME>${java.home}</JAVA_HOME>
+              </environmentVariables>
+            </configuration>
+          </plugin>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-failsafe-plugin</artifactId>
+            <configuration>
               <jvm>${project.basedir}/src/build/namespace/bin/java</jvm>
               <environmentVariables>
                 <JAVA_HOME>${java.home}</JAVA_HOME>

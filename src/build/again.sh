@@ -1,19 +1,18 @@
 #!/usr/bin/env bash
-# Repeats tests with -Plong to find intermittent failures. Runs at low priority in a separate build
+# Repeats tests with -Plong to find intermittent failures. Runs in a separate build
 # directory. Exits with 1 if any run fails; the log of a failed run is kept in target/again/RUN.log.
 # usage: src/build/again.sh TIMES TESTS, such as src/build/again.sh 20 'Gossip*EventBusTest,SwimTest'
 set -euo pipefail
 cd "$(dirname "$0")/../.."
 [ $# = 2 ] || { sed -n 's/^# usage: //p' "$0" >&2 && exit 2; }
 
-maven() { nice -n 10 ./mvnw -B -Plong,again "$@"; }
+maven() { ./mvnw -B -Plong,again "$@"; }
 rm -f target/again/*.log
 maven -q test-compile
 failed=0
 for ((run = 1; run <= $1; run++)); do
   from=$SECONDS log=target/again/$run.log
-  # Uses a separate port range, because other tests may be running.
-  if maven surefire:test "-Dtest=$2" -Dfork=4 >"$log" 2>&1; then
+  if maven surefire:test "-Dtest=$2" >"$log" 2>&1; then
     echo "run $run: $(grep 'Tests run:' "$log" | tail -n 1 | sed 's/.*\(Tests run\)/\1/') in $((SECONDS - from)) s"
     rm "$log"
   else

@@ -8,8 +8,8 @@ import org.junit.jupiter.api.Tag;
 
 /**
  * Marks seeded tests that compute for more than about two seconds and never wait for a real clock.
- * They run under {@code deploy/test.sh --full}, at low priority beside the other tests, so they
- * must not have a timeout.
+ * They run in the suite of their package. Their duration depends on the machine, so they must not
+ * have a timeout.
  */
 @Target({ElementType.TYPE, ElementType.METHOD})
 @Retention(RetentionPolicy.RUNTIME)

@@ -66,7 +66,7 @@ public final class OutcomeLog implements TestExecutionListener {
               test,
               thrown.map(Throwable::getMessage).orElse("").replace("Assumption failed: ", ""));
       case FAILED -> {
-        String failure = thrown.map(OutcomeLog::describe).orElse("");
+        String failure = invocation(test) + thrown.map(OutcomeLog::describe).orElse("");
         if (FAILURES.putIfAbsent(test.getUniqueId(), failure) == null) {
           append("failure", test, failure);
         }
@@ -78,6 +78,14 @@ public final class OutcomeLog implements TestExecutionListener {
         }
       }
     }
+  }
+
+  /** The arguments of a parameterized test, which may include its seed. */
+  private static String invocation(TestIdentifier test) {
+    String type = test.getUniqueIdObject().getLastSegment().getType();
+    return type.equals("test-template-invocation") || type.equals("dynamic-test")
+        ? String.format("%.200s: ", test.getDisplayName())
+        : "";
   }
 
   /** The project's innermost frames, then the message, which may be long enough to be cut. */

@@ -9,6 +9,8 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.junit.platform.launcher.core.LauncherDiscoveryRequestBuilder;
 import org.junit.platform.launcher.core.LauncherFactory;
 
@@ -36,6 +38,14 @@ class OutcomeLogTest {
     assertThat(run(NeverRetried.class)).content().startsWith("failure\t").hasLineCount(1);
   }
 
+  @Test
+  void namesTheArgumentsOfAParameterizedTest() {
+    assertThat(run(Seeded.class))
+        .content()
+        .startsWith("failure\tOutcomeLogTest$Seeded#sample\tseed 8: ")
+        .hasLineCount(1);
+  }
+
   private Path run(Class<?> fixture) {
     LauncherFactory.create()
         .execute(
@@ -54,6 +64,14 @@ class OutcomeLogTest {
       if (FAIL.getAndSet(false)) {
         throw new AssertionError("two\nlines");
       }
+    }
+  }
+
+  static class Seeded {
+    @ParameterizedTest(name = "seed {0}")
+    @ValueSource(ints = {7, 8})
+    void sample(int seed) {
+      assertThat(seed).isOdd();
     }
   }
 

@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Tag;
 
 /**
  * Marks tests that take more than about two seconds of real time, or that need a program other than
- * the JDK. They run under {@code deploy/test.sh --full}. JUnit 4 classes use
+ * the JDK. They run in the suite of their package. JUnit 4 classes use
  * {@code @Category(Slow.class)}, which yields the same tag.
  */
 @Target({ElementType.TYPE, ElementType.METHOD})

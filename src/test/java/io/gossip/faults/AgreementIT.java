@@ -122,7 +122,6 @@ class AgreementIT {
 
   @Test
   void noAcknowledgedIncrementIsLost() throws Exception {
-    assumeTrue(Boolean.getBoolean("long"), "needs ./mvnw verify -Plong");
     String problem = NetworkNamespaces.problem();
     assumeTrue(problem.isEmpty(), "network namespaces need root and iproute2: " + problem);
     InstalledProgram.assume("nft");

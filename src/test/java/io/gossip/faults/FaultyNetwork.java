@@ -1,6 +1,5 @@
 package io.gossip.faults;
 
-import io.gossip.Fork;
 import io.gossip.cli.NetworkNamespaces;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -21,11 +20,10 @@ public final class FaultyNetwork implements AutoCloseable {
   private static final int PREFIX = 22;
 
   /**
-   * One of 64 networks reserved for tests (RFC 2544). The forks of one build never share one, and
-   * the process ID usually separates builds that run at the same time.
+   * One of 64 networks reserved for tests (RFC 2544). The process ID usually separates builds that
+   * run at the same time.
    */
-  private static final int BLOCK =
-      4 * (16 * Fork.INDEX + (int) (ProcessHandle.current().pid() % 16));
+  private static final int BLOCK = 4 * (int) (ProcessHandle.current().pid() % 64);
 
   private static final String NETWORK = "198.19." + BLOCK + ".";
   private static final String LEG = "198.19." + (BLOCK + 1) + ".1";

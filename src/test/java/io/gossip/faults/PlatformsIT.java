@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import examples.App;
 import examples.Shop;
 import io.gossip.ChildJvm;
-import io.gossip.RunsAlone;
+import io.gossip.NoRetry;
 import io.gossip.interop.InstalledProgram;
 import io.vertx.core.json.JsonObject;
 import java.io.File;
@@ -27,6 +27,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /** Real processes on platforms that drop UDP or put a proxy in front of every port. */
 @Timeout(value = 600, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+@NoRetry
 class PlatformsIT {
   private static final boolean LONG = Boolean.getBoolean("long");
   private static final String OVER_TCP = "packets-over-tcp";
@@ -91,7 +92,6 @@ class PlatformsIT {
 
   @ParameterizedTest
   @EnumSource(names = {"NO_UDP", "SIDECAR", "SIDECAR_NO_UDP"})
-  @RunsAlone
   void theProductionExampleTakesEveryOrderOnceItIsReady(Platform platform) throws Exception {
     assumeLongUnless(platform == Platform.SIDECAR_NO_UDP);
     create(THREE, platform);

@@ -1,6 +1,5 @@
 package io.gossip.interop;
 
-import io.gossip.Fork;
 import java.io.IOException;
 import java.net.DatagramSocket;
 import java.net.InetAddress;
@@ -25,8 +24,7 @@ public final class LoopbackPorts {
   /** A port that is free now for UDP and TCP on loopback, and was not given out before. */
   public static synchronized int next() {
     for (int tries = 0; tries < 1_000; tries++) {
-      int width = (LAST - FIRST) / Fork.COUNT;
-      int port = FIRST + Fork.INDEX * width + RANDOM.nextInt(width);
+      int port = RANDOM.nextInt(FIRST, LAST);
       if (GIVEN.add(port) && free(port)) {
         return port;
       }

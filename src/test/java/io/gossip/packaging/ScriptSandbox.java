@@ -14,8 +14,8 @@ import java.util.List;
 final class ScriptSandbox {
   private static final List<String> UTILITIES =
       List.of(
-          "awk", "bash", "cat", "chmod", "cut", "dirname", "echo", "grep", "mkdir", "mv", "rm",
-          "sed", "sleep", "sort", "tail", "xargs");
+          "awk", "bash", "cat", "chmod", "cut", "dirname", "echo", "find", "grep", "mkdir", "mv",
+          "paste", "rm", "sed", "sleep", "sort", "tail", "xargs");
 
   private final Path root;
 
@@ -28,6 +28,32 @@ final class ScriptSandbox {
       Files.copy(Path.of(script), file(script), StandardCopyOption.COPY_ATTRIBUTES);
     }
     Files.createFile(file("calls"));
+  }
+
+  /** {@code deploy/test.sh} with the real test sources, and mocks of everything that it runs. */
+  static ScriptSandbox ofTestScript(Path root) throws IOException {
+    ScriptSandbox sandbox =
+        new ScriptSandbox(
+            root,
+            ".ci/run",
+            "deploy/test.sh",
+            "src/build/suite-files.sh",
+            "src/build/suites.txt",
+            "src/build/test-summary.awk");
+    Files.createSymbolicLink(
+        sandbox.file("src/test/java"), Path.of("src/test/java").toAbsolutePath());
+    sandbox.mock("bin/java", "echo java.specification.version = 999");
+    for (String program :
+        List.of(
+            "bin/npm",
+            "bin/shellcheck",
+            "deploy/lint.sh",
+            "mvnw",
+            "src/build/install-test-tools.sh",
+            "src/build/newcomer.sh")) {
+      sandbox.mock(program, "");
+    }
+    return sandbox;
   }
 
   /** Resolves a path and creates its parent directories. */

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -20,14 +19,8 @@ class TestScriptTest {
 
   @BeforeEach
   void mockStages(@TempDir Path root) throws Exception {
-    sandbox = new ScriptSandbox(root, "deploy/test.sh", "src/build/test-summary.awk", ".ci/run");
-    sandbox.mock("bin/java", "echo java.specification.version = 999");
-    sandbox.mock("bin/shellcheck", "");
-    sandbox.mock("src/build/install-test-tools.sh", "");
-    sandbox.mock("deploy/lint.sh", "");
-    sandbox.mock("src/build/newcomer.sh", "");
+    sandbox = ScriptSandbox.ofTestScript(root);
     sandbox.mock("mvnw", "cat outcomes >target/test-outcomes/1.tsv; echo output of Maven");
-    sandbox.mock("bin/npm", "");
     outcomes("");
   }
 
@@ -44,7 +37,8 @@ class TestScriptTest {
         skipped\tBIT#two\tserf is not installed
         """);
     assertThat(sandbox.run(0, "deploy/test.sh"))
-        .contains("serf is not installed\n    AIT, BIT (2)\n", "needs deploy/test.sh --full\n")
+        .contains(
+            "serf is not installed\n    AIT, BIT (2)\n", "needs deploy/test.sh --suite or --full\n")
         .doesNotContain("output of Maven");
     assertThat(sandbox.calls("mvnw"))
         .singleElement()
@@ -66,17 +60,18 @@ class TestScriptTest {
                     "Integration tests")
                 .flatMap(stage -> Stream.of(stage + "\n", stage + ": passed\n"))
                 .toList());
-    assertThat(sandbox.calls("install-test-tools.sh")).hasSize(1);
+    assertThat(sandbox.calls("install-test-tools.sh"))
+        .containsExactly("install-test-tools.sh gate");
     assertThat(sandbox.calls("lint.sh")).hasSize(1);
     assertThat(sandbox.calls("mvnw"))
-        .allMatch(call -> call.contains("-Dfull=false"))
         .satisfiesExactly(
             call -> assertThat(call).contains("package -DskipTests -Dmaven.test.skip=false"),
             call ->
                 assertThat(call)
                     .contains("surefire:test -DexcludedGroups=io.gossip.Slow,simulation"),
-            call -> assertThat(call).contains("surefire:test@simulations -Dseeds=10 -Dtest="),
-            call -> assertThat(call).contains("failsafe:verify", "-Dit.forks=1 -Dit.test="));
+            call ->
+                assertThat(call).contains("-Dseeds=10 surefire:test@simulations -DfirstSeed=1 "),
+            call -> assertThat(call).contains("failsafe:verify", "-Dit.test="));
   }
 
   @ParameterizedTest
@@ -93,39 +88,33 @@ class TestScriptTest {
     sandbox.mock(program, "case \"$*\" in *" + argument + "*) echo the cause; exit 1 ;; esac");
     assertThat(sandbox.run(1, "deploy/test.sh --suite gate"))
         .contains(".log:\nthe cause\n")
-        .endsWith("stage failed: " + stage + "\n");
+        .containsPattern("stage failed: (gate: )?" + stage + "\n")
+        .endsWith("run again: deploy/test.sh --suite gate --seed 1\n");
     assertThat(sandbox.calls("mvnw")).hasSize(mavenCalls);
   }
 
-  /** Maven ignores a name that matches no class, as long as another name matches. */
   @Test
-  void everyClassThatTheGateNamesExists() throws Exception {
-    sandbox.run(0, "deploy/test.sh --suite gate");
-    List<String> named =
-        Pattern.compile("-D(?:it\\.)?test=(\\S+)")
-            .matcher(String.join(" ", sandbox.calls("mvnw")))
-            .results()
-            .flatMap(match -> Stream.of(match.group(1).split(",")))
-            .map(name -> name + ".java")
-            .toList();
-    try (Stream<Path> files = Files.walk(Path.of("src/test/java"))) {
-      assertThat(named)
-          .isNotEmpty()
-          .isSubsetOf(files.map(file -> file.getFileName().toString()).toList());
+  void fullBuildsOnceAndRunsOneStageAtATime() throws Exception {
+    for (String program : List.of("mvnw", "deploy/lint.sh", "src/build/newcomer.sh")) {
+      sandbox.mock(program, "mkdir running && sleep 0.02 && rm -r running");
     }
+    sandbox.run(0, "deploy/test.sh --install --full");
+    assertThat(sandbox.calls("install-test-tools.sh")).containsExactly("install-test-tools.sh all");
+    assertThat(sandbox.calls("mvnw"))
+        .anyMatch(call -> call.contains("-Pvertx-suites"))
+        .anyMatch(call -> call.contains("invoker:run"))
+        .filteredOn(call -> call.contains("package -DskipTests"))
+        .hasSize(1);
   }
 
   @Test
-  void fullRunsTheCompleteSuites() throws Exception {
-    outcomes("skipped\tAIT\tneeds IPv6\n");
-    sandbox.run(0, "deploy/test.sh --install --full");
-    assertThat(sandbox.calls("install-test-tools.sh")).hasSize(1);
+  void runsOnlyTheNamedSuitesWithTheGivenSeed() throws Exception {
+    sandbox.run(0, "deploy/test.sh --suite soak --suite sim-data --seed 42");
     assertThat(sandbox.calls("mvnw"))
-        .allMatch(call -> call.contains("-Dfull=true"))
-        .noneMatch(call -> call.contains("io.gossip.Slow"))
-        .anyMatch(call -> call.contains("surefire:test@simulations"))
-        .anyMatch(call -> call.contains("-Dgroups=alone -Dit.forks=1"))
-        .anyMatch(call -> call.contains("-Pvertx-suites"));
+        .satisfiesExactly(
+            call -> assertThat(call).contains("package"),
+            call -> assertThat(call).contains("@simulations", "/StackTest", "-DfirstSeed=42 "),
+            call -> assertThat(call).contains("-Dfull ", "/SoakIT", "-DfirstSeed=42 "));
   }
 
   @Test
@@ -143,9 +132,10 @@ class TestScriptTest {
 
   @Test
   void aFailedStageFailsTheRunAfterTheOtherStages() throws Exception {
-    sandbox.mock("deploy/lint.sh", "echo unused variable; exit 1");
+    sandbox.mock("mvnw", "case \"$*\" in *SoakIT*) echo the cause; exit 1 ;; esac");
     assertThat(sandbox.run(1, "deploy/test.sh --full"))
-        .contains("Lint.log:\nunused variable\n", "stage failed: Lint");
+        .contains(
+            "soak-Integration-tests.log:\nthe cause\n", "stage failed: soak: Integration tests");
     assertThat(sandbox.calls("newcomer.sh")).hasSize(2);
   }
 
@@ -160,10 +150,27 @@ class TestScriptTest {
     assertThat(sandbox.run(1, "deploy/test.sh")).contains("4 tests needed a retry");
   }
 
-  @Test
-  void aFailedTestIsNamedWithItsCause() throws Exception {
-    outcomes("failure\tATest#a\texpected 2\n");
-    assertThat(sandbox.run(1, "deploy/test.sh")).endsWith("test failed: ATest#a\n    expected 2\n");
+  @ParameterizedTest
+  @CsvSource({
+    "seed 9: a write was lost, 9, ' -Dseed=9'",
+    "no answer from seed 127.0.0.1, 7 (the first of the run), ''",
+  })
+  void theLastLinesNameTheTestItsSeedItsLogAndItsCommand(String cause, String seed, String option)
+      throws Exception {
+    sandbox.mock(
+        "mvnw",
+        "case \"$*\" in *test.outcomes*) cat outcomes >target/test-outcomes/1.tsv; exit 1 ;; esac");
+    outcomes("failure\traft.ATest#a\t" + cause + "\n");
+    String command =
+        "PATH=$PWD/target/conda/bin:$PATH ./mvnw surefire:test@simulations -DfirstSeed=7"
+            + option
+            + " '-Dtest=io.gossip.raft.ATest#a'";
+    String log = "target/test-logs/sim-data-Simulations.log";
+    assertThat(sandbox.run(1, "deploy/test.sh --suite sim-data --seed 7"))
+        .endsWith(
+            "test failed: raft.ATest#a\n    %s\n    seed: %s\n    log: %s\n    run alone: %s\n"
+                .formatted(cause, seed, log, command));
+    assertThat(sandbox.file(log)).exists();
   }
 
   @Test
@@ -175,7 +182,7 @@ class TestScriptTest {
 
   @Test
   void onlyIntegrationTestsAreRetried() throws Exception {
-    sandbox.run(0, "deploy/test.sh --full");
+    sandbox.run(0, "deploy/test.sh --suite gate");
     assertThat(sandbox.calls("mvnw"))
         .anyMatch(call -> call.contains("failsafe.rerunFailingTestsCount=1"))
         .noneMatch(call -> call.contains("surefire.rerun"));
@@ -183,7 +190,7 @@ class TestScriptTest {
 
   @Test
   void theRetryCanBeTurnedOff() throws Exception {
-    sandbox.run(0, "deploy/test.sh --full --no-retry");
+    sandbox.run(0, "deploy/test.sh --suite gate --no-retry");
     assertThat(sandbox.calls("mvnw")).isNotEmpty().noneMatch(call -> call.contains("TestsCount=1"));
   }
 
@@ -191,11 +198,12 @@ class TestScriptTest {
   @CsvSource(
       delimiter = '|',
       value = {
-        "--suite | --suite must be gate, but is ''",
-        "--suite gates | --suite must be gate, but is 'gates'",
+        "--suite | --suite must name a suite, but is ''",
+        "--suite gates | --suite must name a suite, but is 'gates'",
         "--suite gate --full | --suite gate cannot be combined with --full",
+        "--seed -1 | --seed must be from 0 to 999999999, but is '-1'",
       })
-  void rejectsAnInvalidSuite(String options, String message) throws Exception {
+  void rejectsAnInvalidValue(String options, String message) throws Exception {
     assertThat(sandbox.run(2, "deploy/test.sh " + options)).contains(message, "Usage");
     assertThat(sandbox.calls("mvnw")).isEmpty();
   }

@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import examples.Shop;
-import io.gossip.RunsAlone;
+import io.gossip.NoRetry;
 import io.gossip.interop.InstalledProgram;
 import io.vertx.core.json.JsonObject;
 import java.io.File;
@@ -26,7 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Runs the commands of {@code production.adoc} in one shell, with {@code conf/production} and the
  * page's application. This build's class path replaces the Maven project.
  */
-@RunsAlone
+@NoRetry
 class ProductionChecklistIT {
   private static final Path PAGE = Path.of("src/main/asciidoc/production.adoc");
   private static final Pattern BLOCK = Pattern.compile("(?ms)^\\[source,sh]\\n----\\n(.*?)^----$");

@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import examples.App;
-import io.gossip.RunsAlone;
 import io.gossip.interop.InstalledProgram;
 import java.io.File;
 import java.nio.file.Files;
@@ -17,7 +16,6 @@ import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs the README's example from the packaged jar, with no logging configuration. */
-@RunsAlone
 class ReadmeLogIT {
   /** The processes start one after the other, as in three terminals, and the first stops first. */
   private static final String SCRIPT =

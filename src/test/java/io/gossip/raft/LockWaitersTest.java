@@ -3,6 +3,7 @@ package io.gossip.raft;
 import static io.gossip.raft.model.Later.ignore;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.gossip.LongSimulation;
 import io.gossip.raft.SimulatedNodes.Node;
 import io.gossip.raft.data.Inventory;
 import io.gossip.raft.message.ControlMessage;
@@ -19,6 +20,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** What waiting for locks costs, counted in requests to the leader. */
+@LongSimulation
 class LockWaitersTest {
   private static final long FOREVER = Long.MAX_VALUE;
 

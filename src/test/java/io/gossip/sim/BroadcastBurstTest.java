@@ -2,6 +2,7 @@ package io.gossip.sim;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.gossip.LongSimulation;
 import io.gossip.member.Bytes;
 import io.gossip.protocol.ProtocolConfig;
 import io.gossip.protocol.queue.Lanes;
@@ -11,6 +12,7 @@ import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
+@LongSimulation
 class BroadcastBurstTest {
   @ParameterizedTest
   @CsvSource({"3,20", "3,1200", "12,20", "12,1200", "40,20"})

@@ -28,7 +28,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 @EnabledIfSystemProperty(
     named = "full",
     matches = "true",
-    disabledReason = "needs deploy/test.sh --full")
+    disabledReason = "needs deploy/test.sh --suite soak")
 @Timeout(900)
 @NoRetry
 class ExclusiveServicesIT {

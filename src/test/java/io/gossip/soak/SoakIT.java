@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.gossip.NoRetry;
+import io.gossip.Seeds;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -18,7 +19,7 @@ import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 @EnabledIfSystemProperty(
     named = "full",
     matches = "true",
-    disabledReason = "needs deploy/test.sh --full")
+    disabledReason = "needs deploy/test.sh --suite soak")
 @Timeout(600)
 @NoRetry
 class SoakIT {
@@ -31,7 +32,7 @@ class SoakIT {
     // The default limit would make the result depend on the speed of the machine.
     Cluster.Template nodes = SMALL.withHandoverSeconds(90);
     Soak.run(
-        new Soak.Plan(1, Duration.ZERO, 1, 2_000, List.of(steps), nodes, nodes),
+        new Soak.Plan(Seeds.first(), Duration.ZERO, 1, 2_000, List.of(steps), nodes, nodes),
         LOGS.resolve(name));
   }
 
@@ -51,7 +52,13 @@ class SoakIT {
     Cluster.Template memory = SMALL.withHandoverSeconds(90);
     Soak.run(
         new Soak.Plan(
-            1, Duration.ZERO, 2, 2_000, List.of(Step.KILL_ALL), memory, memory.withDataDirectory()),
+            Seeds.first(),
+            Duration.ZERO,
+            2,
+            2_000,
+            List.of(Step.KILL_ALL),
+            memory,
+            memory.withDataDirectory()),
         LOGS.resolve("durable"));
   }
 

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.gossip.NoRetry;
+import io.gossip.Seeds;
 import io.gossip.health.Finding;
 import io.gossip.health.Health;
 import io.vertx.core.json.JsonArray;
@@ -29,7 +30,7 @@ import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 @EnabledIfSystemProperty(
     named = "full",
     matches = "true",
-    disabledReason = "needs deploy/test.sh --full")
+    disabledReason = "needs deploy/test.sh --suite soak")
 @Timeout(900)
 @NoRetry
 class ZoneLossIT {
@@ -59,7 +60,8 @@ class ZoneLossIT {
             new Cluster(
                 Path.of("target", "soak", "zones"),
                 new Network(true, ZONES.size() * NODES_PER_ZONE));
-        Workload load = new Workload(nodes, ENTRIES, new SplittableRandom(1), THINK_MILLIS)) {
+        Workload load =
+            new Workload(nodes, ENTRIES, new SplittableRandom(Seeds.first()), THINK_MILLIS)) {
       cluster = nodes;
       workload = load;
       // The first voters are all in one zone, so two seats have to move.

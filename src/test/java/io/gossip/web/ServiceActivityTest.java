@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.gossip.Slow;
 import io.gossip.bus.Schemas;
 import io.gossip.bus.internal.KeyedAnnouncement;
 import io.gossip.bus.internal.MemberCalls;
@@ -40,6 +41,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** What real peers report about their services, through the HTTP API and the command. */
 @Timeout(90)
+@Slow
 class ServiceActivityTest {
   private static final String ACTIVITY = "/api/v1/services?activity=true";
   private static final String LOCATE = "/api/v1/services/locate";

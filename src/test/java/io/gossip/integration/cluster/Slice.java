@@ -26,7 +26,7 @@ final class Slice implements TestRule {
 
   /** The other tests also run with {@code -Dfull}. */
   static Slice unlessFull(String... always) {
-    return new Slice(Boolean.getBoolean("full"), "deploy/test.sh --full", always);
+    return new Slice(Boolean.getBoolean("full"), "deploy/test.sh --suite cluster", always);
   }
 
   @Override

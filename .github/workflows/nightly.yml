@@ -1,4 +1,4 @@
-name: Simulation
+name: Nightly
 
 on:
   schedule:
@@ -9,6 +9,17 @@ permissions:
   contents: read
 
 jobs:
+  suite:
+    name: Suite ${{ matrix.suite }}
+    strategy:
+      fail-fast: false
+      matrix:
+        suite: [gate, sim-gossip, sim-data, network, faults, cluster, soak, operations, agent, dashboard, packaging, platforms, release]
+    uses: ./.github/workflows/suite.yml
+    with:
+      suite: ${{ matrix.suite }}
+      seed: ${{ github.run_number }}000
+
   new-seeds:
     name: New seeds of the whole stack
     runs-on: ubuntu-24.04
@@ -42,4 +53,4 @@ jobs:
           cache: maven
       - run: >
           ./mvnw -B -ntp test -DargLine= -Dtest=RandomFaultsTest -Dlong
-          -Dfrom=$((1000000 + GITHUB_RUN_NUMBER * 500))
+          -DfirstSeed=$((1000000 + GITHUB_RUN_NUMBER * 500))
