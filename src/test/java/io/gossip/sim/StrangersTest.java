@@ -17,7 +17,9 @@ import io.gossip.message.Ping;
 import io.gossip.message.Repair;
 import io.gossip.message.Source;
 import io.gossip.message.Wave;
+import io.gossip.protocol.Lane;
 import io.gossip.protocol.ProtocolConfig;
+import io.gossip.protocol.queue.Lanes;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -56,6 +58,27 @@ class StrangersTest {
     // Nothing has left it yet: a seed is looked up first.
     sim.shared().strangers.add(peer.address());
     return peer;
+  }
+
+  @Test
+  void deliveredBroadcastsLeaveTheQueuesOfAMixedCluster() {
+    Simulation sim = pool(1);
+    sim.runFor(20 * SECOND);
+    Set<Bytes> received = new HashSet<>();
+    sim.peer("ours-1").messages().handler((origin, payload) -> received.add(payload));
+    int messages = 2 * Lanes.MAX_DEPTH;
+    for (int i = 0; i < messages; i++) {
+      sim.peer("ours-0").messages().toChannel("", Bytes.ofText("message " + i));
+      sim.runFor(10);
+    }
+    sim.runFor(60 * SECOND);
+    assertEquals(messages, received.size());
+    for (int i = 1; i < EACH; i++) {
+      assertFalse(sim.peer("ours-" + i).peer().full(Lane.NOTICE), "ours-" + i + " cannot send");
+    }
+    for (int i = 0; i < EACH; i++) {
+      assertEquals(0, sim.peer("ours-" + i).peer().queued(), "ours-" + i);
+    }
   }
 
   @ParameterizedTest

@@ -120,9 +120,13 @@ public final class Gossiper {
   private void dropUnheard() {
     // Where all are ours, whole rumours have left at once, and the rest is repaired by numbers.
     Spreading spreading = core.config().spreading();
-    if (spreading.feedback() && spreading.tree() && !core.members().strangers()) {
-      core.queue().clear();
-      core.lanes().clear();
+    if (spreading.feedback() && spreading.tree()) {
+      // Serf members never take notices, so these would fill the lane and block new broadcasts.
+      core.lanes().clear(Lane.NOTICE);
+      if (!core.members().strangers()) {
+        core.queue().clear();
+        core.lanes().clear();
+      }
     }
     if (extensionsQueued() && !core.hasPeers()) {
       core.lanes().clear(Lane.NOTICE);
