@@ -223,27 +223,30 @@ final class Pool implements AutoCloseable {
   /** Waits until no running member has a join or leave intent left to gossip. */
   void awaitNoQueuedIntents() throws Exception {
     // An intent can move to a member that the first round has already asked.
-    Waiting.until(
-        peers.vertx(),
-        RUMOUR,
-        () -> queued().compose(first -> queued().map(second -> first + second)),
-        count -> count == 0);
+    for (int round = 0; round < 2; round++) {
+      Waiting.until(
+          peers.vertx(),
+          RUMOUR,
+          this::queued,
+          counts -> counts.values().stream().allMatch(count -> count.result() == 0));
+    }
   }
 
-  private Future<Integer> queued() {
-    List<Future<Integer>> counts = new ArrayList<>();
+  private Future<Map<String, Future<Integer>>> queued() {
+    Map<String, Future<Integer>> counts = new TreeMap<>();
     agents().stream()
         .filter(SerfAgent::running)
-        .forEach(agent -> counts.add(blocking(agent::queuedIntents)));
+        .forEach(agent -> counts.put(agent.name(), blocking(agent::queuedIntents)));
     ours.keySet().stream()
         .filter(this::runs)
         .forEach(
             name ->
-                counts.add(
+                counts.put(
+                    name,
                     client(name)
                         .stats()
                         .map(stats -> stats.getJsonObject("gauges").getInteger("queue"))));
-    return Future.all(counts).map(all -> counts.stream().mapToInt(Future::result).sum());
+    return Future.all(List.copyOf(counts.values())).map(counts);
   }
 
   /** Waits for a line in an agent's log. */
