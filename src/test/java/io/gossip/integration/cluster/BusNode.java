@@ -57,7 +57,14 @@ public final class BusNode {
       case ID -> Future.succeededFuture(manager.getNodeId());
       case CONSUMERS ->
           Future.<List<RegistrationInfo>>future(found -> manager.getRegistrations("all", found))
-              .map(all -> all.stream().map(RegistrationInfo::nodeId).sorted().toList().toString());
+              .map(
+                  all ->
+                      all.stream()
+                          .map(RegistrationInfo::nodeId)
+                          .distinct()
+                          .sorted()
+                          .toList()
+                          .toString());
       default ->
           vertx
               .eventBus()
