@@ -154,12 +154,13 @@ class NodesComeAndGoTest {
                 Thread.currentThread().interrupt();
               }
             });
-    Future<String> answer = watching.ask("work");
+    Future<String> answer;
     try {
       long before = probes(watching).await(10, TimeUnit.SECONDS);
       // A silent member is suspected after one probe, and declared failed after about ten more.
       Waiting.until(watching.vertx(), 30, () -> probes(watching), now -> now > before + 30);
       assertEquals(2, watching.manager().getNodes().size());
+      answer = watching.ask("work");
     } finally {
       free.countDown();
     }
