@@ -1,12 +1,12 @@
 #!/usr/bin/env bash
-# Repeats tests with -Plong to find intermittent failures. Runs in a separate build
+# Repeats tests to find intermittent failures. Runs in a separate build
 # directory. Exits with 1 if any run fails; the log of a failed run is kept in target/again/RUN.log.
 # usage: src/build/again.sh TIMES TESTS, such as src/build/again.sh 20 'Gossip*EventBusTest,SwimTest'
 set -euo pipefail
 cd "$(dirname "$0")/../.."
 [ $# = 2 ] || { sed -n 's/^# usage: //p' "$0" >&2 && exit 2; }
 
-maven() { ./mvnw -B -Plong,again "$@"; }
+maven() { ./mvnw -B -Pagain -Dfull "$@"; }
 rm -f target/again/*.log
 maven -q test-compile
 failed=0
