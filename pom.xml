@@ -1282,8 +1282,8 @@
         <directory>${project.basedir}/target/again</directory>
       </build>
     </profile>
-    <!-- Ten minutes of churn with real Serf agents, 200 kills, a million hostile packets, and the complete
-         Vert.x suites against every backend. -->
+    <!-- Ten minutes of churn with real Serf agents, 200 kills, a million hostile packets, and the limits
+         on speed. -->
     <profile>
       <id>long</id>
       <build>

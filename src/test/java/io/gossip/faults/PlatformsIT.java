@@ -57,14 +57,9 @@ class PlatformsIT {
     }
   }
 
-  private static void assumeLongUnless(boolean always) {
-    assumeTrue(always || LONG, "needs ./mvnw verify -Plong");
-  }
-
   @ParameterizedTest
   @EnumSource(names = {"NO_UDP", "SIDECAR", "SIDECAR_NO_UDP"})
   void theReadmeExampleReportsThreeJoinsAndOneFailure(Platform platform) throws Exception {
-    assumeLongUnless(platform == Platform.NO_UDP);
     create(List.of("a"), platform);
     List<String> ports = List.of("7946", "7947", "7948");
     for (String port : ports) {
@@ -93,7 +88,6 @@ class PlatformsIT {
   @ParameterizedTest
   @EnumSource(names = {"NO_UDP", "SIDECAR", "SIDECAR_NO_UDP"})
   void theProductionExampleTakesEveryOrderOnceItIsReady(Platform platform) throws Exception {
-    assumeLongUnless(platform == Platform.SIDECAR_NO_UDP);
     create(THREE, platform);
     createSecrets();
     for (String host : THREE) {
@@ -171,7 +165,6 @@ class PlatformsIT {
   @ParameterizedTest
   @EnumSource(names = {"NO_UDP", "SIDECAR", "SIDECAR_NO_UDP"})
   void aNewNodeReachesAllOthersAsSoonAsItIsReady(Platform platform) throws Exception {
-    assumeLongUnless(false);
     create(FIVE, platform);
     List<String> first = FIVE.subList(0, 4);
     for (String host : first) {
@@ -195,7 +188,6 @@ class PlatformsIT {
   @ParameterizedTest
   @EnumSource(names = {"PLAIN", "SIDECAR"})
   void nothingFailsWhileUdpIsDroppedAndRestored(Platform platform) throws Exception {
-    assumeLongUnless(platform == Platform.PLAIN);
     List<String> all = LONG ? FIVE : THREE;
     create(all, platform);
     for (String host : all) {
@@ -242,7 +234,6 @@ class PlatformsIT {
   @ParameterizedTest
   @EnumSource(names = {"SIDECAR", "SIDECAR_NO_UDP"})
   void noMemberFailsWhenASidecarRestarts(Platform platform) throws Exception {
-    assumeLongUnless(false);
     create(FIVE, platform);
     for (String host : FIVE) {
       pods.startNode(host);
@@ -265,7 +256,8 @@ class PlatformsIT {
   @ParameterizedTest
   @EnumSource(names = {"PLAIN", "NO_UDP"})
   void aMemberSurvivesPausesThatAreShorterThanASuspicion(Platform platform) throws Exception {
-    assumeLongUnless(false);
+    // A slow machine lengthens the pause beyond the suspicion.
+    assumeTrue(LONG, "needs ./mvnw verify -Plong");
     create(FIVE, platform);
     for (String host : FIVE) {
       pods.startNode(host);

@@ -19,7 +19,6 @@ import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A viewer breaks the peers of {@code gossip demo} from its page. */
@@ -134,7 +133,6 @@ class DemoPageIT extends InTheBrowser {
   }
 
   @Test
-  @EnabledIfSystemProperty(named = "long", matches = ".*", disabledReason = "takes a minute")
   void clusteredNodesRecoverFromAPauseAndACutAndTakeInAnother() throws Exception {
     try (Dashboard page = open("--clustered", "--peers=3")) {
       for (String action : List.of("Pause", "Cut off")) {

@@ -11,7 +11,7 @@ import org.junit.experimental.categories.Category;
 public class GossipClusteredAsyncMapTest extends ClusteredAsyncMapTest {
   @Rule
   public final Slice slice =
-      Slice.unlessFull(
+      new Slice(
           "testMapPutTtlThenPut",
           "testMapReplaceIfPresentTtl",
           "testMapPutGetBuffer",

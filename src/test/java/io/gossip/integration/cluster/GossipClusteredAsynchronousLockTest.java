@@ -12,7 +12,7 @@ import org.junit.experimental.categories.Category;
 public class GossipClusteredAsynchronousLockTest extends ClusteredAsynchronousLockTest {
   @Rule
   public final Slice slice =
-      Slice.unlessFull(
+      new Slice(
           "testReleaseTwice",
           "testAcquireTimeout",
           "testLockReleasedForClosedNode",

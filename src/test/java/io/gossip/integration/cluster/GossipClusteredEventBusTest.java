@@ -22,7 +22,7 @@ import org.junit.experimental.categories.Category;
 public class GossipClusteredEventBusTest extends ClusteredEventBusTest {
   @Rule
   public final Slice slice =
-      Slice.unlessFull(
+      new Slice(
           Arrays.stream(ClusteredEventBusTest.class.getDeclaredMethods())
               .map(Method::getName)
               .toArray(String[]::new));

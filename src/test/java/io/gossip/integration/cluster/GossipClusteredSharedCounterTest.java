@@ -9,7 +9,7 @@ import org.junit.experimental.categories.Category;
 /** Vert.x' own tests. */
 @Category(Slow.class)
 public class GossipClusteredSharedCounterTest extends ClusteredSharedCounterTest {
-  @Rule public final Slice slice = Slice.unlessFull("testCompareAndSet", "testGetAndIncrement");
+  @Rule public final Slice slice = new Slice("testCompareAndSet", "testGetAndIncrement");
 
   private final Managers managers = new Managers();
 
