@@ -186,6 +186,8 @@ final class Dashboard implements AutoCloseable {
   /** Ends the look; fails if the page complained or asked anybody but its server. */
   @Override
   public void close() {
+    // Playwright throws if it handles an intercepted request while the context closes.
+    context.pages().forEach(Page::unrouteAll);
     context.close();
     assertEquals(List.of(), complaints, "the browser's console");
     assertEquals(List.of(), strangers, "asked of others");
