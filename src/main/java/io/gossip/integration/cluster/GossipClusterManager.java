@@ -346,7 +346,7 @@ public final class GossipClusterManager implements ClusterManager {
     } else {
       Agreement used = agreement;
       ManagedRelay running = relay;
-      Future<Void> stopped = running == null ? Future.succeededFuture() : running.stop();
+      Future<Void> stopped = running == null ? Future.succeededFuture() : running.close();
       // A custom agreement may throw here, especially if it was never started.
       stopped
           .transform(now -> used == null ? Future.succeededFuture() : used.leave())

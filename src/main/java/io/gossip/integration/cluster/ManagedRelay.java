@@ -49,7 +49,7 @@ final class ManagedRelay {
               startEventBus.run();
               return relay.deploy(context);
             })
-        .onComplete(ready);
+        .onComplete(ready::tryComplete, ready::tryFail);
     return ready();
   }
 
@@ -60,6 +60,15 @@ final class ManagedRelay {
   /** May be called more than once. */
   Future<Void> stop() {
     return ready().transform(started -> onContext(relay::stop));
+  }
+
+  /**
+   * Stops without waiting for the start. If the event bus closes during the start, Vert.x never
+   * completes the registration of the consumers that it has removed.
+   */
+  Future<Void> close() {
+    ready.tryFail(new IllegalStateException("This node has left its cluster"));
+    return stop();
   }
 
   private void holdRequestsUntilReady() {

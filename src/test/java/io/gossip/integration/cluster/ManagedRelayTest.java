@@ -1,6 +1,7 @@
 package io.gossip.integration.cluster;
 
 import static io.gossip.Futures.await;
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -21,6 +22,8 @@ import io.vertx.core.http.HttpClient;
 import io.vertx.core.http.HttpClientResponse;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.json.JsonObject;
+import io.vertx.core.spi.metrics.EventBusMetrics;
+import io.vertx.core.spi.metrics.VertxMetrics;
 import io.vertx.launcher.application.HookContext;
 import io.vertx.launcher.application.VertxApplication;
 import io.vertx.launcher.application.VertxApplicationHooks;
@@ -55,6 +58,36 @@ class ManagedRelayTest {
   void answersARequestSentAsSoonAsVertxIsBuilt() throws Exception {
     assertEquals("node-1", await(start(managers.next()).compose(ManagedRelayTest::ownName)));
     assertEquals(Set.of(), started.get(0).deploymentIDs());
+  }
+
+  @Test
+  void closesWhileItsConsumersAreBeingRegistered() throws Exception {
+    Promise<Vertx> created = Promise.promise();
+    Promise<Void> closed = Promise.promise();
+    EventBusMetrics<String> closer =
+        new EventBusMetrics<>() {
+          @Override
+          public String handlerRegistered(String address) {
+            if (address.equals("gossip.stats")) {
+              created.future().compose(Vertx::close).onComplete(closed);
+            }
+            return address;
+          }
+        };
+    VertxMetrics metrics =
+        new VertxMetrics() {
+          @Override
+          public EventBusMetrics<?> createEventBusMetrics() {
+            return closer;
+          }
+        };
+    // A leave that hangs ends only after handoverMillis, so that must exceed the wait below.
+    Vertx.builder()
+        .withClusterManager(new GossipClusterManager(managers.options().setHandoverMillis(600_000)))
+        .withMetrics(options -> metrics)
+        .buildClustered()
+        .onComplete(created);
+    assertDoesNotThrow(() -> closed.future().await(30, TimeUnit.SECONDS));
   }
 
   @Test
