@@ -35,13 +35,21 @@ final class ManualLog {
 
   /** Compares a complete log of a program that ran in this directory. */
   void assertSame(String log, Path directory) throws IOException {
-    assertEquals(
-        shown, comparable(log.replace(directory.toRealPath().toString(), "/srv/app")), log);
+    assertEquals(shown, comparable(log, directory), log);
+  }
+
+  /** The same, but the log may have further lines. */
+  void assertIncludedIn(String log, Path directory) throws IOException {
+    assertTrue(comparable(log, directory).containsAll(shown), log);
   }
 
   /** Checks that a log has only informational lines of this library. */
   static void assertNoWarning(String log) {
     assertTrue(comparable(log).stream().allMatch(line -> line.startsWith("INFO io.gossip.")), log);
+  }
+
+  private static List<String> comparable(String log, Path directory) throws IOException {
+    return comparable(log.replace(directory.toRealPath().toString(), "/srv/app"));
   }
 
   /** Leaves out what differs between runs: order, threads, host name and remembered members. */

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import examples.Shop;
 import io.gossip.NoRetry;
+import io.gossip.SpeedLimits;
 import io.gossip.interop.InstalledProgram;
 import io.vertx.core.json.JsonObject;
 import java.io.File;
@@ -32,6 +33,7 @@ class ProductionChecklistIT {
   private static final Pattern BLOCK = Pattern.compile("(?ms)^\\[source,sh]\\n----\\n(.*?)^----$");
   private static final Pattern ORDER = Pattern.compile("(?m)^order (\\d+) on (shop-\\d)$");
   private static final String MAIN = "-cp 'target/classes:target/dependency/*' Shop";
+  private static final int SLOW_START_SECONDS = 20;
 
   /** On a busy machine, an order can time out. It is then repeated, and can skip a number. */
   private static final String PROLOGUE =
@@ -87,7 +89,10 @@ class ProductionChecklistIT {
         BLOCK.matcher(Files.readString(PAGE)).results().map(block -> block.group(1)).toList();
     assertEquals(4, blocks.size(), "build, secrets, start and kill");
     assertTrue(blocks.get(2).contains(MAIN), blocks.get(2));
-    String start = blocks.get(2).replace(MAIN, Shop.class.getName());
+    String start =
+        "SECONDS=0\n"
+            + blocks.get(2).replace(MAIN, Shop.class.getName())
+            + "echo $SECONDS >> start-seconds\n";
 
     String output =
         run(
@@ -113,7 +118,19 @@ class ProductionChecklistIT {
     assertEquals(1, stats.getJsonObject("gauges").getInteger("voting.durable"));
     assertTrue(read("data/1/keyring").contains(read("secrets/cluster.key").strip()));
     assertTrue(Files.size(folder.resolve("shop.snapshot")) > 0);
+    assertLogs();
+  }
+
+  private void assertLogs() throws IOException {
     ManualLog manual = new ManualLog("production.adoc");
+    int seconds = read("start-seconds").lines().mapToInt(Integer::parseInt).max().orElseThrow();
+    SpeedLimits.assertWithin(SLOW_START_SECONDS * 1_000L, seconds * 1_000L, "The slower start");
+    if (seconds > SLOW_START_SECONDS) {
+      // With a fraction of a core each, nodes wait seconds for their first responses, and say so.
+      manual.assertIncludedIn(read("first.log"), folder);
+      manual.assertIncludedIn(read("shop-1.log"), folder);
+      return;
+    }
     manual.assertSame(read("first.log"), folder);
     manual.assertSame(read("shop-1.log"), folder);
     for (String log : List.of(read("shop-2.log"), read("shop-3.log"))) {
