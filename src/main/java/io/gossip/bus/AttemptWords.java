@@ -23,7 +23,7 @@ final class AttemptWords {
       if (others.isEmpty()) {
         parts.add(again(attempts, i) ? "another" + outcome(first) : one(first));
       } else {
-        parts.add(through(first, others));
+        parts.add(through(first, others, !parts.isEmpty()));
         i--;
       }
     }
@@ -67,10 +67,10 @@ final class AttemptWords {
         && last.outcome() == attempts.get(i).outcome();
   }
 
-  private static String through(Attempt first, List<String> others) {
+  private static String through(Attempt first, List<String> others, boolean also) {
     String names = names(others);
     if (first.way() == Way.CONNECT) {
-      return names + " also reported a refused connection";
+      return names + (also ? " also" : "") + " reported a refused connection";
     }
     return switch (first.outcome()) {
       case NACK -> "indirect pings through " + names + " got no response";

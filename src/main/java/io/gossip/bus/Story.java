@@ -187,8 +187,9 @@ final class Story {
     if (evidence.attempts().isEmpty()) {
       return told.append(onlyItKnows(evidence.by())).append(".").toString();
     }
-    told.append(" immediately: ").append(AttemptWords.of(evidence.attempts())).append(".");
-    return told.append(health(evidence)).toString();
+    told.append(" immediately: ").append(AttemptWords.of(evidence.attempts()));
+    told.append(onlyItKnows(evidence.by())).append(".");
+    return told.append(evidence.via().isEmpty() ? health(evidence) : "").toString();
   }
 
   /** Accusations travel without their evidence: it stays with whoever gathered it. */

@@ -122,7 +122,7 @@ final class KeyedMembership {
       return;
     }
     if (member.state() == MemberState.LEFT
-        || (event.type() == MemberEventType.FAILED && Majority.crash(event.evidence()))) {
+        || (event.type() == MemberEventType.FAILED && event.evidence().refused())) {
       exited.add(member.name());
     } else {
       exited.remove(member.name());

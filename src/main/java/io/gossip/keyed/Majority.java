@@ -1,6 +1,5 @@
 package io.gossip.keyed;
 
-import io.gossip.member.Evidence;
 import io.gossip.member.Member;
 import io.gossip.member.MemberEvent;
 import io.gossip.member.MemberEventType;
@@ -101,7 +100,10 @@ public final class Majority {
     if (event.type() == MemberEventType.REAP) {
       remove(name);
     } else {
-      put(now, event.member(), event.type() == MemberEventType.FAILED && crash(event.evidence()));
+      put(
+          now,
+          event.member(),
+          event.type() == MemberEventType.FAILED && event.evidence().refused());
     }
     judge(now);
   }
@@ -129,11 +131,6 @@ public final class Majority {
   /** Describes the sides for a log message, such as "3 of 5 members do not respond". */
   public String describe() {
     return silent.size() + " of " + (silent.size() + reachable.size()) + " members do not respond";
-  }
-
-  /** Only the peer that confirms a crash has the refusal. The others see no suspicion before it. */
-  public static boolean crash(Evidence evidence) {
-    return evidence.refused() || evidence.accusation().isEmpty();
   }
 
   private void put(long now, Member member, boolean crashed) {

@@ -41,7 +41,7 @@ public record Evidence(
 
   /**
    * Returns whether the member's host refused a connection, which means that its process has
-   * exited.
+   * exited. This includes a crash that another peer has confirmed.
    */
   public boolean refused() {
     return attempts.stream().anyMatch(attempt -> attempt.outcome() == Outcome.REFUSED);
@@ -83,7 +83,7 @@ public record Evidence(
    * An attempt by this peer to reach the member.
    *
    * @param at the start time in epoch milliseconds
-   * @param through the member that sent an indirect ping; otherwise empty
+   * @param through the member that sent an indirect ping or was refused; otherwise empty
    * @param millis the round-trip time if the member responded, otherwise the time waited
    */
   public record Attempt(long at, Way way, String through, Outcome outcome, double millis) {}

@@ -6,7 +6,8 @@ package io.gossip.message;
  * @param incarnation that is gone
  * @param node the member
  * @param from who says so; equal to {@code node} for a leave
- * @param announcement with the signature of a member that signs its leave
+ * @param announcement with the signature of a member that signs its leave, or the confirmation of a
+ *     crash
  */
 public record Dead(long incarnation, String node, String from, Announcement announcement)
     implements GossipMessage {

@@ -95,7 +95,7 @@ public final class FakeGossip {
                 .state(name, MemberEventType.ALIVE, MemberState.ALIVE, "refuted a suspicion"));
   }
 
-  /** Marks a member as failed. */
+  /** Marks a member as failed, as after a confirmed crash. */
   public Member fail(String name) {
     return peer.locked(
         () ->

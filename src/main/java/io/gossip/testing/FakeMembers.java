@@ -3,6 +3,8 @@ package io.gossip.testing;
 import io.gossip.bus.MemberJson;
 import io.gossip.member.Bytes;
 import io.gossip.member.Dialect;
+import io.gossip.member.Evidence;
+import io.gossip.member.Evidence.Attempt;
 import io.gossip.member.LimitExceeded;
 import io.gossip.member.Member;
 import io.gossip.member.MemberAddress;
@@ -155,8 +157,13 @@ final class FakeMembers {
   }
 
   private void publish(MemberEventType type, Member member, String reason) {
+    // A failure is a confirmed crash, so that no test has to wait as a minority.
+    Attempt refusal = new Attempt(now(), Evidence.Way.CONNECT, "", Evidence.Outcome.REFUSED, 0);
+    Evidence evidence =
+        type == MemberEventType.FAILED ? Evidence.NONE.with(List.of(refusal)) : Evidence.NONE;
     publish.accept(
-        MemberJson.encode(new MemberEvent(run, ++seq, now(), type, member, counts(), reason)));
+        MemberJson.encode(
+            new MemberEvent(run, ++seq, now(), type, member, counts(), reason, evidence)));
   }
 
   private Member member(String name, Map<String, String> tags, long incarnation) {

@@ -126,6 +126,15 @@ class WhyTest {
   }
 
   @Test
+  void aCrashThatAnotherPeerConfirmedNamesThatPeer() {
+    Evidence reported =
+        Evidence.of("x", VIA).with(List.of(new Attempt(T, Way.CONNECT, "x", Outcome.REFUSED, 0)));
+    assertEquals(
+        "2023-11-14 22:13:20.000 x declared n failed (received from 10.0.0.9:7946) immediately: x reported a refused connection; use --others to see the probes of x.",
+        why(event(T, MemberEventType.FAILED, MemberState.DEAD, reported)).sentences().get(1));
+  }
+
+  @Test
   void aForcedRemovalIsNotCalledGraceful() {
     Member left = SampleMembers.plain("n", MemberState.LEFT, 3);
     Why why =

@@ -182,8 +182,12 @@ final class ScriptedCluster {
   /** Kills a member, whose host then confirms the crash. */
   void kill(Node node) {
     node.running = false;
+    Evidence refusal =
+        Evidence.NONE.with(
+            List.of(
+                new Evidence.Attempt(0, Evidence.Way.CONNECT, "", Evidence.Outcome.REFUSED, 0)));
     others(node)
-        .forEach(other -> other.see(node, MemberEventType.FAILED, MemberState.DEAD, Evidence.NONE));
+        .forEach(other -> other.see(node, MemberEventType.FAILED, MemberState.DEAD, refusal));
   }
 
   private void detect(Node node, boolean mutual) {
@@ -275,7 +279,7 @@ final class ScriptedCluster {
               0));
     }
 
-    private void see(Node other, MemberEventType type, MemberState state, Evidence evidence) {
+    void see(Node other, MemberEventType type, MemberState state, Evidence evidence) {
       Member seen = SampleMembers.plain(other.name, state, 1);
       MemberCounts counts = MemberCounts.of(List.of(seen));
       later(() -> member.changed(new MemberEvent("run", 1, 0, type, seen, counts, "", evidence)));

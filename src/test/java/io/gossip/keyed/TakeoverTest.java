@@ -10,6 +10,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.gossip.keyed.ScriptedCluster.Application;
 import io.gossip.keyed.ScriptedCluster.Call;
 import io.gossip.keyed.ScriptedCluster.Node;
+import io.gossip.member.Evidence;
 import io.gossip.member.MemberEventType;
 import io.gossip.member.MemberState;
 import java.util.ArrayList;
@@ -193,6 +194,18 @@ class TakeoverTest {
     cluster.kill(b);
     cluster.run(300);
     assertEquals("c", outcome(c, ofA.get(0), 100));
+  }
+
+  @Test
+  void aFailureWithoutASuspicionDoesNotSkipTheLease() {
+    form(EXCLUSIVE);
+    for (Node other : List.of(a, b)) {
+      cluster.setLink(other, c, false);
+      other.see(c, MemberEventType.FAILED, MemberState.DEAD, Evidence.NONE);
+    }
+    assertEquals("pending", outcome(a, ofC.get(0), Fencing.LEASE_MILLIS - 100));
+    assertServedByTheMajority(ofC.get(0), 300);
+    assertEquals(0, cluster.overlaps);
   }
 
   @Test

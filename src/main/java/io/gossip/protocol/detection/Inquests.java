@@ -122,7 +122,7 @@ public final class Inquests {
   /** Whoever asks has missed what we know already. */
   private void tellDeath(Entry dead, long seqNo, MemberAddress back, Effects out) {
     Announcement seen = Announcement.of(new RefusalSeen(true, dead.is(Entry.Mark.ACCEPTED)));
-    Dead claim = new Dead(dead.incarnation(), dead.name(), core.self().name);
+    Dead claim = deadRule.declaration(dead);
     out.sendPacket(
         back,
         List.of(

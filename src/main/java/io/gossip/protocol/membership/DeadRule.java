@@ -23,6 +23,7 @@ public final class DeadRule {
   private final SwimContext core;
   private final Refutation refutation;
   private final SuspectRule suspectRule;
+  private final ConfirmedCrashes crashes = new ConfirmedCrashes();
 
   public DeadRule(SwimContext core, Refutation refutation, SuspectRule suspectRule) {
     this.suspectRule = suspectRule;
@@ -93,7 +94,7 @@ public final class DeadRule {
     final Suspicion suspicion = entry.suspicion();
     entry.suspicion(null);
     core.health().crashDeclared(now);
-    Dead claim = new Dead(entry.incarnation(), entry.name(), core.self().name);
+    Dead claim = crashes.confirm(entry, core.self().name);
     core.broadcast(entry.name(), claim);
     core.members().become(entry, MemberState.DEAD, now);
     Evidence evidence = core.evidence(entry, claim.from(), null, suspicion).with(attempts);
@@ -101,6 +102,11 @@ public final class DeadRule {
         "declared failed by " + claim.from() + ": no response, and its port refuses connections";
     out.changed(new MemberChange(MemberEventType.FAILED, entry.record(now), reason, evidence));
     return true;
+  }
+
+  /** Returns the declaration of a member's failure, with the confirmation of a recent crash. */
+  public Dead declaration(Entry failed) {
+    return crashes.repeat(failed, core.self().name);
   }
 
   /** Declares a member dead whose suspicion has run out. */
@@ -188,7 +194,8 @@ public final class DeadRule {
     if (entry.shown()) {
       MemberEventType type = left ? MemberEventType.LEAVE : MemberEventType.FAILED;
       String reason = left ? "left" : reason(now, claim, suspicion);
-      Evidence evidence = core.evidence(entry, claim.from(), from, suspicion);
+      Evidence evidence =
+          core.evidence(entry, claim.from(), from, suspicion).with(crashes.received(now, claim));
       out.changed(new MemberChange(type, entry.record(now), reason, evidence));
     }
   }

@@ -2,7 +2,6 @@ package io.gossip.integration.cluster.eventbus;
 
 import io.gossip.bus.Registrations;
 import io.gossip.bus.VertxNode;
-import io.gossip.keyed.Majority;
 import io.gossip.member.EventReasons;
 import io.gossip.member.Member;
 import io.gossip.member.MemberAddress;
@@ -247,7 +246,7 @@ public final class ClusterNodes implements io.gossip.node.NodeListener {
     } else if (event.type() == MemberEventType.LEAVE
         || event.member().state() == MemberState.LEAVING) {
       orderly.put(id, true);
-    } else if (event.type() == MemberEventType.FAILED && !Majority.crash(event.evidence())) {
+    } else if (event.type() == MemberEventType.FAILED && !event.evidence().refused()) {
       silent.put(id, true);
     }
   }
