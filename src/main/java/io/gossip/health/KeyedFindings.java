@@ -17,7 +17,7 @@ final class KeyedFindings {
 
   static List<Finding> of(Observation seen) {
     JsonObject services = object(seen.stats(), "keyed");
-    return Stream.concat(
+    return Stream.of(
             finding(
                 affected(services, "cut.off"),
                 "keyed-cut-off",
@@ -25,10 +25,17 @@ final class KeyedFindings {
                 "Check for a network partition. If the other servers are gone for good, this member"
                     + " takes over by itself."),
             finding(
+                affected(services, "saves.held"),
+                "keyed-saves-held",
+                "This member holds its saves, because a silent server may have taken its keys",
+                "Check for a network partition, and do not kill this member. Its timers and releases"
+                    + " run again when the servers respond, or after takeoverDelayMillis."),
+            finding(
                 affected(services, "disagreeing.members"),
                 "keyed-exclusive",
                 "Servers of a keyed service disagree about exclusive",
                 "Use the same options on all servers. Until then, some keys have no fencing token."))
+        .flatMap(findings -> findings)
         .toList();
   }
 

@@ -52,7 +52,7 @@ final class Fencing {
   private record Lease(Status server, Ranking ranking, long end) {}
 
   private final Peers peers;
-  private final Takeovers takeovers;
+  private final MinorityWait wait;
   private final KeyedEffects effects;
   private final List<Lease> leases = new ArrayList<>();
   private Roster roster = Roster.EMPTY;
@@ -83,9 +83,9 @@ final class Fencing {
   /** The listed servers that this one cannot reach and may not remove. */
   private List<Status> unreachable = List.of();
 
-  Fencing(Peers peers, Takeovers takeovers, KeyedEffects effects) {
+  Fencing(Peers peers, MinorityWait wait, KeyedEffects effects) {
     this.peers = peers;
-    this.takeovers = takeovers;
+    this.wait = wait;
     this.effects = effects;
   }
 
@@ -209,7 +209,7 @@ final class Fencing {
   }
 
   private boolean waiting() {
-    return !roster.quorum() && takeovers.waiting();
+    return !roster.quorum() && wait.delaysTakeovers();
   }
 
   /**
@@ -222,7 +222,7 @@ final class Fencing {
 
   /** Starts the next read or change, if one is due. */
   void poll(long now) {
-    if (unprovenSince != NEVER && takeovers.answeredSince(unprovenSince)) {
+    if (unprovenSince != NEVER && peers.answeredSince(unprovenSince)) {
       unprovenSince = NEVER;
       review(now);
     }
@@ -282,7 +282,7 @@ final class Fencing {
     removed = out && (removed || wasListed);
     if (wasListed ? out : interrupted) {
       unprovenSince = now;
-      takeovers.askAll();
+      peers.askAll();
     }
     if (changed || interrupted || cutOff() || appliedSince != NEVER) {
       followApplication(now, interrupted);

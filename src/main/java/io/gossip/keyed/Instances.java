@@ -126,7 +126,6 @@ final class Instances {
 
   void addWorker(int worker, Settings given) {
     settings = given;
-    takeovers.setDelay(given.takeoverDelayMillis());
     workers.add(worker);
   }
 
@@ -345,7 +344,7 @@ final class Instances {
 
   /** Starts the loads, timers and releases that have become possible. */
   void advance(long now) {
-    if (takeovers.regainedContact(now)) {
+    if (takeovers.justConfirmed(now)) {
       reviewReserved(now);
     }
     if (hasWorkers()) {
@@ -368,7 +367,7 @@ final class Instances {
    * their data, which in an exclusive service the token prevents.
    */
   private boolean mayBeStale(long now) {
-    return !settings.exclusive() && takeovers.mayBeReplaced(now);
+    return !settings.exclusive() && takeovers.holdsSaves(now);
   }
 
   private void admit(long now) {

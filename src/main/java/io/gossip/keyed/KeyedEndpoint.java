@@ -48,6 +48,7 @@ public final class KeyedEndpoint {
 
   private final KeyedEffects effects;
   private final Counts counts = new Counts();
+  private final MinorityWait wait;
   private final Peers peers;
   private final Router router;
   private final Fencing fencing;
@@ -59,6 +60,7 @@ public final class KeyedEndpoint {
 
   private boolean changed;
   private boolean suspended;
+  private boolean takeoversDelayed;
   private long announcedVersion = -1;
   private long idleSince = Long.MIN_VALUE;
   private long lastTick = Long.MAX_VALUE;
@@ -70,11 +72,17 @@ public final class KeyedEndpoint {
    * @param session a random number
    */
   public KeyedEndpoint(String member, long session, KeyedEffects effects) {
+    this(member, session, effects, new MinorityWait(0));
+  }
+
+  /** Creates an endpoint whose owner passes the changes of the member list to the wait. */
+  KeyedEndpoint(String member, long session, KeyedEffects effects, MinorityWait wait) {
     this.effects = effects;
+    this.wait = wait;
     peers = new Peers(member, session, new PeerChanges());
     router = new Router(peers, counts);
-    takeovers = new Takeovers(peers);
-    fencing = new Fencing(peers, takeovers, effects);
+    takeovers = new Takeovers(peers, wait);
+    fencing = new Fencing(peers, wait, effects);
     instances = new Instances(peers, fencing, takeovers, effects, counts);
   }
 
@@ -130,6 +138,7 @@ public final class KeyedEndpoint {
 
   /** Adds a place where instances can run. All workers must have the same settings. */
   public void addWorker(int worker, Settings settings) {
+    wait.setDelay(settings.takeoverDelayMillis());
     instances.addWorker(worker, settings);
   }
 
@@ -154,18 +163,20 @@ public final class KeyedEndpoint {
     peers.exited(member);
   }
 
-  /** Sets whether this member must wait as a {@linkplain Majority minority}. */
-  public void minority(long now, boolean waiting) {
-    if (waiting != takeovers.waiting()) {
-      takeovers.setWaiting(now, waiting);
-      fencing.review(now);
-    }
+  /** Sets whether the process may soon be killed, so that its releases cannot wait for long. */
+  void setStopping(long now, boolean stopping) {
+    takeovers.setStopping(now, stopping);
+  }
+
+  /** Whether timers and releases wait, because a silent server may have taken their keys. */
+  boolean savesHeld(long now) {
+    return takeovers.savesHeld(now);
   }
 
   /** Whether this server leaves keys to servers that it cannot reach. */
-  public boolean cutOff() {
+  boolean cutOff(long now) {
     return peers.phase() == Phase.SERVING
-        && (instances.settings().exclusive() ? fencing.cutOff() : takeovers.anyReserved());
+        && (instances.settings().exclusive() ? fencing.cutOff() : takeovers.cutOff(now));
   }
 
   /** Sets the status that a member announces in shared state, or null if it announces none. */
@@ -209,7 +220,7 @@ public final class KeyedEndpoint {
   /** Follows an endpoint that had given up on this one, as others may have. */
   private void adopt(long now, Peer peer, long epoch) {
     peers.adopt(peer, epoch);
-    takeovers.doubt(now);
+    wait.doubt(now);
   }
 
   private static long sentAt(long now, Batch batch) {
@@ -389,6 +400,7 @@ public final class KeyedEndpoint {
   public void tick(long now) {
     noticePause(now);
     lastTick = now;
+    wait.advance(now);
     takeovers.tick(now);
     peers.tick(now);
     settle(now);
@@ -400,7 +412,7 @@ public final class KeyedEndpoint {
     if (lastTick <= now - PAUSE_MILLIS) {
       lastTick = now;
       resumed = now;
-      takeovers.doubt(now);
+      wait.doubt(now);
     }
   }
 
@@ -416,6 +428,10 @@ public final class KeyedEndpoint {
       instances.advance(now);
     } while (!loopback.empty());
     if (instances.settings().exclusive()) {
+      if (takeoversDelayed != wait.delaysTakeovers()) {
+        takeoversDelayed = !takeoversDelayed;
+        fencing.review(now);
+      }
       fencing.poll(now);
     }
     for (Peer peer : peers.others()) {

@@ -4,7 +4,6 @@ import io.gossip.member.Bytes;
 import io.gossip.member.Member;
 import io.gossip.member.MemberEvent;
 import io.gossip.member.Printable;
-import io.gossip.member.SomeNames;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;
@@ -34,7 +33,6 @@ public final class KeyedMember implements Departure.Service {
   private static final long JOIN_MILLIS = 5_000;
   private static final long RETRY_MILLIS = 1_000;
   private static final long REFRESH_MILLIS = 5_000;
-  private static final int NAMES = 8;
 
   /** Runs the action of a timer on the task's worker, as {@link KeyedHost} runs the functions. */
   @FunctionalInterface
@@ -49,6 +47,7 @@ public final class KeyedMember implements Departure.Service {
 
   private final String service;
   private final KeyedHost host;
+  private final MinorityWait wait = new MinorityWait(Settings.DEFAULT_TAKEOVER_DELAY_MILLIS);
   private final KeyedMembership membership;
   private final Warnings warnings;
   private final KeyedCalls calls;
@@ -68,8 +67,7 @@ public final class KeyedMember implements Departure.Service {
   private boolean checkingPeer;
   private boolean flushScheduled;
   private boolean refusing;
-  private boolean cutOff;
-  private List<String> disagreeing = List.of();
+  private Conditions conditions = Conditions.NONE;
   private int drains;
   private int withdrawals;
 
@@ -82,7 +80,7 @@ public final class KeyedMember implements Departure.Service {
     this.service = service;
     this.host = host;
     this.settings = defaults;
-    this.membership = new KeyedMembership(host, this::membersChanged);
+    this.membership = new KeyedMembership(host, wait, this::membersChanged);
     this.warnings = new Warnings(host);
     this.calls = new KeyedCalls(service, host);
     this.session = new Session("");
@@ -117,9 +115,9 @@ public final class KeyedMember implements Departure.Service {
     return calls.keyRates();
   }
 
-  /** The other servers that have another value of {@code exclusive}, as of the last tick. */
-  public List<String> disagreeing() {
-    return disagreeing;
+  /** The conditions as of the last tick. */
+  public Conditions conditions() {
+    return conditions;
   }
 
   /** Sets the complete member list, including this member. */
@@ -250,7 +248,6 @@ public final class KeyedMember implements Departure.Service {
                   .formatted(service, settings, given)));
     } else if (starting.containsKey(id)) {
       settings = given;
-      membership.setTakeoverDelay(given.takeoverDelayMillis());
       workers.add(id);
       activeWorkers.add(id);
       session.endpoint.addWorker(id, given);
@@ -298,8 +295,10 @@ public final class KeyedMember implements Departure.Service {
   public void drain(Runnable done) {
     scheduleFlush();
     if (ownRequests.anyPending() && !session.endpoint.othersServe()) {
-      // After the drain of the only server, nobody could run them.
-      when(ownRequests.soFar(), () -> beginDrain(done));
+      // After the drain of the only server, nobody could run them. In a minority, they may wait
+      // for another server's keys until the process is killed.
+      BooleanSupplier ended = ownRequests.soFar();
+      when(() -> ended.getAsBoolean() || conditions.cutOff(), () -> beginDrain(done));
     } else {
       beginDrain(done);
     }
@@ -408,7 +407,6 @@ public final class KeyedMember implements Departure.Service {
       membersChanged();
     }
     checkPeer();
-    session.endpoint.minority(host.now(), membership.mustWait(host.now()));
     session.endpoint.progressed(host.lastRelease());
     session.endpoint.tick(host.now());
     if (drains > 0) {
@@ -420,28 +418,14 @@ public final class KeyedMember implements Departure.Service {
     reportConditions();
   }
 
-  /** Logs the conditions that an operator must know when they begin. */
   private void reportConditions() {
-    boolean wasCutOff = cutOff;
-    cutOff = session.endpoint.cutOff();
-    if (cutOff && !wasCutOff) {
-      host.warn(
-          settings.exclusive()
-              ? "not taking over the keys of unreachable servers that shared data still lists"
-              : "may be cut off, so takeovers, timers and releases wait (takeoverDelayMillis %d): %s"
-                  .formatted(settings.takeoverDelayMillis(), membership.majority().describe()),
-          null);
-    }
-    List<String> before = disagreeing;
-    disagreeing =
-        activeWorkers.isEmpty() ? List.of() : membership.disagreeing(settings.exclusive());
-    if (!before.containsAll(disagreeing)) {
-      host.warn(
-          "exclusive is %s here but %s on %s, so some keys have no fencing token"
-              .formatted(
-                  settings.exclusive(), !settings.exclusive(), SomeNames.of(disagreeing, NAMES)),
-          null);
-    }
+    Conditions before = conditions;
+    conditions =
+        new Conditions(
+            session.endpoint.cutOff(host.now()),
+            session.endpoint.savesHeld(host.now()),
+            activeWorkers.isEmpty() ? List.of() : membership.disagreeing(settings.exclusive()));
+    conditions.report(before, settings, wait, text -> host.warn(text, null));
   }
 
   /** Makes a callback an input, which a flush follows. */
@@ -463,6 +447,7 @@ public final class KeyedMember implements Departure.Service {
   private void flush() {
     flushScheduled = false;
     session.endpoint.suspend(suspended());
+    session.endpoint.setStopping(host.now(), drains > 0 || activeWorkers.isEmpty() || !ready());
     session.endpoint.flush(host.now());
     if (!waiters.isEmpty()) {
       List<Waiter> due = waiters.stream().filter(each -> each.condition.getAsBoolean()).toList();
@@ -485,7 +470,7 @@ public final class KeyedMember implements Departure.Service {
 
     Session(String member) {
       this.member = member;
-      this.endpoint = new KeyedEndpoint(member, host.newSession(), this);
+      this.endpoint = new KeyedEndpoint(member, host.newSession(), this, wait);
     }
 
     @Override

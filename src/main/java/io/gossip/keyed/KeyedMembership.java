@@ -4,7 +4,6 @@ import io.gossip.member.Member;
 import io.gossip.member.MemberEvent;
 import io.gossip.member.MemberEventType;
 import io.gossip.member.MemberState;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -33,11 +32,11 @@ final class KeyedMembership {
   /** The members that have left or crashed, until the endpoint has been told. */
   private final Set<String> exited = new LinkedHashSet<>();
 
-  private long delayMillis = Settings.DEFAULT_TAKEOVER_DELAY_MILLIS;
-  private Majority majority = new Majority(delayMillis);
+  private final MinorityWait wait;
   private @Nullable Member self;
 
-  KeyedMembership(KeyedHost host, Runnable onChange) {
+  KeyedMembership(KeyedHost host, MinorityWait wait, Runnable onChange) {
+    this.wait = wait;
     this.host = host;
     this.batcher = new FailureBatcher(host, this::adopt);
     this.onChange = onChange;
@@ -56,27 +55,6 @@ final class KeyedMembership {
         && self.details().awayUntil().orElse(0) <= host.wallTime();
   }
 
-  void setTakeoverDelay(long millis) {
-    if (millis != delayMillis) {
-      delayMillis = millis;
-      majority = new Majority(millis);
-      List<Member> all = new ArrayList<>(live.values());
-      if (self != null) {
-        all.add(self);
-      }
-      majority.members(host.now(), all);
-    }
-  }
-
-  /** Whether this member waits as a minority. Without a peer, no member can return to end that. */
-  boolean mustWait(long now) {
-    return self() != null && majority.waitMillis(now) > 0;
-  }
-
-  Majority majority() {
-    return majority;
-  }
-
   /** The live members that serve with the other value of {@code exclusive}, sorted by name. */
   List<String> disagreeing(boolean exclusive) {
     return announced.values().stream()
@@ -93,7 +71,6 @@ final class KeyedMembership {
    * @param all whether the endpoint is new
    */
   void applyTo(KeyedEndpoint endpoint, long now, boolean all) {
-    endpoint.minority(now, mustWait(now));
     exited.stream().filter(member -> !adopted.contains(member)).forEach(endpoint::exited);
     exited.retainAll(adopted);
     endpoint.members(now, self() == null ? Set.of() : adopted);
@@ -108,14 +85,14 @@ final class KeyedMembership {
   }
 
   void members(Collection<Member> all) {
-    majority.members(host.now(), all);
+    wait.members(host.now(), all);
     live.clear();
     all.forEach(this::put);
     batcher.flush();
   }
 
   void changed(MemberEvent event) {
-    majority.changed(host.now(), event);
+    wait.changed(host.now(), event);
     Member member = event.member();
     if (event.type() == MemberEventType.REAP) {
       forget(member.name());

@@ -6,7 +6,6 @@ import io.gossip.member.MemberEventType;
 import io.gossip.member.MemberState;
 import java.util.Collection;
 import java.util.HashSet;
-import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -15,33 +14,14 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * Decides whether this member must wait before it takes over the work of others, because it may be
- * on the smaller side of a partition. All times are monotonic milliseconds.
+ * Counts the members on each side of a possible partition, for a {@link MinorityWait}.
  *
  * <p>A member is <em>silent</em> while it is suspect, and for a while after it has failed without a
  * confirmed crash. This member is in the minority if more members are silent than reachable, itself
  * included. If the numbers are equal, as in a cluster of two, the side with the lowest name is the
  * majority.
- *
- * <p>The wait ends one delay after the first failure in the minority, or when the members return.
  */
-public final class Majority {
-  /**
-   * A failure that left this member in the majority counts for this long, or until a new member
-   * joins. Otherwise, names that never return would add up to a majority.
-   */
-  private static final long INCIDENT_MILLIS = 10_000;
-
-  /**
-   * After a partition, members return one by one. Without this pause, the first to return would end
-   * the wait, and this member would take over from the last.
-   */
-  private static final long RETURN_MILLIS = 10_000;
-
-  private static final long NEVER = Long.MAX_VALUE;
-
-  private final long delayMillis;
-
+final class Majority {
   /** The alive members, and those in {@link #departed}. */
   private final NavigableSet<String> reachable = new TreeSet<>();
 
@@ -58,28 +38,14 @@ public final class Majority {
   /** The members that were still silent when a wait ran out. They start no second wait. */
   private final NavigableSet<String> abandoned = new TreeSet<>();
 
-  private boolean minority;
-  private long deadline = NEVER;
-  private long returnEnd = Long.MIN_VALUE;
-
-  /**
-   * Creates the rule for one member.
-   *
-   * @param delayMillis how long a minority waits; 0 for not at all
-   */
-  public Majority(long delayMillis) {
-    this.delayMillis = delayMillis;
-  }
-
   /**
    * Applies a complete member list. It has no evidence, so a member that was last seen alive and
    * has failed since counts as silent. An empty list, of a peer that does not respond, is ignored.
    */
-  public void members(long now, Collection<Member> all) {
+  void members(long now, Collection<Member> all) {
     if (all.isEmpty()) {
       return;
     }
-    advance(now);
     Set<String> unlisted = new TreeSet<>();
     List.of(reachable, silent, abandoned).forEach(unlisted::addAll);
     for (Member member : all) {
@@ -87,14 +53,12 @@ public final class Majority {
       put(now, member, false);
     }
     unlisted.forEach(this::remove);
-    judge(now);
   }
 
   /** Applies a change to the member list. */
-  public void changed(long now, MemberEvent event) {
-    advance(now);
+  void changed(long now, MemberEvent event) {
     String name = event.member().name();
-    if (event.type() == MemberEventType.JOIN && !minority && !silent.contains(name)) {
+    if (event.type() == MemberEventType.JOIN && !minority() && !silent.contains(name)) {
       forgetReplaced();
     }
     if (event.type() == MemberEventType.REAP) {
@@ -105,31 +69,58 @@ public final class Majority {
           event.member(),
           event.type() == MemberEventType.FAILED && event.evidence().refused());
     }
-    judge(now);
   }
 
-  /**
-   * Returns how long this member must wait, or 0 if it may take over now. Ask again after that time
-   * and after each change.
-   */
-  public long waitMillis(long now) {
-    advance(now);
-    if (minority) {
-      // A minority declares its failures one by one, so it waits while the rest is only suspect.
-      return deadline == NEVER ? delayMillis : deadline - now;
+  boolean minority() {
+    return outnumbers(silent, reachable);
+  }
+
+  /** Whether these members would be the majority if all others were silent. */
+  boolean formedBy(NavigableSet<String> side) {
+    NavigableSet<String> others = new TreeSet<>(reachable);
+    others.addAll(silent);
+    others.removeAll(side);
+    return !outnumbers(others, side);
+  }
+
+  boolean isSilent(String name) {
+    return silent.contains(name);
+  }
+
+  boolean anySilent() {
+    return !silent.isEmpty();
+  }
+
+  boolean anyFailed() {
+    return !failed.isEmpty();
+  }
+
+  void abandonSilent() {
+    abandoned.addAll(silent);
+    silent.clear();
+    failed.clear();
+    forgetDeparted();
+  }
+
+  /** Stops counting the members that failed at this time or earlier. */
+  void forgetFailures(long time) {
+    while (anyFailed() && failed.values().iterator().next() <= time) {
+      remove(failed.keySet().iterator().next());
     }
-    return failed.isEmpty() || now >= returnEnd ? 0 : returnEnd - now;
+    if (silent.isEmpty()) {
+      forgetDeparted();
+    }
   }
 
   /** Whether another side may be the majority, even if this member has stopped waiting for it. */
-  public boolean outnumbered() {
+  boolean outnumbered() {
     NavigableSet<String> others = new TreeSet<>(silent);
     others.addAll(abandoned);
-    return outnumberedBy(others);
+    return outnumbers(others, reachable);
   }
 
   /** Describes the sides for a log message, such as "3 of 5 members do not respond". */
-  public String describe() {
+  String describe() {
     return silent.size() + " of " + (silent.size() + reachable.size()) + " members do not respond";
   }
 
@@ -187,51 +178,10 @@ public final class Majority {
     abandoned.remove(name);
   }
 
-  private boolean outnumberedBy(NavigableSet<String> others) {
-    if (others.isEmpty() || others.size() != reachable.size()) {
-      return others.size() > reachable.size();
+  private static boolean outnumbers(NavigableSet<String> one, NavigableSet<String> other) {
+    if (one.isEmpty() || one.size() != other.size()) {
+      return one.size() > other.size();
     }
-    return others.first().compareTo(reachable.first()) < 0;
-  }
-
-  private void judge(long now) {
-    boolean before = minority;
-    minority = outnumberedBy(silent);
-    if (before && !minority) {
-      returnEnd = now + Math.min(RETURN_MILLIS, delayMillis);
-    }
-    if (failed.isEmpty()) {
-      deadline = NEVER;
-    } else if (minority && deadline == NEVER) {
-      deadline = now + delayMillis;
-    }
-  }
-
-  private void advance(long now) {
-    if (minority && now >= deadline) {
-      abandoned.addAll(silent);
-      silent.clear();
-      failed.clear();
-      minority = false;
-    }
-    if (!minority && (now >= returnEnd || failed.isEmpty())) {
-      deadline = NEVER;
-      expireFailures(now);
-    }
-    if (silent.isEmpty()) {
-      forgetDeparted();
-    }
-  }
-
-  private void expireFailures(long now) {
-    Iterator<Map.Entry<String, Long>> oldest = failed.entrySet().iterator();
-    while (oldest.hasNext()) {
-      Map.Entry<String, Long> failure = oldest.next();
-      if (now - failure.getValue() < INCIDENT_MILLIS) {
-        return;
-      }
-      silent.remove(failure.getKey());
-      oldest.remove();
-    }
+    return one.first().compareTo(other.first()) < 0;
   }
 }

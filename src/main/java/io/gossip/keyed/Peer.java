@@ -91,6 +91,14 @@ final class Peer {
     return live() && !doubtful && status.phase() != Phase.IDLE;
   }
 
+  /**
+   * Whether it has shown since then that it considers this endpoint live. It accepts a batch only
+   * in its current epoch, and reports the keys that it has taken before its first {@code Hello}.
+   */
+  boolean answeredSince(long time) {
+    return connected && acceptedAt >= time;
+  }
+
   long version() {
     return status.version();
   }

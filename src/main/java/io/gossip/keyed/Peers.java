@@ -220,8 +220,18 @@ final class Peers {
     return peer;
   }
 
-  /** Any message reveals a session that a restart has ended. */
-  private void probe(Peer peer) {
+  void askAll() {
+    live.values().forEach(peer -> peer.send(new Hello(self.version())));
+  }
+
+  /** Whether all servers have {@linkplain Peer#answeredSince answered}. */
+  boolean answeredSince(long time) {
+    return live.values().stream()
+        .allMatch(peer -> peer.status.phase() == Phase.IDLE || peer.answeredSince(time));
+  }
+
+  /** Asks for an answer. Any message also reveals a session that a restart has ended. */
+  void probe(Peer peer) {
     if (peer.live() && peer.channel.empty()) {
       peer.send(new Hello(self.version()));
     }

@@ -5,7 +5,7 @@ package io.gossip.keyed;
  *
  * @param idleMillis the time without a request after which a key is released
  * @param timeoutMillis the limit for each load, request and release
- * @param takeoverDelayMillis how long a minority waits; see {@link Majority}
+ * @param takeoverDelayMillis how long a minority waits; see {@link MinorityWait}
  */
 public record Settings(
     boolean exclusive,

@@ -1,13 +1,18 @@
 package io.gossip.keyed;
 
-import io.gossip.keyed.KeyedMessage.Hello;
 import io.gossip.keyed.KeyedMessage.Superseded;
 import io.gossip.keyed.KeyedMessage.Taken;
+import io.gossip.keyed.MinorityWait.Answers;
+import java.util.NavigableSet;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The rules for the keys of servers that have failed but may still run: when this endpoint may load
- * them, what it tells such a server on its return, and when its own instances may be stale.
+ * them, what it tells such a server on its return, and when it must not save its own. A {@link
+ * MinorityWait} keeps the time.
  *
  * <p>An application does not save a superseded instance. A returning server is therefore told which
  * keys were taken, so that a false failure costs it no others.
@@ -18,82 +23,112 @@ final class Takeovers {
 
   static final long MAX_ABSENCE_MILLIS = 300_000;
 
-  /** A server that failed this long before a wait began may have been lost in the same cut. */
-  private static final long SAME_CUT_MILLIS = 10_000;
-
   /** Failures this close together are one incident, in which neither served the other's keys. */
   private static final long SAME_INCIDENT_MILLIS = 3_000;
 
-  static final long MAX_DOUBT_MILLIS = 10_000;
+  /**
+   * How long a server that stops still holds its saves. That suffices to learn of a takeover after
+   * a pause, and leaves most of a grace period of 30 s to the store.
+   */
+  static final long STOP_MILLIS = 5_000;
+
+  /** A shorter hold is the normal wait for an answer. */
+  private static final long REPORT_MILLIS = 2_000;
 
   private static final long NEVER = Long.MAX_VALUE;
 
   private final Peers peers;
-  private final Contact contact;
-  private boolean waiting;
+  private final MinorityWait wait;
 
-  /** The start of the current or last wait. */
-  private long waitingSince = NEVER;
+  /** The last time at which most servers had answered. */
+  private long confirmedAt = Long.MIN_VALUE;
 
-  private long doubtSince = NEVER;
+  private boolean confirmationWanted;
+  private long heldSince = NEVER;
+  private long stoppingSince = NEVER;
 
-  Takeovers(Peers peers) {
+  Takeovers(Peers peers, MinorityWait wait) {
     this.peers = peers;
-    this.contact = new Contact(peers);
+    this.wait = wait;
+    wait.watch(this::poll);
   }
 
-  /** Whether this member must wait because it may be in the minority; see {@link Majority}. */
-  boolean waiting() {
-    return waiting;
-  }
-
-  void setDelay(long millis) {
-    contact.setDelay(millis);
-  }
-
-  /** Whether another server may have a newer instance of a key that is active here. */
-  boolean mayBeReplaced(long now) {
-    return waiting || inDoubt(now) || contact.lacking(now);
-  }
-
-  boolean regainedContact(long now) {
-    return contact.regained(now);
-  }
-
-  void setWaiting(long now, boolean value) {
-    waiting = value;
-    if (value) {
-      waitingSince = now;
-    } else {
-      doubt(now);
+  private Answers poll(long now, long since) {
+    int lead = 1;
+    for (Peer peer : peers.others()) {
+      if (peer.participates()) {
+        lead += peer.answeredSince(since) ? 1 : -1;
+      }
+      if (peer.status.phase() != Phase.IDLE && peer.acceptedAt < since) {
+        peers.probe(peer);
+      }
     }
+    if (lead < 0 || (lead == 0 && !wait.isMajority(side(since)))) {
+      return Answers.FEW;
+    }
+    confirmedAt = now;
+    return peers.answeredSince(since) ? Answers.ALL : Answers.MOST;
+  }
+
+  private NavigableSet<String> side(long since) {
+    return Stream.concat(
+            Stream.of(peers.self),
+            peers.others().stream().filter(peer -> peer.answeredSince(since)))
+        .map(peer -> peer.status.member())
+        .collect(Collectors.toCollection(TreeSet::new));
+  }
+
+  void setStopping(long now, boolean stopping) {
+    stoppingSince = stopping ? Math.min(stoppingSince, now) : NEVER;
+  }
+
+  /**
+   * Whether timers and releases must wait, because they could save over the data of a newer
+   * instance on a silent server. A member that only sends has none.
+   */
+  boolean holdsSaves(long now) {
+    boolean holds = stoppingSince > now - STOP_MILLIS && (wait.lacksAnswers(now) || anyAwaited());
+    heldSince = holds ? Math.min(heldSince, now) : NEVER;
+    return holds;
+  }
+
+  /** Whether saves have been held for long enough to tell the operator. */
+  boolean savesHeld(long now) {
+    return heldSince <= now - REPORT_MILLIS;
   }
 
   /** Whether this endpoint leaves keys to a server that may be in the majority. */
-  boolean anyReserved() {
-    return contact.overdue() || (waiting && peers.missing().stream().anyMatch(this::lostInTheCut));
+  boolean cutOff(long now) {
+    return wait.serversSilent(now) || anyAwaited();
+  }
+
+  private boolean anyAwaited() {
+    return peers.missing().stream().anyMatch(peer -> mayRun(peer) && wait.awaits(peer));
   }
 
   /** Returns the missing server for which this key is reserved, if any. */
   @Nullable Status reservedFor(long now, String key) {
     for (Peer peer : peers.missing()) {
-      // The wait ends when the members return, which is before their servers have spoken.
-      boolean awaited = (waiting || (peer.live() && doubtSince != NEVER)) && lostInTheCut(peer);
-      boolean unconfirmed = silent(peer) && peer.missingSince > contact.confirmedAt();
-      if ((awaited || unconfirmed)
+      boolean awaited = wait.awaits(peer);
+      if (mayRun(peer)
+          && (awaited || peer.missingSince > confirmedAt)
           && outranks(peer, RendezvousHash.of(key))
-          && (awaited || contact.lacking(now))) {
+          && (awaited || wait.lacksMostAnswers(now))) {
+        confirmationWanted |= !awaited;
         return peer.status;
       }
     }
     return null;
   }
 
-  private boolean lostInTheCut(Peer peer) {
-    return silent(peer) && peer.missingSince >= waitingSince - SAME_CUT_MILLIS;
+  /** Returns true once when the answers have arrived for which a key was reserved. */
+  boolean justConfirmed(long now) {
+    boolean confirmed = confirmationWanted && !wait.lacksMostAnswers(now);
+    confirmationWanted &= !confirmed;
+    return confirmed;
   }
 
-  private static boolean silent(Peer peer) {
+  private static boolean mayRun(Peer peer) {
     return peer.status.phase() == Phase.SERVING && !peer.stopped();
   }
 
@@ -122,7 +157,7 @@ final class Takeovers {
 
   /** A server has drained or is missing, and cannot tell the others which keys it has taken. */
   void serverLost(long now, Peer server) {
-    if (waiting || contact.overdue()) {
+    if (wait.delaysTakeovers() || wait.serversSilent(now)) {
       return; // It was on the other side, or has taken nothing either.
     }
     long before = server.live() ? now : now - SAME_INCIDENT_MILLIS;
@@ -157,38 +192,10 @@ final class Takeovers {
     }
   }
 
-  /** Asks the other servers whether they have replaced this one, after a pause or a cut. */
-  void doubt(long now) {
-    doubtSince = now;
-    askAll();
-  }
-
-  void askAll() {
-    peers.others().forEach(peer -> peer.send(new Hello(peers.self.version())));
-  }
-
-  /** Whether an answer to {@link #doubt} is outstanding. */
-  private boolean inDoubt(long now) {
-    if (doubtSince != NEVER
-        && (now - doubtSince >= MAX_DOUBT_MILLIS || answeredSince(doubtSince))) {
-      doubtSince = NEVER;
-    }
-    return doubtSince != NEVER;
-  }
-
-  /**
-   * Whether all servers have shown since then that they consider this one live. A server accepts a
-   * batch only in its current epoch, and its report precedes its first {@code Hello} in that epoch.
-   */
-  boolean answeredSince(long time) {
-    return peers.others().stream()
-        .allMatch(
-            peer ->
-                peer.status.phase() == Phase.IDLE || (peer.connected && peer.acceptedAt >= time));
-  }
-
   void tick(long now) {
-    inDoubt(now);
+    if (heldSince != NEVER) {
+      holdsSaves(now);
+    }
     for (Peer peer : peers.missing()) {
       if (!peer.live() && peer.missingSince <= now - MAX_ABSENCE_MILLIS) {
         peer.supersede();

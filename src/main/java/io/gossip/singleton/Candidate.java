@@ -1,7 +1,7 @@
 package io.gossip.singleton;
 
 import io.gossip.calls.CallKind;
-import io.gossip.keyed.Majority;
+import io.gossip.keyed.MinorityWait;
 import io.gossip.singleton.Marker.Phase;
 import java.lang.System.Logger.Level;
 import java.util.ArrayList;
@@ -17,8 +17,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>With consensus, an instance lasts as long as its mandate. Without it, the mandate moves to any
  * lower name that joins, so the instance outlasts it and the new leader waits: see {@link Claim}. A
- * leader that is not in the {@link Majority} waits first. If two instances meet after a partition,
- * the one that the majority ran continues.
+ * leader in the minority {@linkplain MinorityWait waits} first. If two instances meet after a
+ * partition, the one that the majority ran continues.
  *
  * <p>Its host must be outside the caller's deployment, so that it keeps renewing the mandate while
  * that deployment ends. The public methods may be called from any thread.
@@ -54,7 +54,7 @@ public final class Candidate {
   private final String name;
   private final long retryMillis;
   private final Service service;
-  private final Majority majority;
+  private final MinorityWait minorityWait;
   private final Markers markers;
   private final Vacancy vacancy;
 
@@ -101,8 +101,8 @@ public final class Candidate {
     this.name = name;
     this.retryMillis = retryMillis;
     this.service = service;
-    this.majority = new Majority(takeoverDelayMillis);
-    this.markers = new Markers(host, name, majority, this::update);
+    this.minorityWait = new MinorityWait(takeoverDelayMillis);
+    this.markers = new Markers(host, name, minorityWait, this::update);
     this.vacancy =
         new Vacancy(
             host, host.calls().series(CallKind.SINGLETON_START, name), markers::inTransition);
@@ -252,7 +252,7 @@ public final class Candidate {
   /** Without this wait, a short partition would start a second instance on its smaller side. */
   private boolean waitsForMajority() {
     cancelWait.run();
-    long millis = majority.waitMillis(host.now());
+    long millis = minorityWait.waitMillis(host.now());
     if (millis == 0) {
       waitLogged = false;
       return false;
@@ -264,7 +264,7 @@ public final class Candidate {
           Level.WARNING,
           ("Singleton %s waits %s ms before it starts here: %s, so this member may be cut off"
                   + " (takeoverDelayMillis)")
-              .formatted(name, millis, majority.describe()),
+              .formatted(name, millis, minorityWait.describe()),
           null);
     }
     return true;
@@ -292,7 +292,7 @@ public final class Candidate {
   private void begin(Grant granted) {
     // The minority starts last. With the highest term, it would stop the majority's instance.
     term =
-        !granted.agreed() && majority.outnumbered()
+        !granted.agreed() && minorityWait.outnumbered()
             ? Math.min(term, markers.lowestTerm()) - 1
             : Math.max(term, markers.highestTerm()) + 1;
     Turn begun = new Turn(granted, host.now());

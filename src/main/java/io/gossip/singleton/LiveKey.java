@@ -1,6 +1,6 @@
 package io.gossip.singleton;
 
-import io.gossip.keyed.Majority;
+import io.gossip.keyed.MinorityWait;
 import io.gossip.member.Bytes;
 import io.gossip.member.Member;
 import io.gossip.member.MemberEvent;
@@ -25,7 +25,7 @@ public final class LiveKey {
 
   private final Host host;
   private final String key;
-  private final @Nullable Majority majority;
+  private final @Nullable MinorityWait minorityWait;
   private final Runnable changed;
   private final Map<String, Member> members = new HashMap<>();
   private final Map<String, StateEntry> entries = new TreeMap<>();
@@ -42,13 +42,13 @@ public final class LiveKey {
   /**
    * Creates a key that is followed after {@link #start}.
    *
-   * @param majority receives the changes to the members
+   * @param minorityWait receives the changes to the members
    * @param changed called after a member or a value has changed
    */
-  LiveKey(Host host, String key, @Nullable Majority majority, Runnable changed) {
+  LiveKey(Host host, String key, @Nullable MinorityWait minorityWait, Runnable changed) {
     this.host = host;
     this.key = key;
-    this.majority = majority;
+    this.minorityWait = minorityWait;
     this.changed = changed;
   }
 
@@ -173,8 +173,8 @@ public final class LiveKey {
 
   /** Replaces the member list. The list is empty while the peer does not respond. */
   public void members(Collection<Member> all) {
-    if (majority != null) {
-      majority.members(host.now(), all);
+    if (minorityWait != null) {
+      minorityWait.members(host.now(), all);
     }
     members.clear();
     for (Member member : all) {
@@ -186,8 +186,8 @@ public final class LiveKey {
 
   /** Applies a change to the member list. */
   public void changed(MemberEvent event) {
-    if (majority != null) {
-      majority.changed(host.now(), event);
+    if (minorityWait != null) {
+      minorityWait.changed(host.now(), event);
     }
     if (event.type() == MemberEventType.REAP) {
       members.remove(event.member().name());

@@ -1,6 +1,6 @@
 package io.gossip.singleton;
 
-import io.gossip.keyed.Majority;
+import io.gossip.keyed.MinorityWait;
 import io.gossip.member.StateEntry;
 import io.gossip.singleton.Marker.Phase;
 import java.util.Comparator;
@@ -23,11 +23,11 @@ final class Markers {
   private boolean closed;
   private volatile @Nullable String running;
 
-  Markers(Host host, String name, Majority majority, Runnable changed) {
+  Markers(Host host, String name, MinorityWait minorityWait, Runnable changed) {
     this.host = host;
     this.key = Marker.PREFIX + name;
     this.changed = changed;
-    this.entries = new LiveKey(host, key, majority, this::update);
+    this.entries = new LiveKey(host, key, minorityWait, this::update);
   }
 
   void start() {

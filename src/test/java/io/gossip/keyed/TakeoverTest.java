@@ -70,13 +70,13 @@ class TakeoverTest {
     assertEquals(List.of("pending", "NOT_RUN 504"), List.of(waiting.outcome(), brief.outcome()));
     assertTrue(brief.text().contains("which is unreachable"), brief.text());
     assertEquals(0, cluster.count("c load"));
-    assertTrue(c.member.endpoint().cutOff() && !a.member.endpoint().cutOff());
+    assertTrue(c.member.conditions().cutOff() && !a.member.conditions().cutOff());
     assertEquals(1, c.warnings.stream().filter(text -> text.contains("2 of 3 members")).count());
 
     cluster.heal(c);
     cluster.run(1_000);
     assertEquals("a", waiting.outcome());
-    assertFalse(c.member.endpoint().cutOff());
+    assertFalse(c.member.conditions().cutOff());
     assertEquals(
         Set.of(ofC.get(0) + " SUPERSEDED", ofC.get(0) + " MOVED"),
         Set.copyOf(
@@ -145,7 +145,7 @@ class TakeoverTest {
     keysOf("a", 20, "a", "b", "c", "d").forEach(c::request);
     cluster.run(25_000);
     assertEquals(0, cluster.count("c "));
-    assertTrue(c.member.endpoint().cutOff());
+    assertTrue(c.member.conditions().cutOff());
 
     cluster.heal(c);
     cluster.run(6_000);
@@ -174,13 +174,14 @@ class TakeoverTest {
   }
 
   @ParameterizedTest(name = "exclusive: {0}, delay: {1}")
-  @CsvSource({"false, 30000", "false, 5000", "true, 30000", "true, 5000"})
+  @CsvSource({"false, 30000", "false, 10000", "true, 30000", "true, 10000"})
   void aMinorityTakesOverAfterTheDelay(boolean exclusive, long delay) {
     form(new Settings(exclusive, 100, 120_000, 10_000, delay));
     cluster.powerOff(a, b);
     cluster.run(1_000);
     Call call = c.request(ofA.get(0), "", 60_000);
-    assertEquals("c", outcome(c, ofC.get(2), delay - 1_100));
+    // The suspicions began 5 s before the failures.
+    assertEquals("c", outcome(c, ofC.get(2), delay - 6_100));
     assertEquals("pending", call.outcome());
     cluster.run(exclusive ? Fencing.LEASE_MILLIS + 300 : 300);
     assertEquals("c", call.outcome());
@@ -230,7 +231,7 @@ class TakeoverTest {
       assertEquals(List.of("a", "b"), listed());
     }
     assertEquals(0, cluster.count("c load") + cluster.count("c run") + cluster.count("a release"));
-    assertTrue(c.member.endpoint().cutOff());
+    assertTrue(c.member.conditions().cutOff());
     assertTrue(cluster.rosterWrites - writes <= 2 * (100_000 / Fencing.REAPPLY_MILLIS));
 
     cluster.heal(c);
@@ -305,12 +306,12 @@ class TakeoverTest {
     a = cluster.start("a", PLAIN);
     b = cluster.start("b", new Settings(true, 100, 1_000, 1_000));
     cluster.run(10_000);
-    assertEquals(List.of("b"), a.member.disagreeing());
+    assertEquals(List.of("b"), a.member.conditions().disagreeing());
     assertEquals(
         List.of("exclusive is true here but false on a, so some keys have no fencing token"),
         b.warnings);
     cluster.kill(b);
     cluster.run(100);
-    assertEquals(List.of(), a.member.disagreeing());
+    assertEquals(List.of(), a.member.conditions().disagreeing());
   }
 }

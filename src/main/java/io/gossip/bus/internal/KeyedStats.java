@@ -1,5 +1,6 @@
 package io.gossip.bus.internal;
 
+import io.gossip.keyed.Conditions;
 import io.gossip.keyed.KeyedEndpoint;
 import io.gossip.keyed.KeyedMember;
 import io.gossip.keyed.Settings;
@@ -21,8 +22,6 @@ import org.jspecify.annotations.NullMarked;
  * @param waitingRequests the requests that wait here for their keys
  * @param pendingRequests the requests made here that have not ended
  * @param members the members that own keys, sorted by name
- * @param cutOff whether this member leaves keys to servers that it cannot reach
- * @param disagreeing the number of servers with another value of {@code exclusive}
  * @param counters by the lower-case names of {@link io.gossip.keyed.KeyedCounter}
  */
 @NullMarked
@@ -36,8 +35,7 @@ public record KeyedStats(
     int waitingRequests,
     int pendingRequests,
     List<String> members,
-    boolean cutOff,
-    int disagreeing,
+    Conditions conditions,
     Map<String, Long> counters) {
 
   private record Source(Supplier<KeyedStats> latest) implements Shareable {}
@@ -64,8 +62,7 @@ public record KeyedStats(
         endpoint.waitingRequests(),
         endpoint.pendingRequests(),
         endpoint.servers(),
-        endpoint.cutOff(),
-        member.disagreeing().size(),
+        member.conditions(),
         endpoint.counters());
   }
 

@@ -19,11 +19,16 @@ public final class ServiceStats {
   /** Adds the fields {@code keyed} and {@code singletons}, unless they would be empty. */
   public static JsonObject addTo(JsonObject stats, Vertx vertx, String prefix) {
     for (KeyedStats service : KeyedStats.of(vertx, prefix)) {
-      field(stats, "keyed").put(service.service(), encode(service));
+      addTo(stats, service);
     }
     new TreeMap<>(singletons(vertx, prefix))
         .forEach((name, running) -> field(stats, "singletons").put(name, running));
     return stats;
+  }
+
+  /** Adds one service to the field {@code keyed}. */
+  public static void addTo(JsonObject stats, KeyedStats service) {
+    field(stats, "keyed").put(service.service(), encode(service));
   }
 
   private static JsonObject field(JsonObject stats, String name) {
@@ -40,8 +45,9 @@ public final class ServiceStats {
         new JsonObject()
             .put("serving", service.state().equals("serving") ? 1 : 0)
             .put("members", service.members().size())
-            .put("cut.off", service.cutOff() ? 1 : 0)
-            .put("disagreeing.members", service.disagreeing())
+            .put("cut.off", service.conditions().cutOff() ? 1 : 0)
+            .put("saves.held", service.conditions().savesHeld() ? 1 : 0)
+            .put("disagreeing.members", service.conditions().disagreeing().size())
             .put("active.keys", service.activeKeys())
             .put("max.active.keys", service.maxActiveKeys())
             .put("waiting.requests", service.waitingRequests())

@@ -225,6 +225,11 @@ public final class LocalHealth {
     return selfDoubt && !doubt.answered(now, shortestSuspicionMillis());
   }
 
+  /** The time at which this peer last received anything. */
+  public long heardAt() {
+    return doubt.heardAt();
+  }
+
   /** Whether nothing has been received for the duration of the longest suspicion. */
   public boolean alone(long now) {
     return doubt.alone(now, longestSuspicionMillis());

@@ -112,6 +112,10 @@ final class SelfDoubt {
     return 3 * config.probing().intervalMillis() / 2;
   }
 
+  long heardAt() {
+    return heardAt;
+  }
+
   /** Whether nobody at all has said anything since then. */
   boolean heardNothingSince(long then) {
     return heardAt < then;

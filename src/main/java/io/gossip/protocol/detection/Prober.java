@@ -307,9 +307,12 @@ public final class Prober {
 
   /** The silence is everybody's: to probe one after the other would tell nothing new. */
   private void accuseAll(long now, Effects out) {
+    // It stands for the discarded probes, so that a minority's wait counts from the first of them.
+    long since = core.health().heardAt();
+    Attempt pings = new Attempt(since, Way.PING, "", Outcome.SILENT, (double) (now - since));
     for (Entry entry : List.copyOf(core.members().ring())) {
       if (entry != core.self().entry() && entry.is(MemberState.ALIVE)) {
-        suspectRule.accuse(now, entry, List.of(), out);
+        suspectRule.accuse(now, entry, List.of(pings), out);
       }
     }
   }

@@ -1,8 +1,8 @@
 package io.gossip.keyed;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gossip.LongSimulation;
 import io.gossip.member.Member;
@@ -30,13 +30,17 @@ import org.junit.jupiter.params.provider.CsvSource;
  * Feeds the rule with the events of the real failure detector. The injected fault is the oracle.
  */
 @LongSimulation
-class MajorityTest {
+class MinorityWaitTest {
   private static final long DELAY = 30_000;
+
+  /** A minority notices a cut within this time. */
+  private static final long NOTICED_MILLIS = 5_000;
+
   private static final int SEEDS = Integer.getInteger("seeds", 3);
 
   /** One member's rule, and what a user of the rule would have done. */
   private static final class View {
-    final Majority majority;
+    final MinorityWait wait;
     final Set<String> failed = new TreeSet<>();
 
     /** Healing can report one of these as failed for an instant, which is not a lost majority. */
@@ -47,11 +51,11 @@ class MajorityTest {
     boolean delayed;
 
     View(long delay) {
-      majority = new Majority(delay);
+      wait = new MinorityWait(delay);
     }
 
     void changed(long now, MemberEvent event) {
-      majority.changed(now, event);
+      wait.changed(now, event);
       if (event.member().state() == MemberState.DEAD && !sameSide.contains(event.member().name())) {
         failed.add(event.member().name());
       } else {
@@ -63,7 +67,7 @@ class MajorityTest {
     void act(long now) {
       if (!failed.isEmpty()) {
         firstFailure = firstFailure < 0 ? now : firstFailure;
-        if (majority.waitMillis(now) > 0) {
+        if (wait.waitMillis(now) > 0) {
           delayed = true;
         } else if (firstTakeover < 0) {
           firstTakeover = now;
@@ -92,7 +96,7 @@ class MajorityTest {
 
     void list(String name) {
       List<Member> all = sim.peer(name).peer().members(sim.now());
-      views.get(name).majority.members(sim.now(), all);
+      views.get(name).wait.members(sim.now(), all);
     }
 
     @Override
@@ -152,30 +156,41 @@ class MajorityTest {
             for (String name : minority) {
               View view = cluster.views.get(name);
               assertEquals(-1, view.firstTakeover, name + " after a cut of " + cut + " ms");
-              assertEquals(0, view.majority.waitMillis(cluster.sim.now()));
-              assertFalse(view.majority.outnumbered());
+              assertEquals(0, view.wait.waitMillis(cluster.sim.now()));
+              assertFalse(view.wait.outnumbered());
             }
           });
     }
   }
 
   @ParameterizedTest
-  @CsvSource({"1,2,30000", "2,4,30000", "2,7,30000", "3,7,30000", "2,7,1000", "3,7,0"})
-  void theWaitEndsAfterTheDelay(int few, int size, long delay) {
+  @CsvSource({
+    "1,2,30000",
+    "2,4,30000",
+    "1,7,30000",
+    "1,7,60000",
+    "2,7,30000",
+    "3,7,30000",
+    "2,7,1000",
+    "3,7,0"
+  })
+  void theDelayCountsFromTheStartOfTheSilence(int few, int size, long delay) {
     forSeeds(
         size,
         delay,
         cluster -> {
+          long start = cluster.sim.now();
           List<String> minority = cluster.cut(few);
           cluster.runFor(90_000);
+          cluster.assertUndelayedExcept(minority);
           cluster.views.forEach(
               (name, view) -> {
-                long expected = minority.contains(name) ? delay : 0;
-                assertTrue(view.firstFailure > 0);
-                long late = view.firstTakeover - view.firstFailure - expected;
-                assertTrue(late >= 0 && late <= 100, name + " was late by " + late + " ms");
-                assertEquals(0, view.majority.waitMillis(cluster.sim.now()));
-                assertEquals(minority.contains(name), view.majority.outnumbered(), name);
+                long end = start + (minority.contains(name) ? delay : 0);
+                assertThat(view.firstTakeover)
+                    .as(name)
+                    .isBetween(end, Math.max(view.firstFailure, end + NOTICED_MILLIS));
+                assertEquals(0, view.wait.waitMillis(cluster.sim.now()));
+                assertEquals(minority.contains(name), view.wait.outnumbered(), name);
               });
         });
   }
@@ -235,7 +250,7 @@ class MajorityTest {
 
           cluster.views.put(survivor, new View(DELAY));
           cluster.list(survivor);
-          assertEquals(0, cluster.views.get(survivor).majority.waitMillis(cluster.sim.now()));
+          assertEquals(0, cluster.views.get(survivor).wait.waitMillis(cluster.sim.now()));
         });
   }
 
@@ -253,7 +268,7 @@ class MajorityTest {
           for (String gone : cluster.names.subList(1, 3)) {
             peer.peer().serf().forceLeave(cluster.sim.now(), gone, false, peer.world());
           }
-          assertEquals(0, view.majority.waitMillis(cluster.sim.now()));
+          assertEquals(0, view.wait.waitMillis(cluster.sim.now()));
         });
   }
 
@@ -266,11 +281,11 @@ class MajorityTest {
           String alone = cluster.cut(1).get(0);
           View view = cluster.views.remove(alone);
           cluster.runFor(20_000);
-          view.majority.members(cluster.sim.now(), List.of());
+          view.wait.members(cluster.sim.now(), List.of());
           cluster.views.put(alone, view);
           cluster.list(alone);
-          assertEquals(DELAY, view.majority.waitMillis(cluster.sim.now()));
-          assertEquals("2 of 3 members do not respond", view.majority.describe());
+          assertEquals(DELAY, view.wait.waitMillis(cluster.sim.now()));
+          assertEquals("2 of 3 members do not respond", view.wait.describe());
         });
   }
 }

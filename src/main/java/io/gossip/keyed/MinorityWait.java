@@ -1,0 +1,236 @@
+package io.gossip.keyed;
+
+import io.gossip.member.Evidence;
+import io.gossip.member.Member;
+import io.gossip.member.MemberEvent;
+import java.util.Collection;
+import java.util.NavigableSet;
+
+/**
+ * The wait of a member that may be on the smaller side of a partition. All times are monotonic
+ * milliseconds, and there is one deadline at a time.
+ *
+ * <pre>
+ *      +------------------- the rest answers --------------------+
+ *      v                                                         |
+ *  CONNECTED ------- silence ------&gt; WAITING ---- deadline ---&gt; ALONE
+ *    |   ^                            |   ^
+ *  pause | all answer,    most answer |   | silence
+ *    |   | or deadline                v   |
+ *    |   +-------------------------- RETURNING
+ *    +---------------------------------^
+ * </pre>
+ *
+ * <p>A <em>silence</em> begins when the member list shows a {@linkplain Majority minority}, or when
+ * most servers of a keyed service have not answered for {@link #ANSWER_MILLIS}. The second sign is
+ * needed because an isolated peer doubts itself, and suspects the others long after they have
+ * replaced it. Questions without a time are answered as of the last call with one.
+ */
+public final class MinorityWait {
+  /** How long an answer is awaited, and valid. No silent member is declared failed sooner. */
+  static final long ANSWER_MILLIS = 3_000;
+
+  /** The failures of one cut, and the returns after it, are spread over at most this time. */
+  static final long INCIDENT_MILLIS = 10_000;
+
+  private static final long NEVER = Long.MAX_VALUE;
+
+  private enum State {
+    /** Takes over at once, and saves while most servers answer. */
+    CONNECTED,
+    /** Takes nothing over from silent members, and saves only while all servers answer. */
+    WAITING,
+    /** The same. Otherwise, the first member to return would let this one replace the last. */
+    RETURNING,
+    /** Has given up on the silent members, and on those whose silence it has yet to notice. */
+    ALONE
+  }
+
+  /** How many of the live servers have answered. */
+  enum Answers {
+    FEW,
+    MOST,
+    ALL
+  }
+
+  /** The other servers of a keyed service. */
+  interface Servers {
+    /** Counts those that have answered since a time, and asks the rest. */
+    Answers poll(long now, long since);
+  }
+
+  private final Majority majority = new Majority();
+  private Servers servers = (now, since) -> Answers.ALL;
+  private long delayMillis;
+  private State state = State.CONNECTED;
+  private long silentSince;
+  private long deadline;
+
+  /** Whether the member list has shown a minority in this wait. The majority's takeovers go on. */
+  private boolean minority;
+
+  /** Answers to earlier questions do not count. */
+  private long doubtedAt = Long.MIN_VALUE;
+
+  private long unansweredSince = NEVER;
+
+  /**
+   * Creates the wait of one member.
+   *
+   * @param delayMillis how long a minority waits; 0 for not at all
+   */
+  public MinorityWait(long delayMillis) {
+    this.delayMillis = delayMillis;
+  }
+
+  void setDelay(long millis) {
+    delayMillis = millis;
+  }
+
+  void watch(Servers others) {
+    servers = others;
+  }
+
+  /** Applies a complete member list. */
+  public void members(long now, Collection<Member> all) {
+    apply(now, now, () -> majority.members(now, all));
+  }
+
+  /** Applies a change to the member list. */
+  public void changed(long now, MemberEvent event) {
+    // A peer that receives nothing raises its suspicions late, and says for how long it has tried.
+    double tried =
+        event.evidence().attempts().stream().mapToDouble(Evidence.Attempt::millis).max().orElse(0);
+    apply(now, now - Math.max(0, (long) tried - ANSWER_MILLIS), () -> majority.changed(now, event));
+  }
+
+  private void apply(long now, long since, Runnable change) {
+    advance(now);
+    boolean before = majority.minority();
+    change.run();
+    if (before && !majority.minority()) {
+      unansweredSince = NEVER; // A server can answer only after its member has returned.
+    }
+    judge(now, since);
+  }
+
+  /** Notes that others may have replaced this member: it was paused, or one had given up on it. */
+  void doubt(long now) {
+    advance(now);
+    doubtedAt = now;
+    if (state == State.CONNECTED) {
+      enter(State.RETURNING, now + INCIDENT_MILLIS);
+    }
+  }
+
+  /** Applies the answers and the deadline. */
+  void advance(long now) {
+    boolean asking = state != State.CONNECTED || unansweredSince != NEVER;
+    boolean allAnswer = asking && poll(now) == Answers.ALL;
+    if (state == State.RETURNING
+        && (now >= deadline || (allAnswer && !(minority && majority.anySilent())))) {
+      enter(State.CONNECTED, NEVER);
+    }
+    judge(now, now);
+    if (state != State.WAITING && !minority) {
+      // Otherwise, names that never return would add up to a majority.
+      majority.forgetFailures(now - INCIDENT_MILLIS);
+    }
+  }
+
+  private void judge(long now, long since) {
+    if (silence(now) && (state == State.CONNECTED || state == State.RETURNING)) {
+      // Members that come and go must not renew the wait for one that has failed.
+      boolean resumed = minority && majority.anyFailed();
+      silentSince = resumed ? silentSince : since;
+      enter(State.WAITING, Math.max(silentSince + delayMillis, resumed ? deadline : since));
+    }
+    if (state == State.WAITING) {
+      minority |= majority.minority();
+      if (now >= deadline) {
+        enter(State.ALONE, NEVER);
+      } else if (!silence(now)) {
+        doubtedAt = now;
+        long from = Math.min(now, silentSince + delayMillis);
+        enter(State.RETURNING, from + Math.min(INCIDENT_MILLIS, delayMillis));
+      }
+    }
+    if (state == State.ALONE) {
+      majority.abandonSilent();
+      if (unansweredSince == NEVER) {
+        enter(State.CONNECTED, NEVER);
+      }
+    }
+  }
+
+  private boolean silence(long now) {
+    return majority.minority() || unansweredSince <= now - ANSWER_MILLIS;
+  }
+
+  private void enter(State next, long end) {
+    state = next;
+    deadline = end;
+    minority &= next == State.WAITING || next == State.RETURNING;
+  }
+
+  private Answers poll(long now) {
+    Answers answers = servers.poll(now, Math.max(doubtedAt, now - ANSWER_MILLIS + 1));
+    boolean lacking = answers == Answers.FEW && delayMillis > 0;
+    unansweredSince = lacking ? Math.min(unansweredSince, now) : NEVER;
+    return answers;
+  }
+
+  /**
+   * Returns how long this member must wait, or 0 if it may take over now. Ask again after that time
+   * and after each change.
+   */
+  public long waitMillis(long now) {
+    advance(now);
+    return delaysTakeovers() ? deadline - now : 0;
+  }
+
+  boolean delaysTakeovers() {
+    // A minority declares its failures one by one, so it waits while the rest is only suspect.
+    return minority && (majority.minority() || majority.anyFailed());
+  }
+
+  /** Whether this member waits as a minority for a server that it has lost. */
+  boolean awaits(Peer server) {
+    // Members return before their servers have spoken.
+    return minority && (server.live() || majority.isSilent(server.status.member()));
+  }
+
+  /** Whether this member must wait until most of the live servers have answered. It asks them. */
+  boolean lacksMostAnswers(long now) {
+    poll(now);
+    return state != State.ALONE && unansweredSince != NEVER;
+  }
+
+  /** Whether it must wait for the answer of any live server before it saves. It asks them. */
+  boolean lacksAnswers(long now) {
+    advance(now);
+    return state == State.WAITING || state == State.RETURNING
+        ? poll(now) != Answers.ALL
+        : lacksMostAnswers(now);
+  }
+
+  /** Whether it waits, and most servers have been silent for longer than an answer takes. */
+  boolean serversSilent(long now) {
+    return state == State.WAITING && unansweredSince <= now - ANSWER_MILLIS;
+  }
+
+  /** See {@link Majority#formedBy}. */
+  boolean isMajority(NavigableSet<String> side) {
+    return majority.formedBy(side);
+  }
+
+  /** Whether another side may be the majority, even if this member has stopped waiting for it. */
+  public boolean outnumbered() {
+    return majority.outnumbered();
+  }
+
+  /** Describes the sides for a log message, such as "3 of 5 members do not respond". */
+  public String describe() {
+    return minority ? majority.describe() : "most servers do not respond";
+  }
+}
