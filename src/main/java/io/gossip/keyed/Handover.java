@@ -4,13 +4,13 @@ import io.gossip.keyed.KeyedMessage.Claim;
 import io.gossip.keyed.KeyedMessage.Cleared;
 import io.gossip.keyed.KeyedMessage.Hurry;
 import io.gossip.keyed.KeyedMessage.Released;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * The rule that keeps two instances of a key apart: a server loads a key only after every other
@@ -19,10 +19,20 @@ import java.util.Set;
  * are made in pairs, so the servers need no common view and no coordinator.
  */
 final class Handover {
-  private final Peers peers;
+  /** A key that this server has claimed, with the endpoints that have not released it yet. */
+  private record Claimed(Set<Peer> holders, Runnable acquired) {
+    /** Returns whether this was the last promise that the key needed. */
+    boolean promised(Peer from) {
+      boolean last = holders.remove(from) && holders.isEmpty();
+      if (last) {
+        acquired.run();
+      }
+      return last;
+    }
+  }
 
-  /** For each key that this server has claimed, the endpoints that have not released it yet. */
-  private final Map<String, Set<Peer>> awaited = new LinkedHashMap<>();
+  private final Peers peers;
+  private final Map<String, Claimed> awaited = new LinkedHashMap<>();
 
   /** For each instance here, the endpoints that wait for its release. */
   private final Map<String, Set<Peer>> claimants = new HashMap<>();
@@ -31,29 +41,25 @@ final class Handover {
     this.peers = peers;
   }
 
-  /** Returns true if no other server can hold the key. Otherwise, claims it. */
-  boolean acquire(String key) {
-    Set<Peer> holders = null;
+  /** Claims a key, and runs the action as soon as no other server can hold it. */
+  void acquire(String key, Runnable acquired) {
+    Set<Peer> holders = new LinkedHashSet<>();
     for (Peer peer : peers.others()) {
       if (peer.participates() && !peer.cleared) {
-        holders = holders == null ? new LinkedHashSet<>() : holders;
         holders.add(peer);
         peer.send(new Claim(key));
       }
     }
-    if (holders != null) {
-      awaited.put(key, holders);
+    if (holders.isEmpty()) {
+      acquired.run();
+    } else {
+      awaited.put(key, new Claimed(holders, acquired));
     }
-    return holders == null;
   }
 
   /** Asks the servers that may hold a claimed key to release it at once. */
   void hurry(String key) {
-    for (Peer holder : awaited.getOrDefault(key, Set.of())) {
-      if (holder.modern()) {
-        holder.send(new Hurry(key));
-      }
-    }
+    holdersOf(key).filter(Peer::modern).forEach(holder -> holder.send(new Hurry(key)));
   }
 
   void cancel(String key) {
@@ -62,33 +68,24 @@ final class Handover {
 
   /** The members that have not released a claimed key yet. */
   List<String> holders(String key) {
-    return awaited.getOrDefault(key, Set.of()).stream().map(peer -> peer.status.member()).toList();
+    return holdersOf(key).map(peer -> peer.status.member()).toList();
   }
 
-  /** Returns whether this was the last promise that the key needed. */
-  boolean released(Peer from, Released message) {
-    Set<Peer> holders = awaited.get(message.key());
-    return holders != null
-        && current(from, message.senderVersion(), message.receiverVersion())
-        && holders.remove(from)
-        && holders.isEmpty()
-        && awaited.remove(message.key()) != null;
+  private Stream<Peer> holdersOf(String key) {
+    return Stream.ofNullable(awaited.get(key)).flatMap(claimed -> claimed.holders.stream());
   }
 
-  /** Returns the keys for which this was the last promise. */
-  List<String> cleared(Peer from, Cleared message) {
-    List<String> free = new ArrayList<>();
+  void released(Peer from, Released message) {
+    if (current(from, message.senderVersion(), message.receiverVersion())) {
+      awaited.computeIfPresent(message.key(), (key, open) -> open.promised(from) ? null : open);
+    }
+  }
+
+  void cleared(Peer from, Cleared message) {
     if (current(from, message.senderVersion(), message.receiverVersion())) {
       from.cleared = true;
-      awaited.forEach(
-          (key, holders) -> {
-            if (holders.remove(from) && holders.isEmpty()) {
-              free.add(key);
-            }
-          });
-      free.forEach(awaited::remove);
+      awaited.values().removeIf(open -> open.promised(from));
     }
-    return free;
   }
 
   private boolean current(Peer from, long senderVersion, long receiverVersion) {

@@ -46,6 +46,8 @@ public final class KeyedEndpoint {
   /** A longer gap between ticks is a pause, during which others may have replaced this member. */
   static final long PAUSE_MILLIS = 2_000;
 
+  final Instances instances;
+
   private final KeyedEffects effects;
   private final Counts counts = new Counts();
   private final MinorityWait wait;
@@ -53,7 +55,7 @@ public final class KeyedEndpoint {
   private final Router router;
   private final Fencing fencing;
   private final Takeovers takeovers;
-  private final Instances instances;
+  private final Inbox inbox;
 
   /** The servers as of the last {@link #settle}. */
   private List<Status> servers = List.of();
@@ -84,6 +86,7 @@ public final class KeyedEndpoint {
     takeovers = new Takeovers(peers, wait);
     fencing = new Fencing(peers, wait, effects);
     instances = new Instances(peers, fencing, takeovers, effects, counts);
+    inbox = new Inbox(peers, instances, effects, counts);
   }
 
   private final class PeerChanges implements Peers.Listener {
@@ -139,12 +142,13 @@ public final class KeyedEndpoint {
   /** Adds a place where instances can run. All workers must have the same settings. */
   public void addWorker(int worker, Settings settings) {
     wait.setDelay(settings.takeoverDelayMillis());
-    instances.addWorker(worker, settings);
+    instances.workers.add(worker, settings);
   }
 
   /** Releases a worker's instances. Removing the last worker drains this endpoint. */
-  public void removeWorker(long now, int worker) {
-    instances.removeWorker(now, worker);
+  public void removeWorker(int worker) {
+    instances.workers.remove(worker);
+    instances.evictAll(Ending.MOVED, slot -> slot.worker == worker);
   }
 
   /** Drains this endpoint although it has workers, or lets it serve again. */
@@ -176,7 +180,7 @@ public final class KeyedEndpoint {
   /** Whether this server leaves keys to servers that it cannot reach. */
   boolean cutOff(long now) {
     return peers.phase() == Phase.SERVING
-        && (instances.settings().exclusive() ? fencing.cutOff() : takeovers.cutOff(now));
+        && (instances.exclusive() ? fencing.cutOff() : takeovers.cutOff(now));
   }
 
   /** Sets the status that a member announces in shared state, or null if it announces none. */
@@ -231,7 +235,7 @@ public final class KeyedEndpoint {
 
   private void apply(long now, Peer from, KeyedMessage message, long sent) {
     if (message instanceof Request request) {
-      instances.deliver(now, from, request, sent + request.budgetMillis());
+      inbox.deliver(now, from, request, sent + request.budgetMillis());
     } else if (message instanceof Response response) {
       router.responded(now, from, response);
     } else if (message instanceof Redirect redirect) {
@@ -251,17 +255,17 @@ public final class KeyedEndpoint {
     } else if (message instanceof Claim claim) {
       instances.claimed(now, from, claim.key());
     } else if (message instanceof Released released) {
-      instances.promised(from, released);
+      instances.handover.released(from, released);
     } else if (message instanceof Cleared cleared) {
-      instances.promised(from, cleared);
+      instances.handover.cleared(from, cleared);
     } else if (message instanceof Superseded) {
       // The token tells an exclusive instance exactly whether it may still save.
-      Ending reason = instances.settings().exclusive() ? Ending.MOVED : Ending.SUPERSEDED;
-      instances.evict(now, reason, slot -> true);
+      Ending reason = instances.exclusive() ? Ending.MOVED : Ending.SUPERSEDED;
+      instances.evictAll(reason, slot -> true);
     } else if (message instanceof Taken taken) {
-      instances.taken(now, taken.key());
+      instances.evict(Ending.SUPERSEDED, instances.slot(taken.key()));
     } else if (message instanceof Waiting waiting) {
-      instances.waiting(from, waiting);
+      inbox.waiting(from, waiting);
     } else if (message instanceof Hurry hurry) {
       instances.hurry(hurry.key());
     }
@@ -355,39 +359,10 @@ public final class KeyedEndpoint {
     instances.released(now, task, succeeded);
   }
 
-  /** Reports the last time at which another service that drains has completed a release. */
-  public void progressed(long time) {
-    instances.progressed(time);
-  }
-
-  /** Ends the instance to which a task belongs after its current task, unless it has ended. */
-  public void end(long now, Task task, boolean release) {
-    instances.end(now, task, release);
-  }
-
-  /**
-   * Sets a timer of the instance to which a task belongs.
-   *
-   * @param id unique within the instance
-   * @param action is an effect that ends with {@link #timerEnded}
-   */
-  public void setTimer(
-      long now, Task task, long id, long millis, boolean periodic, Consumer<Task> action) {
-    instances.setTimer(now, task, id, millis, periodic, action);
-  }
-
-  public void cancelTimer(Task task, long id) {
-    instances.cancelTimer(task, id);
-  }
-
-  public void timerEnded(long now, Task task) {
-    instances.timerEnded(now, task);
-  }
-
   /** Ends a read or change of the roster with the roster that is now stored. */
   public void roster(long now, Roster roster) {
-    if (fencing.received(now, roster) && instances.settings().exclusive()) {
-      instances.evict(now, Ending.MOVED, slot -> !fencing.owns(slot.key));
+    if (fencing.received(now, roster) && instances.exclusive()) {
+      instances.evictAll(Ending.MOVED, slot -> !fencing.owns(slot.key));
     }
     settle(now);
   }
@@ -427,7 +402,7 @@ public final class KeyedEndpoint {
       changePhase(now);
       instances.advance(now);
     } while (!loopback.empty());
-    if (instances.settings().exclusive()) {
+    if (instances.exclusive()) {
       if (takeoversDelayed != wait.delaysTakeovers()) {
         takeoversDelayed = !takeoversDelayed;
         fencing.review(now);
@@ -459,7 +434,7 @@ public final class KeyedEndpoint {
           case IDLE -> wanted ? Phase.JOINING : Phase.IDLE;
           case JOINING -> !wanted ? Phase.IDLE : knownToAll(now) ? Phase.SERVING : Phase.JOINING;
           case SERVING -> wanted ? Phase.SERVING : Phase.DRAINING;
-          case DRAINING -> instances.active() == 0 ? Phase.IDLE : Phase.DRAINING;
+          case DRAINING -> activeKeys() == 0 ? Phase.IDLE : Phase.DRAINING;
         };
     if (next != peers.phase()) {
       peers.enter(next);
@@ -470,13 +445,13 @@ public final class KeyedEndpoint {
   }
 
   private boolean wantsToServe() {
-    return instances.hasWorkers() && !suspended;
+    return instances.workers.any() && !suspended;
   }
 
   private boolean knownToAll(long now) {
     return announcedVersion == status().version()
         && peers.others().stream().allMatch(peer -> peer.connected || !peer.participates())
-        && (!instances.settings().exclusive() || fencing.leased(now));
+        && (!instances.exclusive() || fencing.leased(now));
   }
 
   /** Applies a change of the servers. No message is processed between the change and this. */
@@ -486,7 +461,7 @@ public final class KeyedEndpoint {
       List<Status> before = servers;
       servers = peers.ranking().servers();
       boolean lostKeys = peers.phase() != Phase.SERVING || !before.containsAll(servers);
-      instances.serversChanged(now, lostKeys);
+      inbox.serversChanged(lostKeys);
       fencing.review(now);
       router.retry(now);
     }
@@ -505,7 +480,7 @@ public final class KeyedEndpoint {
 
   /** Whether a removed worker may end. The last one waits for the drain. */
   public boolean finished(long now, int worker) {
-    return !instances.uses(worker) && (wantsToServe() || drained(now));
+    return !instances.workers.hasInstances(worker) && (wantsToServe() || drained(now));
   }
 
   /** The members that own keys, sorted by name. */
@@ -514,7 +489,7 @@ public final class KeyedEndpoint {
   }
 
   public int activeKeys() {
-    return instances.active();
+    return instances.workers.instances();
   }
 
   /** Empty if this endpoint has neither an instance of the key nor a request for it. */
@@ -524,7 +499,7 @@ public final class KeyedEndpoint {
 
   /** The requests that wait here for their keys. */
   public int waitingRequests() {
-    return instances.waitingRequests();
+    return instances.mailboxes.count();
   }
 
   /** The requests made here that have not ended. */
@@ -534,7 +509,7 @@ public final class KeyedEndpoint {
 
   /** The token that a new instance would get; 0 unless the service is exclusive. */
   public long token() {
-    return instances.settings().exclusive() ? fencing.token() : 0;
+    return instances.exclusive() ? fencing.token() : 0;
   }
 
   /** The counters, by the lower-case names of {@link KeyedCounter}. */

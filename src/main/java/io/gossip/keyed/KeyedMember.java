@@ -1,5 +1,6 @@
 package io.gossip.keyed;
 
+import io.gossip.keyed.Timers.Timer;
 import io.gossip.member.Bytes;
 import io.gossip.member.Member;
 import io.gossip.member.MemberEvent;
@@ -172,7 +173,7 @@ public final class KeyedMember implements Departure.Service {
   /** Ends the instance to which a task belongs after its current task, unless it has ended. */
   public void end(Task task, boolean release) {
     scheduleFlush();
-    session.endpoint.end(host.now(), task, release);
+    session.endpoint.instances.end(host.now(), task, release);
   }
 
   /**
@@ -181,7 +182,7 @@ public final class KeyedMember implements Departure.Service {
    * @param id unique within the instance
    */
   public void setTimer(Task task, long id, long millis, boolean periodic, TimerAction action) {
-    KeyedEndpoint endpoint = session.endpoint;
+    Instances instances = session.endpoint.instances;
     Consumer<Task> run =
         turn ->
             action.run(
@@ -189,13 +190,18 @@ public final class KeyedMember implements Departure.Service {
                 input(
                     failure -> {
                       ended(turn, failure, "a timer has failed for key");
-                      endpoint.timerEnded(host.now(), turn);
+                      instances.timerEnded(host.now(), turn, id);
                     }));
-    endpoint.setTimer(host.now(), task, id, millis, periodic, run);
+    if (task.instanceAlive()) {
+      instances.timers.add(
+          new Timer(task.slot, id, periodic ? millis : 0, run), host.now() + millis);
+    }
   }
 
   public void cancelTimer(Task task, long id) {
-    session.endpoint.cancelTimer(task, id);
+    if (task.instanceAlive()) {
+      session.endpoint.instances.timers.cancel(task.slot, id);
+    }
   }
 
   /** Reports the exception of a handler, before its {@link Result}, which has only the text. */
@@ -272,7 +278,7 @@ public final class KeyedMember implements Departure.Service {
     scheduleFlush();
     endStart(id, closedEarly(service));
     if (activeWorkers.remove(id)) {
-      session.endpoint.removeWorker(host.now(), id);
+      session.endpoint.removeWorker(id);
       session.endpoint.flush(host.now());
     }
     when(
@@ -407,7 +413,7 @@ public final class KeyedMember implements Departure.Service {
       membersChanged();
     }
     checkPeer();
-    session.endpoint.progressed(host.lastRelease());
+    session.endpoint.instances.progressed(host.lastRelease());
     session.endpoint.tick(host.now());
     if (drains > 0) {
       session.endpoint.failUnserved();

@@ -31,8 +31,15 @@ final class Pace {
   private long lastEvent;
   private int trials;
 
+  private final Workers workers;
+
+  Pace(Workers workers) {
+    this.workers = workers;
+  }
+
   /** Whether another call may start now. */
-  boolean permits(long now, long timeoutMillis) {
+  boolean permits(long now) {
+    long timeoutMillis = workers.settings().timeoutMillis();
     long excess = started - newestEnded - MIN_CALLS;
     if (running >= MAX_CALLS || excess < 0) {
       return running < MAX_CALLS;
@@ -49,6 +56,7 @@ final class Pace {
   void start(long now, Task task) {
     task.uncontended = started - newestEnded < MIN_CALLS;
     trials = task.uncontended || now == lastEvent ? trials : trials + 1;
+    task.pace = this;
     task.ticket = ++started;
     running++;
     lastEvent = now;

@@ -5,28 +5,6 @@ import org.jspecify.annotations.Nullable;
 
 /** A key on a server: its instance, if it has one, and the requests that wait for it. */
 final class Slot {
-  enum Stage {
-    /** No instance yet. */
-    WAITING,
-    LOADING,
-    IDLE,
-    HANDLING,
-    TIMER,
-    /** Waits for its turn to be released. */
-    RETIRED,
-    RELEASING;
-
-    /** Names the application's function in a message. */
-    String call() {
-      return switch (this) {
-        case LOADING -> "the load";
-        case TIMER -> "a timer";
-        case RELEASING -> "the release";
-        default -> "the handler";
-      };
-    }
-  }
-
   final String key;
   Stage stage = Stage.WAITING;
   @Nullable Object state;
@@ -48,8 +26,8 @@ final class Slot {
   /** Whether the instance must be released instead of running another request. */
   boolean evicted;
 
-  /** The time at which the stage began, or at which its time limit began again. */
-  long since;
+  /** The end of the last request. */
+  long idleSince;
 
   /** Null while no request waits, which keeps idle keys small. */
   @Nullable ArrayDeque<Delivery> mailbox;
@@ -65,11 +43,26 @@ final class Slot {
     this.key = key;
   }
 
+  void enter(Stage next) {
+    if (!stage.leadsTo(next)) {
+      throw new IllegalStateException("a key cannot go from " + stage + " to " + next);
+    }
+    stage = next;
+  }
+
+  /** Ends the request that its handler has run, if any. */
+  void respond(Result result) {
+    if (running != null) {
+      running.respond(result);
+      running = null;
+    }
+  }
+
   /** Forgets the instance. */
   void clear() {
     unlink();
     instance++;
-    stage = Stage.WAITING;
+    enter(Stage.WAITING);
     state = null;
     ending = Ending.IDLE;
     evicted = false;

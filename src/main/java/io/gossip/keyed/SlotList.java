@@ -34,12 +34,6 @@ final class SlotList {
     return after(head);
   }
 
-  /** Returns the oldest slot if it arrived at this time or earlier. */
-  @Nullable Slot firstSince(long time) {
-    Slot first = first();
-    return first != null && first.since <= time ? first : null;
-  }
-
   List<Slot> toList() {
     List<Slot> slots = new ArrayList<>();
     for (Slot slot = head.next; !slot.equals(head); slot = slot.next) {

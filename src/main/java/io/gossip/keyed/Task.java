@@ -12,6 +12,9 @@ public final class Task {
   final Slot slot;
   final int instance;
 
+  /** Its place among the tasks of this endpoint. */
+  final long number;
+
   /** A number that no other task in the cluster has. */
   final long id;
 
@@ -20,7 +23,11 @@ public final class Task {
   /** The time from which it may no longer start. */
   final long deadline;
 
+  /** The last time at which an earlier task completed, or else its dispatch. */
+  long movedAt;
+
   // The notes of its Pace
+  @Nullable Pace pace;
   long ticket;
   boolean uncontended;
 
@@ -34,11 +41,13 @@ public final class Task {
   private volatile boolean urgent;
   private volatile @Nullable List<Long> waiters;
 
-  Task(Slot slot, long id, long now, long deadline) {
+  Task(Slot slot, long number, long id, long now, long deadline) {
     this.slot = slot;
     this.instance = slot.instance;
     this.id = id;
+    this.number = number;
     this.dispatched = now;
+    this.movedAt = now;
     this.deadline = deadline;
     this.worker = slot.worker;
     this.token = slot.token;
@@ -93,9 +102,9 @@ public final class Task {
     return !withdrawn;
   }
 
-  /** When its function was called; {@link Long#MAX_VALUE} if it has not been. */
-  long started() {
-    return started;
+  /** The start of its time limit; {@link Long#MAX_VALUE} until its function is called. */
+  long limitStart() {
+    return Math.max(started, movedAt);
   }
 
   /**

@@ -41,7 +41,12 @@ final class Timers {
   /** The due timers that wait for the end of their key's current task. */
   private final Map<Slot, Set<Timer>> waiting = new HashMap<>();
 
+  private final Pace pace;
   private long lastOrder;
+
+  Timers(Workers workers) {
+    this.pace = new Pace(workers);
+  }
 
   void add(Timer timer, long dueAt) {
     bySlot.computeIfAbsent(timer.slot, any -> new LinkedHashMap<>()).put(timer.id, timer);
@@ -58,24 +63,36 @@ final class Timers {
     return !scheduled.isEmpty() && scheduled.first().dueAt <= now;
   }
 
-  /** Removes and returns the timer that has been due for the longest time. */
-  @Nullable Timer pollDue(long now) {
-    return anyDue(now) ? scheduled.pollFirst() : null;
-  }
-
-  void awaitTurn(Timer timer) {
-    waiting.computeIfAbsent(timer.slot, any -> new LinkedHashSet<>()).add(timer);
-  }
-
-  /** Removes and returns a timer that waits for the turn of this key. */
-  @Nullable Timer pollWaiting(Slot slot) {
-    Set<Timer> timers = waiting.isEmpty() ? null : waiting.get(slot);
-    if (timers == null) {
-      return null;
+  /** Removes and returns a timer that may start now. Those of busy keys wait for their turn. */
+  @Nullable Timer poll(long now) {
+    while (anyDue(now) && pace.permits(now)) {
+      Timer timer = scheduled.first();
+      scheduled.remove(timer);
+      if (timer.slot.stage == Stage.IDLE) {
+        return timer;
+      }
+      waiting.computeIfAbsent(timer.slot, any -> new LinkedHashSet<>()).add(timer);
     }
-    Timer first = timers.iterator().next();
-    stopWaiting(first);
-    return first;
+    return null;
+  }
+
+  /** Returns a timer that has waited for the turn of this key and may start now, if any. */
+  @Nullable Timer awaitingTurn(long now, Slot slot) {
+    return waiting.containsKey(slot) ? waiting.get(slot).iterator().next() : null;
+  }
+
+  /** Returns the waiting timers of a key to their places in the queue. */
+  void keyIsIdle(Slot slot) {
+    Set<Timer> timers = waiting.isEmpty() ? null : waiting.remove(slot);
+    if (timers != null) {
+      scheduled.addAll(timers);
+    }
+  }
+
+  /** Notes that a timer starts, and returns its pace. */
+  Pace start(Timer timer) {
+    stopWaiting(timer);
+    return pace;
   }
 
   private void stopWaiting(Timer timer) {
@@ -86,11 +103,12 @@ final class Timers {
   }
 
   /** Schedules the next run of a periodic timer, unless it was cancelled while it ran. */
-  void ran(long now, Timer timer) {
-    if (timer.periodMillis == 0) {
-      cancel(timer.slot, timer.id);
-    } else if (bySlot.getOrDefault(timer.slot, Map.of()).containsKey(timer.id)) {
+  void ran(long now, Task task, long id) {
+    Timer timer = bySlot.getOrDefault(task.slot, Map.of()).get(id);
+    if (timer != null && timer.periodMillis > 0) {
       schedule(timer, now + timer.periodMillis);
+    } else {
+      cancel(task.slot, id);
     }
   }
 

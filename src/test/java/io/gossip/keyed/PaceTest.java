@@ -205,7 +205,7 @@ class PaceTest {
     request(a, 100);
     cluster.run(1_000);
     a.thread = cluster.new Store(1, 1_000_000);
-    assertTrue(drain(List.of(a)) <= 2 * Instances.MAX_QUEUE_MILLIS);
+    assertTrue(drain(List.of(a)) <= 2 * Tasks.MAX_QUEUE_MILLIS);
     assertEquals(100, a.counter("release_failures"));
   }
 
