@@ -16,14 +16,16 @@ public interface KeyedContext {
   long token();
 
   /**
-   * Releases the instance after its current call. Waiting and later requests get a new instance.
+   * Releases the instance after its current call. Waiting and later requests get a new instance. If
+   * it is still loading, it first runs the request for which it was loaded.
    */
   void end();
 
   /**
    * Ends the instance as {@link #end} does, but without a release. Call it if the instance may
    * differ from the store, such as after a save with an unknown result. In an exclusive service,
-   * the next instance gets a higher token, which costs a write to shared data.
+   * the next instance gets a higher token, which costs a write to shared data. If the instance is
+   * still loading, the waiting requests fail as NOT_RUN with code 409.
    */
   void discard();
 

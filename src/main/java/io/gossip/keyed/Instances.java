@@ -159,9 +159,20 @@ final class Instances {
   }
 
   void loaded(long now, Task task, @Nullable Object state) {
-    if (tasks.complete(now, task)) {
-      task.slot.state = state;
-      resume(now, task.slot);
+    if (!tasks.complete(now, task)) {
+      return;
+    }
+    // An instance that ends itself must end a request too, which would otherwise load it forever.
+    Slot slot = task.slot;
+    if (slot.ending == Ending.DISCARDED) {
+      effects.warn("the load of key " + Printable.of(slot.key) + " has discarded its instance");
+      failLoad(slot, Failure.CONFLICT, "it called discard(), so no instance can run the request");
+      return;
+    }
+    slot.state = state;
+    resume(now, slot);
+    if (slot.endedInLoad) {
+      evict(Ending.ENDED, slot);
     }
   }
 
@@ -178,7 +189,9 @@ final class Instances {
     vacate(slot);
   }
 
-  /** Continues with an instance whose task has ended. A timer and a request take turns. */
+  /**
+   * Continues with an instance whose task has ended. Requests and timers take turns, in that order.
+   */
   private void resume(long now, Slot slot) {
     Stage ended = slot.stage;
     slot.enter(Stage.IDLE);
@@ -186,7 +199,7 @@ final class Instances {
       slot.idleSince = now;
       idle.add(slot);
     }
-    runNext(now, slot, ended == Stage.TIMER);
+    runNext(now, slot, ended != Stage.HANDLING);
   }
 
   private void runNext(long now, Slot slot, boolean requestFirst) {
@@ -239,7 +252,9 @@ final class Instances {
 
   /** Ends the instance to which a task belongs, at its own request. */
   void end(long now, Task task, boolean release) {
-    if (task.instanceAlive()) {
+    if (task.instanceAlive() && release && task.slot.stage == Stage.LOADING) {
+      task.slot.endedInLoad = true;
+    } else if (task.instanceAlive()) {
       if (!release && exclusive()) {
         // A write whose result it does not know may still arrive, and must not pass as the next's.
         fencing.spend(now, task.token());

@@ -26,6 +26,9 @@ final class Slot {
   /** Whether the instance must be released instead of running another request. */
   boolean evicted;
 
+  /** Whether the instance has ended itself during its load. It still runs one request. */
+  boolean endedInLoad;
+
   /** The end of the last request. */
   long idleSince;
 
@@ -66,6 +69,7 @@ final class Slot {
     state = null;
     ending = Ending.IDLE;
     evicted = false;
+    endedInLoad = false;
     wanted = false;
   }
 

@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The timers of an instance, its end, and the log of its failures. */
@@ -120,6 +121,42 @@ class InstanceLifeTest {
     }
     assertEquals(expected, cluster.events);
     assertEquals(!release, loads.get(1).token() > instance.token());
+  }
+
+  @ParameterizedTest
+  @CsvSource({"end, a, 1", "discard, NOT_RUN 409, 0", "timer, a, 1"})
+  void anInstanceThatEndsBeforeItsFirstRequestIsLoadedOnce(
+      String how, String outcome, int releases) {
+    cluster.application =
+        new Application() {
+          @Override
+          public void load(Node node, Task task, Runnable done) {
+            if (how.equals("timer")) {
+              node.member.setTimer(
+                  task,
+                  1,
+                  1,
+                  false,
+                  (turn, ended) ->
+                      node.later(
+                          () -> {
+                            node.member.end(task, true);
+                            ended.accept(null);
+                          }));
+            } else {
+              node.member.end(task, how.equals("end"));
+            }
+            node.after(100, done);
+          }
+        };
+    a = cluster.start("a", ScriptedCluster.PLAIN);
+    Call call = a.request("k");
+    cluster.run(150);
+    assertEquals(outcome, call.outcome());
+    assertEquals(how.equals("discard"), call.text().contains("it called discard()"));
+    assertEquals(1, a.counter("loads"));
+    assertEquals(releases, cluster.count("a release k ENDED"));
+    assertEquals(0, a.member.endpoint().activeKeys());
   }
 
   private void failHandler(Task task, Throwable cause) {
