@@ -145,6 +145,7 @@ final class MetricHelp {
     say("keyed.cycles", "Requests that this member failed to break a call cycle");
     say("keyed.cut.off", "Whether this server leaves keys to unreachable servers (1) or not (0)");
     say("keyed.saves.held", "Whether timers and releases wait for a silent server (1) or not (0)");
+    say("keyed.timer.delay.seconds", "How long the most overdue timer has waited for others");
     say("keyed.disagreeing.members", "Other servers with a different value of exclusive");
     say("singleton.running", "Whether this candidate runs the singleton (1) or not (0)");
   }

@@ -69,6 +69,8 @@ final class InstanceContext implements KeyedContext {
         id,
         delayMillis,
         periodic,
+        // Each lambda and method reference in the source has a class of its own.
+        action.getClass().getName(),
         () -> fires(id, periodic) ? action.get() : Future.succeededFuture());
     return id;
   }

@@ -119,10 +119,11 @@ final class KeyedRuntime {
     run(() -> member.end(load, release));
   }
 
-  void setTimer(Task load, long id, long millis, boolean periodic, Supplier<Future<?>> action) {
+  void setTimer(
+      Task load, long id, long millis, boolean periodic, String code, Supplier<Future<?>> action) {
     KeyedMember.TimerAction onWorker =
         (task, done) -> report(workerOf(task).run(task, "a timer", action), done);
-    run(() -> member.setTimer(load, id, millis, periodic, onWorker));
+    run(() -> member.setTimer(load, id, millis, periodic, code, onWorker));
   }
 
   void cancelTimer(Task load, long id) {

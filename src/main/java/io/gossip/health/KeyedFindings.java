@@ -12,6 +12,7 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 final class KeyedFindings {
   private static final int LISTED = 4;
+  private static final long LATE_SECONDS = 3;
 
   private KeyedFindings() {}
 
@@ -19,19 +20,25 @@ final class KeyedFindings {
     JsonObject services = object(seen.stats(), "keyed");
     return Stream.of(
             finding(
-                affected(services, "cut.off"),
+                affected(services, "cut.off", 1),
                 "keyed-cut-off",
                 "This member leaves keys to servers that it cannot reach",
                 "Check for a network partition. If the other servers are gone for good, this member"
                     + " takes over by itself."),
             finding(
-                affected(services, "saves.held"),
+                affected(services, "saves.held", 1),
                 "keyed-saves-held",
                 "This member holds its saves, because a silent server may have taken its keys",
                 "Check for a network partition, and do not kill this member. Its timers and releases"
                     + " run again when the servers respond, or after takeoverDelayMillis."),
             finding(
-                affected(services, "disagreeing.members"),
+                affected(services, "timer.delay.seconds", LATE_SECONDS),
+                "keyed-timers-late",
+                "Timers of a keyed service run late",
+                "More timers are due than complete. Check the store or service that they call, or"
+                    + " run them less often."),
+            finding(
+                affected(services, "disagreeing.members", 1),
                 "keyed-exclusive",
                 "Servers of a keyed service disagree about exclusive",
                 "Use the same options on all servers. Until then, some keys have no fencing token."))
@@ -39,9 +46,9 @@ final class KeyedFindings {
         .toList();
   }
 
-  private static List<String> affected(JsonObject services, String gauge) {
+  private static List<String> affected(JsonObject services, String gauge, long limit) {
     return services.fieldNames().stream()
-        .filter(name -> object(object(services, name), "gauges").getLong(gauge, 0L) > 0)
+        .filter(name -> object(object(services, name), "gauges").getLong(gauge, 0L) >= limit)
         .sorted()
         .toList();
   }

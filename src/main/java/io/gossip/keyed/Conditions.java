@@ -9,10 +9,12 @@ import java.util.function.Consumer;
  *
  * @param cutOff whether it leaves keys to servers that it cannot reach
  * @param savesHeld whether timers and releases wait, because a silent server may have their keys
+ * @param timerDelayMillis how long the most overdue timer has waited for others
  * @param disagreeing the other servers that have another value of {@code exclusive}
  */
-public record Conditions(boolean cutOff, boolean savesHeld, List<String> disagreeing) {
-  static final Conditions NONE = new Conditions(false, false, List.of());
+public record Conditions(
+    boolean cutOff, boolean savesHeld, long timerDelayMillis, List<String> disagreeing) {
+  static final Conditions NONE = new Conditions(false, false, 0, List.of());
 
   private static final int NAMES = 8;
 

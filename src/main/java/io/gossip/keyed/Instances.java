@@ -130,7 +130,7 @@ final class Instances {
       admission.advance(now, slot -> load(now, slot));
       makeRoom(now);
     }
-    if ((timers.anyDue(now) || releases.next(now) != null) && maySave(now)) {
+    if ((timers.firstDue() <= now || releases.next(now) != null) && maySave(now)) {
       for (Timer timer; (timer = timers.poll(now)) != null; ) {
         if (!retireIfEvicted(now, timer.slot)) {
           runTimer(now, timer);
@@ -375,6 +375,7 @@ final class Instances {
     tasks.creditProgress();
     tasks.running().forEach(task -> expire(now, task, resumed));
     retireIdle(now);
+    timers.dropUnusedLanes();
     withheld.removeIf(key -> answerClaims(now, key));
     admission.reviewReserved(now);
     if (exclusive() && !fencing.leased(now) && evicted < workers.instances()) {

@@ -177,6 +177,14 @@ public final class KeyedEndpoint {
     return takeovers.savesHeld(now);
   }
 
+  /**
+   * How long the most overdue timer has waited for other timers. A pause or a hold is no such wait.
+   */
+  long timerDelayMillis(long now) {
+    long since = Math.max(instances.timers.firstDue(), Math.max(resumed, takeovers.lastHeld()));
+    return since < now ? now - since : 0;
+  }
+
   /** Whether this server leaves keys to servers that it cannot reach. */
   boolean cutOff(long now) {
     return peers.phase() == Phase.SERVING

@@ -180,8 +180,10 @@ public final class KeyedMember implements Departure.Service {
    * Sets a timer of the instance to which a task belongs.
    *
    * @param id unique within the instance
+   * @param code names the application's function; see {@link Timers}
    */
-  public void setTimer(Task task, long id, long millis, boolean periodic, TimerAction action) {
+  public void setTimer(
+      Task task, long id, long millis, boolean periodic, String code, TimerAction action) {
     Instances instances = session.endpoint.instances;
     Consumer<Task> run =
         turn ->
@@ -194,7 +196,7 @@ public final class KeyedMember implements Departure.Service {
                     }));
     if (task.instanceAlive()) {
       instances.timers.add(
-          new Timer(task.slot, id, periodic ? millis : 0, run), host.now() + millis);
+          new Timer(task.slot, id, periodic ? millis : 0, code, run), host.now() + millis);
     }
   }
 
@@ -430,7 +432,9 @@ public final class KeyedMember implements Departure.Service {
         new Conditions(
             session.endpoint.cutOff(host.now()),
             session.endpoint.savesHeld(host.now()),
+            session.endpoint.timerDelayMillis(host.now()),
             activeWorkers.isEmpty() ? List.of() : membership.disagreeing(settings.exclusive()));
+    warnings.timerDelay(conditions.timerDelayMillis());
     conditions.report(before, settings, wait, text -> host.warn(text, null));
   }
 

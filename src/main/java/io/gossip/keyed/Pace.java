@@ -1,13 +1,20 @@
 package io.gossip.keyed;
 
+import java.util.Iterator;
+import java.util.LinkedHashSet;
+import java.util.Set;
+import java.util.function.BooleanSupplier;
+
 /**
  * Limits the concurrent calls of one function to what the application's store completes. Otherwise,
  * calls time out in the queue of its connection pool, and their successors lengthen that queue.
  *
- * <p>Beyond a few calls, one may start for each that has completed within a window of twice their
- * usual duration. By Little's law, the calls then take about as long as the window, whatever the
- * store's capacity and however many services share it. A store with spare capacity doubles the
- * limit in each round.
+ * <p>Beyond a few calls, one may start for each that has completed within about twice their usual
+ * duration. By Little's law, the calls then take about that long, whatever the store's capacity and
+ * however many services share it. With spare capacity, the limit grows in each round.
+ *
+ * <p>A call counts in proportion to its duration. One that returns at once, such as a save without
+ * changes, says nothing about the store.
  */
 final class Pace {
   static final int MIN_CALLS = 4;
@@ -15,50 +22,94 @@ final class Pace {
 
   private static final long MIN_WINDOW_MILLIS = 100;
 
-  /** The times of the last completions, as a ring. */
-  private final long[] completedAt = new long[MAX_CALLS];
+  /** How often a long call counts if others have not slowed it down. Such calls get few rounds. */
+  private static final int SPARE_CAPACITY_WEIGHT = 3;
 
-  private long completions;
-  private long started;
+  private final Workers workers;
+  private final BooleanSupplier anyCrowded;
+
+  /** The running calls that are not stuck, the oldest first. */
+  private final Set<Task> queued = new LinkedHashSet<>();
+
   private int running;
-
-  /** Earlier calls that still run are stuck, and not waiting in a queue. They block no others. */
   private long newestEnded;
 
   /** The average duration of the calls that started while few others ran. */
-  private long usualMillis;
+  private double usualMillis;
+
+  /** The recent completions, as of the last start or end of a call. */
+  private double completions;
 
   private long lastEvent;
   private int trials;
 
-  private final Workers workers;
-
   Pace(Workers workers) {
+    this(workers, () -> false);
+  }
+
+  /**
+   * Creates one of several paces for the same function.
+   *
+   * @param anyCrowded whether one of them is {@link #crowded}. Otherwise, each would take the queue
+   *     that the others cause for its usual duration, and double it
+   */
+  Pace(Workers workers, BooleanSupplier anyCrowded) {
     this.workers = workers;
+    this.anyCrowded = anyCrowded;
+  }
+
+  boolean crowded() {
+    return queued.size() > MIN_CALLS;
+  }
+
+  boolean idle() {
+    return running == 0;
   }
 
   /** Whether another call may start now. */
   boolean permits(long now) {
-    long timeoutMillis = workers.settings().timeoutMillis();
-    long excess = started - newestEnded - MIN_CALLS;
-    if (running >= MAX_CALLS || excess < 0) {
-      return running < MAX_CALLS;
-    }
-    long window = Math.min(Math.max(2 * usualMillis, MIN_WINDOW_MILLIS), timeoutMillis / 2);
-    if (excess < Math.min(completions, MAX_CALLS)
-        && completedAt[(int) ((completions - 1 - excess) % MAX_CALLS)] >= now - window) {
-      return true;
-    }
+    return permits(now, 0);
+  }
+
+  /** The same for a call that may exceed the limit by some places. */
+  boolean permits(long now, int extra) {
+    forgetStuck(now - Math.max(patience(), (long) (2 * usualMillis)));
+    int excess = queued.size() + 1 - MIN_CALLS - extra;
     // If nothing moves, a further call tells a few stuck keys from a stuck store.
-    return now - lastEvent > (timeoutMillis / 10) << Math.min(trials, 4);
+    boolean trial = now - lastEvent > patience() << Math.min(trials, 4);
+    return running < MAX_CALLS + extra && (excess <= 0 || excess <= completions(now) || trial);
+  }
+
+  /** A call is in no queue if later calls end, but none before it has for a long time. */
+  private void forgetStuck(long stillSince) {
+    for (Iterator<Task> oldest = queued.iterator(); oldest.hasNext(); oldest.remove()) {
+      Task task = oldest.next();
+      if (task.number > newestEnded || task.movedAt >= stillSince) {
+        return;
+      }
+    }
+  }
+
+  private long patience() {
+    return workers.settings().timeoutMillis() / 10;
+  }
+
+  private double window() {
+    double longest = workers.settings().timeoutMillis() / 2.0;
+    return Math.min(Math.max(2 * usualMillis, MIN_WINDOW_MILLIS), longest);
+  }
+
+  private double completions(long now) {
+    return completions == 0 ? 0 : completions * StrictMath.exp((lastEvent - now) / window());
   }
 
   void start(long now, Task task) {
-    task.uncontended = started - newestEnded < MIN_CALLS;
-    trials = task.uncontended || now == lastEvent ? trials : trials + 1;
     task.pace = this;
-    task.ticket = ++started;
+    task.uncontended = queued.size() < MIN_CALLS && !anyCrowded.getAsBoolean();
+    trials = queued.size() < MIN_CALLS || now == lastEvent ? trials : trials + 1;
+    queued.add(task);
     running++;
+    completions = completions(now);
     lastEvent = now;
   }
 
@@ -68,16 +119,19 @@ final class Pace {
    * @param completed false if it was given up
    */
   void end(long now, Task task, boolean completed) {
+    queued.remove(task);
     running--;
-    newestEnded = Math.max(newestEnded, task.ticket);
+    newestEnded = Math.max(newestEnded, task.number);
+    long millis = now - task.dispatched;
+    if (completed && task.uncontended && millis > 0) {
+      usualMillis += (millis - usualMillis) * millis / (millis + 3 * usualMillis);
+    }
+    double weight = completed ? Math.min(1, 2 * millis / window()) : 0;
+    if (!task.uncontended && millis >= patience() && millis <= 1.1 * usualMillis) {
+      weight *= SPARE_CAPACITY_WEIGHT;
+    }
+    completions = Math.min(MAX_CALLS, completions(now) + weight);
     lastEvent = now;
     trials = 0;
-    if (task.uncontended) {
-      long millis = now - task.dispatched;
-      usualMillis = completions == 0 ? millis : (3 * usualMillis + millis) / 4;
-    }
-    if (completed) {
-      completedAt[(int) (completions++ % MAX_CALLS)] = now;
-    }
   }
 }

@@ -29,6 +29,8 @@ final class Slot {
   /** Whether the instance has ended itself during its load. It still runs one request. */
   boolean endedInLoad;
 
+  Timers.LastRun lastTimerRun = Timers.LastRun.NONE;
+
   /** The end of the last request. */
   long idleSince;
 

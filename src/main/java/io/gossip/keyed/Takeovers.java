@@ -45,6 +45,7 @@ final class Takeovers {
 
   private boolean confirmationWanted;
   private long heldSince = NEVER;
+  private long lastHeld = Long.MIN_VALUE;
   private long stoppingSince = NEVER;
 
   Takeovers(Peers peers, MinorityWait wait) {
@@ -89,7 +90,13 @@ final class Takeovers {
   boolean holdsSaves(long now) {
     boolean holds = stoppingSince > now - STOP_MILLIS && (wait.lacksAnswers(now) || anyAwaited());
     heldSince = holds ? Math.min(heldSince, now) : NEVER;
+    lastHeld = savesHeld(now) ? now : lastHeld;
     return holds;
+  }
+
+  /** The last time at which {@link #savesHeld} was true. */
+  long lastHeld() {
+    return lastHeld;
   }
 
   /** Whether saves have been held for long enough to tell the operator. */

@@ -28,7 +28,6 @@ public final class Task {
 
   // The notes of its Pace
   @Nullable Pace pace;
-  long ticket;
   boolean uncontended;
 
   private final int worker;

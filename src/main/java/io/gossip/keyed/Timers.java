@@ -11,88 +11,139 @@ import java.util.TreeSet;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** The timers of all instances, and which of them are due. {@link Instances} runs them. */
+/**
+ * The timers of all instances, and whose turn it is. {@link Instances} runs them.
+ *
+ * <p>Timers share a queue and a {@link Pace} only if they run the same code, and their last runs
+ * were equally quick. Otherwise, one slow remote call would delay every deadline of the service.
+ */
 final class Timers {
+  private static final long QUICK_MILLIS = 100;
+
+  enum LastRun {
+    NONE,
+    QUICK,
+    SLOW
+  }
+
+  private record Kind(String code, LastRun lastRun) {}
+
+  private record Lane(NavigableSet<Timer> scheduled, Pace pace) {
+    long dueAt() {
+      return scheduled.isEmpty() ? Long.MAX_VALUE : scheduled.first().dueAt;
+    }
+  }
+
   static final class Timer {
     final Slot slot;
-    final long id;
+    final Consumer<Task> action;
+    private final long id;
 
     /** The pause after each run; 0 if it runs once. */
-    final long periodMillis;
+    private final long periodMillis;
 
-    final Consumer<Task> action;
+    private Kind kind;
     private long dueAt;
     private long order;
 
-    Timer(Slot slot, long id, long periodMillis, Consumer<Task> action) {
+    Timer(Slot slot, long id, long periodMillis, String code, Consumer<Task> action) {
       this.slot = slot;
       this.id = id;
       this.periodMillis = periodMillis;
+      this.kind = new Kind(code, slot.lastTimerRun);
       this.action = action;
     }
   }
 
+  private static final Comparator<Timer> DUE_FIRST =
+      Comparator.<Timer>comparingLong(timer -> timer.dueAt).thenComparingLong(timer -> timer.order);
+
+  private final Workers workers;
   private final Map<Slot, Map<Long, Timer>> bySlot = new HashMap<>();
-  private final NavigableSet<Timer> scheduled =
-      new TreeSet<>(
-          Comparator.<Timer>comparingLong(timer -> timer.dueAt)
-              .thenComparingLong(timer -> timer.order));
+  private final Map<Kind, Lane> lanes = new LinkedHashMap<>();
 
   /** The due timers that wait for the end of their key's current task. */
   private final Map<Slot, Set<Timer>> waiting = new HashMap<>();
 
-  private final Pace pace;
   private long lastOrder;
 
   Timers(Workers workers) {
-    this.pace = new Pace(workers);
+    this.workers = workers;
+  }
+
+  private Lane laneOf(Timer timer) {
+    return lanes.computeIfAbsent(
+        timer.kind,
+        kind -> new Lane(new TreeSet<>(DUE_FIRST), new Pace(workers, () -> crowded(kind.code))));
+  }
+
+  private boolean crowded(String code) {
+    return lanes.entrySet().stream()
+        .anyMatch(lane -> lane.getValue().pace.crowded() && lane.getKey().code.equals(code));
   }
 
   void add(Timer timer, long dueAt) {
     bySlot.computeIfAbsent(timer.slot, any -> new LinkedHashMap<>()).put(timer.id, timer);
-    schedule(timer, dueAt);
-  }
-
-  private void schedule(Timer timer, long dueAt) {
     timer.dueAt = dueAt;
     timer.order = ++lastOrder;
-    scheduled.add(timer);
+    laneOf(timer).scheduled.add(timer);
   }
 
-  boolean anyDue(long now) {
-    return !scheduled.isEmpty() && scheduled.first().dueAt <= now;
+  /** The earliest time at which a queued timer is or was due. */
+  long firstDue() {
+    long first = Long.MAX_VALUE;
+    for (Lane lane : lanes.values()) {
+      first = Math.min(first, lane.dueAt());
+    }
+    return first;
+  }
+
+  void dropUnusedLanes() {
+    lanes.values().removeIf(lane -> lane.scheduled.isEmpty() && lane.pace.idle());
   }
 
   /** Removes and returns a timer that may start now. Those of busy keys wait for their turn. */
   @Nullable Timer poll(long now) {
-    while (anyDue(now) && pace.permits(now)) {
-      Timer timer = scheduled.first();
-      scheduled.remove(timer);
-      if (timer.slot.stage == Stage.IDLE) {
-        return timer;
+    for (Lane lane : lanes.values()) {
+      while (lane.dueAt() <= now && lane.pace.permits(now)) {
+        Timer timer = lane.scheduled.first();
+        lane.scheduled.remove(timer);
+        if (timer.slot.stage == Stage.IDLE) {
+          return timer;
+        }
+        waiting.computeIfAbsent(timer.slot, any -> new LinkedHashSet<>()).add(timer);
       }
-      waiting.computeIfAbsent(timer.slot, any -> new LinkedHashSet<>()).add(timer);
     }
     return null;
   }
 
-  /** Returns a timer that has waited for the turn of this key and may start now, if any. */
+  /**
+   * Returns a timer that has waited for the turn of this key and may start now, if any. Without the
+   * extra places, a key that is always busy would never find a free one.
+   */
   @Nullable Timer awaitingTurn(long now, Slot slot) {
-    return waiting.containsKey(slot) ? waiting.get(slot).iterator().next() : null;
+    Timer first = firstWaiting(slot);
+    return first != null && laneOf(first).pace.permits(now, Pace.MIN_CALLS) ? first : null;
   }
 
-  /** Returns the waiting timers of a key to their places in the queue. */
+  /** Returns the first waiting timer of a key to its place in the queue. */
   void keyIsIdle(Slot slot) {
-    Set<Timer> timers = waiting.isEmpty() ? null : waiting.remove(slot);
-    if (timers != null) {
-      scheduled.addAll(timers);
+    Timer first = firstWaiting(slot);
+    if (first != null) {
+      stopWaiting(first);
+      laneOf(first).scheduled.add(first);
     }
+  }
+
+  private @Nullable Timer firstWaiting(Slot slot) {
+    Set<Timer> timers = waiting.isEmpty() ? null : waiting.get(slot);
+    return timers == null ? null : timers.iterator().next();
   }
 
   /** Notes that a timer starts, and returns its pace. */
   Pace start(Timer timer) {
     stopWaiting(timer);
-    return pace;
+    return laneOf(timer).pace;
   }
 
   private void stopWaiting(Timer timer) {
@@ -104,9 +155,11 @@ final class Timers {
 
   /** Schedules the next run of a periodic timer, unless it was cancelled while it ran. */
   void ran(long now, Task task, long id) {
+    task.slot.lastTimerRun = now - task.dispatched < QUICK_MILLIS ? LastRun.QUICK : LastRun.SLOW;
     Timer timer = bySlot.getOrDefault(task.slot, Map.of()).get(id);
     if (timer != null && timer.periodMillis > 0) {
-      schedule(timer, now + timer.periodMillis);
+      timer.kind = new Kind(timer.kind.code, task.slot.lastTimerRun);
+      add(timer, now + timer.periodMillis);
     } else {
       cancel(task.slot, id);
     }
@@ -116,10 +169,12 @@ final class Timers {
     Map<Long, Timer> timers = bySlot.get(slot);
     Timer timer = timers == null ? null : timers.remove(id);
     if (timers != null && timer != null) {
-      scheduled.remove(timer);
+      laneOf(timer).scheduled.remove(timer);
       stopWaiting(timer);
       if (timers.isEmpty()) {
         bySlot.remove(slot);
+      } else if (slot.stage == Stage.IDLE) {
+        keyIsIdle(slot); // The others may have been waiting behind this one.
       }
     }
   }
@@ -127,7 +182,7 @@ final class Timers {
   void cancelAll(Slot slot) {
     Map<Long, Timer> timers = bySlot.isEmpty() ? null : bySlot.remove(slot);
     if (timers != null) {
-      timers.values().forEach(scheduled::remove);
+      timers.values().forEach(timer -> laneOf(timer).scheduled.remove(timer));
       waiting.remove(slot);
     }
   }

@@ -16,6 +16,8 @@ final class Warnings {
   static final int MAX_CAUSES = 100;
 
   private static final long PAUSE_MILLIS = 1_000;
+  private static final long LATE_MILLIS = 3_000;
+  private static final long LATE_REPEAT_MILLIS = 60_000;
   private static final int FRAMES = 5;
   private static final int MAX_DEPTH = 8;
   private static final Pattern NUMBER = Pattern.compile("\\d+");
@@ -23,6 +25,7 @@ final class Warnings {
   private final KeyedHost host;
   private final Map<List<Object>, Long> loggedAt = new HashMap<>();
   private long last = Long.MIN_VALUE;
+  private long lastLateTimers = Long.MIN_VALUE;
   private int suppressed;
 
   Warnings(KeyedHost host) {
@@ -39,6 +42,14 @@ final class Warnings {
     host.warn(problem + note, cause);
     last = host.now();
     suppressed = 0;
+  }
+
+  /** Logs late timers at most once a minute. */
+  void timerDelay(long millis) {
+    if (millis >= LATE_MILLIS && lastLateTimers <= host.now() - LATE_REPEAT_MILLIS) {
+      lastLateTimers = host.now();
+      host.warn("timers are " + millis + " ms late, because more are due than complete", null);
+    }
   }
 
   /**

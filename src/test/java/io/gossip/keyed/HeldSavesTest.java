@@ -42,7 +42,7 @@ class HeldSavesTest {
                   node.later(() -> ended.accept(null));
                 };
             if (node.equals(m)) {
-              node.member.setTimer(task, 1, 1_000, true, save);
+              node.member.setTimer(task, 1, 1_000, true, "save", save);
             }
             done.run();
           }

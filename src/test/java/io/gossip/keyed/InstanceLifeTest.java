@@ -54,8 +54,8 @@ class InstanceLifeTest {
   @Test
   void timersAndRequestsTakeTurns() {
     Task instance = activate(false);
-    a.member.setTimer(instance, 1, 1, true, taking(100));
-    a.member.setTimer(instance, 2, 1, true, taking(100));
+    a.member.setTimer(instance, 1, 1, true, "save", taking(100));
+    a.member.setTimer(instance, 2, 1, true, "save", taking(100));
     List<Call> calls = IntStream.range(0, 10).mapToObj(i -> a.request("k")).toList();
     cluster.run(2_100);
     assertEquals("a", calls.get(9).outcome());
@@ -69,7 +69,7 @@ class InstanceLifeTest {
   @Test
   void aTimerIsNoActivityAndEndsWithItsInstance() {
     Task instance = activate(false);
-    a.member.setTimer(instance, 1, 100, true, taking(600));
+    a.member.setTimer(instance, 1, 100, true, "save", taking(600));
     cluster.run(5_700);
     assertEquals(
         List.of("timer", "timed", "a release k IDLE"),
@@ -78,7 +78,7 @@ class InstanceLifeTest {
     cluster.events.clear();
     a.request("k");
     cluster.run(200);
-    a.member.setTimer(instance, 2, 1, false, taking(1));
+    a.member.setTimer(instance, 2, 1, false, "save", taking(1));
     a.member.end(instance, true);
     cluster.run(2_000);
     assertEquals(List.of("a load k", "a run k", "ran"), cluster.events);
@@ -87,8 +87,8 @@ class InstanceLifeTest {
   @Test
   void aTimerRunsOnceOrUntilItIsCancelled() {
     Task instance = activate(false);
-    a.member.setTimer(instance, 1, 100, false, taking(1));
-    a.member.setTimer(instance, 2, 400, true, taking(100));
+    a.member.setTimer(instance, 1, 100, false, "save", taking(1));
+    a.member.setTimer(instance, 2, 400, true, "save", taking(100));
     cluster.run(450);
     a.member.cancelTimer(instance, 2);
     cluster.run(2_000);
@@ -98,7 +98,7 @@ class InstanceLifeTest {
   @Test
   void aTimerThatExceedsItsLimitEndsTheInstance() {
     Task instance = activate(false);
-    a.member.setTimer(instance, 1, 1, true, taking(60_000));
+    a.member.setTimer(instance, 1, 1, true, "save", taking(60_000));
     cluster.run(2_200);
     assertEquals(List.of("timer", "a release k ENDED"), cluster.events);
     assertEquals(
@@ -137,6 +137,7 @@ class InstanceLifeTest {
                   1,
                   1,
                   false,
+                  "save",
                   (turn, ended) ->
                       node.later(
                           () -> {

@@ -250,6 +250,7 @@ class PaceTest {
                 1,
                 1_000,
                 false,
+                "save",
                 (turn, ended) -> {
                   saved.add(turn.key());
                   store.call(() -> ended.accept(null));

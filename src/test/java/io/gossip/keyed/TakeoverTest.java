@@ -100,7 +100,7 @@ class TakeoverTest {
                   timers.add(node.name + " " + turn.key());
                   node.later(() -> ended.accept(null));
                 };
-            node.member.setTimer(task, 1, 8_000, true, save);
+            node.member.setTimer(task, 1, 8_000, true, "save", save);
             done.run();
           }
         };

@@ -116,7 +116,10 @@ final class KeyedLayer implements KeyedHost, NodeListener {
   }
 
   void setPeriodic(Task load, long millis, Supplier<Future<?>> action) {
-    later(() -> member.setTimer(load, 1, millis, true, (task, done) -> report(action.get(), done)));
+    later(
+        () ->
+            member.setTimer(
+                load, 1, millis, true, "save", (task, done) -> report(action.get(), done)));
   }
 
   /** Ends the instance of a task without a release. */

@@ -47,6 +47,7 @@ public final class ServiceStats {
             .put("members", service.members().size())
             .put("cut.off", service.conditions().cutOff() ? 1 : 0)
             .put("saves.held", service.conditions().savesHeld() ? 1 : 0)
+            .put("timer.delay.seconds", service.conditions().timerDelayMillis() / 1_000)
             .put("disagreeing.members", service.conditions().disagreeing().size())
             .put("active.keys", service.activeKeys())
             .put("max.active.keys", service.maxActiveKeys())
