@@ -1,6 +1,7 @@
 package io.gossip.stack;
 
 import io.gossip.bus.internal.Monitoring;
+import io.gossip.bus.internal.ServiceStats;
 import io.gossip.health.Health;
 import io.gossip.health.Observation;
 import io.gossip.keyed.Scheduler;
@@ -186,6 +187,9 @@ final class AppProcess implements Scheduler {
   /** The reply of {@code gossip.stats}. */
   Future<JsonObject> stats() {
     JsonObject own = stats.of(gossip.peer());
+    if (keyed != null) {
+      ServiceStats.addTo(own, keyed.stats());
+    }
     return manager == null || !started.succeeded()
         ? Future.succeededFuture(own)
         : manager.addTo(own);

@@ -13,14 +13,15 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /** Judges keyed services by the calls of the application's functions and by its store. */
 final class CartOracle {
   /** The time after a fault in which its effects may still fail a request or unseat an instance. */
   private static final long AFTERMATH_MILLIS = 30_000;
 
-  /** For this long after shared data has confirmed it, an exclusive server runs requests. */
-  private static final long LEASE_MILLIS = 3_000;
+  /** It includes the wait for an answer of the other servers, on connections that may break. */
+  private static final long PUNCTUAL_MILLIS = 2_000;
 
   private final Cluster cluster;
   private final Journal journal;
@@ -90,7 +91,37 @@ final class CartOracle {
       journal.broken(Rule.ONE_AT_A_TIME, cart.process + " runs " + cart.key + " out of turn");
     }
     cart.busySince = start;
-    return body.get().andThen(done -> cart.busySince = -1);
+    return body.get()
+        .andThen(
+            done -> {
+              cart.busySince = -1;
+              cart.tickFrom += cart.process.now() - start;
+            });
+  }
+
+  /** Runs a quick timer. The time that its key has spent in other functions does not count. */
+  Future<Void> tick(Cart cart, Task task) {
+    long late = cart.process.now() - cart.tickFrom;
+    if (late > PUNCTUAL_MILLIS
+        && !faults.recently(late + AFTERMATH_MILLIS, CartOracle::maySilenceAServer)) {
+      journal.broken(
+          Rule.TIMERS_PUNCTUAL,
+          "%s runs a timer of %s %d ms late".formatted(cart.process, cart.key, late));
+    }
+    cart.tickFrom = cart.process.now() + Carts.TICK_MILLIS;
+    return function(cart, task, Future::succeededFuture);
+  }
+
+  private static boolean maySilenceAServer(Fault fault) {
+    return fault.kind == Kind.KILL || (fault.kind.separates() && fault.kind != Kind.SILENT_CLIENTS);
+  }
+
+  /** Checks a process that was told to stop this long ago. Only a pause excuses it. */
+  void graceEnded(AppProcess process, long millis) {
+    long unreleased = liveOn(process).filter(cart -> cart.releasedAt == Long.MAX_VALUE).count();
+    if (unreleased > 0 && faults.pausedMillis(process.machine, process.now() - millis) == 0) {
+      journal.broken(Rule.RELEASED_IN_TIME, process + " has not released " + unreleased + " keys");
+    }
   }
 
   void running(Request request, Cart cart) {
@@ -109,12 +140,12 @@ final class CartOracle {
     }
   }
 
-  /** An instance works for at most its lease after another member has loaded its key. */
+  /** An instance starts no request after another member has loaded its key. */
   private void checkExclusive(Cart cart) {
     List<Cart> all = instances.get(cart.key);
     for (Cart later : all.subList(all.lastIndexOf(cart) + 1, all.size())) {
       if (later.token > cart.token
-          && cart.process.now() - later.loadedAt > LEASE_MILLIS
+          && cart.process.now() - later.loadedAt > 0
           && !later.diverged
           && !cluster.copies.groupsMayDiverge()) {
         journal.broken(
@@ -136,10 +167,13 @@ final class CartOracle {
   }
 
   void killed(AppProcess process) {
-    instances.values().stream()
+    liveOn(process).forEach(cart -> cart.killed = true);
+  }
+
+  private Stream<Cart> liveOn(AppProcess process) {
+    return instances.values().stream()
         .flatMap(List::stream)
-        .filter(cart -> cart.process.equals(process) && cart.endedAt == Long.MAX_VALUE)
-        .forEach(cart -> cart.killed = true);
+        .filter(cart -> cart.process.equals(process) && cart.endedAt == Long.MAX_VALUE);
   }
 
   void judge(Request request, boolean stored, boolean selfHealing) {
@@ -193,6 +227,11 @@ final class CartOracle {
     List<Fault> separations =
         faults.between(cart.loadedAt - AFTERMATH_MILLIS, end).stream()
             .filter(each -> each.kind.separates())
+            // Clients may be voters, which an exclusive service needs.
+            .filter(
+                each ->
+                    each.kind != Kind.SILENT_CLIENTS
+                        || (cluster.setup.exclusive() && cluster.setup.raft()))
             .toList();
     boolean inMajority =
         separations.isEmpty()

@@ -23,6 +23,8 @@ final class Faults {
      */
     LINKS,
     PAUSE,
+    /** All servers reach each other, but none of the members that only send. */
+    SILENT_CLIENTS,
     /** A process has started without a way to find the others. */
     ALONE,
     DISK,
@@ -33,7 +35,11 @@ final class Faults {
 
     /** Whether processes that run may lose sight of each other. */
     boolean separates() {
-      return this == CUT || this == LINKS || this == PAUSE || this == ALONE;
+      return this == CUT
+          || this == LINKS
+          || this == PAUSE
+          || this == SILENT_CLIENTS
+          || this == ALONE;
     }
   }
 
@@ -102,6 +108,19 @@ final class Faults {
         .filter(cut -> cut.affected.contains(process.machine))
         .filter(cut -> !cut.affected.contains(inMajority.machine))
         .findAny();
+  }
+
+  /** Whether a process was cut off from its start to its end. */
+  boolean cutOffForLife(AppProcess process) {
+    long until = process.startedAt;
+    for (Fault fault : all) {
+      if (fault.kind.separates()
+          && fault.affected.contains(process.machine)
+          && fault.start <= until) {
+        until = Math.max(until, fault.end);
+      }
+    }
+    return !process.up() && until >= process.endedAt();
   }
 
   /** For how long a machine has been paused since a time. */

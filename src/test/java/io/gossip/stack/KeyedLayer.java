@@ -5,6 +5,7 @@ import io.gossip.bus.NotDeliveredException;
 import io.gossip.bus.StateJson;
 import io.gossip.bus.internal.KeyedAnnouncement;
 import io.gossip.bus.internal.KeyedRosters;
+import io.gossip.bus.internal.KeyedStats;
 import io.gossip.calls.CallRecorder;
 import io.gossip.client.KeyedOptions;
 import io.gossip.client.SimulatedOptions;
@@ -115,11 +116,13 @@ final class KeyedLayer implements KeyedHost, NodeListener {
     later(() -> member.request(key, payload, Carts.TIMEOUT_MILLIS, caller, done));
   }
 
-  void setPeriodic(Task load, long millis, Supplier<Future<?>> action) {
-    later(
-        () ->
-            member.setTimer(
-                load, 1, millis, true, "save", (task, done) -> report(action.get(), done)));
+  void setTimer(Task load, long millis, boolean periodic, Supplier<Future<?>> action) {
+    KeyedMember.TimerAction run = (task, done) -> report(action.get(), done);
+    later(() -> member.setTimer(load, 1, millis, periodic, action.getClass().getName(), run));
+  }
+
+  KeyedStats stats() {
+    return KeyedStats.of(SERVICE, member);
   }
 
   /** Ends the instance of a task without a release. */

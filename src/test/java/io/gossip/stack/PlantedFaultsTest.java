@@ -48,7 +48,7 @@ class PlantedFaultsTest {
     plant("raft/leader/Membership", "odd(Math.min(maxVoters, staying.size() + away))", "1");
     plant("raft/Bootstrap", "Membership.odd(Math.min(settings.voters(), eligible.size()))", "1");
     // Learners have nearly every write too, so drawn accidents rarely hit the only copy.
-    assertReports(Rule.WRITE_KEPT, new LostHost(), LongStream.range(0, MAX_RUNS));
+    assertReports(Scenario.HOST_IS_CUT_OFF_AND_THEN_LOST);
   }
 
   @Test
@@ -70,6 +70,33 @@ class PlantedFaultsTest {
   void aKeyThatIsLoadedWithoutAHandover() throws Exception {
     plant("keyed/Handover", "peer.participates() && !peer.cleared)", "false)");
     assertReports(Rule.ONE_INSTANCE, 2, run -> run.selfHealing && run.setup.servers() > 1);
+  }
+
+  @Test
+  void aMissedSuspicionThatCountsAsACrash() throws Exception {
+    plant("keyed/KeyedMembership", "evidence().refused()", "evidence().accusation().isEmpty()");
+    assertReports(Scenario.MISSED_SUSPICION);
+  }
+
+  @Test
+  void savesThatWaitForSilentClients() throws Exception {
+    plant("keyed/Takeovers", "wait.lacksAnswers(now)", "wait.delaysTakeovers()");
+    assertReports(Scenario.CLIENTS_GO_SILENT);
+  }
+
+  @Test
+  void aStopThatWaitsBeyondItsGracePeriod() throws Exception {
+    plant("keyed/Takeovers", "stoppingSince > now - STOP_MILLIS &&", "stoppingSince != NEVER ||");
+    assertReports(Scenario.STOP_IN_A_CUT);
+  }
+
+  @Test
+  void oneQueueForAllTimers() throws Exception {
+    plant(
+        "keyed/Timers",
+        "LastRun lastRun) {}",
+        "LastRun lastRun) { Kind { code = \"\"; lastRun = null; } }");
+    assertReports(Scenario.SLOW_TIMERS);
   }
 
   @Test
@@ -110,19 +137,25 @@ class PlantedFaultsTest {
   private void assertReports(Rule rule, long first, Predicate<StackRun> suitable) throws Exception {
     assertReports(
         rule,
-        new Failures(),
+        new Failures(""),
         LongStream.iterate(first, seed -> seed + 1)
             .filter(seed -> suitable.test(StackRun.of(seed)))
             .limit(MAX_RUNS));
   }
 
-  private void assertReports(Rule rule, LongFunction<List<String>> original, LongStream seeds)
-      throws Exception {
+  private void assertReports(Scenario scenario) throws Exception {
+    assertReports(scenario.rule, new Failures(scenario.name()), LongStream.range(0, MAX_RUNS));
+  }
+
+  private void assertReports(Rule rule, Failures original, LongStream seeds) throws Exception {
     try (URLClassLoader loader = new ChangedProduct(directory)) {
       @SuppressWarnings("unchecked")
       LongFunction<List<String>> changed =
           (LongFunction<List<String>>)
-              loader.loadClass(original.getClass().getName()).getConstructor().newInstance();
+              loader
+                  .loadClass(original.getClass().getName())
+                  .getConstructor(String.class)
+                  .newInstance(original.scenario);
       OptionalLong found = seeds.filter(seed -> names(changed.apply(seed), rule)).findFirst();
       assertTrue(found.isPresent(), "no seed reports " + rule);
       System.out.println("Seed " + found.getAsLong() + " reports " + rule);
@@ -136,23 +169,17 @@ class PlantedFaultsTest {
     return failures.stream().anyMatch(failure -> failure.startsWith(rule + ":"));
   }
 
-  /** Runs a seed. It uses only types of the JDK, so another class loader can call it. */
-  public static final class Failures implements LongFunction<List<String>> {
-    public Failures() {}
-
+  /**
+   * Runs a seed. It uses only types of the JDK, so another class loader can call it.
+   *
+   * @param scenario the name of a {@link Scenario}; empty for drawn accidents
+   */
+  public record Failures(String scenario) implements LongFunction<List<String>> {
     @Override
     public List<String> apply(long seed) {
-      return StackRun.of(seed).play().journal.failures();
-    }
-  }
-
-  /** The same for the loss of a host that was cut off. */
-  public static final class LostHost implements LongFunction<List<String>> {
-    public LostHost() {}
-
-    @Override
-    public List<String> apply(long seed) {
-      return Scenario.HOST_IS_CUT_OFF_AND_THEN_LOST.play(seed).journal.failures();
+      StackRun run =
+          scenario.isEmpty() ? StackRun.of(seed).play() : Scenario.valueOf(scenario).play(seed);
+      return run.journal.failures();
     }
   }
 

@@ -30,6 +30,7 @@ final class RecklessScript {
       cluster.any(choices()).run();
       cluster.time.run(random.nextBoolean() ? random.nextInt(1_000) : random.nextInt(25_000));
     }
+    new KeyedAccidents(accidents).draw(true);
     cluster.await(
         120_000,
         () ->

@@ -25,6 +25,10 @@ enum Rule {
   /** Without faults, no keyed request fails, also while processes start and stop in order. */
   NO_FAILED_REQUEST,
   STOP_ENDS,
+  /** A server that is told to stop calls every release within the shipped grace period. */
+  RELEASED_IN_TIME,
+  /** A quick timer waits neither for the timers of other keys nor for members that only send. */
+  TIMERS_PUNCTUAL,
   /** After the accidents, the healthy majority serves every shared data call. */
   DATA_SERVED,
   /** After the accidents, the healthy majority serves every keyed request. */

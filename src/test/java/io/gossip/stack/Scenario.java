@@ -54,6 +54,31 @@ enum Scenario {
       Rule.UPDATE_KEPT,
       Setup.of(Backend.NONE, 9).withCarts(false, true),
       (accidents, cluster) -> accidents.cut(List.of(cluster.any(cluster.machines)), 29_000)),
+  CLIENTS_GO_SILENT(
+      Rule.TIMERS_PUNCTUAL,
+      Setup.of(Backend.NONE, 2).withCarts(false, true).withClients(3),
+      (accidents, cluster) ->
+          new KeyedAccidents(accidents).withSilentClients(() -> cluster.time.run(60_000))),
+  STOP_WHILE_CLIENTS_ARE_SILENT(
+      Rule.RELEASED_IN_TIME,
+      Setup.of(Backend.NONE, 2).withCarts(false, true).withClients(3),
+      (accidents, cluster) ->
+          new KeyedAccidents(accidents).stopWithSilentClients(cluster.machines.get(0), 12_000)),
+  STOP_IN_A_CUT(
+      Rule.RELEASED_IN_TIME,
+      Setup.of(Backend.NONE, 5).withCarts(false, true),
+      (accidents, cluster) ->
+          new KeyedAccidents(accidents).stopInACut(cluster.machines.get(0), 5_000)),
+  SLOW_TIMERS(
+      Rule.TIMERS_PUNCTUAL,
+      Setup.of(Backend.NONE, 1),
+      (accidents, cluster) -> new KeyedAccidents(accidents).slowTimers()),
+  MISSED_SUSPICION(
+      Rule.ONE_INSTANCE,
+      Setup.of(Backend.DATABASE, 5).withCarts(true, false),
+      (accidents, cluster) ->
+          new KeyedAccidents(accidents)
+              .missSuspicion(cluster.machines.get(0), cluster.machines.get(1))),
   ALL_PODS_ARE_DELETED(
       Rule.DATA_SERVED,
       Setup.of(Backend.MEMORY, 3).asPods(200),

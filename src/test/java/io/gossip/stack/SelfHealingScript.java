@@ -39,6 +39,7 @@ final class SelfHealingScript {
       cluster.await(120_000, () -> cluster.faults.recent(0).isEmpty());
       cluster.time.run(random.nextBoolean() ? random.nextInt(2_000) : random.nextInt(45_000));
     }
+    settled(() -> new KeyedAccidents(accidents).draw(setup.backend() != Backend.MEMORY));
     settle();
     cluster.any(lasting()).run();
   }

@@ -95,19 +95,24 @@ record Setup(
   }
 
   Setup withCarts(boolean exclusively, boolean savedOnRelease) {
-    return with(namesReturn, lateMillis, exclusively, savedOnRelease);
+    return with(clients, namesReturn, lateMillis, exclusively, savedOnRelease);
   }
 
   /** Names that never return, and changes that arrive up to this late. */
   Setup asPods(long late) {
-    return with(false, late, exclusive, writeBehind);
+    return with(clients, false, late, exclusive, writeBehind);
   }
 
-  private Setup with(boolean names, long late, boolean exclusively, boolean savedOnRelease) {
+  Setup withClients(int count) {
+    return with(count, namesReturn, lateMillis, exclusive, writeBehind);
+  }
+
+  private Setup with(
+      int senders, boolean names, long late, boolean exclusively, boolean savedOnRelease) {
     return new Setup(
         backend,
         servers,
-        clients,
+        senders,
         voters,
         production,
         zones,

@@ -98,6 +98,8 @@ final class StackRun {
     LivenessOracle liveness = new LivenessOracle(cluster);
     if (!selfHealing) {
       operator.startEverything();
+      // No node can know the tokens of a group that it never met. Troubleshooting has this step.
+      cluster.carts.resetTokens(process -> setup.raft() && cluster.faults.cutOffForLife(process));
     }
     journal.note("the accidents are over");
     cluster.time.run(LivenessOracle.RECOVERY_MILLIS);
