@@ -17,11 +17,11 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Compiles an earlier release from the Git history, against the dependencies of this build. */
-final class Release {
+public final class Release {
   private Release() {}
 
   /** A class path with the release in place of this build. It is kept in {@code target}. */
-  static String classPath(String commit)
+  public static String classPath(String commit)
       throws IOException, InterruptedException, URISyntaxException {
     Path root = Path.of("target", "releases", commit).toAbsolutePath();
     Path classes = root.resolve("classes");
