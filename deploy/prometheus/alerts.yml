@@ -242,6 +242,21 @@ groups:
         annotations:
           summary: "{{ $labels.job }}: timers of the keyed service {{ $labels.service }} keep failing. See /api/v1/health for the members and the cause"
           runbook_url: http://127.0.0.1:8080/docs/operate.html#finding-keyed-timers
+      - alert: GossipKeyedTimersLate
+        expr: max by (job, service) (gossip_keyed_timer_delay_seconds) >= 3
+        for: 1m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.job }}: timers of the keyed service {{ $labels.service }} run late. Check the store or service that they call"
+          runbook_url: http://127.0.0.1:8080/docs/operate.html#finding-keyed-timers-late
+      # A hold ends after takeoverDelayMillis, so a longer duration would never be reached.
+      - alert: GossipKeyedSavesHeld
+        expr: gossip_keyed_saves_held > 0
+        for: 15s
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.job }}: {{ $labels.instance }} holds the saves of {{ $labels.service }}, because a silent server may have taken its keys. Check for a network partition"
+          runbook_url: http://127.0.0.1:8080/docs/operate.html#finding-keyed-saves-held
       - alert: GossipKeyedCutOff
         expr: gossip_keyed_cut_off > 0
         for: 1m
@@ -353,7 +368,7 @@ groups:
             code!~"quorum|recovery|data-(conflict|kept|discarded)|maps-(nearly-)?full|calls",
             code!~"disk-(failed|hanging|slow|nearly-full|too-small)|tolerance|voters|zone-quorum|leader-link",
             code!~"event-bus-(unreachable|port|certificate)|requests",
-            code!~"keyed-(requests|loads|releases|timers|cut-off|exclusive)|singleton",
+            code!~"keyed-(requests|loads|releases|timers(-late)?|saves-held|cut-off|exclusive)|singleton",
             code!~"event-loop-blocked|cpu-shortage|file-descriptors"
           }
           unless on (job, instance, code) gossip_maintenance_findings

@@ -111,6 +111,10 @@ tests:
       - {series: 'gossip_reports{job="expired", instance="a", code="event-bus-certificate", severity="warning"}', values: "_ 1x18 stale"}
       - {series: 'gossip_reports{job="expired", instance="b", code="event-bus-certificate", severity="warning"}', values: "_ 1x18 stale"}
       - {series: 'gossip_cluster_findings{job="expired", instance="a", code="event-bus-certificate", severity="warning"}', values: "_ 1x18 stale"}
+      - {series: 'gossip_keyed_saves_held{job="keyed-saves-held", instance="a", service="carts"}', values: "0 1x18 0x10"}
+      - {series: 'gossip_cluster_findings{job="keyed-saves-held", instance="a", code="keyed-saves-held", severity="warning"}', values: "_ 1x18 stale"}
+      - {series: 'gossip_keyed_timer_delay_seconds{job="keyed-timers-late", instance="a", service="carts"}', values: "2 3x18 2x10"}
+      - {series: 'gossip_cluster_findings{job="keyed-timers-late", instance="a", code="keyed-timers-late", severity="warning"}', values: "_ 1x18 stale"}
       - {series: 'gossip_keyed_cut_off{job="keyed-cut-off", instance="a", service="carts"}', values: "0 1x18 0x10"}
       - {series: 'gossip_cluster_findings{job="keyed-cut-off", instance="a", code="keyed-cut-off", severity="warning"}', values: "_ 1x18 stale"}
       - {series: 'gossip_keyed_disagreeing_members{job="keyed-exclusive", instance="a", service="carts"}', values: "0 1x18 0x10"}
@@ -136,6 +140,8 @@ tests:
           - {labels: '{alertname="GossipCpuShortage", job="cpu-shortage"}', value: 1}
           - {labels: '{alertname="GossipFileDescriptors", job="file-descriptors"}', value: 1}
           - {labels: '{alertname="GossipEventBusCertificateExpired", job="expired"}', value: 1}
+          - {labels: '{alertname="GossipKeyedSavesHeld", job="keyed-saves-held", service="carts"}', value: 1}
+          - {labels: '{alertname="GossipKeyedTimersLate", job="keyed-timers-late", service="carts"}', value: 1}
           - {labels: '{alertname="GossipKeyedCutOff", job="keyed-cut-off", service="carts"}', value: 1}
           - {labels: '{alertname="GossipKeyedExclusiveDiffers", job="keyed-exclusive", service="carts"}', value: 1}
           - {labels: '{alertname="GossipSingletonDuplicated", job="twice", singleton="billing"}', value: 1}

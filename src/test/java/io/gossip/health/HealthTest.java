@@ -62,6 +62,15 @@ class HealthTest {
   }
 
   @Test
+  void keyedServicesReportHeldSavesAndLateTimers() {
+    JsonObject gauges = JsonObject.of("saves.held", 0, "timer.delay.seconds", 2);
+    stats.put("keyed", JsonObject.of("carts", JsonObject.of("gauges", gauges)));
+    assertEquals(List.of(), findings());
+    gauges.put("saves.held", 1).put("timer.delay.seconds", 3);
+    assertEquals(List.of("warning keyed-saves-held", "warning keyed-timers-late"), findings());
+  }
+
+  @Test
   void keyedServicesReportACutAndDisagreementAboutExclusive() {
     JsonObject gauges = JsonObject.of("cut.off", 0, "disagreeing.members", 0);
     stats.put("keyed", JsonObject.of("carts", JsonObject.of("gauges", gauges)));
