@@ -84,7 +84,8 @@ public final class KeyedOptions {
 
   /**
    * Sets how long a member that has lost most of the cluster to silence waits before it loads the
-   * keys of the lost members, from 0 to 366 days. Confirmed crashes cause no wait.
+   * keys of the lost members, from 0 to 366 days, counted from the start of the silence. Confirmed
+   * crashes cause no wait.
    */
   public KeyedOptions setTakeoverDelayMillis(long value) {
     takeoverDelayMillis = duration("takeoverDelayMillis", value, 0);

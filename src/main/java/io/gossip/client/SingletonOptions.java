@@ -94,7 +94,8 @@ public final class SingletonOptions {
 
   /**
    * Sets how long a member that has lost most of the cluster to silence waits before it starts the
-   * verticle, from 0 (not at all) to one day. It has no effect with consensus.
+   * verticle, from 0 (not at all) to one day, counted from the start of the silence. It has no
+   * effect with consensus.
    */
   public SingletonOptions setTakeoverDelayMillis(long value) {
     if (value < 0 || value > MAX_MILLIS) {
