@@ -209,7 +209,7 @@ public final class MinorityWait {
   /** Whether it must wait for the answer of any live server before it saves. It asks them. */
   boolean lacksAnswers(long now) {
     advance(now);
-    return state == State.WAITING || state == State.RETURNING
+    return (state == State.WAITING || state == State.RETURNING)
         ? poll(now) != Answers.ALL
         : lacksMostAnswers(now);
   }

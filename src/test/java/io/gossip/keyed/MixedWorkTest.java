@@ -107,7 +107,7 @@ class MixedWorkTest {
     IntStream.range(0, 100)
         .forEach(key -> setTimer(key, 500, periodic, "poll", done -> a.after(5_000, done)));
     cluster.run(10_000);
-    assertEquals(9_500, a.member.conditions().timerDelayMillis(), 100);
+    assertThat(a.member.conditions().timerDelayMillis()).isBetween(9_400L, 9_600L);
     assertEquals(
         List.of("timers are 3000 ms late, because more are due than complete"), a.warnings);
     cluster.run(90_000);
@@ -212,10 +212,10 @@ class MixedWorkTest {
     for (int tick = 0; tick < 1_200; tick++) {
       request(10 * tick, 10 * tick + 10);
       cluster.run(50);
-      most = Math.max(most, (int) (10 * tick - a.counter("loads")));
+      most = Math.max(most, (int) (10L * tick - a.counter("loads")));
     }
     assertThat(most).isLessThanOrEqualTo(mostWaiting);
-    assertEquals(12_000, a.counter("loads"), 10);
+    assertThat(a.counter("loads")).isBetween(11_990L, 12_000L);
   }
 
   @Test
