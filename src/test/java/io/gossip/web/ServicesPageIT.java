@@ -13,10 +13,12 @@ import io.gossip.client.KeyedService;
 import io.gossip.client.SingletonDeployment;
 import io.gossip.client.SingletonOptions;
 import io.gossip.node.LoopbackPeers;
+import io.gossip.node.Waiting;
 import io.vertx.core.Deployable;
 import io.vertx.core.Future;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -83,7 +85,10 @@ class ServicesPageIT extends InTheBrowser {
       for (int key = 0; key < 40; key++) {
         await(carts.request("cart-" + key, ""));
       }
-      await(peers.client("shop-2").singleton("billing", () -> job()));
+      SingletonDeployment second = await(peers.client("shop-2").singleton("billing", () -> job()));
+      // A candidate reports a move only if it has seen the earlier instance.
+      Waiting.until(
+          peers.vertx(), 20, () -> Future.succeededFuture(second.member()), Optional::isPresent);
       await(first.close());
       assertThat(dashboard.find(".is-singletons tbody tr", "billing").locator("td").nth(1))
           .hasText("shop-2");
