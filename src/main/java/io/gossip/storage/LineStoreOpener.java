@@ -9,6 +9,7 @@ import io.gossip.storage.store.Aside;
 import io.gossip.storage.store.Batch;
 import io.gossip.storage.store.FileOwner;
 import io.gossip.storage.store.MemoryStore;
+import io.gossip.storage.store.StoredJson;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonObject;
@@ -84,10 +85,10 @@ final class LineStoreOpener implements StoreOpener.Kind {
     return vertx.executeBlocking(reading, false);
   }
 
-  /** Puts each line into a store in memory. */
+  /** Puts each record into a store in memory. */
   private static final class Contents implements LineFile.Reader {
     private final MemoryStore memory;
-    private int line = 1;
+    private long line = 2;
     long rows;
 
     Contents(MemoryStore memory) {
@@ -96,14 +97,14 @@ final class LineStoreOpener implements StoreOpener.Kind {
 
     @Override
     public void read(String text) throws Damaged {
-      line++;
       try {
-        JsonObject json = new JsonObject(text);
+        JsonObject json = StoredJson.parse(text);
         Batch batch = BatchJson.decode(json);
         List<AuditEntry> audit = AuditJson.decode(json);
         rows += batch.rows() + audit.size();
         memory.write(batch);
         memory.keep(audit);
+        line += text.lines().count();
       } catch (RuntimeException e) { // whatever a broken line makes the readers throw
         throw new Damaged("is corrupt at line " + line, e);
       }

@@ -68,19 +68,22 @@ public final class LineFile {
     return file;
   }
 
-  /** Reads all whole lines below the head; what comes after the last of them is cut off. */
+  /** Reads all whole records below the head; what comes after the last of them is cut off. */
   public void read(Reader each) throws IOException {
     length = read(path, each);
     openIfClosed().truncate(length);
   }
 
   /**
-   * Reads a file without changing it, one line at a time.
+   * Reads a file without changing it, one record at a time. A record is one line, unless an earlier
+   * release wrote it with an indenting mapper.
    *
-   * @return bytes up to the end of the last whole line
+   * @return bytes up to the end of the last whole record
    */
   public static long read(Path path, Reader each) throws IOException {
     long whole = 0;
+    long position = 0;
+    StringBuilder record = new StringBuilder();
     ByteArrayOutputStream line = new ByteArrayOutputStream();
     byte[] bytes = new byte[64 * 1024];
     try (InputStream in = Files.newInputStream(path)) {
@@ -89,10 +92,19 @@ public final class LineFile {
         for (int i = 0; i < read; i++) {
           if (bytes[i] == '\n') {
             line.write(bytes, start, i - start);
-            if (whole > 0) { // the first is the head
-              each.read(line.toString(StandardCharsets.UTF_8));
+            String text = line.toString(StandardCharsets.UTF_8);
+            boolean complete = endsRecord(text, record.isEmpty());
+            record.append(text);
+            position += line.size() + 1;
+            if (complete) {
+              if (whole > 0) { // the first is the head
+                each.read(record.toString());
+              }
+              whole = position;
+              record.setLength(0);
+            } else {
+              record.append('\n');
             }
-            whole += line.size() + 1;
             line.reset();
             start = i + 1;
           }
@@ -103,7 +115,15 @@ public final class LineFile {
     return whole;
   }
 
-  /** Takes one line. */
+  /**
+   * Goes by indentation. If braces were counted, one damaged line would make all later records look
+   * like an incomplete last one, which is discarded.
+   */
+  private static boolean endsRecord(String line, boolean first) {
+    return first ? !line.strip().equals("{") : !line.startsWith(" ") && !line.startsWith("\t");
+  }
+
+  /** Takes one record. */
   public interface Reader {
     void read(String line) throws IOException;
   }

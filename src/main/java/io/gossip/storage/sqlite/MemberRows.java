@@ -8,6 +8,7 @@ import io.gossip.member.MemberCounts;
 import io.gossip.member.MemberEvent;
 import io.gossip.member.MemberEventType;
 import io.gossip.storage.store.PeerRow;
+import io.gossip.storage.store.StoredJson;
 import io.vertx.core.json.JsonObject;
 import io.vertx.sqlclient.Tuple;
 import java.util.List;
@@ -86,7 +87,7 @@ final class MemberRows {
   }
 
   private static Evidence evidence(String json) {
-    return json == null ? Evidence.NONE : EvidenceJson.decode(new JsonObject(json));
+    return json == null ? Evidence.NONE : EvidenceJson.decode(StoredJson.parse(json));
   }
 
   private static JsonObject json(StoredRow row) {
