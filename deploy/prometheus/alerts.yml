@@ -333,7 +333,7 @@ groups:
         for: 1m
         labels: {severity: warning}
         annotations:
-          summary: "{{ $labels.job }}: {{ $labels.instance }} cannot use its store. Check the disk space, permissions and log"
+          summary: "{{ $labels.job }}: {{ $labels.instance }} cannot use its store, or had to write it again. Check the log, disk space and permissions"
           runbook_url: http://127.0.0.1:8080/docs/operate.html#finding-storage
       - alert: GossipFault
         # The counter first appears with the value 1, so increase() misses the first error.

@@ -1,10 +1,10 @@
 package io.gossip.storage;
 
 import io.gossip.storage.sqlite.SqliteFile;
-import io.gossip.storage.sqlite.SqliteReader;
 import io.gossip.storage.sqlite.SqliteStore;
 import io.gossip.storage.sqlite.WholeCheck;
 import io.gossip.storage.store.Batch;
+import io.gossip.storage.store.FileGuard;
 import io.gossip.storage.store.FileOwner;
 import io.gossip.storage.store.MemoryStore;
 import io.gossip.storage.store.PeerRow;
@@ -20,7 +20,6 @@ import java.sql.SQLException;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import javax.sql.DataSource;
 
 /**
@@ -49,20 +48,11 @@ final class DatabaseOpener implements StoreOpener.Kind {
   @Override
   public StoreOpener.Opened open(FileOwner owner) throws IOException, SQLException {
     String setAside = file.prepare();
-    Callable<Void> release =
-        () -> {
-          owner.release();
-          return null;
-        };
     Optional<WholeCheck> check = file.laterCheck();
+    FileGuard guard = file.guard(owner);
     check.ifPresent(later -> later.start(vertx));
     return new StoreOpener.Opened(
-        new SqliteStore(
-            vertx,
-            () -> pool(file.writer()),
-            new SqliteReader(vertx, file.reader()),
-            check,
-            () -> vertx.executeBlocking(release, false)),
+        new SqliteStore(vertx, () -> pool(file.writer()), file.reader(), check, Optional.of(guard)),
         setAside);
   }
 
@@ -73,11 +63,7 @@ final class DatabaseOpener implements StoreOpener.Kind {
     }
     SqliteStore frozen =
         new SqliteStore(
-            vertx,
-            () -> pool(file.frozen()),
-            new SqliteReader(vertx, file.frozen()),
-            Optional.empty(),
-            Future::succeededFuture);
+            vertx, () -> pool(file.frozen()), file.frozen(), Optional.empty(), Optional.empty());
     return frozen
         .identity()
         .compose(identity -> remembered(frozen, StoreOpener.memory(options, identity)))

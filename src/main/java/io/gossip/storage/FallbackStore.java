@@ -192,6 +192,16 @@ final class FallbackStore implements PeerStore {
   }
 
   @Override
+  public String notice() {
+    return current.notice();
+  }
+
+  @Override
+  public Future<Void> verify() {
+    return current.verify();
+  }
+
+  @Override
   public long refusals() {
     return refusals;
   }

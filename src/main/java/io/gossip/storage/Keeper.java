@@ -50,6 +50,7 @@ final class Keeper {
   private final LongSupplier clock;
   private Optional<Identity> identity;
   private Future<JsonObject> opening = Future.succeededFuture();
+  private Future<Void> verifying = Future.succeededFuture();
   private long unpruned;
   private boolean served;
 
@@ -286,7 +287,15 @@ final class Keeper {
     if (!setAside.isEmpty()) {
       json.put("setAside", setAside);
     }
-    return problem().isEmpty() ? json : json.put("problem", problem());
+    String problem = problem().isEmpty() ? store.notice() : problem();
+    return problem.isEmpty() ? json : json.put("problem", problem);
+  }
+
+  /** Checks the files of an idle store. Checks do not pile up behind a hanging disk. */
+  void verify() {
+    if (verifying.isComplete()) {
+      verifying = store.verify();
+    }
   }
 
   /** Forgets events that are too old or too many. */

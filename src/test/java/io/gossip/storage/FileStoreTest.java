@@ -209,7 +209,8 @@ class FileStoreTest extends PeerStoreContract {
     assertThrows(IOException.class, () -> file.append("two"));
     assertTrue(Thread.interrupted());
     file.append("three");
-    file.replace(Stream.of("one", "three", "four"));
+    file.append("four");
+    file.reopen();
     file.append("five");
     file.close();
     assertEquals("head\none\nthree\nfour\nfive\n", Files.readString(folder.resolve("lines")));

@@ -15,7 +15,6 @@ import io.gossip.member.MemberState;
 import io.gossip.node.Waiting;
 import io.gossip.storage.sqlite.Migrations;
 import io.gossip.storage.sqlite.SqliteFile;
-import io.gossip.storage.sqlite.SqliteReader;
 import io.gossip.storage.sqlite.SqliteStore;
 import io.gossip.storage.sqlite.WholeCheck;
 import io.gossip.storage.store.Batch;
@@ -159,9 +158,9 @@ class SqliteStoreTest extends PeerStoreContract {
     return new SqliteStore(
         vertx,
         () -> JDBCPool.pool(vertx, file.writer(), new PoolOptions().setMaxSize(1)),
-        new SqliteReader(vertx, file.reader()),
+        file.reader(),
         Optional.of(check),
-        Future::succeededFuture);
+        Optional.empty());
   }
 
   /** For a file of which more than a kilobyte is large; its last page, of the history, is lost. */
@@ -339,9 +338,8 @@ class SqliteStoreTest extends PeerStoreContract {
     SQLiteDataSource small = file.writer();
     small.setMaxPageCount(60);
     Supplier<Pool> writers = () -> JDBCPool.pool(vertx, small, new PoolOptions().setMaxSize(1));
-    SqliteReader reader = new SqliteReader(vertx, file.reader());
     SqliteStore full =
-        new SqliteStore(vertx, writers, reader, Optional.empty(), Future::succeededFuture);
+        new SqliteStore(vertx, writers, file.reader(), Optional.empty(), Optional.empty());
     int stored = 0;
     Throwable refused = null;
     while (refused == null && stored < 1000) {

@@ -7,6 +7,7 @@ import io.gossip.member.Member;
 import io.gossip.member.MemberEvent;
 import io.gossip.member.StateEntry;
 import io.gossip.storage.store.Batch;
+import io.gossip.storage.store.FileGuard;
 import io.gossip.storage.store.FileOwner;
 import io.gossip.storage.store.Identity;
 import io.gossip.storage.store.MemoryStore;
@@ -15,6 +16,7 @@ import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
@@ -35,7 +37,7 @@ public final class FileStore implements PeerStore {
 
   private final Vertx vertx;
   private final LineFile file;
-  private final FileOwner owner;
+  private final FileGuard guard;
   private final MemoryStore memory;
   private Future<Void> writing = Future.succeededFuture();
 
@@ -43,19 +45,35 @@ public final class FileStore implements PeerStore {
   private long rows;
 
   /**
-   * A store that holds what this file does.
+   * A store that holds what this file does. Blocks.
    *
    * @param file opened; closed with the store
    * @param owner released with the store
    * @param memory what the file says
    * @param rows how many it has
    */
-  public FileStore(Vertx vertx, LineFile file, FileOwner owner, MemoryStore memory, long rows) {
-    this.owner = owner;
+  public FileStore(Vertx vertx, LineFile file, FileOwner owner, MemoryStore memory, long rows)
+      throws IOException {
     this.vertx = vertx;
     this.file = file;
     this.memory = memory;
     this.rows = rows;
+    this.guard = new FileGuard(file.path(), List.of(), owner, new Lines());
+  }
+
+  @Override
+  public String problem() {
+    return guard.problem();
+  }
+
+  @Override
+  public String notice() {
+    return guard.notice();
+  }
+
+  @Override
+  public Future<Void> verify() {
+    return inTurn(() -> blocking(guard::restore));
   }
 
   @Override
@@ -112,7 +130,7 @@ public final class FileStore implements PeerStore {
   public Future<Void> write(Batch batch) {
     return inTurn(
         () ->
-            blocking(() -> file.append(BatchJson.encode(batch).encode()))
+            blocking(() -> append(BatchJson.encode(batch).encode()))
                 .compose(
                     written -> {
                       rows += batch.rows();
@@ -124,7 +142,7 @@ public final class FileStore implements PeerStore {
   public Future<Void> keep(List<AuditEntry> entries) {
     return inTurn(
         () ->
-            blocking(() -> file.append(AuditJson.encode(entries).encode()))
+            blocking(() -> append(AuditJson.encode(entries).encode()))
                 .compose(
                     written -> {
                       rows += entries.size();
@@ -151,28 +169,53 @@ public final class FileStore implements PeerStore {
                 .compose(
                     all ->
                         rows > Math.max(FEW_ROWS, 2L * (all.rows() + memory.audit().size()))
-                            ? rewrite(all, memory.audit())
+                            ? blocking(guard::rewrite)
                             : Future.succeededFuture()));
   }
 
   @Override
   public Future<Void> close(long now) {
-    return inTurn(
-        () ->
-            blocking(
-                () -> {
-                  file.close();
-                  owner.release();
-                }));
+    return inTurn(() -> blocking(guard::restore).transform(restored -> blocking(guard::close)));
   }
 
-  private Future<Void> rewrite(Batch all, List<AuditEntry> audit) {
-    return blocking(
-            () ->
-                file.replace(
-                    Stream.concat(parts(all).map(BatchJson::encode), AuditJson.lines(audit))
-                        .map(JsonObject::encode)))
-        .onSuccess(replaced -> rows = all.rows() + audit.size());
+  /** A restored file lacks the line, because the memory does not have it yet. */
+  private void append(String line) throws IOException {
+    guard.restore();
+    do {
+      file.append(line);
+    } while (guard.restore());
+  }
+
+  /** Used on a worker during a turn, when nothing changes the memory. */
+  private final class Lines implements FileGuard.Contents {
+    private long copied;
+
+    @Override
+    public void copyTo(Path copy) throws IOException {
+      Batch all = memory.all().result();
+      List<AuditEntry> audit = memory.audit();
+      file.writeTo(
+          copy,
+          Stream.concat(parts(all).map(BatchJson::encode), AuditJson.lines(audit))
+              .map(JsonObject::encode));
+      copied = (long) all.rows() + audit.size();
+    }
+
+    @Override
+    public void reopen() throws IOException {
+      rows = copied;
+      file.reopen();
+    }
+
+    @Override
+    public boolean overwritten() {
+      return file.overwritten();
+    }
+
+    @Override
+    public void close() throws IOException {
+      file.close();
+    }
   }
 
   /** All but the events first, and these in lines that are quickly read. */

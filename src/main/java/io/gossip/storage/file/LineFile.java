@@ -14,6 +14,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.Arrays;
+import java.util.Iterator;
 import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -145,12 +146,38 @@ public final class LineFile {
     }
   }
 
-  /** Puts these lines in place of all; if it fails, they are all still there. */
-  public void replace(Stream<String> lines) throws IOException {
-    Stream<String> all = Stream.concat(Stream.of(head), lines).map(line -> line + "\n");
-    replaceAll(all::iterator);
+  /** Writes the head and these lines to another, empty file, and flushes it. */
+  void writeTo(Path copy, Stream<String> lines) throws IOException {
+    Iterator<String> all = Stream.concat(Stream.of(head), lines).iterator();
+    try (FileChannel out = FileChannel.open(copy, StandardOpenOption.WRITE)) {
+      while (all.hasNext()) {
+        ByteBuffer bytes = StandardCharsets.UTF_8.encode(all.next() + "\n");
+        while (bytes.hasRemaining()) {
+          out.write(bytes);
+        }
+      }
+      out.force(true);
+    }
+  }
+
+  /** Continues at the end of the file that is now at the path. */
+  public void reopen() throws IOException {
     length = Long.MAX_VALUE;
     closeChannel();
+    openIfClosed();
+  }
+
+  /** Whether the open file has another length than was written to it. */
+  boolean overwritten() {
+    try {
+      return channel != null && channel.size() != length;
+    } catch (IOException e) {
+      return false; // The next write reopens the file or reports the error.
+    }
+  }
+
+  Path path() {
+    return path;
   }
 
   public void close() throws IOException {

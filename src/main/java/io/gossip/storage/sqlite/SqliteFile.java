@@ -2,6 +2,8 @@ package io.gossip.storage.sqlite;
 
 import io.gossip.bus.SecretFile;
 import io.gossip.storage.store.Aside;
+import io.gossip.storage.store.FileGuard;
+import io.gossip.storage.store.FileOwner;
 import io.gossip.storage.store.NotOurs;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -141,6 +143,23 @@ public final class SqliteFile {
       Migrations.apply(writer());
     }
     return said;
+  }
+
+  /** Keeps the prepared file at its path until the guard is closed. */
+  public FileGuard guard(FileOwner owner) throws IOException, SQLException {
+    return new FileGuard(file, LOGS, owner, new HeldDatabase(this));
+  }
+
+  /** Returns a connection that has the logs open, which takes a first read. */
+  Connection hold() throws SQLException {
+    Connection connection = writer().getConnection();
+    try (Statement statement = connection.createStatement()) {
+      text(statement, "pragma user_version");
+      return connection;
+    } catch (SQLException e) {
+      connection.close();
+      throw e;
+    }
   }
 
   /** For one connection: every commit is on the disk when it returns. */

@@ -1,5 +1,6 @@
 package io.gossip.storage.sqlite;
 
+import io.gossip.storage.store.FileGuard;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.sql.Connection;
@@ -9,8 +10,10 @@ import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import javax.sql.DataSource;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -19,16 +22,26 @@ import org.slf4j.LoggerFactory;
  * Reads rows on a worker with plain JDBC. Vert.x's client asks the driver for the type of every
  * column in every row, which takes ten times as long as reading the value.
  */
-public final class SqliteReader {
+final class SqliteReader {
   private static final Logger LOG = LoggerFactory.getLogger("io.gossip.storage.StorageVerticle");
 
   private final Vertx vertx;
   private final DataSource source;
+  private final Optional<FileGuard> guard;
+  private final Supplier<Future<Void>> restore;
   private final Set<Future<?>> reading = new HashSet<>();
 
-  public SqliteReader(Vertx vertx, DataSource source) {
+  /**
+   * Creates a reader.
+   *
+   * @param restore puts the store back in place when the guard has noticed a change
+   */
+  SqliteReader(
+      Vertx vertx, DataSource source, Optional<FileGuard> guard, Supplier<Future<Void>> restore) {
     this.vertx = vertx;
     this.source = source;
+    this.guard = guard;
+    this.restore = restore;
   }
 
   /**
@@ -37,6 +50,22 @@ public final class SqliteReader {
    * @param values the values of its parameters, in order
    */
   <T> Future<List<T>> read(String sql, Function<StoredRow, T> row, Object... values) {
+    return attempt(sql, row, values)
+        .recover(
+            failure ->
+                failure instanceof Displaced
+                    ? restore.get().compose(restored -> attempt(sql, row, values))
+                    : Future.failedFuture(failure));
+  }
+
+  /** The path does not lead to the store, so a new connection would open other files. */
+  private static final class Displaced extends SQLException {
+    Displaced(String change) {
+      super(change);
+    }
+  }
+
+  private <T> Future<List<T>> attempt(String sql, Function<StoredRow, T> row, Object... values) {
     Future<List<T>> read = vertx.executeBlocking(() -> rows(sql, row, values), false);
     synchronized (reading) {
       reading.add(read);
@@ -58,6 +87,10 @@ public final class SqliteReader {
 
   private <T> List<T> rows(String sql, Function<StoredRow, T> row, Object... values)
       throws SQLException {
+    Optional<String> change = guard.flatMap(FileGuard::change);
+    if (change.isPresent()) {
+      throw new Displaced(change.get());
+    }
     try (Connection connection = source.getConnection();
         PreparedStatement statement = connection.prepareStatement(sql)) {
       for (int i = 0; i < values.length; i++) {

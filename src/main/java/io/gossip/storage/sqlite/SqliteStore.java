@@ -7,6 +7,7 @@ import io.gossip.member.Member;
 import io.gossip.member.MemberEvent;
 import io.gossip.member.StateEntry;
 import io.gossip.storage.store.Batch;
+import io.gossip.storage.store.FileGuard;
 import io.gossip.storage.store.Identity;
 import io.gossip.storage.store.PeerStore;
 import io.vertx.core.Future;
@@ -21,6 +22,7 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import javax.sql.DataSource;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -87,7 +89,7 @@ public final class SqliteStore implements PeerStore {
   private final Supplier<Pool> writers;
   private final SqliteReader reader;
   private final Optional<WholeCheck> check;
-  private final Supplier<Future<Void>> released;
+  private final Optional<FileGuard> guard;
   private Pool writer;
   private Future<Void> writing = Future.succeededFuture();
   private volatile boolean closing;
@@ -95,25 +97,54 @@ public final class SqliteStore implements PeerStore {
   /**
    * @param writers make a pool of one connection: SQLite has one writer at a time
    * @param check of the file, which goes on meanwhile; ended with the store
-   * @param released called after both are closed
+   * @param guard closed with the store; empty for a store that is only read
    */
   public SqliteStore(
       Vertx vertx,
       Supplier<Pool> writers,
-      SqliteReader reader,
+      DataSource readers,
       Optional<WholeCheck> check,
-      Supplier<Future<Void>> released) {
+      Optional<FileGuard> guard) {
     this.vertx = vertx;
     this.writers = writers;
     this.writer = writers.get();
-    this.reader = reader;
+    this.reader = new SqliteReader(vertx, readers, guard, this::verify);
     this.check = check;
-    this.released = released;
+    this.guard = guard;
   }
 
   @Override
   public String problem() {
-    return check.map(WholeCheck::problem).orElse("");
+    return guard
+        .map(FileGuard::problem)
+        .filter(problem -> !problem.isEmpty())
+        .or(() -> check.map(WholeCheck::problem))
+        .orElse("");
+  }
+
+  @Override
+  public String notice() {
+    return guard.map(FileGuard::notice).orElse("");
+  }
+
+  @Override
+  public Future<Void> verify() {
+    return closing ? Future.succeededFuture() : inTurn(this::restore);
+  }
+
+  private Future<Void> restore() {
+    return vertx
+        .executeBlocking(() -> guard.flatMap(FileGuard::change), false)
+        .compose(change -> change.isEmpty() ? Future.succeededFuture() : rewrite());
+  }
+
+  /** No connection may combine the old files with the new ones. */
+  private Future<Void> rewrite() {
+    return reader
+        .ended()
+        .transform(ended -> renewWriter())
+        .transform(renewed -> vertx.executeBlocking(guard.orElseThrow()::restore, false))
+        .mapEmpty();
   }
 
   @Override
@@ -313,24 +344,39 @@ public final class SqliteStore implements PeerStore {
         .transform((done, refused) -> close());
   }
 
-  /** Closes without writing. The writer goes last: only it can fold the log into the file. */
+  /** Closes without writing. The guard's connection goes last, and merges the log into the file. */
   public Future<Void> close() {
     return check
         .map(WholeCheck::cancel)
         .orElseGet(Future::succeededFuture)
         .compose(cancelled -> reader.ended())
         .transform((done, failed) -> writer.close())
-        .transform((done, failed) -> released.get());
+        .transform((done, failed) -> guard.map(this::release).orElseGet(Future::succeededFuture));
+  }
+
+  private Future<Void> release(FileGuard held) {
+    return vertx.executeBlocking(
+        () -> {
+          held.close();
+          return null;
+        },
+        false);
   }
 
   /**
    * Every write, one after the other: outside of a transaction the driver leaves the next statement
-   * uncommitted.
+   * uncommitted. It counts only if the files are still in place afterwards.
    */
   private Future<Void> transaction(Function<SqlConnection, Future<Void>> work) {
-    writing =
-        writing.transform(
-            (last, failed) -> writer.withTransaction(work).recover(this::renewed).mapEmpty());
+    return inTurn(
+        () ->
+            restore()
+                .compose(ready -> writer.withTransaction(work).recover(this::renewed))
+                .compose(written -> restore()));
+  }
+
+  private Future<Void> inTurn(Supplier<Future<Void>> work) {
+    writing = writing.transform((last, failed) -> work.get());
     return writing;
   }
 
@@ -340,9 +386,13 @@ public final class SqliteStore implements PeerStore {
    * connection is used on after a failure. To close it also rolls back whatever is left.
    */
   private <T> Future<T> renewed(Throwable refused) {
+    return renewWriter().transform((closed, failed) -> Future.failedFuture(refused));
+  }
+
+  private Future<Void> renewWriter() {
     Pool spent = writer;
     writer = writers.get();
-    return spent.close().transform((closed, failed) -> Future.failedFuture(refused));
+    return spent.close();
   }
 
   private static Future<Void> run(SqlConnection connection, String sql, List<Tuple> rows) {

@@ -6,6 +6,7 @@ import java.nio.file.Path;
 import java.time.LocalDateTime;
 import java.time.format.DateTimeFormatter;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** Moves a file that cannot be used out of the way, under a dated name that nobody has yet. */
 public final class Aside {
@@ -20,11 +21,7 @@ public final class Aside {
    * @return its new place
    */
   public static Path set(Path file, List<String> endings) throws IOException {
-    String name = file.getFileName() + ".damaged-" + LocalDateTime.now().format(STAMP);
-    Path aside = file.resolveSibling(name);
-    for (int next = 2; Files.exists(aside); next++) {
-      aside = file.resolveSibling(name + "-" + next);
-    }
+    Path aside = unused(file, "damaged", endings);
     Files.move(file, aside);
     for (String ending : endings) {
       Path from = file.resolveSibling(file.getFileName() + ending);
@@ -33,5 +30,22 @@ public final class Aside {
       }
     }
     return aside;
+  }
+
+  /** Returns a dated name beside the file that is free, also with each of the endings. */
+  static Path unused(Path file, String label, List<String> endings) {
+    String name = file.getFileName() + "." + label + "-" + LocalDateTime.now().format(STAMP);
+    Path aside = file.resolveSibling(name);
+    for (int next = 2; withEndings(aside, endings).stream().anyMatch(Files::exists); next++) {
+      aside = file.resolveSibling(name + "-" + next);
+    }
+    return aside;
+  }
+
+  /** The file, followed by those that belong to it. */
+  static List<Path> withEndings(Path file, List<String> endings) {
+    return Stream.concat(Stream.of(""), endings.stream())
+        .map(ending -> file.resolveSibling(file.getFileName() + ending))
+        .toList();
   }
 }

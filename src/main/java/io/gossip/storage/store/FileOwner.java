@@ -6,6 +6,8 @@ import java.nio.channels.OverlappingFileLockException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
@@ -24,10 +26,12 @@ public final class FileOwner {
 
   private final Path lock;
   private final FileChannel channel;
+  private final FileKeys keys;
 
   private FileOwner(Path lock, FileChannel channel) {
     this.lock = lock;
     this.channel = channel;
+    this.keys = new FileKeys(List.of(lock));
   }
 
   /**
@@ -38,8 +42,7 @@ public final class FileOwner {
    * @throws IOException if no lock can be made there
    */
   public static FileOwner of(Path file) throws IOException {
-    Path real = real(file);
-    Path lock = real.resolveSibling(real.getFileName() + ".lock");
+    Path lock = lockOf(file);
     if (!OWNED_HERE.add(lock)) {
       throw FileTaken.here(file);
     }
@@ -49,6 +52,25 @@ public final class FileOwner {
       OWNED_HERE.remove(lock);
       throw e;
     }
+  }
+
+  /** Why the lock no longer excludes other peers, if so. Blocks. */
+  Optional<String> change() {
+    return channel.isOpen() ? keys.change() : Optional.of(lock + " was replaced");
+  }
+
+  /** Returns this if it still owns the file, and otherwise takes the lock again. Blocks. */
+  FileOwner renewed(Path file) throws IOException {
+    if (change().isEmpty() && lock.equals(lockOf(file))) {
+      return this;
+    }
+    release();
+    return of(file);
+  }
+
+  private static Path lockOf(Path file) throws IOException {
+    Path real = real(file);
+    return real.resolveSibling(real.getFileName() + ".lock");
   }
 
   /** The same for all links that lead to one file. */

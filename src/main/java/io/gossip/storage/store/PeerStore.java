@@ -23,6 +23,16 @@ public interface PeerStore {
     return "";
   }
 
+  /** Describes a recent fault that the store has repaired; empty if there was none. */
+  default String notice() {
+    return "";
+  }
+
+  /** Writes the store again if its files were deleted or replaced. Each write does this too. */
+  default Future<Void> verify() {
+    return Future.succeededFuture();
+  }
+
   /** How often it could not be opened; only ever rises. */
   default long refusals() {
     return 0;

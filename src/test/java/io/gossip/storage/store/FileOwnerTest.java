@@ -73,7 +73,7 @@ public class FileOwnerTest {
   }
 
   /** Another process that owns the file when this returns. */
-  private static Process ownedByAnother(Path file) throws IOException {
+  public static Process ownedByAnother(Path file) throws IOException {
     Process process = start(file);
     try {
       BufferedReader said = process.inputReader();

@@ -1,0 +1,200 @@
+package io.gossip.storage;
+
+import static io.gossip.Futures.await;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.gossip.Slow;
+import io.gossip.storage.file.AuditJson;
+import io.gossip.storage.file.BatchJson;
+import io.gossip.storage.store.Batch;
+import io.gossip.storage.store.FileOwnerTest;
+import io.gossip.storage.store.Identity;
+import io.gossip.storage.store.PeerStore;
+import io.vertx.core.json.JsonObject;
+import java.io.IOException;
+import java.nio.file.DirectoryStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+@Slow
+class DeletedStoreTest {
+  private static final Identity LATER = new Identity("a", 5000, "key");
+
+  private final StorageRig rig = new StorageRig();
+  private final List<PeerStore> stores = new ArrayList<>();
+  @TempDir private Path folder;
+
+  @AfterEach
+  void close() throws Exception {
+    try (rig) {
+      for (PeerStore store : stores) {
+        await(store.close(1));
+      }
+    }
+  }
+
+  private Path file() {
+    return folder.resolve("data/a.db");
+  }
+
+  private PeerStore open(String kind, Path file) throws Exception {
+    PeerStore store =
+        await(new StoreOpener(rig.vertx, StorageRig.options(file).setKind(kind)).open()).store();
+    stores.add(store);
+    return store;
+  }
+
+  private PeerStore filled(String kind, Path file) throws Exception {
+    PeerStore store = open(kind, file);
+    List<String> lines =
+        Files.readAllLines(Path.of("src/test/resources/released/mapper/plain.jsonl"));
+    for (String line : lines.subList(1, lines.size())) {
+      await(store.write(BatchJson.decode(new JsonObject(line))));
+      await(store.keep(AuditJson.decode(new JsonObject(line))));
+    }
+    return store;
+  }
+
+  private static List<Object> contents(PeerStore store) throws Exception {
+    return List.of(
+        await(store.peers()),
+        await(store.history(9)),
+        await(store.state()),
+        await(store.notes(0, 9, 9)),
+        await(store.disagreements(0, 9, 9)),
+        await(store.audit(0, 9, 9)));
+  }
+
+  private List<Path> files(String glob) throws IOException {
+    List<Path> files = new ArrayList<>();
+    try (DirectoryStream<Path> found = Files.newDirectoryStream(file().getParent(), glob)) {
+      found.forEach(files::add);
+    }
+    return files;
+  }
+
+  private void delete(String glob) throws IOException {
+    for (Path each : files(glob)) {
+      Files.delete(each);
+    }
+    if (files("*").isEmpty()) {
+      Files.delete(file().getParent());
+    }
+  }
+
+  /** Opens what a killed process would leave. */
+  private PeerStore afterCrash(String kind) throws Exception {
+    Path copy = Files.createTempDirectory(folder, "crash");
+    for (Path each : files("a.db{,-wal}")) {
+      Files.copy(each, copy.resolve(each.getFileName()));
+    }
+    return open(kind, copy.resolve("a.db"));
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "sqlite,*",
+    "sqlite,a.db",
+    "sqlite,*-wal",
+    "sqlite,*-shm",
+    "sqlite,*.lock",
+    "file,*",
+    "file,a.db",
+    "file,*.lock"
+  })
+  void aWriteAfterADeletionSurvivesWithAllEarlierData(String kind, String glob) throws Exception {
+    PeerStore store = filled(kind, file());
+    List<Object> before = contents(store);
+    assertEquals("", store.notice());
+    delete(glob);
+    assertEquals(before, contents(store));
+    await(store.verify());
+    delete(glob);
+    await(store.write(Batch.of(LATER)));
+
+    assertTrue(store.notice().contains("was deleted"), store.notice());
+    assertTrue(FileOwnerTest.isOwned(file()));
+    assertEquals(List.of(), files("*.{found,new}*"));
+    assertEquals("rw-------", PosixFilePermissions.toString(Files.getPosixFilePermissions(file())));
+    PeerStore next = afterCrash(kind);
+    assertEquals(before, contents(next));
+    assertEquals(Optional.of(LATER), await(next.identity()));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"sqlite,a.db,true", "sqlite,a.db-wal,true", "file,a.db,true", "file,a.db,false"})
+  void anotherFileIsKept(String kind, String name, boolean newKey) throws Exception {
+    PeerStore store = filled(kind, file());
+    List<Object> before = contents(store);
+    if (newKey) {
+      delete(name);
+    }
+    Files.writeString(file().resolveSibling(name), "other");
+    await(store.write(Batch.of(LATER)));
+
+    Path kept = files("*.found-*").get(0);
+    assertEquals("other", Files.readString(kept));
+    assertTrue(store.notice().contains(kept.getFileName().toString()), store.notice());
+    assertEquals(before, contents(afterCrash(kind)));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"sqlite", "file"})
+  void theFileOfARunningPeerIsLeftAlone(String kind) throws Exception {
+    PeerStore store = filled(kind, file());
+    List<Object> before = contents(store);
+    delete("*");
+    Files.createDirectory(file().getParent());
+    Files.writeString(file(), "other");
+    Process other = FileOwnerTest.ownedByAnother(file());
+    try {
+      assertThrows(IOException.class, () -> await(store.verify()));
+      assertThrows(IOException.class, () -> await(store.write(Batch.of(LATER))));
+      assertTrue(store.problem().contains("in use by another peer"), store.problem());
+      assertEquals("other", Files.readString(file()));
+      assertEquals(1, files("*.rescued-*").size());
+      assertEquals(before, contents(open(kind, files("*.rescued-*").get(0))));
+    } finally {
+      other.destroyForcibly().waitFor();
+    }
+    await(store.verify());
+    assertEquals("", store.problem());
+    assertEquals(before, contents(afterCrash(kind)));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"sqlite", "file"})
+  void closingRestoresTheTargetOfALink(String kind) throws Exception {
+    await(filled(kind, file()).close(1));
+    Path link = Files.createSymbolicLink(folder.resolve("link"), file());
+    PeerStore store = open(kind, link);
+    List<Object> before = contents(store);
+    delete("*");
+    await(store.close(1));
+    stores.clear();
+    assertTrue(Files.isSymbolicLink(link));
+    assertEquals(before, contents(open(kind, file())));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"sqlite", "file"})
+  void anIdleStoreIsRestoredAndReported(String kind) throws Exception {
+    String id = rig.deploy(StorageRig.options(file()).setKind(kind));
+    rig.open("a");
+    Files.move(file().getParent(), folder.resolve("moved"));
+    rig.statsUntil(stats -> stats.getString("problem", "").contains("wrote the store again"));
+    assertEquals("a", await(afterCrash(kind).identity()).orElseThrow().name());
+    rig.undeploy(id);
+  }
+}
