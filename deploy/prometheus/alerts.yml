@@ -126,7 +126,7 @@ groups:
         for: 30s
         labels: {severity: warning}
         annotations:
-          summary: "{{ $labels.job }}: a data directory cannot be written ({{ $labels.code }}). See /api/v1/health for the node"
+          summary: "{{ $labels.job }}: a data directory cannot be written, or was deleted or replaced ({{ $labels.code }}). See /api/v1/health for the node"
           runbook_url: http://127.0.0.1:8080/docs/operate.html#finding-disk-failed
       - alert: GossipDiskSlow
         expr: max by (job, code) (gossip_data_problems{code="disk-slow"}) == 1

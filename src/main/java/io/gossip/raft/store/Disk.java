@@ -1,6 +1,7 @@
 package io.gossip.raft.store;
 
 import io.gossip.member.Bytes;
+import io.gossip.raft.store.Disk.Table;
 import java.util.List;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
@@ -44,4 +45,11 @@ public interface Disk {
    * @param done called later on the {@link Host}'s thread, with an error message or {@code null}
    */
   void write(List<Change> changes, Consumer<@Nullable String> done);
+
+  /**
+   * Describes a current or recent fault that no write may have reported; empty if there is none.
+   */
+  default String notice() {
+    return "";
+  }
 }

@@ -1,5 +1,6 @@
 package io.gossip.integration.cluster;
 
+import static io.gossip.Futures.await;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -27,6 +28,7 @@ import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
@@ -109,6 +111,23 @@ class DataDirectoryTest {
     assertTrue(message.startsWith("dataId is 7, but the data directory holds the data "), message);
     managers = new Managers();
     assertEquals("a recognizable value", await(map(start("a")).get("key")));
+  }
+
+  @Test
+  void aRemovedDirectoryIsWrittenAgainAndReported() throws Exception {
+    Vertx vertx = start("a");
+    await(map(vertx).put("before", "1"));
+    Files.move(folder.resolve("a"), folder.resolve("moved"));
+    Waiting.until(
+        vertx,
+        10,
+        () -> new LocalBus(vertx).request("gossip.stats", new JsonObject()),
+        stats ->
+            stats.encode().contains("disk-failed") && stats.encode().contains("wrote it again"));
+    await(map(vertx).put("after", "2"));
+    assertTrue(await(running.get(0).ready()));
+    stopAll();
+    assertEquals(Map.of("before", "1", "after", "2"), await(map(start("a")).entries()));
   }
 
   @Test

@@ -29,14 +29,20 @@ final class DatabaseSwap {
 
   /** Returns the directory that now holds the old database. */
   static Path perform(Path file, Instant now) throws IOException {
+    Path kept = createKept(file, now);
+    move(file, kept.resolve(file.getFileName()));
+    SqliteDisk.flushEntry(file);
+    move(successor(file), file);
+    return kept;
+  }
+
+  /** Creates an empty subdirectory for a database that is no longer used. */
+  static Path createKept(Path file, Instant now) throws IOException {
     Path kept = file.resolveSibling(NAME.format(now));
     for (int n = 2; Files.exists(kept, LinkOption.NOFOLLOW_LINKS); n++) {
       kept = file.resolveSibling(NAME.format(now) + "-" + n);
     }
     SqliteDisk.createDirectory(kept);
-    move(file, kept.resolve(file.getFileName()));
-    SqliteDisk.flushEntry(file);
-    move(successor(file), file);
     return kept;
   }
 
@@ -48,7 +54,7 @@ final class DatabaseSwap {
     }
   }
 
-  private static void move(Path source, Path target) throws IOException {
+  static void move(Path source, Path target) throws IOException {
     SqliteDisk.flushEntry(Files.move(source, target, StandardCopyOption.ATOMIC_MOVE));
   }
 }

@@ -1,8 +1,10 @@
 package io.gossip.integration.cluster.replicated;
 
 import static java.nio.file.StandardOpenOption.CREATE;
+import static java.nio.file.StandardOpenOption.READ;
 import static java.nio.file.StandardOpenOption.WRITE;
 
+import io.gossip.storage.store.FileKeys;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -11,6 +13,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileAttribute;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -23,8 +27,11 @@ import org.jspecify.annotations.Nullable;
  */
 final class PositionFile implements Closeable {
   private final FileChannel channel;
+  private final FileKeys keys;
+  private boolean written;
 
-  private PositionFile(FileChannel channel) {
+  private PositionFile(Path path, FileChannel channel) {
+    this.keys = new FileKeys(List.of(path));
     this.channel = channel;
   }
 
@@ -40,7 +47,7 @@ final class PositionFile implements Closeable {
   /** Opens or creates the file, and locks it until {@link #close}. */
   static PositionFile lock(Path database) throws IOException {
     FileChannel channel =
-        FileChannel.open(of(database), Set.of(CREATE, WRITE), ownerOnly(database));
+        FileChannel.open(of(database), Set.of(CREATE, READ, WRITE), ownerOnly(database));
     try {
       DirectoryClaim.lock(database, channel, Position.BYTES, 1, false);
     } catch (IOException e) {
@@ -48,7 +55,7 @@ final class PositionFile implements Closeable {
       throw e;
     }
     SqliteDisk.flushEntry(of(database));
-    return new PositionFile(channel);
+    return new PositionFile(of(database), channel);
   }
 
   private static FileAttribute<?>[] ownerOnly(Path file) {
@@ -59,7 +66,25 @@ final class PositionFile implements Closeable {
         : new FileAttribute<?>[0];
   }
 
+  /** Describes why this is no longer the file at its path, if so. */
+  Optional<String> change() {
+    return keys.change();
+  }
+
+  /** Gives another database a copy of this file. */
+  void copyTo(Path database) throws IOException {
+    try (PositionFile copy = lock(database)) {
+      channel.transferTo(0, channel.size(), copy.channel);
+    }
+  }
+
+  /** Whether this process has written a position to it. */
+  boolean written() {
+    return written;
+  }
+
   void write(Position position) throws IOException {
+    written = true;
     ByteBuffer bytes = ByteBuffer.wrap(position.encode());
     while (bytes.hasRemaining()) {
       channel.write(bytes, bytes.position());

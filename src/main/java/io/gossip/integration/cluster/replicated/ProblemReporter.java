@@ -83,6 +83,8 @@ public final class ProblemReporter {
       return;
     }
     Consensus consensus = RaftHost.ENGINE ? host.inUse() : null;
+    DataDirectory directory = host.directory();
+    host.check().diskNotice(directory == null ? "" : directory.storage().disk().notice());
     DataReport report =
         host.check().next(consensus == null ? null : consensus.status(), disk, calls);
     List<Problem> lasting = lasting(report.problems()).stream().map(this::withCause).toList();

@@ -6,6 +6,7 @@ import io.gossip.raft.store.Disk.Change;
 import io.gossip.raft.store.Disk.Delete;
 import io.gossip.raft.store.Disk.Put;
 import io.gossip.raft.store.Disk.Table;
+import io.gossip.storage.sqlite.SqliteCopy;
 import java.io.File;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -56,7 +57,7 @@ final class RaftDatabase implements AutoCloseable {
 
   /** The file appears complete or not at all, so that an incomplete one is always damaged. */
   static void create(Path file, List<Change> contents) throws IOException, SQLException {
-    Path draft = Files.createTempFile(file.getParent(), file.getFileName() + ".", ".new");
+    Path draft = draftOf(file);
     try {
       try (RaftDatabase database = open(draft)) {
         database.execute("PRAGMA application_id = " + APPLICATION_ID);
@@ -71,6 +72,23 @@ final class RaftDatabase implements AutoCloseable {
       SqliteDisk.flushEntry(file);
     } finally {
       Files.deleteIfExists(draft);
+    }
+  }
+
+  private static Path draftOf(Path file) throws IOException {
+    return Files.createTempFile(file.getParent(), file.getFileName() + ".", ".new");
+  }
+
+  /** Writes a complete copy beside the file, even if the file itself was deleted. */
+  Path draftCopy() throws IOException, SQLException {
+    rollBack();
+    Path draft = draftOf(file);
+    try {
+      SqliteCopy.write(connection, draft);
+      return draft;
+    } catch (IOException | SQLException e) {
+      Files.deleteIfExists(draft);
+      throw e;
     }
   }
 

@@ -73,6 +73,7 @@ public final class SharedDataCheck {
   private final Host host;
   private final UnaryOperator<String> names;
   private final long maxDataBytes;
+  private String diskNotice = "";
   private Map<String, Seen> seen = Map.of();
   private long refusals = -1;
   private @Nullable Refusal refusal;
@@ -126,7 +127,7 @@ public final class SharedDataCheck {
       @Nullable ConsensusStatus status, @Nullable DiskSpace disk, DataCalls calls) {
     Inventory copy = status == null ? null : status.inventory();
     watchRefusals(copy);
-    Stream<Optional<Problem>> found = Stream.of(calls(status, calls));
+    Stream<Optional<Problem>> found = Stream.of(noticed(), calls(status, calls));
     if (status != null) {
       found =
           Stream.concat(
@@ -220,6 +221,22 @@ public final class SharedDataCheck {
             false,
             "On " + self() + ": " + withNames(problem, status),
             "Calls still work, but take longer. Test the link in both directions with 'gossip doctor'.");
+  }
+
+  /** Sets what the disk reports apart from failed writes; empty for nothing. */
+  void diskNotice(String text) {
+    diskNotice = text;
+  }
+
+  /** A failed write has the same code and is listed later, so it takes precedence. */
+  private Optional<Problem> noticed() {
+    return diskNotice.isEmpty()
+        ? Optional.empty()
+        : own(
+            DataProblems.DISK_FAILED,
+            false,
+            diskNotice,
+            "Find what changed the directory, such as a cleanup job. Stop a node before changing its files.");
   }
 
   private Optional<Problem> flushes(ConsensusStatus status) {

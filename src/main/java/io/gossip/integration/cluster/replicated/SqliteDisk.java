@@ -18,8 +18,9 @@ import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
-import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -35,18 +36,17 @@ public final class SqliteDisk implements Disk {
 
   private final Path file;
   private final DirectoryClaim claim;
-  private final PositionFile acknowledged;
+  private final OpenFiles files;
   private final StoredState contents;
   private final Executor completions;
-  private final ExecutorService writer =
-      Executors.newSingleThreadExecutor(
+  private final ScheduledExecutorService writer =
+      Executors.newSingleThreadScheduledExecutor(
           task -> {
             Thread thread = new Thread(task, "gossip-raft-store");
             thread.setDaemon(true);
             return thread;
           });
   private final Histogram flushes = Histogram.ofLatencies();
-  private RaftDatabase database;
 
   /** Whether the latest write has failed. Used on the writing thread only. */
   private boolean failed;
@@ -65,9 +65,9 @@ public final class SqliteDisk implements Disk {
       contents = stored.readVerified(recorded);
       verified = stored.database().position();
     }
-    acknowledged = PositionFile.lock(file);
+    PositionFile acknowledged = PositionFile.lock(file);
     try {
-      database = openForWriting(file, verified);
+      files = new OpenFiles(file, acknowledged, openForWriting(file, verified));
     } catch (IOException | SQLException e) {
       acknowledged.close();
       throw e;
@@ -88,6 +88,7 @@ public final class SqliteDisk implements Disk {
     SqliteDisk disk = null;
     try {
       disk = new SqliteDisk(file, claim, completions);
+      disk.watch();
       return disk;
     } catch (SQLException e) {
       throw StorageErrors.explain(file, e);
@@ -96,6 +97,24 @@ public final class SqliteDisk implements Disk {
         claim.close();
       }
     }
+  }
+
+  /** Checks the files of an idle node, until the writer is shut down. */
+  private void watch() {
+    var unused = writer.scheduleWithFixedDelay(this::verify, 1, 1, TimeUnit.SECONDS);
+  }
+
+  private void verify() {
+    try {
+      files.restore();
+    } catch (IOException | SQLException e) {
+      LOG.debug("Cannot restore {}", file, e); // Reported through the notice.
+    }
+  }
+
+  @Override
+  public String notice() {
+    return files.notice();
   }
 
   private static void create(Path file) throws IOException, SQLException {
@@ -161,7 +180,7 @@ public final class SqliteDisk implements Disk {
 
   @Override
   public void read(Table table, long first, long last, BiConsumer<Long, Bytes> rows) {
-    database.read(table, first, last, rows);
+    files.database().read(table, first, last, rows);
   }
 
   @Override
@@ -191,7 +210,7 @@ public final class SqliteDisk implements Disk {
       }
       failed = true;
       int end = nextSetAside(changes, 0);
-      acknowledged.write(database.commit(changes.subList(0, end)));
+      files.commit(changes.subList(0, end));
       while (end < changes.size()) {
         int start = end + 1;
         end = nextSetAside(changes, start);
@@ -213,11 +232,12 @@ public final class SqliteDisk implements Disk {
    * operating system has kept of them after a failed flush.
    */
   private void repair() throws IOException, SQLException {
+    files.restore(); // First, because the directory may now be another node's.
     DatabaseSwap.resume(file);
-    if (database.closed()) {
-      database = RaftDatabase.open(file);
+    if (files.database().closed()) {
+      files.reopen();
     } else {
-      database.rollBack();
+      files.database().rollBack();
     }
   }
 
@@ -229,16 +249,15 @@ public final class SqliteDisk implements Disk {
   /** After a crash, the directory has either the old rows or the new ones, and is never empty. */
   private void replaceWith(List<Change> rows) throws IOException, SQLException {
     RaftDatabase.create(DatabaseSwap.successor(file), rows);
-    database.seal();
-    database.close();
+    files.closeDatabase();
     if (Files.exists(RaftDatabase.logOf(file))) {
       throw new IOException("its write-ahead log cannot be merged into it; the disk may be full");
     }
-    acknowledged.clear();
+    files.acknowledged().clear();
     Path kept = DatabaseSwap.perform(file, Instant.now());
     LOG.warn("This node's copy of the shared data is replaced. The previous one is in {}", kept);
-    database = RaftDatabase.open(file);
-    acknowledged.write(database.commit(List.of()));
+    files.reopen();
+    files.commit(List.of());
   }
 
   /** Releases the file after the write in progress. Call it once. */
@@ -249,10 +268,8 @@ public final class SqliteDisk implements Disk {
   }
 
   private void release() {
-    try (claim;
-        acknowledged;
-        RaftDatabase last = database) {
-      last.seal();
+    try (claim) {
+      files.close();
     } catch (IOException | SQLException e) {
       LOG.warn("Cannot close {}: {}", file, e.getMessage());
     }
