@@ -18,10 +18,14 @@ import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -196,5 +200,28 @@ class DeletedStoreTest {
     rig.statsUntil(stats -> stats.getString("problem", "").contains("wrote the store again"));
     assertEquals("a", await(afterCrash(kind).identity()).orElseThrow().name());
     rig.undeploy(id);
+  }
+
+  @Test
+  void aTruncatedDatabaseRefusesWrites() throws Exception {
+    PeerStore store = filled("sqlite", file());
+    Files.write(file(), new byte[0]);
+    assertThrows(IOException.class, () -> await(store.write(Batch.of(LATER))));
+    assertTrue(store.problem().contains("was overwritten"), store.problem());
+  }
+
+  @Test
+  void aVacuumIsNoProblem() throws Exception {
+    PeerStore store = filled("sqlite", file());
+    try (Connection other = DriverManager.getConnection("jdbc:sqlite:" + file());
+        Statement sql = other.createStatement()) {
+      sql.executeUpdate("create table big as select zeroblob(500000); pragma wal_checkpoint");
+      await(store.verify());
+      long length = Files.size(file());
+      sql.executeUpdate("drop table big; vacuum; pragma wal_checkpoint");
+      assertTrue(Files.size(file()) < length);
+    }
+    await(store.write(Batch.of(LATER)));
+    assertEquals("", store.problem() + store.notice());
   }
 }

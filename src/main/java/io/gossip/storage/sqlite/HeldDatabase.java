@@ -13,14 +13,33 @@ import java.sql.SQLException;
 final class HeldDatabase implements FileGuard.Contents {
   private final SqliteFile file;
   private Connection connection;
+  private long length;
+  private boolean overwritten;
 
   HeldDatabase(SqliteFile file) throws SQLException {
     this.file = file;
     this.connection = file.hold();
+    this.length = file.length();
+  }
+
+  /** The store never shrinks its file. An operator's VACUUM does, but leaves it intact. */
+  @Override
+  public synchronized boolean overwritten() {
+    long found = file.length();
+    try {
+      overwritten = overwritten || (found < length && SqliteFile.isDamaged(connection));
+      length = found;
+    } catch (SQLException e) {
+      // Undecided, so the next call checks again.
+    }
+    return overwritten;
   }
 
   @Override
-  public void copyTo(Path copy) throws IOException {
+  public synchronized void copyTo(Path copy) throws IOException {
+    if (overwritten) {
+      throw new IOException("its data is destroyed; stop the peer and move the file away");
+    }
     try {
       SqliteCopy.write(connection, copy);
     } catch (SQLException e) {
@@ -30,10 +49,11 @@ final class HeldDatabase implements FileGuard.Contents {
 
   /** SQLite leaves the logs at the path alone when it closes a database that is no longer there. */
   @Override
-  public void reopen() throws IOException {
+  public synchronized void reopen() throws IOException {
     try {
       Connection previous = connection;
       connection = file.hold();
+      overwritten = false;
       previous.close();
     } catch (SQLException e) {
       throw new IOException(e.getMessage(), e);
@@ -41,7 +61,7 @@ final class HeldDatabase implements FileGuard.Contents {
   }
 
   @Override
-  public void close() throws IOException {
+  public synchronized void close() throws IOException {
     try {
       connection.close();
     } catch (SQLException e) {

@@ -150,6 +150,17 @@ public final class SqliteFile {
     return new FileGuard(file, LOGS, owner, new HeldDatabase(this));
   }
 
+  /** The length of the file at the path; 0 if there is none. */
+  long length() {
+    return file.toFile().length();
+  }
+
+  static boolean isDamaged(Connection connection) throws SQLException {
+    try (Statement statement = connection.createStatement()) {
+      return !damage(statement, "pragma quick_check(1)").isEmpty();
+    }
+  }
+
   /** Returns a connection that has the logs open, which takes a first read. */
   Connection hold() throws SQLException {
     Connection connection = writer().getConnection();

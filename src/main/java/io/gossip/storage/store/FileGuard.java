@@ -4,6 +4,7 @@ import io.gossip.bus.SecretFile;
 import io.gossip.bus.TextFile;
 import java.io.IOException;
 import java.nio.channels.ClosedChannelException;
+import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -117,10 +118,7 @@ public final class FileGuard {
       rewrite();
     } catch (IOException e) {
       String failure =
-          change.get()
-              + ", and the store cannot be written again: "
-              + (e instanceof FileTaken ? e.getMessage() : e.toString())
-              + kept;
+          change.get() + ", and the store cannot be written again: " + reason(e) + kept;
       if (problem.isEmpty()) {
         LOG.warn(failure);
       }
@@ -128,6 +126,13 @@ public final class FileGuard {
       throw new IOException(failure, e);
     }
     return true;
+  }
+
+  /** The message of a file system error can be just a path. */
+  private static String reason(IOException e) {
+    return e instanceof FileSystemException || e.getMessage() == null
+        ? e.toString()
+        : e.getMessage();
   }
 
   /** Replaces the store's files with a copy of its contents. Blocks. */
