@@ -52,7 +52,12 @@ final class DatabaseOpener implements StoreOpener.Kind {
     FileGuard guard = file.guard(owner);
     check.ifPresent(later -> later.start(vertx));
     return new StoreOpener.Opened(
-        new SqliteStore(vertx, () -> pool(file.writer()), file.reader(), check, Optional.of(guard)),
+        new SqliteStore(
+            vertx,
+            () -> pool(file.guarded(file.writer(), guard)),
+            file.guarded(file.reader(), guard),
+            check,
+            Optional.of(guard)),
         setAside);
   }
 

@@ -8,11 +8,17 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.gossip.Slow;
 import io.gossip.storage.file.AuditJson;
 import io.gossip.storage.file.BatchJson;
+import io.gossip.storage.sqlite.SqliteFile;
+import io.gossip.storage.sqlite.SqliteStore;
 import io.gossip.storage.store.Batch;
+import io.gossip.storage.store.FileGuard;
+import io.gossip.storage.store.FileOwner;
 import io.gossip.storage.store.FileOwnerTest;
 import io.gossip.storage.store.Identity;
 import io.gossip.storage.store.PeerStore;
 import io.vertx.core.json.JsonObject;
+import io.vertx.jdbcclient.JDBCPool;
+import io.vertx.sqlclient.PoolOptions;
 import java.io.IOException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
@@ -20,16 +26,20 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.sql.Connection;
 import java.sql.DriverManager;
+import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
+import javax.sql.DataSource;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.sqlite.SQLiteDataSource;
 
 @Slow
 class DeletedStoreTest {
@@ -208,6 +218,39 @@ class DeletedStoreTest {
     Files.write(file(), new byte[0]);
     assertThrows(IOException.class, () -> await(store.write(Batch.of(LATER))));
     assertTrue(store.problem().contains("was overwritten"), store.problem());
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"a.db", "a.db-wal"})
+  void aDeletionJustBeforeThePoolConnectsLosesNothing(String name) throws Exception {
+    await(filled("sqlite", file()).close(1));
+    SqliteFile database = new SqliteFile(file());
+    FileGuard guard = database.guard(FileOwner.of(file()));
+    DataSource writer = database.guarded(database.writer(), guard);
+    AtomicBoolean first = new AtomicBoolean(true);
+    DataSource late =
+        new SQLiteDataSource() {
+          @Override
+          public Connection getConnection() throws SQLException {
+            if (first.getAndSet(false)) {
+              assertTrue(file().resolveSibling(name).toFile().delete());
+            }
+            return writer.getConnection();
+          }
+        };
+    PeerStore store =
+        new SqliteStore(
+            rig.vertx,
+            () -> JDBCPool.pool(rig.vertx, late, new PoolOptions().setMaxSize(1)),
+            database.guarded(database.reader(), guard),
+            Optional.empty(),
+            Optional.of(guard));
+    stores.set(0, store);
+    List<Object> before = contents(store);
+    await(store.write(Batch.of(LATER)));
+    PeerStore next = afterCrash("sqlite");
+    assertEquals(before, contents(next));
+    assertEquals(Optional.of(LATER), await(next.identity()));
   }
 
   @Test

@@ -16,6 +16,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import javax.sql.DataSource;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.sqlite.SQLiteConfig;
@@ -150,6 +151,14 @@ public final class SqliteFile {
     return new FileGuard(file, LOGS, owner, new HeldDatabase(this));
   }
 
+  /**
+   * Makes the {@link #writer} or {@link #reader} refuse connections while the files are not in
+   * place.
+   */
+  public DataSource guarded(SQLiteDataSource source, FileGuard guard) {
+    return new GuardedSource(file, source.getConfig(), guard);
+  }
+
   /** The length of the file at the path; 0 if there is none. */
   long length() {
     return file.toFile().length();
@@ -163,7 +172,7 @@ public final class SqliteFile {
 
   /** Returns a connection that has the logs open, which takes a first read. */
   Connection hold() throws SQLException {
-    Connection connection = writer().getConnection();
+    Connection connection = GuardedSource.existing(file, writer().getConfig());
     try (Statement statement = connection.createStatement()) {
       text(statement, "pragma user_version");
       return connection;

@@ -1,6 +1,5 @@
 package io.gossip.storage.sqlite;
 
-import io.gossip.storage.store.FileGuard;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.sql.Connection;
@@ -10,7 +9,6 @@ import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -27,7 +25,6 @@ final class SqliteReader {
 
   private final Vertx vertx;
   private final DataSource source;
-  private final Optional<FileGuard> guard;
   private final Supplier<Future<Void>> restore;
   private final Set<Future<?>> reading = new HashSet<>();
 
@@ -36,11 +33,9 @@ final class SqliteReader {
    *
    * @param restore puts the store back in place when the guard has noticed a change
    */
-  SqliteReader(
-      Vertx vertx, DataSource source, Optional<FileGuard> guard, Supplier<Future<Void>> restore) {
+  SqliteReader(Vertx vertx, DataSource source, Supplier<Future<Void>> restore) {
     this.vertx = vertx;
     this.source = source;
-    this.guard = guard;
     this.restore = restore;
   }
 
@@ -53,16 +48,9 @@ final class SqliteReader {
     return attempt(sql, row, values)
         .recover(
             failure ->
-                failure instanceof Displaced
+                failure instanceof GuardedSource.Displaced
                     ? restore.get().compose(restored -> attempt(sql, row, values))
                     : Future.failedFuture(failure));
-  }
-
-  /** The path does not lead to the store, so a new connection would open other files. */
-  private static final class Displaced extends SQLException {
-    Displaced(String change) {
-      super(change);
-    }
   }
 
   private <T> Future<List<T>> attempt(String sql, Function<StoredRow, T> row, Object... values) {
@@ -87,10 +75,6 @@ final class SqliteReader {
 
   private <T> List<T> rows(String sql, Function<StoredRow, T> row, Object... values)
       throws SQLException {
-    Optional<String> change = guard.flatMap(FileGuard::change);
-    if (change.isPresent()) {
-      throw new Displaced(change.get());
-    }
     try (Connection connection = source.getConnection();
         PreparedStatement statement = connection.prepareStatement(sql)) {
       for (int i = 0; i < values.length; i++) {

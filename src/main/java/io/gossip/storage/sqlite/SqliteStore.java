@@ -108,7 +108,7 @@ public final class SqliteStore implements PeerStore {
     this.vertx = vertx;
     this.writers = writers;
     this.writer = writers.get();
-    this.reader = new SqliteReader(vertx, readers, guard, this::verify);
+    this.reader = new SqliteReader(vertx, readers, this::verify);
     this.check = check;
     this.guard = guard;
   }
@@ -370,9 +370,17 @@ public final class SqliteStore implements PeerStore {
   private Future<Void> transaction(Function<SqlConnection, Future<Void>> work) {
     return inTurn(
         () ->
-            restore()
-                .compose(ready -> writer.withTransaction(work).recover(this::renewed))
+            attempt(work)
+                .recover(
+                    failure ->
+                        failure instanceof GuardedSource.Displaced
+                            ? attempt(work)
+                            : Future.failedFuture(failure))
                 .compose(written -> restore()));
+  }
+
+  private Future<Void> attempt(Function<SqlConnection, Future<Void>> work) {
+    return restore().compose(ready -> writer.withTransaction(work).recover(this::renewed));
   }
 
   private Future<Void> inTurn(Supplier<Future<Void>> work) {

@@ -80,9 +80,6 @@ final class OpenFiles implements AutoCloseable {
 
   /** Continues with the database that this node has put at the path. */
   void reopen() throws IOException, SQLException {
-    if (!Files.exists(file)) { // SQLite would create an empty one.
-      throw new IOException("it was deleted");
-    }
     RaftDatabase previous = database;
     length = 0;
     try {

@@ -28,6 +28,7 @@ import java.util.function.Consumer;
 import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 import org.sqlite.SQLiteConfig;
+import org.sqlite.SQLiteOpenMode;
 
 /**
  * A connection to {@code raft.db}, and the SQL of its format. SQLite does not detect damaged
@@ -110,10 +111,13 @@ final class RaftDatabase implements AutoCloseable {
 
   /** Opens the file for writing, and locks it until {@link #close}. */
   static RaftDatabase open(Path file) throws SQLException {
+    SQLiteConfig config = new SQLiteConfig();
+    config.resetOpenMode(
+        SQLiteOpenMode.CREATE); // An empty database must not replace a deleted one.
     return connect(
         file,
         "",
-        new SQLiteConfig(),
+        config,
         "PRAGMA synchronous = FULL",
         "PRAGMA fullfsync = ON",
         "PRAGMA journal_size_limit = " + WAL_LIMIT_BYTES,
