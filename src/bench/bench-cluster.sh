@@ -37,7 +37,8 @@ for ((round = 1; round <= rounds; round++)); do
   measure kill "$(in_turn gossip hazelcast infinispan)" --rows kill
   measure managers "$(in_turn gossip-durable etcd)" --rows put,get,lock,throughput \
     --warm-up 200s
-  "${java[@]}" -Dorg.slf4j.simpleLogger.defaultLogLevel=warn io.gossip.bench.OverheadBench \
+  "${java[@]}" -Dorg.slf4j.simpleLogger.defaultLogLevel=warn \
+    -Dorg.slf4j.simpleLogger.log.io.microraft=error io.gossip.bench.OverheadBench \
     "$results/overhead.json" || failed=1
 done
 

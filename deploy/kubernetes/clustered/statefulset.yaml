@@ -103,6 +103,7 @@ spec:
               value: >-
                 -Dvertx.gossip.config=/etc/vertx/cluster.json -XX:MaxRAMPercentage=50
                 -Dvertx.eventBus.options.port=15701
+                -Dorg.slf4j.simpleLogger.log.io.microraft=error
             # Append no port: an IPv6 address would then need brackets.
             - name: GOSSIP_ADVERTISE
               valueFrom: {fieldRef: {fieldPath: status.podIP}}

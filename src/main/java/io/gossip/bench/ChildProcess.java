@@ -25,6 +25,7 @@ import org.jspecify.annotations.NullMarked;
 final class ChildProcess implements AutoCloseable {
   static final Pattern NO_ANSWERS = Pattern.compile("(?!)");
 
+  private static final String RAFT_LOG_LEVEL = "org.slf4j.simpleLogger.log.io.microraft";
   private static final int SIGNAL_SECONDS = 10;
   private static final Set<ChildProcess> OPEN = ConcurrentHashMap.newKeySet();
 
@@ -55,10 +56,11 @@ final class ChildProcess implements AutoCloseable {
     reader.start();
   }
 
-  /** The command line of a JVM like this one, with the same class path. */
+  /** The command line of a JVM like this one, with the same class path and MicroRaft log level. */
   static List<String> java(List<String> flags, Class<?> main, List<?> arguments) {
     List<String> line = new ArrayList<>();
     line.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
+    line.add("-D" + RAFT_LOG_LEVEL + "=" + System.getProperty(RAFT_LOG_LEVEL, "error"));
     line.addAll(flags);
     line.addAll(List.of("-cp", System.getProperty("java.class.path"), main.getName()));
     arguments.forEach(argument -> line.add(argument.toString()));

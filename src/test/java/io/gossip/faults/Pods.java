@@ -102,6 +102,7 @@ final class Pods implements AutoCloseable {
         ChildJvm.command(
             "-Xmx256m",
             "-Dorg.slf4j.simpleLogger.showDateTime=true",
+            "-Dorg.slf4j.simpleLogger.log.io.microraft=error",
             "-cp",
             ChildJvm.classPath(),
             PodNode.class.getName());

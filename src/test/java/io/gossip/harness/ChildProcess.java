@@ -58,6 +58,7 @@ public class ChildProcess {
             "-XX:+ExitOnOutOfMemoryError",
             "-Dorg.slf4j.simpleLogger.showDateTime=true",
             "-Dorg.slf4j.simpleLogger.dateTimeFormat=HH:mm:ss.SSS",
+            "-Dorg.slf4j.simpleLogger.log.io.microraft=error",
             "-cp",
             classPath);
     command.addAll(List.of(arguments));

@@ -53,7 +53,7 @@ class ModulePathIT {
   private void assertWorks(String output) {
     assertThat(output).contains("module: io.gossip", "counter: 1", "metrics: 200", "gossip_up 1");
     assertThat(folder.resolve("raft/raft.db")).exists();
-    assertThat(output).doesNotContain("INFO io.microraft", "WARN io.microraft");
+    assertThat(output).as("the application controls the log level").contains("INFO io.microraft");
   }
 
   /** The argument, if any, is the data directory. */

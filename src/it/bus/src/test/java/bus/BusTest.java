@@ -50,6 +50,7 @@ class BusTest {
                 "-XX:+UseSerialGC",
                 "-XX:TieredStopAtLevel=1",
                 "-Dvertx.gossip.config=" + config,
+                "-Dorg.slf4j.simpleLogger.log.io.microraft=error",
                 "-cp",
                 System.getProperty("java.class.path"),
                 "bus.Main",

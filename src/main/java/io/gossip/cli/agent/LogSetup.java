@@ -20,6 +20,8 @@ public final class LogSetup {
           "dateTimeFormat", "yyyy-MM-dd'T'HH:mm:ss.SSSXXX",
           "showThreadName", "false",
           "showShortLogName", "true",
+          // Reports routine elections and membership changes as warnings.
+          "log.io.microraft", "error",
           // Warns on hosts with only loopback; Netty uses the MAC address only in channel IDs.
           "log.io.netty.util.internal.MacAddressUtil", "error");
 

@@ -62,12 +62,10 @@ public final class EngineVersion {
     }
     // In a shaded jar, the manifest is the application's.
     String version = engine.getImplementationVersion();
-    boolean identified = version != null && "microraft".equals(engine.getImplementationTitle());
-    if (identified && !SUPPORTED.equals(version)) {
-      return replace("MicroRaft " + version);
+    if (version != null && "microraft".equals(engine.getImplementationTitle())) {
+      return version.equals(SUPPORTED) ? null : replace("MicroRaft " + version);
     }
-    EngineLog.lower(loader); // The fingerprint loads classes that log.
-    return identified || fingerprint(loader) == SUPPORTED_FINGERPRINT
+    return fingerprint(loader) == SUPPORTED_FINGERPRINT
         ? null
         : replace("an unidentified MicroRaft version");
   }
