@@ -12,8 +12,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Chooses the address that a peer advertises when it listens on all interfaces, and decides when to
  * choose again. An address is replaced only by one of a higher rank or, once it is gone, of the
- * same rank. So a second network that comes and goes never moves the peer back and forth. Only a
- * floating address, which may move to another host, also yields to its interface's own.
+ * same rank. So a second network that comes and goes never moves the peer back and forth. Whether an
+ * address is floating is only a guess, so that orders the candidates but never causes a move.
  */
 final class AddressChoice {
   /** How long an interface may take to renew its address before another interface is used. */
@@ -49,13 +49,6 @@ final class AddressChoice {
       return extra && !(source && address instanceof Inet4Address);
     }
 
-    boolean supersedes(Candidate other) {
-      return other.floating()
-          && !floating()
-          && networkInterface.equals(other.networkInterface)
-          && Family.of(address) == Family.of(other.address);
-    }
-
     boolean internal() {
       return !defaultRoute && INTERNAL.matcher(networkInterface).matches();
     }
@@ -87,7 +80,6 @@ final class AddressChoice {
         other ->
             current == null
                 || other.rank(preferred) > current.rank(preferred)
-                || other.supersedes(current)
                 || (!kept
                     && other.rank(preferred) == current.rank(preferred)
                     && (other.networkInterface().equals(current.networkInterface())
@@ -108,10 +100,7 @@ final class AddressChoice {
   /** Whether a new address could replace the choice although the host still has it. */
   boolean provisional(Family preferred) {
     Candidate current = chosen;
-    return current == null
-        || current.internal()
-        || current.floating()
-        || !preferred.includes(current.address());
+    return current == null || current.internal() || !preferred.includes(current.address());
   }
 
   /** Equal candidates keep the host's order, in which a primary address comes first. */

@@ -137,10 +137,21 @@ class AddressChoiceTest {
   }
 
   @Test
-  void aFloatingAddressYieldsToTheOwnOneWhenThatAppears() {
-    assertEquals(ip("10.0.0.100"), choose(0, "eth0 10.0.0.100 extra"));
-    assertTrue(choice.provisional(Family.IPV4));
-    assertEquals(ip("10.0.0.5"), choose(1, "eth0 10.0.0.100 extra", "eth0 10.0.0.5"));
+  void anIpv6AddressWithoutASubnetIsKept() {
+    choose(0, "eth0 2001:db8::5 extra");
+    assertEquals(ip("2001:db8::5"), choose(60_000, "eth0 2001:db8::100", "eth0 2001:db8::5 extra"));
+  }
+
+  @Test
+  void anIpv4AddressWithoutASubnetIsKeptUntilItIsGone() {
+    choose(0, "eth0 10.0.0.5 extra");
+    assertEquals(ip("10.0.0.5"), choose(60_000, "eth0 10.0.0.5 extra", "eth0 10.0.0.100"));
+    assertEquals(ip("10.0.0.100"), choose(60_001, "eth0 10.0.0.100"));
+  }
+
+  @Test
+  void aMissingSubnetDoesNotMakeTheChoiceProvisional() {
+    choose(0, "eth0 10.0.0.5 extra");
     assertFalse(choice.provisional(Family.IPV4));
     assertTrue(choice.provisional(Family.IPV6));
   }
