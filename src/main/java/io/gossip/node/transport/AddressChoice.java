@@ -12,8 +12,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Chooses the address that a peer advertises when it listens on all interfaces, and decides when to
  * choose again. An address is replaced only by one of a higher rank or, once it is gone, of the
- * same rank. So a second network that comes and goes never moves the peer back and forth. Whether an
- * address is floating is only a guess, so that orders the candidates but never causes a move.
+ * same rank. So a second network that comes and goes never moves the peer back and forth. Whether
+ * an address is floating is only a guess, so that orders the candidates but never causes a move.
  */
 final class AddressChoice {
   /** How long an interface may take to renew its address before another interface is used. */
@@ -43,7 +43,8 @@ final class AddressChoice {
       InetAddress address,
       boolean defaultRoute,
       boolean source,
-      boolean extra) {
+      boolean extra,
+      boolean leased) {
     /** Clouds give a host its own IPv4 address without a subnet, and route from it. */
     boolean floating() {
       return extra && !(source && address instanceof Inet4Address);
@@ -110,6 +111,7 @@ final class AddressChoice {
         .thenComparing(Candidate::floating)
         .thenComparing(each -> !isPrivate(each.address()))
         .thenComparing(each -> Family.of(each.address()))
+        .thenComparing(each -> !each.leased())
         .thenComparing(each -> !each.source());
   }
 
@@ -128,7 +130,8 @@ final class AddressChoice {
                     each.address(),
                     outward.contains(each.networkInterface()),
                     host.routed().contains(each.address()),
-                    each.extra()))
+                    each.extra(),
+                    each.leased()))
         .toList();
   }
 

@@ -20,6 +20,7 @@ import java.util.Comparator;
 import java.util.HashSet;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -38,18 +39,24 @@ record HostAddresses(List<Assigned> assigned, List<InetAddress> routed) {
   /** IFA_F_TEMPORARY and IFA_F_DEPRECATED in Linux. */
   private static final int SHORT_LIVED = 0x01 | 0x20;
 
+  /** IFA_F_PERMANENT in Linux: the address has no expiry. */
+  private static final int PERMANENT = 0x80;
+
   /**
    * An address of an interface.
    *
-   * @param extra whether it looks like a floating or short-lived address: it has no subnet, or is a
-   *     temporary or deprecated IPv6 address
+   * @param extra whether it looks like a floating or short-lived address: it has no subnet and no
+   *     lease, or is a temporary or deprecated IPv6 address
+   * @param leased whether it has no subnet and expires, which is how DHCPv6 assigns a host's own
+   *     address (RFC 5942)
    */
-  record Assigned(String networkInterface, InetAddress address, boolean up, boolean extra) {}
+  record Assigned(
+      String networkInterface, InetAddress address, boolean up, boolean extra, boolean leased) {}
 
   /** Asks the operating system, so call it where blocking is allowed. */
   static HostAddresses read() throws SocketException {
     List<Assigned> assigned = new ArrayList<>();
-    Set<String> shortLived = shortLived();
+    Map<String, Integer> ipv6Flags = ipv6Flags();
     for (NetworkInterface network :
         NetworkInterface.networkInterfaces()
             .sorted(Comparator.comparingInt(NetworkInterface::getIndex))
@@ -66,13 +73,17 @@ record HostAddresses(List<Assigned> assigned, List<InetAddress> routed) {
         Collections.reverse(addresses); // The JDK lists them in the reverse of the kernel's order.
       }
       for (InetAddress ip : addresses) {
-        boolean extra =
-            withoutSubnet.contains(ip)
-                || shortLived.contains(HexFormat.of().formatHex(ip.getAddress()));
-        assigned.add(new Assigned(network.getName(), ip, up, extra));
+        int flags = ipv6Flags.getOrDefault(HexFormat.of().formatHex(ip.getAddress()), PERMANENT);
+        assigned.add(classify(network.getName(), ip, up, !withoutSubnet.contains(ip), flags));
       }
     }
     return new HostAddresses(assigned, readRouted());
+  }
+
+  static Assigned classify(String network, InetAddress ip, boolean up, boolean subnet, int flags) {
+    boolean leased = !subnet && (flags & PERMANENT) == 0;
+    boolean extra = (!subnet && !leased) || (flags & SHORT_LIVED) != 0;
+    return new Assigned(network, ip, up, extra, leased);
   }
 
   /** The source addresses of the default routes. The cost does not grow with the interfaces. */
@@ -94,21 +105,24 @@ record HostAddresses(List<Assigned> assigned, List<InetAddress> routed) {
   }
 
   /** The JDK does not report the flags of an IPv6 address. Empty except on Linux. */
-  private static Set<String> shortLived() {
+  private static Map<String, Integer> ipv6Flags() {
     try {
-      return shortLived(Files.readAllLines(Path.of("/proc/net/if_inet6"), ISO_8859_1));
+      return ipv6Flags(Files.readAllLines(Path.of("/proc/net/if_inet6"), ISO_8859_1));
     } catch (IOException notLinux) {
-      return Set.of();
+      return Map.of();
     }
   }
 
   /** Each line has the address, interface index, prefix length, scope and flags, in hexadecimal. */
-  static Set<String> shortLived(List<String> table) {
+  static Map<String, Integer> ipv6Flags(List<String> table) {
     return table.stream()
         .map(line -> line.split(" +", -1))
-        .filter(fields -> fields.length > 4 && (Long.parseLong(fields[4], 16) & SHORT_LIVED) != 0)
-        .map(fields -> fields[0])
-        .collect(Collectors.toSet());
+        .filter(fields -> fields.length > 4)
+        .collect(
+            Collectors.toMap(
+                fields -> fields[0],
+                fields -> Integer.parseUnsignedInt(fields[4], 16),
+                (one, other) -> one | other));
   }
 
   boolean has(InetAddress address) {

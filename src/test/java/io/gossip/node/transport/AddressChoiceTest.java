@@ -8,7 +8,7 @@ import io.gossip.node.transport.AddressChoice.Family;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.util.List;
-import java.util.Set;
+import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -131,9 +131,27 @@ class AddressChoiceTest {
   void aTemporaryIpv6AddressIsNotPreferredAlthoughTheHostRoutesFromIt() {
     assertChosen("2001:db8::5", "2001:db8::77", "eth0 2001:db8::77 extra", "eth0 2001:db8::5");
     assertEquals(
-        Set.of("a", "c"),
-        HostAddresses.shortLived(
+        Map.of("a", 0x01, "b", 0x80, "c", 0xa0),
+        HostAddresses.ipv6Flags(
             List.of("a 02 40 00 01     eth0", "b 02 40 00 80     eth0", "c 02 80 00 a0     eth0")));
+  }
+
+  @Test
+  void aDhcpv6LeaseIsPreferredToAnAddedAddress() {
+    assertEquals(ip("2001:db8::5"), chooseBesideSubnet(0x00), "leased");
+    assertEquals(ip("2001:db8::100"), chooseBesideSubnet(0x80), "permanent");
+    assertEquals(ip("2001:db8::100"), chooseBesideSubnet(0x20), "deprecated");
+  }
+
+  /** Chooses between a /128 with these flags and a permanent /64 that the host routes from. */
+  private static InetAddress chooseBesideSubnet(int flags) {
+    HostAddresses host =
+        new HostAddresses(
+            List.of(
+                HostAddresses.classify("eth0", ip("2001:db8::100"), true, true, 0x80),
+                HostAddresses.classify("eth0", ip("2001:db8::5"), true, false, flags)),
+            List.of(ip("2001:db8::100")));
+    return new AddressChoice(Family.BOTH).choose(0, host, Family.BOTH);
   }
 
   @Test
@@ -184,7 +202,8 @@ class AddressChoiceTest {
                         parts[0],
                         ip(parts[1]),
                         !List.of(parts).contains("down"),
-                        List.of(parts).contains("extra")))
+                        List.of(parts).contains("extra"),
+                        false))
             .toList(),
         routed.equals(NOWHERE) ? List.of() : List.of(ip(routed)));
   }
