@@ -150,7 +150,9 @@ public final class AgentCommand implements Callable<Integer> {
       description = {
         "Respond to queries named NAME with the output of COMMAND, run by /bin/sh. The"
             + " command receives the payload on standard input, and SERF_QUERY_NAME and"
-            + " SERF_SELF_NAME in its environment. Can be repeated."
+            + " SERF_SELF_NAME in its environment. The response is sent when the command exits."
+            + " Its standard output is then closed, so redirect that of a background job."
+            + " Can be repeated."
       })
   private Map<String, String> onQuery;
 

@@ -1,21 +1,20 @@
 package io.gossip.cli.agent;
 
 import io.gossip.cli.common.CommandFailed;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 
 /** A command of {@code --on-query}, and its runs that have not ended. All calls block. */
 final class QueryScript {
-  private static final int DRAINED_AT_ONCE = 4096;
+  private static final long POLL_MILLIS = 2;
 
   private final String command;
   private final @Nullable String key;
@@ -38,7 +37,7 @@ final class QueryScript {
    * @param environment set besides that of the agent, whose secrets it does not get
    * @param limit bytes of its stdout that are kept; more is read and dropped
    * @param millis after which it is killed with all that it has started
-   * @return what it wrote on stdout
+   * @return what it wrote on stdout until it exited; its background jobs keep running
    * @throws CommandFailed if it was killed or ended with another code than 0
    */
   byte[] run(byte[] input, Map<String, String> environment, int limit, long millis)
@@ -50,26 +49,20 @@ final class QueryScript {
     builder.environment().putAll(environment);
     Process process = builder.start();
     running.add(process);
-    // Apart, because what the command leaves behind may hold its stdout open for ever.
-    FutureTask<byte[]> reader = new FutureTask<>(() -> output(process, limit));
-    Thread thread = new Thread(reader, "on-query-stdout");
+    // On another thread, so that a command that does not read its input still times out.
+    Thread thread = new Thread(() -> feed(process, input), "on-query-stdin");
     thread.setDaemon(true);
     thread.start();
     try {
-      feed(process, input);
-      long end = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(millis);
-      byte[] output = reader.get(millis, TimeUnit.MILLISECONDS);
-      if (!process.waitFor(end - System.nanoTime(), TimeUnit.NANOSECONDS)) {
-        throw new TimeoutException();
-      }
+      byte[] output = output(process, limit, millis);
       if (process.exitValue() != 0) {
         throw new CommandFailed("the query handler exited with status " + process.exitValue());
       }
       return output;
     } catch (TimeoutException e) {
       throw new CommandFailed("the query handler timed out after " + millis + " ms", e);
-    } catch (ExecutionException e) {
-      throw new CommandFailed("cannot read the output of the query handler: " + e.getCause(), e);
+    } catch (IOException e) {
+      throw new CommandFailed("cannot read the output of the query handler: " + e, e);
     } finally {
       running.remove(process);
       kill(process);
@@ -96,13 +89,24 @@ final class QueryScript {
     }
   }
 
-  private static byte[] output(Process process, int limit) throws IOException {
-    try (InputStream stdout = process.getInputStream()) {
-      byte[] kept = stdout.readNBytes(limit);
-      while (stdout.readNBytes(DRAINED_AT_ONCE).length > 0) {
-        // Dropped; a command whose pipe is full would never end.
+  /** Never blocks in a read, because a background job can keep the pipe open after the exit. */
+  private static byte[] output(Process process, int limit, long millis)
+      throws IOException, InterruptedException, TimeoutException {
+    long deadline = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(millis);
+    InputStream stdout = process.getInputStream();
+    ByteArrayOutputStream kept = new ByteArrayOutputStream();
+    do {
+      // Checked before the read, which then includes everything that the command wrote.
+      boolean exited = !process.isAlive();
+      byte[] read = stdout.readNBytes(stdout.available());
+      kept.write(read, 0, Math.min(read.length, limit - kept.size()));
+      if (exited) {
+        return kept.toByteArray();
       }
-      return kept;
-    }
+      if (read.length == 0) {
+        process.waitFor(POLL_MILLIS, TimeUnit.MILLISECONDS);
+      }
+    } while (System.nanoTime() - deadline < 0);
+    throw new TimeoutException();
   }
 }
