@@ -34,6 +34,9 @@ class LayersTest {
 
   private static final String RAFT = "raft";
 
+  /** Every package that may use Vert.x may import it. */
+  private static final String ISOLATION = "isolation";
+
   private static final Map<String, Set<String>> MAY_IMPORT =
       Map.ofEntries(
           entry("member", Set.of()),
@@ -47,6 +50,7 @@ class LayersTest {
           entry("keyed", Set.of("calls", "member")),
           entry("singleton", Set.of("keyed", "calls", "member")),
           entry(RAFT, Set.of("member")),
+          entry(ISOLATION, Set.of("member")),
           entry("bus", Set.of("singleton", "keyed", "calls", "member")),
           entry(
               "node",
@@ -179,6 +183,7 @@ class LayersTest {
   private static final Set<String> UNEXPORTED =
       Set.of(
           RAFT,
+          ISOLATION,
           "calls",
           "config",
           "keyed",
@@ -205,6 +210,7 @@ class LayersTest {
 
   private static final Set<String> VERTX =
       Set.of(
+          ISOLATION,
           "bus",
           "config",
           "health",
@@ -231,7 +237,9 @@ class LayersTest {
         if (imported.startsWith("io.gossip.")) {
           String other = room(imported.substring("io.gossip.".length()));
           assertTrue(
-              other.equals(room) || MAY_IMPORT.get(room).contains(other),
+              other.equals(room)
+                  || (other.equals(ISOLATION) && VERTX.contains(room))
+                  || MAY_IMPORT.get(room).contains(other),
               file + " must not know " + other);
         }
       }

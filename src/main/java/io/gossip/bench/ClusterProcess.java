@@ -1,5 +1,6 @@
 package io.gossip.bench;
 
+import io.gossip.isolation.JsonFormat;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.time.Duration;
@@ -70,7 +71,7 @@ final class ClusterProcess implements AutoCloseable {
     if (process.ended().join() != 0) {
       progress.accept("keeping only the figures so far, because the run failed: " + problem);
     }
-    return new JsonObject(figures);
+    return JsonFormat.object(figures);
   }
 
   @Override

@@ -1,5 +1,6 @@
 package io.gossip.bench;
 
+import io.gossip.isolation.JsonFormat;
 import io.vertx.core.json.DecodeException;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
@@ -35,7 +36,7 @@ final class ClusterResults {
   private static JsonArray managers(Path file) throws IOException {
     String rule = "--append must name a file with results of bench cluster, was " + file;
     try {
-      JsonObject saved = new JsonObject(Files.readString(file));
+      JsonObject saved = JsonFormat.object(Files.readString(file));
       if ("cluster".equals(saved.getValue("scenario"))
           && saved.getValue("managers") instanceof JsonArray managers) {
         return managers;
@@ -70,7 +71,7 @@ final class ClusterResults {
       report.field(figure.getKey()).add(((Number) figure.getValue()).doubleValue());
     }
     if (file != null) {
-      Files.writeString(file, toJson().encodePrettily());
+      Files.writeString(file, JsonFormat.indented(toJson()));
     }
   }
 

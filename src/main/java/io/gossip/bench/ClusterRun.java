@@ -3,6 +3,7 @@ package io.gossip.bench;
 import io.gossip.bench.ClusterPlan.Row;
 import io.gossip.bus.Addresses;
 import io.gossip.bus.LocalBus;
+import io.gossip.isolation.JsonFormat;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.VertxOptions;
@@ -68,7 +69,7 @@ public final class ClusterRun {
 
   private ClusterRun(String kind, List<Integer> ports) {
     String json = System.getProperty(PLAN_PROPERTY);
-    this.plan = json == null ? ClusterPlan.defaults() : ClusterPlan.of(new JsonObject(json));
+    this.plan = json == null ? ClusterPlan.defaults() : ClusterPlan.of(JsonFormat.object(json));
     this.kind = kind;
     this.ports = ports;
   }
@@ -81,7 +82,7 @@ public final class ClusterRun {
     int number = Integer.parseInt(arguments[1]);
     Thread.currentThread().setUncaughtExceptionHandler(ClusterRun::fail);
     if (number == 0) {
-      System.out.println(ClusterProcess.FIGURES + run.measure(Turns.start()).encode());
+      System.out.println(ClusterProcess.FIGURES + JsonFormat.text(run.measure(Turns.start())));
     } else {
       run.serve(number);
     }
@@ -124,7 +125,7 @@ public final class ClusterRun {
     NewConsumers.serve(vertx, number);
     bus.consumer("echo." + number, message -> message.reply(message.body()));
     bus.consumer("work", message -> message.reply("")).completion().await(30, TimeUnit.SECONDS);
-    System.out.println(figures.encode());
+    System.out.println(JsonFormat.text(figures));
     if (System.in.read() >= 0) { // the input ends when the first node has exited
       vertx.close().await(30, TimeUnit.SECONDS);
     }
@@ -192,7 +193,7 @@ public final class ClusterRun {
     // After the outages, because Hazelcast would still be busy with the departure of the clients.
     if (plan.has(Row.CLIENTS)) {
       // Prints the figures so far, because this many nodes can overload a small machine.
-      System.out.println(ClusterProcess.FIGURES + figures.encode());
+      System.out.println(ClusterProcess.FIGURES + JsonFormat.text(figures));
       clients(load(vertx, store), figures);
     }
     // Last, because the addresses would slow down every later step.
@@ -355,7 +356,7 @@ public final class ClusterRun {
   /** The command line of a node. */
   static List<String> command(String kind, int number, List<Integer> ports, ClusterPlan plan) {
     List<String> flags = new ArrayList<>(ClusterBench.FLAGS);
-    flags.add("-D" + PLAN_PROPERTY + "=" + plan.toJson().encode());
+    flags.add("-D" + PLAN_PROPERTY + "=" + JsonFormat.text(plan.toJson()));
     List<Object> arguments = new ArrayList<>(List.of(kind, number));
     arguments.addAll(ports);
     return ChildProcess.java(flags, ClusterRun.class, arguments);
@@ -370,7 +371,7 @@ public final class ClusterRun {
     others.add(process);
     return process
         .next(Duration.ofMinutes(5))
-        .map(JsonObject::new)
+        .map(JsonFormat::object)
         .orElseThrow(() -> new IOException("node " + number + " with " + kind + " did not start"));
   }
 

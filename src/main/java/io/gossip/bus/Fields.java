@@ -1,5 +1,6 @@
 package io.gossip.bus;
 
+import io.gossip.isolation.UserJson;
 import io.gossip.member.Bytes;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
@@ -54,7 +55,7 @@ final class Fields {
 
   /** A value as a message shows it, cut when it is long. */
   static String shown(Object value) {
-    return cut(value instanceof CharSequence ? "\"" + value + "\"" : String.valueOf(value), 100);
+    return cut(value instanceof CharSequence ? "\"" + value + "\"" : UserJson.shown(value), 100);
   }
 
   private static String cut(String text, int length) {

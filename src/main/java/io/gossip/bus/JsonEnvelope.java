@@ -1,8 +1,10 @@
 package io.gossip.bus;
 
+import io.gossip.isolation.JsonFormat;
 import io.gossip.member.Bytes;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.json.JsonObject;
+import java.util.Arrays;
 
 /**
  * Wraps JSON requests and replies between members. Each envelope is a {@link ClusterMessage}, so
@@ -34,10 +36,12 @@ public final class JsonEnvelope {
   }
 
   public Bytes encode(JsonObject body) {
-    return Bytes.wrap(Buffer.buffer(prefix.toArray()).appendBuffer(body.toBuffer()).getBytes());
+    return Bytes.wrap(
+        Buffer.buffer(prefix.toArray()).appendBuffer(JsonFormat.buffer(body)).getBytes());
   }
 
   public JsonObject decode(Bytes payload) {
-    return Buffer.buffer(payload.toArray()).slice(prefix.length(), payload.length()).toJsonObject();
+    return JsonFormat.object(
+        Bytes.wrap(Arrays.copyOfRange(payload.toArray(), prefix.length(), payload.length())));
   }
 }

@@ -4,11 +4,10 @@ import com.fasterxml.jackson.core.JsonLocation;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.JsonToken;
+import io.gossip.isolation.JsonFormat;
 import io.vertx.core.json.DecodeException;
-import io.vertx.core.json.Json;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
-import io.vertx.core.json.jackson.JacksonCodec;
 import java.io.IOException;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -64,7 +63,7 @@ public final class JsonText {
   /** Parses JSON, falling back to a string, for example for the commit 12e4567. */
   public static @Nullable Object valueOrText(String typed) {
     try {
-      Object value = Json.decodeValue(typed);
+      Object value = JsonFormat.value(typed);
       return overflows(value) ? typed : value;
     } catch (DecodeException e) {
       return typed;
@@ -72,7 +71,7 @@ public final class JsonText {
   }
 
   /** Describes a value for an error message: a short one literally, others by their type. */
-  public static String described(Object value) {
+  public static String described(@Nullable Object value) {
     if (value instanceof String text) {
       return text.length() > LONGEST_SHOWN ? "a long string" : "the string \"" + text + "\"";
     }
@@ -107,7 +106,7 @@ public final class JsonText {
 
   /** Counts the values without building them. */
   private static void checkSize(String text) {
-    try (JsonParser parser = JacksonCodec.createParser(text)) {
+    try (JsonParser parser = JsonFormat.parser(text)) {
       int values = 0;
       for (JsonToken token = parser.nextToken(); token != null; token = parser.nextToken()) {
         if (!token.isStructEnd() && ++values > MAX_VALUES) {
@@ -120,7 +119,7 @@ public final class JsonText {
   }
 
   /** Whether it holds a number such as 1e999, which would be written as the text "Infinity". */
-  private static boolean overflows(Object value) {
+  private static boolean overflows(@Nullable Object value) {
     Iterable<?> parts =
         value instanceof JsonObject object
             ? object.stream().map(Map.Entry::getValue).toList()
@@ -146,14 +145,14 @@ public final class JsonText {
         "must be a JSON " + kind + ", was " + OptionRule.shown(described(value)));
   }
 
-  private static Object read(String text) {
+  private static @Nullable Object read(String text) {
     if (text.isBlank()) {
       throw new IllegalArgumentException("is empty");
     }
-    JsonParser parser = JacksonCodec.createParser(text);
+    JsonParser parser = JsonFormat.parser(text);
     parser.enable(JsonParser.Feature.STRICT_DUPLICATE_DETECTION);
     try {
-      return JacksonCodec.fromParser(parser, Object.class);
+      return JsonFormat.value(parser);
     } catch (DecodeException e) {
       throw new IllegalArgumentException(problem(e));
     }

@@ -1,5 +1,6 @@
 package io.gossip.bus;
 
+import io.gossip.isolation.UserJson;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.lang.reflect.Method;
@@ -122,7 +123,7 @@ public final class OptionRule {
 
   /** A value for a message; what may be a key in it is left out, as messages go to logs. */
   public static String shown(Object value) {
-    return BASE64.matcher(String.valueOf(value)).replaceAll(OptionRule::masked);
+    return BASE64.matcher(UserJson.shown(value)).replaceAll(OptionRule::masked);
   }
 
   private static String masked(MatchResult found) {

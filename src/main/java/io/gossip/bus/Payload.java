@@ -1,5 +1,6 @@
 package io.gossip.bus;
 
+import io.gossip.isolation.UserJson;
 import io.gossip.member.Bytes;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.json.JsonObject;
@@ -20,6 +21,6 @@ public interface Payload {
    * @throws io.vertx.core.json.DecodeException if it is not a JSON object
    */
   default JsonObject json() {
-    return buffer().toJsonObject();
+    return UserJson.object(buffer());
   }
 }

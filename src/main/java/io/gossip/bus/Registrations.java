@@ -1,7 +1,7 @@
 package io.gossip.bus;
 
+import io.gossip.isolation.JsonFormat;
 import io.gossip.member.Bytes;
-import io.vertx.core.buffer.Buffer;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.ArrayList;
@@ -98,7 +98,7 @@ public final class Registrations {
    * @throws RuntimeException if the value is malformed
    */
   public static Registrations decode(Bytes value, UnaryOperator<String> one) {
-    JsonObject json = new JsonObject(Buffer.buffer(value.toArray()));
+    JsonObject json = JsonFormat.object(value);
     List<String> addresses = new ArrayList<>();
     int[] handlers = new int[json.getJsonArray("on").size()];
     String before = "";

@@ -1,11 +1,11 @@
 package io.gossip.bus;
 
+import io.gossip.isolation.JsonFormat;
+import io.gossip.isolation.UserJson;
 import io.gossip.member.Bytes;
 import io.gossip.member.StateEntry;
 import io.gossip.member.StateVersion;
-import io.vertx.core.buffer.Buffer;
 import io.vertx.core.json.DecodeException;
-import io.vertx.core.json.Json;
 import io.vertx.core.json.JsonObject;
 import java.util.OptionalLong;
 
@@ -34,7 +34,7 @@ public final class StateJson {
     return new StateEntry(
         fields.text("peer"),
         fields.text("key"),
-        deleted ? Bytes.EMPTY : bytes(json.getValue("value")),
+        deleted ? Bytes.EMPTY : JsonFormat.bytes(json.getValue("value")),
         version(fields.object("version")),
         fields.number("since"),
         fields.has("expiresAt")
@@ -70,7 +70,7 @@ public final class StateJson {
       return bytes.text();
     }
     try {
-      return Json.decodeValue(Buffer.buffer(bytes.toArray()));
+      return UserJson.value(bytes);
     } catch (DecodeException e) {
       return bytes.text();
     }
@@ -99,6 +99,6 @@ public final class StateJson {
 
   /** Encodes a JSON value. Size limits apply to the encoded length. */
   public static Bytes bytes(Object value) {
-    return Bytes.wrap(Json.encodeToBuffer(value).getBytes());
+    return UserJson.bytes(value);
   }
 }

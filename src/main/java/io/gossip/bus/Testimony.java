@@ -1,5 +1,6 @@
 package io.gossip.bus;
 
+import io.gossip.isolation.JsonFormat;
 import io.gossip.member.Bytes;
 import io.gossip.member.Evidence;
 import io.gossip.member.Member;
@@ -66,6 +67,6 @@ public record Testimony(MemberState state, long since, String reason, Evidence e
   }
 
   private static Bytes text(Testimony testimony) {
-    return Bytes.ofText(testimony.toJson().encode());
+    return Bytes.ofText(JsonFormat.text(testimony.toJson()));
   }
 }

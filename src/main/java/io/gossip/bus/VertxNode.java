@@ -1,7 +1,7 @@
 package io.gossip.bus;
 
+import io.gossip.isolation.UserJson;
 import io.gossip.member.Bytes;
-import io.vertx.core.buffer.Buffer;
 import io.vertx.core.json.JsonObject;
 import org.jspecify.annotations.Nullable;
 
@@ -54,7 +54,7 @@ public record VertxNode(String run, String host, int port, @Nullable JsonObject 
    * @throws RuntimeException if the value is malformed
    */
   public static VertxNode of(Bytes value) {
-    JsonObject json = new JsonObject(Buffer.buffer(value.toArray()));
+    JsonObject json = UserJson.object(value.text());
     Fields fields = Fields.of(json);
     return new VertxNode(
         fields.text("run"),

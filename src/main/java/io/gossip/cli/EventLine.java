@@ -2,6 +2,7 @@ package io.gossip.cli;
 
 import io.gossip.cli.common.MemberTable;
 import io.gossip.cli.common.Payload;
+import io.gossip.isolation.JsonFormat;
 import io.gossip.member.Printable;
 import io.vertx.core.json.JsonObject;
 import java.time.Instant;
@@ -30,7 +31,7 @@ final class EventLine {
     if (type.equals("recovery")) {
       return event.getString("message");
     }
-    return event.encode();
+    return JsonFormat.text(event);
   }
 
   private static String member(JsonObject event, JsonObject member) {

@@ -4,8 +4,8 @@ import io.gossip.cli.common.AgentApi;
 import io.gossip.cli.common.Answer;
 import io.gossip.cli.common.MemberTable;
 import io.gossip.cli.common.TextRows;
+import io.gossip.isolation.JsonFormat;
 import io.gossip.member.Printable;
-import io.vertx.core.json.Json;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.time.Clock;
@@ -94,7 +94,7 @@ final class GossipInfoCommand implements Callable<Integer> {
           "  " + Printable.of(key.getString("key")),
           version.getLong("generation") + "." + version.getLong("counter"),
           age(key.getLong("since")),
-          Printable.of(Json.encode(key.getValue("value"))));
+          Printable.of(JsonFormat.text(key.getValue("value"))));
     }
     String head = Printable.of(peer.getString("name") + " " + peer.getString("address"));
     return head + System.lineSeparator() + rows.text();

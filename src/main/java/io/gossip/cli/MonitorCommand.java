@@ -4,6 +4,7 @@ import io.gossip.cli.common.AgentApi;
 import io.gossip.cli.common.CommandFailed;
 import io.gossip.cli.common.EventFeed;
 import io.gossip.cli.common.WrongUsage;
+import io.gossip.isolation.JsonFormat;
 import io.gossip.member.Printable;
 import io.vertx.core.json.DecodeException;
 import io.vertx.core.json.JsonObject;
@@ -74,7 +75,7 @@ final class MonitorCommand implements Callable<Integer> {
         if (!feed.place().isEmpty()) {
           place = feed.place();
         }
-        show(said.type(), new JsonObject(said.data()));
+        show(said.type(), JsonFormat.object(said.data()));
       } catch (DecodeException | ClassCastException e) {
         note("ignoring an invalid event from the agent: " + e.getMessage());
       }
@@ -87,7 +88,7 @@ final class MonitorCommand implements Callable<Integer> {
       case "relist" -> note("some events were missed; run gossip members for the current list");
       default -> {
         JsonObject event = type.isEmpty() ? data : typed(type, data);
-        print(json ? event.encode() : EventLine.of(event));
+        print(json ? JsonFormat.text(event) : EventLine.of(event));
       }
     }
   }

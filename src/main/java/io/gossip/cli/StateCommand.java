@@ -5,8 +5,8 @@ import io.gossip.bus.internal.Operation;
 import io.gossip.cli.common.AgentApi;
 import io.gossip.cli.common.Answer;
 import io.gossip.cli.common.DurationText;
+import io.gossip.isolation.JsonFormat;
 import io.gossip.member.Printable;
-import io.vertx.core.json.Json;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.time.Duration;
@@ -42,7 +42,7 @@ final class StateCommand {
             + "  "
             + entry.getString("key")
             + "  "
-            + Json.encode(entry.getValue("value"))
+            + JsonFormat.text(entry.getValue("value"))
             + (channel == null ? "" : "  in " + channel)
             + (entry.getBoolean("stale", false) ? "  (stale)" : ""));
   }
@@ -68,7 +68,7 @@ final class StateCommand {
         parameters.put("peer", owner);
       }
       JsonObject entry = agent.get("state", parameters);
-      answer.print(entry, Printable.of(Json.encode(entry.getValue("value"))));
+      answer.print(entry, Printable.of(JsonFormat.text(entry.getValue("value"))));
       return 0;
     }
   }

@@ -19,6 +19,7 @@ import io.gossip.bus.Recovery;
 import io.gossip.bus.TagUpdate;
 import io.gossip.bus.WatchesAnswer;
 import io.gossip.bus.Why;
+import io.gossip.isolation.UserJson;
 import io.gossip.member.Bytes;
 import io.gossip.member.Member;
 import io.gossip.member.MemberEvent;
@@ -476,6 +477,6 @@ public interface GossipClient {
   }
 
   private static Bytes bytes(JsonObject payload) {
-    return bytes(Objects.requireNonNull(payload, "payload must not be null").toBuffer());
+    return bytes(UserJson.buffer(Objects.requireNonNull(payload, "payload must not be null")));
   }
 }

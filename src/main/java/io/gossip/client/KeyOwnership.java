@@ -3,6 +3,7 @@ package io.gossip.client;
 import io.gossip.bus.DirectRequest;
 import io.gossip.bus.FailureCode;
 import io.gossip.bus.QueryAnswers;
+import io.gossip.isolation.UserJson;
 import io.gossip.member.Bytes;
 import io.gossip.member.Member;
 import io.gossip.member.Printable;
@@ -89,7 +90,7 @@ public final class KeyOwnership {
 
   /** Sends a JSON request to the owner of a key, with a timeout of five seconds. */
   public Future<QueryAnswers.Response> request(String key, String name, JsonObject payload) {
-    Buffer encoded = Objects.requireNonNull(payload, "payload must not be null").toBuffer();
+    Buffer encoded = UserJson.buffer(Objects.requireNonNull(payload, "payload must not be null"));
     return request(key, name, encoded, DirectRequest.DEFAULT_TIMEOUT_MILLIS);
   }
 

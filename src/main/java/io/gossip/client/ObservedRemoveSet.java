@@ -1,5 +1,6 @@
 package io.gossip.client;
 
+import io.gossip.isolation.JsonFormat;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.HashSet;
@@ -174,6 +175,6 @@ final class ObservedRemoveSet {
 
   @Override
   public String toString() {
-    return toJson().encode();
+    return JsonFormat.text(toJson());
   }
 }

@@ -2,6 +2,7 @@ package io.gossip.config;
 
 import io.gossip.bus.DidYouMean;
 import io.gossip.bus.OptionRule;
+import io.gossip.isolation.UserJson;
 import io.gossip.member.Printable;
 import io.gossip.node.GossipOptions;
 import io.gossip.storage.StorageOptions;
@@ -67,7 +68,7 @@ public final class MisnamedVariables {
    */
   public static List<String> warnings(
       Map<String, String> environment, JsonObject file, Collection<String> fileOnly) {
-    String text = file.encode();
+    String text = UserJson.shown(file);
     List<String> warnings = new ArrayList<>();
     new TreeMap<>(environment)
         .forEach(

@@ -2,6 +2,7 @@ package io.gossip.node;
 
 import io.gossip.bus.BuildInfo;
 import io.gossip.bus.VertxNode;
+import io.gossip.isolation.JsonFormat;
 import io.gossip.member.Bytes;
 import io.gossip.protocol.Hash64;
 import io.vertx.core.json.JsonObject;
@@ -114,6 +115,6 @@ public final class EffectiveSettings {
   }
 
   private static Bytes bytes(JsonObject value) {
-    return Bytes.wrap(value.toBuffer().getBytes());
+    return JsonFormat.bytes(value);
   }
 }

@@ -2,6 +2,7 @@ package io.gossip.node;
 
 import io.gossip.bus.OthersAnswer;
 import io.gossip.bus.Testimony;
+import io.gossip.isolation.JsonFormat;
 import io.gossip.member.Bytes;
 import io.gossip.member.Member;
 import io.gossip.member.MemberAddress;
@@ -11,7 +12,6 @@ import io.gossip.peer.PeerEffects;
 import io.gossip.serf.IncomingQuery;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
-import io.vertx.core.json.JsonObject;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -86,7 +86,7 @@ final class EvidenceQueries {
   /** Ignores a malformed response. */
   private static Optional<Testimony> read(Bytes payload) {
     try {
-      return Optional.of(Testimony.ofJson(new JsonObject(payload.text())));
+      return Optional.of(Testimony.ofJson(JsonFormat.object(payload.text())));
     } catch (RuntimeException e) {
       return Optional.empty();
     }

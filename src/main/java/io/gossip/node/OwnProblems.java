@@ -2,6 +2,7 @@ package io.gossip.node;
 
 import io.gossip.bus.internal.ProblemJson;
 import io.gossip.bus.internal.ProblemLog;
+import io.gossip.isolation.JsonFormat;
 import io.gossip.member.Bytes;
 import io.gossip.member.Problem;
 import io.vertx.core.Future;
@@ -61,7 +62,7 @@ final class OwnProblems {
     if (reworded || !outline(report).equals(outline(published))) {
       JsonObject json = ProblemJson.addTo(new JsonObject(), report);
       publisher
-          .apply(report.isEmpty() ? Bytes.EMPTY : Bytes.ofText(json.encode()))
+          .apply(report.isEmpty() ? Bytes.EMPTY : Bytes.ofText(JsonFormat.text(json)))
           .onSuccess(
               done -> {
                 published = report;
@@ -77,7 +78,7 @@ final class OwnProblems {
     List<Problem> report = new ArrayList<>();
     int room = MAX_PUBLISHED_BYTES;
     for (Problem problem : ordered) {
-      int size = ProblemJson.encode(problem).toBuffer().length() + 1;
+      int size = JsonFormat.buffer(ProblemJson.encode(problem)).length() + 1;
       if (size <= room) {
         room -= size;
         report.add(problem);

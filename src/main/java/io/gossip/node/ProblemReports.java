@@ -4,6 +4,7 @@ import io.gossip.bus.internal.Monitoring;
 import io.gossip.bus.internal.ProblemJson;
 import io.gossip.bus.internal.Shortages;
 import io.gossip.calls.CallSeries.Totals;
+import io.gossip.isolation.JsonFormat;
 import io.gossip.member.Bytes;
 import io.gossip.member.MemberEvent;
 import io.gossip.member.MemberEventType;
@@ -85,7 +86,7 @@ final class ProblemReports implements NodeListener {
     others.remove(entry.peer());
     try {
       if (!entry.gone()) {
-        others.put(entry.peer(), ProblemJson.in(new JsonObject(entry.value().text())));
+        others.put(entry.peer(), ProblemJson.in(JsonFormat.object(entry.value().text())));
       }
     } catch (DecodeException | ClassCastException e) {
       LOG.warn("Ignoring the invalid key {} of {}", KEY, Printable.of(entry.peer()));

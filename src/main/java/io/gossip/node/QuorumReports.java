@@ -7,13 +7,13 @@ import io.gossip.bus.SharedDataEvent;
 import io.gossip.bus.VertxNode;
 import io.gossip.bus.internal.DataReport;
 import io.gossip.bus.internal.Shortages;
+import io.gossip.isolation.JsonFormat;
 import io.gossip.member.MemberEvent;
 import io.gossip.member.MemberEventType;
 import io.gossip.member.Newest;
 import io.gossip.member.Printable;
 import io.gossip.member.QuorumStatus;
 import io.gossip.member.StateEntry;
-import io.vertx.core.buffer.Buffer;
 import io.vertx.core.eventbus.ReplyException;
 import io.vertx.core.json.DecodeException;
 import io.vertx.core.json.JsonArray;
@@ -128,7 +128,7 @@ final class QuorumReports implements NodeListener {
   }
 
   private static JsonObject json(StateEntry entry) {
-    return Buffer.buffer(entry.value().toArray()).toJsonObject();
+    return JsonFormat.object(entry.value());
   }
 
   private void report(Recovery recovery) {

@@ -9,6 +9,7 @@ import io.gossip.bus.Recovery;
 import io.gossip.bus.SharedDataConflict;
 import io.gossip.bus.StateJson;
 import io.gossip.client.KeyedRequest;
+import io.gossip.isolation.UserJson;
 import io.gossip.member.Bytes;
 import io.gossip.member.Member;
 import io.gossip.member.MemberEventType;
@@ -206,7 +207,7 @@ public final class FakeGossip {
 
   /** Simulates a user event with a JSON payload from another member. */
   public EventHeard event(String name, JsonObject payload) {
-    return event(name, payload.toBuffer());
+    return event(name, UserJson.buffer(payload));
   }
 
   /** Simulates an opaque message from a member to this peer. */

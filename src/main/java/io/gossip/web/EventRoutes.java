@@ -1,6 +1,7 @@
 package io.gossip.web;
 
 import io.gossip.bus.FailureCode;
+import io.gossip.isolation.JsonFormat;
 import io.gossip.web.api.EventLog;
 import io.gossip.web.api.EventStream;
 import io.gossip.web.api.EventStreams;
@@ -80,7 +81,7 @@ final class EventRoutes {
       page.append(seq == first ? "" : ",").append(log.event(seq));
     }
     page.append("],\"truncated\":").append(!whole);
-    page.append(",\"notices\":").append(streams.notices().toJson().encode()).append('}');
+    page.append(",\"notices\":").append(JsonFormat.text(streams.notices().toJson())).append('}');
     JsonResponse.of(rc.vertx(), Buffer.buffer(page.toString()))
         .onComplete(answer -> answer.send(rc), problem -> Problem.send(rc, problem));
   }

@@ -11,6 +11,7 @@ import io.gossip.bus.TextFile;
 import io.gossip.health.Health;
 import io.gossip.health.HealthTimeline;
 import io.gossip.health.History;
+import io.gossip.isolation.JsonFormat;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.eventbus.ReplyException;
 import io.vertx.core.json.JsonArray;
@@ -57,7 +58,7 @@ final class Explanation {
     return explanation
         .response
         .appendString("],\"history\":")
-        .appendBuffer(History.of(film, notes, List.of()).toJson().toBuffer())
+        .appendBuffer(JsonFormat.buffer(History.of(film, notes, List.of()).toJson()))
         .appendString("}");
   }
 
@@ -76,7 +77,7 @@ final class Explanation {
     if (!health.equals(previous)) {
       response
           .appendString(previous == null ? "" : ",")
-          .appendBuffer(HealthTimeline.toJson(at, health).toBuffer());
+          .appendBuffer(JsonFormat.buffer(HealthTimeline.toJson(at, health)));
       previous = health;
     }
     if (response.length() > ExplainRoute.MAX_BYTES) {

@@ -1,6 +1,7 @@
 package io.gossip.web;
 
 import io.gossip.bus.OptionRule;
+import io.gossip.isolation.JsonFormat;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
@@ -52,7 +53,7 @@ public final class GossipDashboard {
     Context caller = vertx.getOrCreateContext();
     String scope =
         Objects.requireNonNullElseGet(caller.deploymentID(), () -> UUID.randomUUID().toString());
-    String key = scope + options.toJson().encode();
+    String key = scope + JsonFormat.text(options.toJson());
     LocalMap<String, Shared> dashboards = vertx.sharedData().getLocalMap(SHARED);
     CompletableFuture<GossipDashboard> created = new CompletableFuture<>();
     Shared existing = dashboards.putIfAbsent(key, new Shared(created));

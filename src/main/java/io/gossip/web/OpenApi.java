@@ -1,6 +1,7 @@
 package io.gossip.web;
 
-import io.vertx.core.buffer.Buffer;
+import io.gossip.isolation.JsonFormat;
+import io.gossip.member.Bytes;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
@@ -79,7 +80,7 @@ final class OpenApi {
         throw new IllegalStateException(
             "the vertx-gossip build is incomplete: missing resource " + resource);
       }
-      return Buffer.buffer(in.readAllBytes()).toJsonObject();
+      return JsonFormat.object(Bytes.wrap(in.readAllBytes()));
     }
   }
 }

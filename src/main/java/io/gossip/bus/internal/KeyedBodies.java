@@ -1,5 +1,6 @@
 package io.gossip.bus.internal;
 
+import io.gossip.isolation.UserJson;
 import io.gossip.keyed.Settings;
 import io.gossip.member.Bytes;
 import io.gossip.member.LimitExceeded;
@@ -47,10 +48,10 @@ public final class KeyedBodies {
 
   private static final List<Type<?>> TYPES =
       List.of(
-          new Type<>("object", JsonObject.class, JsonObject::toBuffer, JsonObject::new),
+          new Type<>("object", JsonObject.class, UserJson::buffer, UserJson::object),
           new Type<>("buffer", Buffer.class, data -> data, Buffer::copy),
           Type.ofText("string", String.class, text -> text),
-          new Type<>("array", JsonArray.class, JsonArray::toBuffer, JsonArray::new),
+          new Type<>("array", JsonArray.class, UserJson::buffer, UserJson::array),
           new Type<>("bytes", byte[].class, Buffer::buffer, Buffer::getBytes),
           Type.ofText("int", Integer.class, Integer::valueOf),
           Type.ofText("long", Long.class, Long::valueOf),

@@ -59,8 +59,9 @@ public final class KeyedRosters {
   }
 
   public static Roster decode(JsonObject roster) {
+    // Earlier versions stored no empty list if the application's mapper omits empty values.
     List<Status> servers =
-        roster.getJsonArray("servers").stream()
+        roster.getJsonArray("servers", new JsonArray()).stream()
             .map(JsonObject.class::cast)
             .map(
                 server ->

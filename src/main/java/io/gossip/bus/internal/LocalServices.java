@@ -3,12 +3,12 @@ package io.gossip.bus.internal;
 import io.gossip.calls.CallKind;
 import io.gossip.calls.CallRecorder;
 import io.gossip.calls.CallSeries;
+import io.gossip.isolation.JsonFormat;
 import io.gossip.keyed.KeyedMember;
 import io.gossip.member.Bytes;
 import io.gossip.singleton.Candidate;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
-import io.vertx.core.buffer.Buffer;
 import io.vertx.core.json.JsonObject;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -88,7 +88,7 @@ public final class LocalServices implements MemberCalls.Endpoint {
 
   @Override
   public Future<Bytes> handle(String from, Bytes payload, long timeoutMillis) {
-    JsonObject request = new JsonObject(Buffer.buffer(payload.toArray()));
+    JsonObject request = JsonFormat.object(payload);
     String op = request.getString("op", "");
     Future<JsonObject> response =
         switch (op) {
@@ -99,7 +99,7 @@ public final class LocalServices implements MemberCalls.Endpoint {
               Future.failedFuture(
                   new IllegalArgumentException("op must be activity, keys or locate, was " + op));
         };
-    return response.map(json -> Bytes.wrap(json.toBuffer().getBytes()));
+    return response.map(json -> JsonFormat.bytes(json));
   }
 
   private Future<JsonObject> read(JsonObject request, Function<KeyedMember, JsonObject> reader) {

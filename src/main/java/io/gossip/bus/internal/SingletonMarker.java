@@ -1,5 +1,6 @@
 package io.gossip.bus.internal;
 
+import io.gossip.isolation.JsonFormat;
 import io.gossip.member.Bytes;
 import io.gossip.member.StateEntry;
 import io.gossip.singleton.Encoding;
@@ -20,7 +21,7 @@ public final class SingletonMarker implements Encoding {
 
   @Override
   public Bytes candidacy() {
-    return Bytes.wrap(TransientKeys.candidacy().toBuffer().getBytes());
+    return JsonFormat.bytes(TransientKeys.candidacy());
   }
 
   @Override
@@ -30,7 +31,7 @@ public final class SingletonMarker implements Encoding {
 
   @Override
   public Bytes encode(Marker marker) {
-    return Bytes.wrap(toJson(marker).toBuffer().getBytes());
+    return JsonFormat.bytes(toJson(marker));
   }
 
   @Override

@@ -1,9 +1,9 @@
 package io.gossip.bus.internal;
 
+import io.gossip.isolation.JsonFormat;
 import io.gossip.member.StateEntry;
 import io.gossip.singleton.Election;
 import io.vertx.core.json.DecodeException;
-import io.vertx.core.json.Json;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.List;
@@ -52,7 +52,7 @@ public final class TransientKeys {
   /** Returns an entry's value, or an empty object if the value is not a JSON object. */
   static JsonObject object(StateEntry entry) {
     try {
-      return Json.decodeValue(entry.value().text()) instanceof JsonObject json
+      return JsonFormat.value(entry.value().text()) instanceof JsonObject json
           ? json
           : new JsonObject();
     } catch (DecodeException notJson) {

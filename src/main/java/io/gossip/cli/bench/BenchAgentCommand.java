@@ -8,6 +8,7 @@ import io.gossip.cli.common.TemporaryFolder;
 import io.gossip.cli.common.TextRows;
 import io.gossip.cli.common.ThisProgram;
 import io.gossip.cli.common.WrongUsage;
+import io.gossip.isolation.JsonFormat;
 import io.vertx.core.json.JsonObject;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -110,7 +111,7 @@ final class BenchAgentCommand implements Callable<Integer> {
       report.put(JAR + JOIN, join(List.of()));
       report.put(DEPLOYED + JOIN, join(List.of(BenchIdleCommand.DEPLOYED.split(" "))));
     }
-    command.commandLine().getOut().println(json ? report.encodePrettily() : table(report));
+    command.commandLine().getOut().println(json ? JsonFormat.indented(report) : table(report));
     command.commandLine().getOut().flush();
     return 0;
   }
@@ -158,7 +159,7 @@ final class BenchAgentCommand implements Callable<Integer> {
       throw new CommandFailed(
           "the sequential join benchmark exited with status " + process.exitValue());
     }
-    return new JsonObject(said);
+    return JsonFormat.object(said);
   }
 
   private static Process end(Process process) {

@@ -6,6 +6,7 @@ import io.gossip.bench.ClusterPlan.Row;
 import io.gossip.cli.common.DurationText;
 import io.gossip.cli.common.Numbers;
 import io.gossip.cli.common.TemporaryFolder;
+import io.gossip.isolation.JsonFormat;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Path;
@@ -167,7 +168,8 @@ final class BenchClusterCommand implements Callable<Integer> {
               err.flush();
             });
     PrintWriter out = command.commandLine().getOut();
-    out.println((append == null ? bench.run(repeat) : bench.run(repeat, append)).encodePrettily());
+    out.println(
+        JsonFormat.indented((append == null ? bench.run(repeat) : bench.run(repeat, append))));
     out.flush();
   }
 }

@@ -4,6 +4,7 @@ import io.gossip.bench.BenchSetup;
 import io.gossip.bench.PeerKind;
 import io.gossip.cli.common.Numbers;
 import io.gossip.cli.common.ThisProgram;
+import io.gossip.isolation.JsonFormat;
 import io.vertx.core.json.JsonObject;
 import java.io.PrintWriter;
 import java.util.ArrayList;
@@ -56,7 +57,7 @@ final class BenchCommon {
 
   int figures(JsonObject document) {
     PrintWriter out = command.commandLine().getOut();
-    out.println(document.encodePrettily());
+    out.println(JsonFormat.indented(document));
     out.flush();
     return 0;
   }

@@ -5,6 +5,7 @@ import io.gossip.cli.common.Numbers;
 import io.gossip.cli.common.SmallVertx;
 import io.gossip.cli.common.TemporaryFolder;
 import io.gossip.cli.common.WrongUsage;
+import io.gossip.isolation.JsonFormat;
 import io.gossip.storage.StorageOptions;
 import io.gossip.storage.StorageVerticle;
 import io.vertx.core.Vertx;
@@ -74,7 +75,7 @@ final class BenchHistoryCommand implements Callable<Integer> {
       JsonObject figures =
           new HistoryBench(vertx, rate, seconds).run(() -> new StorageVerticle(options));
       figures.getJsonObject("store").remove("file");
-      command.commandLine().getOut().println(figures.encodePrettily());
+      command.commandLine().getOut().println(JsonFormat.indented(figures));
       command.commandLine().getOut().flush();
     } finally {
       vertx.close().await(30, TimeUnit.SECONDS);

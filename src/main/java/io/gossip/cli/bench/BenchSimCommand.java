@@ -4,6 +4,7 @@ import io.gossip.cli.common.DurationText;
 import io.gossip.cli.common.Numbers;
 import io.gossip.cli.common.SimulatedHeap;
 import io.gossip.cli.common.WrongUsage;
+import io.gossip.isolation.JsonFormat;
 import io.vertx.core.json.JsonObject;
 import java.io.PrintWriter;
 import java.time.Duration;
@@ -92,7 +93,7 @@ final class BenchSimCommand implements Callable<Integer> {
               err.flush();
             });
     PrintWriter out = command.commandLine().getOut();
-    out.println(figures.encodePrettily());
+    out.println(JsonFormat.indented(figures));
     out.flush();
     return 0;
   }

@@ -5,6 +5,7 @@ import io.gossip.bus.TextFile;
 import io.gossip.bus.internal.HttpRoute;
 import io.gossip.bus.internal.Operation;
 import io.gossip.config.SettingText;
+import io.gossip.isolation.JsonFormat;
 import io.gossip.member.HostAndPort;
 import io.gossip.member.Printable;
 import io.vertx.core.json.DecodeException;
@@ -116,12 +117,12 @@ public final class AgentApi {
    */
   public JsonObject post(String action, JsonObject body, Duration work)
       throws CommandFailed, InterruptedException {
-    return answer(action, body.encode(), ANSWER.plus(work));
+    return answer(action, JsonFormat.text(body), ANSWER.plus(work));
   }
 
   /** Runs an action. The result is empty if the agent is too old to have that action. */
   public Optional<JsonObject> postIfSupported(String action, JsonObject body) throws CommandFailed {
-    AgentHttp.Response response = exchange(action, body.encode(), ANSWER, AgentHttp.WHOLE);
+    AgentHttp.Response response = exchange(action, JsonFormat.text(body), ANSWER, AgentHttp.WHOLE);
     return response.status() == FailureCode.NOT_FOUND.code()
         ? Optional.empty()
         : Optional.of(read(response));
@@ -271,7 +272,10 @@ public final class AgentApi {
     try {
       read(
           exchange(
-              action, body.encode(), ANSWER, connection -> AgentHttp.copy(connection, target)));
+              action,
+              JsonFormat.text(body),
+              ANSWER,
+              connection -> AgentHttp.copy(connection, target)));
     } catch (UncheckedIOException e) {
       throw e.getCause();
     }
@@ -313,7 +317,7 @@ public final class AgentApi {
       return Optional.empty();
     }
     try {
-      String file = new JsonObject(answer.body()).getString(TOKEN_FILE, "");
+      String file = JsonFormat.object(answer.body()).getString(TOKEN_FILE, "");
       return OwnerProof.read(file, at);
     } catch (DecodeException | ClassCastException e) {
       return Optional.empty();
@@ -323,7 +327,7 @@ public final class AgentApi {
   private JsonObject read(AgentHttp.Response answer) throws CommandFailed {
     JsonObject body;
     try {
-      body = answer.body().isBlank() ? new JsonObject() : new JsonObject(answer.body());
+      body = answer.body().isBlank() ? new JsonObject() : JsonFormat.object(answer.body());
     } catch (DecodeException e) {
       throw new CommandFailed(
           WebAddress.parse("--web", web) + " is not a gossip agent: the response is not JSON", e);

@@ -1,5 +1,6 @@
 package io.gossip.cli.common;
 
+import io.gossip.isolation.JsonFormat;
 import io.vertx.core.json.JsonObject;
 import java.io.PrintWriter;
 import picocli.CommandLine.Model.CommandSpec;
@@ -16,7 +17,7 @@ public final class Answer {
 
   public void print(JsonObject document, String words) {
     PrintWriter out = command.commandLine().getOut();
-    out.println(json ? document.encode() : words);
+    out.println(json ? JsonFormat.text(document) : words);
     out.flush();
   }
 }

@@ -3,6 +3,7 @@ package io.gossip.cli.debug;
 import io.gossip.bus.BuildInfo;
 import io.gossip.cli.common.AgentApi;
 import io.gossip.cli.common.CommandFailed;
+import io.gossip.isolation.JsonFormat;
 import io.vertx.core.json.DecodeException;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
@@ -69,7 +70,7 @@ final class SupportBundle {
     json("recoveries.json", () -> agent.get("recoveries", span));
     json("audit.json", () -> agent.get("audit", span));
     json("why.json", this::explanations);
-    json("ready.json", () -> new JsonObject(agent.text("/health/ready")));
+    json("ready.json", () -> JsonFormat.object(agent.text("/health/ready")));
     // Metrics have fixed names and labels, which a mask could only damage.
     add("metrics.txt", () -> agent.text("/metrics"));
     json("index.json", () -> index(now, session));
@@ -124,7 +125,7 @@ final class SupportBundle {
   }
 
   private void json(String name, Request<JsonObject> request) throws InterruptedException {
-    add(name, () -> redaction.of(request.send()).encodePrettily() + "\n");
+    add(name, () -> JsonFormat.indented(redaction.of(request.send())) + "\n");
   }
 
   private void add(String name, Request<String> request) throws InterruptedException {

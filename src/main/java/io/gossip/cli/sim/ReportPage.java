@@ -2,6 +2,7 @@ package io.gossip.cli.sim;
 
 import io.gossip.bus.TextFile;
 import io.gossip.cli.common.CommandFailed;
+import io.gossip.isolation.JsonFormat;
 import io.gossip.sim.Outcome;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
@@ -74,10 +75,10 @@ final class ReportPage {
             "about", escaped(scenario.getString("about", "")),
             "rows", rows(),
             "repeat", escaped(repeat),
-            "scenario", escaped(scenario.encodePrettily()),
+            "scenario", escaped(JsonFormat.indented(scenario)),
             "style", resource(FOLDER + "report.css"),
             // No data can end the element it stands in.
-            "data", figures.encode().replace("<", "\\u003c"),
+            "data", JsonFormat.text(figures).replace("<", "\\u003c"),
             "echarts", resource(ECHARTS),
             "script", resource(FOLDER + "report.js"));
     return PLACE

@@ -15,6 +15,7 @@ import io.gossip.integration.cluster.eventbus.BusMonitor;
 import io.gossip.integration.cluster.eventbus.CallbackThread;
 import io.gossip.integration.cluster.eventbus.InnerPeer;
 import io.gossip.integration.cluster.replicated.RaftAgreement;
+import io.gossip.isolation.UserJson;
 import io.vertx.core.Future;
 import io.vertx.core.Handler;
 import io.vertx.core.VerticleBase;
@@ -138,7 +139,8 @@ final class GossipRelay extends VerticleBase {
       LocalBus here, LocalBus there, String address, @Nullable Object body) {
     if (body != null && !(body instanceof JsonObject)) {
       return Future.failedFuture(
-          FailureCode.BAD_REQUEST.failure("the body must be a JSON object, was " + body));
+          FailureCode.BAD_REQUEST.failure(
+              "the body must be a JSON object, was " + UserJson.shown(body)));
     }
     JsonObject request = body == null ? new JsonObject() : (JsonObject) body;
     List<MessageConsumer<?>> answers = new ArrayList<>();

@@ -3,6 +3,7 @@ package io.gossip.integration.cluster;
 import io.gossip.bus.FailureCode;
 import io.gossip.bus.internal.KeyedRosters;
 import io.gossip.integration.cluster.replicated.RaftAgreement;
+import io.gossip.isolation.JsonFormat;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonObject;
 import io.vertx.core.shareddata.AsyncMap;
@@ -74,14 +75,14 @@ final class Rosters {
       AsyncMap<String, String> map, String service, @Nullable String stored, JsonObject next) {
     Future<Boolean> replaced =
         stored == null
-            ? map.putIfAbsent(service, next.encode()).map(other -> other == null)
-            : map.replaceIfPresent(service, stored, next.encode());
+            ? map.putIfAbsent(service, JsonFormat.text(next)).map(other -> other == null)
+            : map.replaceIfPresent(service, stored, JsonFormat.text(next));
     return replaced.compose(
         won -> won ? Future.succeededFuture(next) : map.get(service).map(Rosters::parse));
   }
 
   private static JsonObject parse(@Nullable String stored) {
-    return stored == null ? KeyedRosters.empty() : new JsonObject(stored);
+    return stored == null ? KeyedRosters.empty() : JsonFormat.object(stored);
   }
 
   /** CONFLICT tells the service not to try again. */

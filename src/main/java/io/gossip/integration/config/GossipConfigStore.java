@@ -1,5 +1,6 @@
 package io.gossip.integration.config;
 
+import io.gossip.isolation.JsonFormat;
 import io.vertx.config.spi.ConfigStore;
 import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
@@ -18,7 +19,7 @@ final class GossipConfigStore implements ConfigStore {
 
   @Override
   public Future<Buffer> get() {
-    return settings.list().map(all -> json(all).toBuffer());
+    return settings.list().map(all -> JsonFormat.buffer(json(all)));
   }
 
   private JsonObject json(Map<String, Setting> all) {

@@ -1,7 +1,8 @@
 package io.gossip.node.tracking;
 
+import io.gossip.isolation.JsonFormat;
+import io.gossip.isolation.UserJson;
 import io.gossip.member.Bytes;
-import io.vertx.core.buffer.Buffer;
 import io.vertx.core.json.DecodeException;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
@@ -127,7 +128,7 @@ public final class Drift {
   }
 
   private static String shown(Object value) {
-    return value == null ? null : cut(value.toString());
+    return value == null ? null : cut(UserJson.shown(value));
   }
 
   private static String cut(String text) {
@@ -136,7 +137,7 @@ public final class Drift {
 
   private static JsonObject parsed(Bytes told) {
     try {
-      return new JsonObject(Buffer.buffer(told.toArray()));
+      return JsonFormat.object(told);
     } catch (DecodeException | ClassCastException e) {
       return null;
     }

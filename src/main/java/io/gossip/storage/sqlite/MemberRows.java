@@ -2,6 +2,7 @@ package io.gossip.storage.sqlite;
 
 import io.gossip.bus.EvidenceJson;
 import io.gossip.bus.MemberJson;
+import io.gossip.isolation.JsonFormat;
 import io.gossip.member.Evidence;
 import io.gossip.member.Member;
 import io.gossip.member.MemberCounts;
@@ -26,7 +27,7 @@ final class MemberRows {
     return Tuple.of(json.getString("name"), json.getString("host"), json.getInteger("port"))
         .addString(json.getString("state"))
         .addLong(json.getLong("incarnation"))
-        .addString(json.getJsonObject("tags").encode())
+        .addString(JsonFormat.text(json.getJsonObject("tags")))
         .addLong(json.getLong("since"))
         .addString(json.getString("dialect"))
         .addLong(json.getLong("away"))
@@ -45,7 +46,7 @@ final class MemberRows {
         .addInteger(json.getInteger("port"))
         .addString(json.getString("state"))
         .addLong(json.getLong("incarnation"))
-        .addString(json.getJsonObject("tags").encode())
+        .addString(JsonFormat.text(json.getJsonObject("tags")))
         .addLong(json.getLong("since"))
         .addInteger(event.member().self() ? 1 : 0)
         .addString(json.getString("dialect"))
@@ -83,7 +84,7 @@ final class MemberRows {
   }
 
   private static String evidence(Evidence evidence) {
-    return evidence.equals(Evidence.NONE) ? null : EvidenceJson.encode(evidence).encode();
+    return evidence.equals(Evidence.NONE) ? null : JsonFormat.text(EvidenceJson.encode(evidence));
   }
 
   private static Evidence evidence(String json) {
@@ -91,7 +92,7 @@ final class MemberRows {
   }
 
   private static JsonObject json(StoredRow row) {
-    JsonObject json = new JsonObject().put("tags", new JsonObject(row.text("tags")));
+    JsonObject json = new JsonObject().put("tags", JsonFormat.object(row.text("tags")));
     TEXTS.forEach(column -> json.put(column, row.text(column)));
     NUMBERS.forEach(column -> json.put(column, row.number(column)));
     return json;

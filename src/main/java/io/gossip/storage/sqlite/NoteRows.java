@@ -1,6 +1,7 @@
 package io.gossip.storage.sqlite;
 
 import io.gossip.bus.HistoryNote;
+import io.gossip.isolation.JsonFormat;
 import io.vertx.core.json.JsonArray;
 import io.vertx.sqlclient.Tuple;
 import java.util.Objects;
@@ -24,15 +25,17 @@ final class NoteRows {
 
   /** In the order of {@link #SAVE}. */
   static Tuple tuple(HistoryNote note) {
-    return Tuple.of(note.at(), note.type(), new JsonArray(note.names()).encode(), note.text());
+    return Tuple.of(
+        note.at(), note.type(), JsonFormat.text(new JsonArray(note.names())), note.text());
   }
 
   static HistoryNote note(StoredRow row) {
     return new HistoryNote(
         Objects.requireNonNull(row.number("at")),
         Objects.requireNonNull(row.text("type")),
-        new JsonArray(Objects.requireNonNull(row.text("names")))
-            .stream().map(String::valueOf).toList(),
+        JsonFormat.array(Objects.requireNonNull(row.text("names"))).stream()
+            .map(String::valueOf)
+            .toList(),
         Objects.requireNonNull(row.text("text")));
   }
 }

@@ -1,5 +1,6 @@
 package io.gossip.storage.store;
 
+import io.gossip.isolation.UserJson;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.List;
@@ -51,7 +52,7 @@ public final class StoredJson {
 
   /** Returns the record as the default mapper would have written it. */
   public static JsonObject parse(String text) {
-    JsonObject record = new JsonObject(text);
+    JsonObject record = UserJson.object(text);
     normalize("", record);
     return record;
   }

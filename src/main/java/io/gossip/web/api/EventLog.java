@@ -1,8 +1,8 @@
 package io.gossip.web.api;
 
 import io.gossip.bus.MemberJson;
+import io.gossip.isolation.JsonFormat;
 import io.gossip.member.MemberEvent;
-import io.vertx.core.json.JsonObject;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -42,7 +42,7 @@ public final class EventLog {
       listed(event.run(), event.seq() - 1);
     }
     seq = event.seq();
-    ring[slot(seq)] = MemberJson.encode(event).encode();
+    ring[slot(seq)] = JsonFormat.text(MemberJson.encode(event));
     floor = Math.max(floor, seq - ring.length);
   }
 
@@ -71,7 +71,7 @@ public final class EventLog {
 
   /** Takes some milliseconds for a full log: work for any thread but the event loop. */
   static List<MemberEvent> read(List<String> events) {
-    return events.stream().map(text -> MemberJson.decodeEvent(new JsonObject(text))).toList();
+    return events.stream().map(text -> MemberJson.decodeEvent(JsonFormat.object(text))).toList();
   }
 
   /** Empty before the peer was first heard of. */

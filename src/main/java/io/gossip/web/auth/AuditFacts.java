@@ -2,6 +2,7 @@ package io.gossip.web.auth;
 
 import io.gossip.bus.FailureCode;
 import io.gossip.bus.internal.Operation;
+import io.gossip.isolation.UserJson;
 import io.vertx.core.AsyncResult;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
@@ -32,7 +33,7 @@ final class AuditFacts {
     String field = targetField(action);
     Object value = field.isEmpty() ? "" : request.getValue(field);
     if (value instanceof JsonArray list) {
-      return list.stream().map(String::valueOf).collect(Collectors.joining(","));
+      return list.stream().map(UserJson::shown).collect(Collectors.joining(","));
     }
     return value instanceof String text ? text : "";
   }

@@ -1,6 +1,7 @@
 package io.gossip.web.http;
 
 import io.gossip.bus.FailureCode;
+import io.gossip.isolation.JsonFormat;
 import io.netty.handler.codec.http.HttpResponseStatus;
 import io.netty.handler.codec.http.TooLongHttpHeaderException;
 import io.netty.handler.codec.http.TooLongHttpLineException;
@@ -92,7 +93,7 @@ public final class Problem {
     response
         .setStatusCode(status)
         .putHeader("content-type", "application/problem+json")
-        .end(problem.toBuffer());
+        .end(JsonFormat.buffer(problem));
   }
 
   public static void send(RoutingContext rc, Throwable failure) {

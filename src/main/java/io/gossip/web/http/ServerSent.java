@@ -1,5 +1,6 @@
 package io.gossip.web.http;
 
+import io.gossip.isolation.JsonFormat;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.HttpServerResponse;
 import io.vertx.core.json.JsonObject;
@@ -29,6 +30,6 @@ public final class ServerSent {
 
   /** One event with its name. */
   public static String event(String name, JsonObject data) {
-    return "event: " + name + "\ndata: " + data.encode() + "\n\n";
+    return "event: " + name + "\ndata: " + JsonFormat.text(data) + "\n\n";
   }
 }

@@ -4,6 +4,7 @@ import io.gossip.bus.ConditionJson;
 import io.gossip.bus.VertxNode;
 import io.gossip.bus.internal.Monitoring;
 import io.gossip.bus.internal.ProblemJson;
+import io.gossip.isolation.JsonFormat;
 import io.gossip.member.Bytes;
 import io.gossip.member.HostAndPort;
 import io.gossip.member.MemberEvent;
@@ -113,7 +114,7 @@ public final class BusMonitor implements NodeListener {
     stopped = true;
     firstProbe.tryComplete();
     if (peer.member() && nodes.ids().size() > 1) {
-      Bytes value = Bytes.ofText(new JsonObject().put("node", self).encode());
+      Bytes value = Bytes.ofText(JsonFormat.text(new JsonObject().put("node", self)));
       peer.call(() -> peer.write(Map.of(CLOSING_KEY, value)))
           .onFailure(cause -> LOG.debug("Cannot write the state key {}", CLOSING_KEY, cause));
     }
@@ -150,7 +151,7 @@ public final class BusMonitor implements NodeListener {
       } else if (entry.key().equals(CLOSING_KEY)) {
         closing.remove(entry.peer());
         if (!entry.gone()) {
-          closing.put(entry.peer(), new JsonObject(entry.value().text()).getString("node", ""));
+          closing.put(entry.peer(), JsonFormat.object(entry.value().text()).getString("node", ""));
         }
       }
     } catch (RuntimeException e) {

@@ -1,5 +1,6 @@
 package io.gossip.integration.cluster.eventbus;
 
+import io.gossip.isolation.JsonFormat;
 import io.gossip.member.Bytes;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
@@ -7,7 +8,6 @@ import io.vertx.core.Promise;
 import io.vertx.core.eventbus.DeliveryOptions;
 import io.vertx.core.eventbus.ReplyException;
 import io.vertx.core.eventbus.ReplyFailure;
-import io.vertx.core.json.JsonObject;
 import io.vertx.core.spi.cluster.RegistrationListener;
 import io.vertx.core.spi.cluster.RegistrationUpdateEvent;
 import io.vertx.core.tracing.TracingPolicy;
@@ -49,11 +49,11 @@ public final class BusProbe {
   }
 
   public static Bytes addTo(Bytes description) {
-    return Bytes.ofText(new JsonObject(description.text()).put(FIELD, true).encode());
+    return Bytes.ofText(JsonFormat.text(JsonFormat.object(description.text()).put(FIELD, true)));
   }
 
   static boolean supportedBy(Bytes description) {
-    return new JsonObject(description.text()).getBoolean(FIELD, false);
+    return JsonFormat.object(description.text()).getBoolean(FIELD, false);
   }
 
   /** Starts to respond to probes. The event bus must be running. */

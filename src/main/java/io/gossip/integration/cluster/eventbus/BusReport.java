@@ -1,5 +1,6 @@
 package io.gossip.integration.cluster.eventbus;
 
+import io.gossip.isolation.JsonFormat;
 import io.gossip.member.Bytes;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
@@ -32,13 +33,13 @@ record BusReport(
 
   Bytes toBytes() {
     return Bytes.ofText(
-        new JsonObject()
-            .put("nodes", new JsonArray(unreachable))
-            .put("failed", new JsonArray(failed))
-            .put("closed", new JsonArray(closed))
-            .put("node", node)
-            .put("status", status.name())
-            .encode());
+        JsonFormat.text(
+            new JsonObject()
+                .put("nodes", new JsonArray(unreachable))
+                .put("failed", new JsonArray(failed))
+                .put("closed", new JsonArray(closed))
+                .put("node", node)
+                .put("status", status.name())));
   }
 
   /**
@@ -47,7 +48,7 @@ record BusReport(
    * @throws RuntimeException if the value is malformed
    */
   static BusReport of(Bytes value) {
-    JsonObject json = new JsonObject(value.text());
+    JsonObject json = JsonFormat.object(value.text());
     JsonArray nodes = json.getJsonArray("nodes");
     return new BusReport(
         json.getString("node", ""),

@@ -1,9 +1,9 @@
 package io.gossip.integration.cluster.eventbus;
 
 import io.gossip.bus.VertxNode;
+import io.gossip.isolation.JsonFormat;
 import io.gossip.member.Bytes;
 import io.gossip.raft.Consensus;
-import io.vertx.core.json.JsonObject;
 
 /** Advertises the feature level inside a node's description, so that both arrive together. */
 public final class FeatureLevel {
@@ -13,10 +13,10 @@ public final class FeatureLevel {
 
   public static Bytes addTo(Bytes description) {
     return Bytes.ofText(
-        new JsonObject(description.text()).put(FIELD, Consensus.FEATURE_LEVEL).encode());
+        JsonFormat.text(JsonFormat.object(description.text()).put(FIELD, Consensus.FEATURE_LEVEL)));
   }
 
   static int of(Bytes description) {
-    return new JsonObject(description.text()).getInteger(FIELD, 0);
+    return JsonFormat.object(description.text()).getInteger(FIELD, 0);
   }
 }

@@ -1,6 +1,7 @@
 package io.gossip.integration.cluster.replicated;
 
 import io.gossip.bus.VertxNode;
+import io.gossip.isolation.JsonFormat;
 import io.gossip.member.Bytes;
 import io.gossip.member.Newest;
 import io.vertx.core.json.JsonObject;
@@ -62,13 +63,13 @@ final class ReplicaIds {
   /** Adds this node's claim or client role to its description. */
   Bytes addTo(Bytes description) {
     if (client) {
-      return Bytes.ofText(new JsonObject(description.text()).put(CLIENT, true).encode());
+      return Bytes.ofText(JsonFormat.text(JsonFormat.object(description.text()).put(CLIENT, true)));
     }
     if (!own.durable) {
       return description;
     }
     JsonObject claim = new JsonObject().put("id", own.id).put("since", own.since);
-    return Bytes.ofText(new JsonObject(description.text()).put(FIELD, claim).encode());
+    return Bytes.ofText(JsonFormat.text(JsonFormat.object(description.text()).put(FIELD, claim)));
   }
 
   /** Notes the description of another member; {@code null} if it has been removed. */
@@ -76,7 +77,7 @@ final class ReplicaIds {
     mappedNodes = null;
     byMember.remove(member);
     if (description != null) {
-      JsonObject json = new JsonObject(description.text());
+      JsonObject json = JsonFormat.object(description.text());
       JsonObject claim = json.getJsonObject(FIELD);
       String node = VertxNode.id(member, json.getString("run"));
       if (Boolean.TRUE.equals(json.getValue(CLIENT))) {

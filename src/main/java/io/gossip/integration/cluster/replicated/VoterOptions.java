@@ -1,7 +1,7 @@
 package io.gossip.integration.cluster.replicated;
 
+import io.gossip.isolation.JsonFormat;
 import io.gossip.member.Bytes;
-import io.vertx.core.json.JsonObject;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.OptionalInt;
@@ -17,14 +17,14 @@ final class VoterOptions {
   private final Map<String, Integer> byMember = new HashMap<>();
 
   static Bytes addTo(Bytes description, int voters) {
-    return Bytes.ofText(new JsonObject(description.text()).put(FIELD, voters).encode());
+    return Bytes.ofText(JsonFormat.text(JsonFormat.object(description.text()).put(FIELD, voters)));
   }
 
   /** Notes the description of a member; {@code null} if it has been removed. */
   void described(String member, @Nullable Bytes description) {
     byMember.remove(member);
     if (description != null
-        && new JsonObject(description.text()).getValue(FIELD) instanceof Integer voters
+        && JsonFormat.object(description.text()).getValue(FIELD) instanceof Integer voters
         && voters > 0) {
       byMember.put(member, voters);
     }

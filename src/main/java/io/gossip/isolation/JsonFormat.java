@@ -1,0 +1,129 @@
+package io.gossip.isolation;
+
+import com.fasterxml.jackson.core.JsonFactory;
+import com.fasterxml.jackson.core.JsonFactoryBuilder;
+import com.fasterxml.jackson.core.JsonGenerator;
+import com.fasterxml.jackson.core.JsonParser;
+import com.fasterxml.jackson.core.StreamReadConstraints;
+import com.fasterxml.jackson.core.StreamWriteConstraints;
+import com.fasterxml.jackson.core.json.JsonReadFeature;
+import io.gossip.member.Bytes;
+import io.vertx.core.buffer.Buffer;
+import io.vertx.core.json.DecodeException;
+import io.vertx.core.json.EncodeException;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
+import io.vertx.core.json.jackson.JacksonCodec;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.StringWriter;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Reads and writes the JSON that the library stores, serves and exchanges, as a Vert.x with default
+ * settings does. Throws {@link DecodeException} and {@link EncodeException}.
+ *
+ * <p>{@code JsonObject.encode()}, {@code toString()} and the parsing constructors use the
+ * application's mapper, which may indent, omit or convert values. For values that come from the
+ * application, see {@link UserJson}.
+ */
+public final class JsonFormat {
+  /** The limits are set explicitly, because an application can replace Jackson's defaults. */
+  private static final JsonFactory FACTORY =
+      new JsonFactoryBuilder()
+          .enable(JsonReadFeature.ALLOW_JAVA_COMMENTS)
+          .streamReadConstraints(StreamReadConstraints.builder().build())
+          .streamWriteConstraints(StreamWriteConstraints.builder().build())
+          .build();
+
+  /** Writes one value. */
+  interface Content {
+    void writeTo(JsonGenerator out) throws IOException;
+  }
+
+  private JsonFormat() {}
+
+  /** Encodes a value on one line. */
+  public static String text(@Nullable Object value) {
+    return writeText(out -> JacksonCodec.encodeJson(value, out));
+  }
+
+  public static String indented(Object value) {
+    return writeText(out -> JacksonCodec.encodeJson(value, out.useDefaultPrettyPrinter()));
+  }
+
+  public static Bytes bytes(@Nullable Object value) {
+    return Bytes.wrap(writeBytes(out -> JacksonCodec.encodeJson(value, out)));
+  }
+
+  public static Buffer buffer(Object value) {
+    return Buffer.buffer(writeBytes(out -> JacksonCodec.encodeJson(value, out)));
+  }
+
+  static String writeText(Content content) {
+    StringWriter text = new StringWriter();
+    try (JsonGenerator out = FACTORY.createGenerator(text)) {
+      content.writeTo(out);
+    } catch (IOException e) {
+      throw new EncodeException(e.getMessage(), e);
+    }
+    return text.toString();
+  }
+
+  static byte[] writeBytes(Content content) {
+    ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+    try (JsonGenerator out = FACTORY.createGenerator(bytes)) {
+      content.writeTo(out);
+    } catch (IOException e) {
+      throw new EncodeException(e.getMessage(), e);
+    }
+    return bytes.toByteArray();
+  }
+
+  public static JsonObject object(String text) {
+    return expect(JsonObject.class, value(text));
+  }
+
+  public static JsonObject object(Bytes bytes) {
+    return expect(JsonObject.class, value(parser(bytes.toArray())));
+  }
+
+  public static JsonArray array(String text) {
+    return expect(JsonArray.class, value(text));
+  }
+
+  public static @Nullable Object value(String text) {
+    return value(parser(text));
+  }
+
+  /** Reads the parser's only value, and closes the parser. */
+  public static @Nullable Object value(JsonParser parser) {
+    return JacksonCodec.fromParser(parser, Object.class);
+  }
+
+  public static JsonParser parser(String text) {
+    try {
+      return FACTORY.createParser(text);
+    } catch (IOException e) {
+      throw new DecodeException(e.getMessage(), e);
+    }
+  }
+
+  static JsonParser parser(byte[] bytes) {
+    try {
+      return FACTORY.createParser(bytes);
+    } catch (IOException e) {
+      throw new DecodeException(e.getMessage(), e);
+    }
+  }
+
+  static <T> T expect(Class<T> type, @Nullable Object value) {
+    if (!type.isInstance(value)) {
+      throw new DecodeException(
+          "the JSON value must be a %s, was %s"
+              .formatted(
+                  type.getSimpleName(), value == null ? null : value.getClass().getSimpleName()));
+    }
+    return type.cast(value);
+  }
+}

@@ -1,0 +1,142 @@
+package io.gossip.isolation;
+
+import com.fasterxml.jackson.core.JsonGenerator;
+import com.fasterxml.jackson.core.JsonParser;
+import com.fasterxml.jackson.core.JsonToken;
+import com.fasterxml.jackson.core.util.JsonParserDelegate;
+import io.gossip.member.Bytes;
+import io.vertx.core.buffer.Buffer;
+import io.vertx.core.json.DecodeException;
+import io.vertx.core.json.Json;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
+import io.vertx.core.json.jackson.JacksonCodec;
+import java.io.IOException;
+import java.math.BigDecimal;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * {@link JsonFormat} for the application's state values, payloads and request bodies. Its mapper
+ * decides only what JSON leaves open: how its own objects are written, and how precisely fractions
+ * are read.
+ */
+public final class UserJson {
+  private static final Set<Class<?>> SCALARS =
+      Set.of(
+          String.class,
+          Boolean.class,
+          Byte.class,
+          Short.class,
+          Integer.class,
+          Long.class,
+          Float.class,
+          Double.class);
+
+  private UserJson() {}
+
+  public static Bytes bytes(@Nullable Object value) {
+    return Bytes.wrap(JsonFormat.writeBytes(out -> write(value, out)));
+  }
+
+  public static Buffer buffer(Object value) {
+    return Buffer.buffer(JsonFormat.writeBytes(out -> write(value, out)));
+  }
+
+  /** Replaces {@link String#valueOf(Object)} for a value that may be an object or an array. */
+  public static String shown(@Nullable Object value) {
+    return value instanceof JsonObject || value instanceof JsonArray
+        ? JsonFormat.writeText(out -> write(value, out))
+        : String.valueOf(value);
+  }
+
+  private static void write(@Nullable Object value, JsonGenerator out) throws IOException {
+    if (value == null || SCALARS.contains(value.getClass())) {
+      JacksonCodec.encodeJson(value, out);
+    } else if (value instanceof JsonObject object) {
+      write(object.getMap(), out);
+    } else if (value instanceof JsonArray array) {
+      write(array.getList(), out);
+    } else if (value instanceof Map<?, ?> map && hasStringKeys(map)) {
+      out.writeStartObject();
+      for (Map.Entry<?, ?> field : map.entrySet()) {
+        out.writeFieldName((String) field.getKey());
+        write(field.getValue(), out);
+      }
+      out.writeEndObject();
+    } else if (value instanceof List<?> list) {
+      out.writeStartArray();
+      for (Object item : list) {
+        write(item, out);
+      }
+      out.writeEndArray();
+    } else {
+      // Only as bytes is half of a surrogate pair escaped; the generator would reject it.
+      out.writeRawValue(Json.encodeToBuffer(value).toString());
+    }
+  }
+
+  private static boolean hasStringKeys(Map<?, ?> map) {
+    for (Object key : map.keySet()) {
+      if (!(key instanceof String)) {
+        return false;
+      }
+    }
+    return true;
+  }
+
+  public static JsonObject object(String text) {
+    return JsonFormat.expect(JsonObject.class, read(JsonFormat.parser(text)));
+  }
+
+  public static JsonObject object(Buffer json) {
+    return JsonFormat.expect(JsonObject.class, read(JsonFormat.parser(json.getBytes())));
+  }
+
+  public static JsonArray array(Buffer json) {
+    return JsonFormat.expect(JsonArray.class, read(JsonFormat.parser(json.getBytes())));
+  }
+
+  public static @Nullable Object value(Bytes json) {
+    return read(JsonFormat.parser(json.toArray()));
+  }
+
+  private static @Nullable Object read(JsonParser parser) {
+    return JsonFormat.value(new Fractions(parser));
+  }
+
+  /** Keeps all digits if the application's mapper does. Otherwise, its amounts would be rounded. */
+  private static final class Fractions extends JsonParserDelegate {
+    private @Nullable Boolean exact;
+
+    Fractions(JsonParser parser) {
+      super(parser);
+    }
+
+    @Override
+    public Number getNumberValue() throws IOException {
+      if (!hasToken(JsonToken.VALUE_NUMBER_FLOAT)) {
+        return super.getNumberValue();
+      }
+      if (exact == null) {
+        exact = mapperIsExact();
+      }
+      try {
+        return exact ? getDecimalValue() : super.getNumberValue();
+      } catch (NumberFormatException exponentTooLarge) {
+        throw new DecodeException(exponentTooLarge.getMessage(), exponentTooLarge);
+      }
+    }
+
+    /** Asks through Vert.x, because jackson-databind may be absent. */
+    private static boolean mapperIsExact() {
+      try {
+        return Json.decodeValue("0.5") instanceof BigDecimal;
+      } catch (DecodeException expectsWrappedValues) {
+        return false;
+      }
+    }
+  }
+}
