@@ -24,6 +24,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.LongSupplier;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -50,7 +51,7 @@ final class Keeper {
   private final LongSupplier clock;
   private Optional<Identity> identity;
   private Future<JsonObject> opening = Future.succeededFuture();
-  private Future<Void> verifying = Future.succeededFuture();
+  private final StoreWatch watch;
   private long unpruned;
   private boolean served;
 
@@ -66,6 +67,7 @@ final class Keeper {
     this.vertx = vertx;
     this.options = options;
     this.store = opened.store();
+    this.watch = new StoreWatch(store::verify);
     this.setAside = opened.setAside();
     this.lost = !setAside.isEmpty();
     this.writer = new BatchWriter(vertx, store, options);
@@ -293,9 +295,7 @@ final class Keeper {
 
   /** Checks the files of an idle store. Checks do not pile up behind a hanging disk. */
   void verify() {
-    if (verifying.isComplete()) {
-      verifying = store.verify();
-    }
+    watch.tick();
   }
 
   /** Forgets events that are too old or too many. */
@@ -351,6 +351,9 @@ final class Keeper {
   }
 
   private String problem() {
-    return store.problem().isEmpty() ? writer.problem() : store.problem();
+    return Stream.of(watch.problem(), store.problem(), writer.problem())
+        .filter(problem -> !problem.isEmpty())
+        .findFirst()
+        .orElse("");
   }
 }

@@ -31,7 +31,6 @@ import java.util.function.LongSupplier;
  */
 public final class StorageVerticle extends VerticleBase {
   private static final long PRUNE_MILLIS = 3_600_000;
-  private static final long VERIFY_MILLIS = 1_000;
   private static final long LOOK_MILLIS = 5_000;
   private static final long LAST_WORD_MILLIS = 10_000;
   private static final long LAST_WORD_PAUSE_MILLIS = 20;
@@ -174,7 +173,7 @@ public final class StorageVerticle extends VerticleBase {
                   return Future.succeededFuture(ready.stats());
                 })));
     vertx.setPeriodic(PRUNE_MILLIS, due -> ready.prune());
-    vertx.setPeriodic(VERIFY_MILLIS, due -> ready.verify());
+    vertx.setPeriodic(StoreWatch.TICK_MILLIS, due -> ready.verify());
     vertx.setPeriodic(LOOK_MILLIS, due -> ready.lookAtViews());
   }
 }
