@@ -164,7 +164,7 @@ platform_stages() {
   while read -r version home; do
     [ -n "$version" ] || continue
     stage "Unit tests on Java $version" tests test \
-      'io.gossip.bus.*Test,GossipVerticleTest,SharedStateTest,NativeTransportTest' surefire:test "-Djvm=$home/bin/java"
+      'io.gossip.bus.*Test,GossipVerticleTest,SharedStateTest,NativeTransportTest,BusyThreadsTest' surefire:test "-Djvm=$home/bin/java"
     stage "Integration tests on Java $version" integration_tests DemoIT,LauncherIT,HttpClientIT "-Djvm=$home/bin/java"
   done <<<"$jdks"
 }

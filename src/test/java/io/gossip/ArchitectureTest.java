@@ -36,9 +36,10 @@ class ArchitectureTest {
 
   @Test
   void storageVerticleWritesThroughVertxJdbcClient() throws IOException {
-    assertEquals(Set.of("DatabaseOpener"), classesWith("storage", "JDBCPool\\.pool\\("));
+    assertEquals(Set.of("SqliteWriter"), classesWith("storage", "JDBCPool\\.pool\\("));
     assertTrue(
-        classesWith("storage", "import io\\.vertx\\.sqlclient\\.Pool;").contains("SqliteStore"));
+        classesWith("storage", "import io\\.vertx\\.sqlclient\\.SqlConnection;")
+            .contains("SqliteStore"));
     // Plain JDBC only checks the file and reads from it.
     assertEquals(
         Set.of("SqliteFile", "SqliteReader", "WholeCheck"),

@@ -22,6 +22,8 @@ class VertxInternalsTest {
       "a public Promise cannot be bound to the caller's context";
   private static final String FAILED_START =
       "only the close future reports that a verticle was undeployed while it was starting";
+  private static final String POOL_LIFETIME =
+      "a WorkerExecutor cannot be made to outlive all deployments";
   private static final String SERVICE_PROVIDER = "the parameter type of VertxServiceProvider.init";
   private static final String VERTX_CLOSING = "Vertx has no public way to tell that it is closing";
 
@@ -74,7 +76,10 @@ class VertxInternalsTest {
           new Use(
               "StreamListener",
               "NetSocketInternal",
-              "NetServer cannot stop accepting before it closes"));
+              "NetServer cannot stop accepting before it closes"),
+          new Use("Workers", "CloseFuture", POOL_LIFETIME),
+          new Use("Workers", "ContextInternal", POOL_LIFETIME),
+          new Use("Workers", "VertxInternal", POOL_LIFETIME));
 
   private record Use(String user, String type, String reason) {}
 

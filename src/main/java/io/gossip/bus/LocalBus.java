@@ -1,5 +1,6 @@
 package io.gossip.bus;
 
+import io.gossip.isolation.Workers;
 import io.vertx.core.Future;
 import io.vertx.core.Handler;
 import io.vertx.core.Promise;
@@ -85,7 +86,7 @@ public final class LocalBus {
           answer.complete(work.call());
           return null;
         };
-    return vertx.executeBlocking(making, false).onFailure(answer::tryFail);
+    return Workers.COMPUTE.run(vertx, making).onFailure(answer::tryFail);
   }
 
   private void serve(Message<Object> message, Function<Object, Future<JsonObject>> server) {

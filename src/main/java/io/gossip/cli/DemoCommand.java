@@ -12,6 +12,7 @@ import io.gossip.cli.common.Tty;
 import io.gossip.cli.common.WrongUsage;
 import io.gossip.cli.demo.DemoCluster;
 import io.gossip.cli.sim.SimulatedGroup;
+import io.gossip.isolation.Workers;
 import io.gossip.member.HostAndPort;
 import io.gossip.web.WebOptions;
 import io.gossip.web.WebVerticle;
@@ -178,7 +179,8 @@ final class DemoCommand implements Callable<Integer> {
   }
 
   private static Future<Void> delete(Vertx vertx, Path folder) {
-    return vertx.executeBlocking(
+    return Workers.FILES.run(
+        vertx,
         () -> {
           TemporaryFolder.delete(folder);
           return null;

@@ -4,6 +4,8 @@ import io.gossip.bus.ClusterStatus;
 import io.gossip.bus.ConsumersAnswer;
 import io.gossip.bus.JsonEnvelope;
 import io.gossip.bus.VertxNode;
+import io.gossip.isolation.JsonFormat;
+import io.gossip.isolation.Workers;
 import io.gossip.member.MemberEvent;
 import io.gossip.member.MemberEventType;
 import io.gossip.member.StateEntry;
@@ -68,7 +70,8 @@ final class ClusterRequests extends MessageRequests {
                     .list()
                     .compose(
                         state ->
-                            context.executeBlocking(
+                            Workers.COMPUTE.run(
+                                context,
                                 () ->
                                     ClusterStatus.eventBus(
                                         ConsumersAnswer.of(
@@ -175,7 +178,7 @@ final class ClusterRequests extends MessageRequests {
 
   private static boolean hasLevel(StateEntry description) {
     try {
-      return new JsonObject(description.value().text()).containsKey(VertxNode.FEATURE_LEVEL);
+      return JsonFormat.object(description.value().text()).containsKey(VertxNode.FEATURE_LEVEL);
     } catch (DecodeException e) {
       return false;
     }

@@ -5,6 +5,7 @@ import io.gossip.bus.TagUpdate;
 import io.gossip.bus.WatchesAnswer;
 import io.gossip.bus.internal.MemberCalls;
 import io.gossip.bus.internal.Shortages;
+import io.gossip.isolation.Workers;
 import io.gossip.member.Bytes;
 import io.gossip.member.Dialect;
 import io.gossip.member.HostAndPort;
@@ -143,7 +144,7 @@ public final class GossipNode {
   /** What others are told of the options. Not worked out at the start, which it would hold up. */
   private synchronized Future<Bytes> told() {
     if (told == null) {
-      told = vertx.executeBlocking(() -> EffectiveSettings.value(options), false);
+      told = Workers.COMPUTE.run(vertx, () -> EffectiveSettings.value(options));
     }
     return told;
   }

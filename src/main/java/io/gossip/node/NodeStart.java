@@ -1,5 +1,6 @@
 package io.gossip.node;
 
+import io.gossip.isolation.Workers;
 import io.gossip.member.Dialect;
 import io.gossip.member.MemberAddress;
 import io.gossip.message.Signer;
@@ -62,7 +63,7 @@ final class NodeStart {
   Future<Started> steps(SavedStateLoader memory) {
     if (options.isSigned()) {
       // Beside the steps, as it takes about as long as they do.
-      context.executeBlocking(SigningKey::load, false);
+      Workers.COMPUTE.run(context, SigningKey::load);
     }
     return parts
         .seeds()
@@ -147,7 +148,8 @@ final class NodeStart {
               + " it in a file");
       return Future.succeededFuture(Optional.empty());
     }
-    return context.executeBlocking(
+    return Workers.FILES.run(
+        context,
         () ->
             Optional.of(
                 SigningKey.signer(file == null ? found.signingKey() : SigningKey.ofFile(file))));
@@ -184,7 +186,7 @@ final class NodeStart {
               if (!known.name().isEmpty()) {
                 return Future.succeededFuture(known);
               }
-              Future<String> own = context.executeBlocking(() -> DefaultName.of(port));
+              Future<String> own = Workers.DNS.run(context, () -> DefaultName.of(port));
               return found.isPresent()
                   ? own.map(known::called)
                   : own.compose(chosen -> remember(memory, Optional.of(chosen), port));

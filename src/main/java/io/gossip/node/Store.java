@@ -4,6 +4,7 @@ import io.gossip.bus.Addresses;
 import io.gossip.bus.FailureCode;
 import io.gossip.bus.LocalBus;
 import io.gossip.bus.StorageOpened;
+import io.gossip.isolation.Workers;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.eventbus.ReplyException;
@@ -53,8 +54,8 @@ final class Store implements SavedStateLoader {
         .compose(
             opened ->
                 signs && opened.signingKey().isEmpty() && opened.problem().isEmpty()
-                    ? vertx
-                        .executeBlocking(SigningKey::generate)
+                    ? Workers.COMPUTE
+                        .run(vertx, SigningKey::generate)
                         .compose(key -> open(Optional.of(opened.name()), key))
                     : Future.succeededFuture(opened))
         .map(opened -> Optional.of(remembered(opened)))

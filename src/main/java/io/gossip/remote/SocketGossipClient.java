@@ -1,5 +1,6 @@
 package io.gossip.remote;
 
+import io.gossip.isolation.Workers;
 import io.gossip.member.HostAndPort;
 import io.gossip.member.MemberAddress;
 import io.vertx.core.Future;
@@ -34,8 +35,8 @@ final class SocketGossipClient implements RemoteGossipClient {
 
   private Future<RemoteMembers> ask(
       HostAndPort peer, Function<MemberAddress, Future<RemoteMembers>> exchange) {
-    return vertx
-        .executeBlocking(() -> Arrays.asList(InetAddress.getAllByName(peer.host())), false)
+    return Workers.DNS
+        .run(vertx, () -> Arrays.asList(InetAddress.getAllByName(peer.host())))
         .recover(
             unknown ->
                 Future.failedFuture(VertxException.noStackTrace("cannot resolve " + peer.host())))

@@ -1,5 +1,6 @@
 package io.gossip.remote;
 
+import io.gossip.isolation.Workers;
 import io.gossip.member.HostAndPort;
 import io.gossip.member.MemberAddress;
 import io.gossip.member.QuorumStatus;
@@ -41,12 +42,12 @@ final class SocketPeerProbe implements PeerProbe {
 
   @Override
   public Future<List<MemberAddress>> lookUp(HostAndPort peer) {
-    return vertx.executeBlocking(
+    return Workers.DNS.run(
+        vertx,
         () ->
             Stream.of(InetAddress.getAllByName(peer.host()))
                 .map(host -> MemberAddress.of(host, peer.port()))
-                .toList(),
-        false);
+                .toList());
   }
 
   @Override
@@ -150,15 +151,15 @@ final class SocketPeerProbe implements PeerProbe {
 
   @Override
   public Future<String> ownAddress(MemberAddress peer) {
-    return vertx.executeBlocking(
+    return Workers.DNS.run(
+        vertx,
         () -> {
           try (DatagramSocket socket = new DatagramSocket()) {
             // Sends nothing: only the route is looked up.
             socket.connect(new InetSocketAddress(peer.host(), peer.port()));
             return socket.getLocalAddress().getHostAddress().replaceFirst("%.*", "");
           }
-        },
-        false);
+        });
   }
 
   /** No question for a list: one that leaves no room for the answer gets none. */

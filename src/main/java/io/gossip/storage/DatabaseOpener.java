@@ -10,9 +10,6 @@ import io.gossip.storage.store.MemoryStore;
 import io.gossip.storage.store.PeerRow;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
-import io.vertx.jdbcclient.JDBCPool;
-import io.vertx.sqlclient.Pool;
-import io.vertx.sqlclient.PoolOptions;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -20,7 +17,6 @@ import java.sql.SQLException;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import javax.sql.DataSource;
 
 /**
  * Opens the SQLite store. Only this class refers to its libraries, so other stores work without
@@ -54,7 +50,7 @@ final class DatabaseOpener implements StoreOpener.Kind {
     return new StoreOpener.Opened(
         new SqliteStore(
             vertx,
-            () -> pool(file.guarded(file.writer(), guard)),
+            file.guarded(file.writer(), guard),
             file.guarded(file.reader(), guard),
             check,
             Optional.of(guard)),
@@ -67,8 +63,7 @@ final class DatabaseOpener implements StoreOpener.Kind {
       return Future.succeededFuture(StoreOpener.memory(options, Optional.empty()));
     }
     SqliteStore frozen =
-        new SqliteStore(
-            vertx, () -> pool(file.frozen()), file.frozen(), Optional.empty(), Optional.empty());
+        new SqliteStore(vertx, file.frozen(), file.frozen(), Optional.empty(), Optional.empty());
     return frozen
         .identity()
         .compose(identity -> remembered(frozen, StoreOpener.memory(options, identity)))
@@ -83,10 +78,5 @@ final class DatabaseOpener implements StoreOpener.Kind {
         .compose(done -> frozen.state())
         .compose(state -> memory.write(new Batch(Optional.empty(), List.of(), List.of(), state)))
         .transform((written, unread) -> Future.succeededFuture(memory));
-  }
-
-  /** A pool of one connection, because SQLite allows only one writer at a time. */
-  private Pool pool(DataSource source) {
-    return JDBCPool.pool(vertx, source, new PoolOptions().setMaxSize(1));
   }
 }

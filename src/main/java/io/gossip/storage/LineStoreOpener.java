@@ -1,6 +1,7 @@
 package io.gossip.storage;
 
 import io.gossip.bus.AuditEntry;
+import io.gossip.isolation.Workers;
 import io.gossip.storage.file.AuditJson;
 import io.gossip.storage.file.BatchJson;
 import io.gossip.storage.file.FileStore;
@@ -82,7 +83,7 @@ final class LineStoreOpener implements StoreOpener.Kind {
           LineFile.read(path, new Contents(memory));
           return memory;
         };
-    return vertx.executeBlocking(reading, false);
+    return Workers.STORE.run(vertx, reading);
   }
 
   /** Puts each record into a store in memory. */

@@ -1,5 +1,6 @@
 package io.gossip.storage;
 
+import io.gossip.isolation.Workers;
 import io.gossip.storage.store.FileOwner;
 import io.gossip.storage.store.FileTaken;
 import io.gossip.storage.store.Identity;
@@ -79,7 +80,8 @@ final class StoreOpener {
   }
 
   private Future<Opened> open(Path file, Kind kind) {
-    return vertx.executeBlocking(
+    return Workers.STORE.run(
+        vertx,
         () -> {
           try {
             kind.checkOurs(); // before anything is written beside it
@@ -91,8 +93,7 @@ final class StoreOpener {
           } catch (NoClassDefFoundError missing) {
             throw RequiredLibraries.of(missing);
           }
-        },
-        false);
+        });
   }
 
   private static Opened owned(Kind kind, FileOwner owner) throws Exception {

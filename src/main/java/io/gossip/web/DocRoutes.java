@@ -1,5 +1,6 @@
 package io.gossip.web;
 
+import io.gossip.isolation.Workers;
 import io.gossip.web.http.Asset;
 import io.gossip.web.http.Problem;
 import io.vertx.core.Vertx;
@@ -50,8 +51,8 @@ final class DocRoutes {
       missing(rc);
       return;
     }
-    vertx
-        .executeBlocking(() -> read(file.group(1)), false)
+    Workers.FILES
+        .run(vertx, () -> read(file.group(1)))
         .onSuccess(
             page -> {
               if (page == null) {

@@ -1,6 +1,7 @@
 package io.gossip.web;
 
 import io.gossip.bus.FailureCode;
+import io.gossip.isolation.Workers;
 import io.gossip.web.auth.ActionGuard;
 import io.gossip.web.auth.Audit;
 import io.gossip.web.http.JsonResponse;
@@ -45,7 +46,7 @@ final class ExplainRoute {
     busy = true;
     Future.succeededFuture()
         .compose(begin -> RequestBodies.upload(rc, MAX_BYTES, UPLOAD_SECONDS))
-        .compose(body -> rc.vertx().executeBlocking(() -> Explanation.of(body), false))
+        .compose(body -> Workers.COMPUTE.run(rc.vertx(), () -> Explanation.of(body)))
         .compose(json -> JsonResponse.of(rc.vertx(), json))
         .andThen(done -> busy = false)
         .onComplete(answer -> answer.send(rc), problem -> Problem.send(rc, problem));

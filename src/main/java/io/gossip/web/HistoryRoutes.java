@@ -4,6 +4,7 @@ import io.gossip.bus.AuditEntry;
 import io.gossip.bus.Film;
 import io.gossip.bus.HistoryNote;
 import io.gossip.health.History;
+import io.gossip.isolation.Workers;
 import io.gossip.web.api.FilmRoute;
 import io.gossip.web.auth.ActionGuard;
 import io.gossip.web.auth.AuditTrail;
@@ -44,9 +45,8 @@ final class HistoryRoutes {
         .film(rc)
         .compose(
             film ->
-                rc.vertx()
-                    .executeBlocking(
-                        () -> History.of(Film.ofJson(film), HistoryNote.in(film), actions).toJson(),
-                        false));
+                Workers.COMPUTE.run(
+                    rc.vertx(),
+                    () -> History.of(Film.ofJson(film), HistoryNote.in(film), actions).toJson()));
   }
 }

@@ -1,5 +1,7 @@
 package io.gossip.web;
 
+import io.gossip.isolation.JsonFormat;
+import io.gossip.isolation.Workers;
 import io.gossip.web.http.Asset;
 import io.vertx.core.Future;
 import io.vertx.core.Handler;
@@ -48,7 +50,7 @@ final class PageAssets {
     return rc -> {
       Future<Asset> known = asset.get();
       if (known == null || known.failed()) {
-        known = vertx.executeBlocking(reading, false);
+        known = Workers.FILES.run(vertx, reading);
         asset.set(known);
       }
       known.onSuccess(read -> read.handle(rc)).onFailure(rc::fail);
@@ -62,7 +64,7 @@ final class PageAssets {
       String mountPoint = api.substring(1).replaceAll("[^/]+", "..");
       document.put("servers", JsonArray.of(JsonObject.of("url", mountPoint)));
     }
-    return Asset.of(OpenApi.PATH, document.encodePrettily().getBytes(StandardCharsets.UTF_8));
+    return Asset.of(OpenApi.PATH, JsonFormat.indented(document).getBytes(StandardCharsets.UTF_8));
   }
 
   private static byte[] bytes(String resource) throws IOException {

@@ -1,5 +1,6 @@
 package io.gossip.web;
 
+import io.gossip.isolation.Workers;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.net.HostAndPort;
@@ -61,7 +62,8 @@ final class PortClaim {
    * name but binds the IP address, so the operating system rejects whichever server starts second.
    */
   Future<SocketAddress> exclusiveAddress(Vertx vertx, int port) {
-    return vertx.executeBlocking(
+    return Workers.DNS.run(
+        vertx,
         () -> {
           InetAddress ip = InetAddress.getByName(host);
           String name = "gossip-dashboard." + host.replaceAll("[^\\w.]", "-");
@@ -70,8 +72,7 @@ final class PortClaim {
                   ? Inet6Address.getByAddress(name, ip.getAddress(), v6.getScopeId())
                   : InetAddress.getByAddress(name, ip.getAddress());
           return SocketAddress.inetSocketAddress(new InetSocketAddress(named, port));
-        },
-        false);
+        });
   }
 
   /** The system has chosen this port. */

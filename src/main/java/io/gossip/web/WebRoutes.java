@@ -4,6 +4,7 @@ import io.gossip.bus.Addresses;
 import io.gossip.bus.HistoryNote;
 import io.gossip.bus.LocalBus;
 import io.gossip.client.GossipClient;
+import io.gossip.isolation.Workers;
 import io.gossip.web.api.EventLog;
 import io.gossip.web.api.EventStreams;
 import io.gossip.web.api.ExtraRoutes;
@@ -135,7 +136,7 @@ final class WebRoutes {
     OwnerToken token = owner;
     return token == null
         ? Future.succeededFuture()
-        : vertx.executeBlocking(Executors.callable(() -> blocking.accept(token)), false);
+        : Workers.FILES.run(vertx, Executors.callable(() -> blocking.accept(token)));
   }
 
   private void subscribe() {

@@ -1,5 +1,6 @@
 package io.gossip.web;
 
+import io.gossip.isolation.Workers;
 import io.gossip.member.HostAndPort;
 import io.gossip.web.auth.Audit;
 import io.gossip.web.auth.Login;
@@ -148,7 +149,7 @@ public final class WebVerticle extends VerticleBase {
   /** What HTTPS is served with; empty for HTTP. */
   private Future<Optional<TlsFiles.Loaded>> tls(WebOptions options) {
     return TlsFiles.wanted(options)
-        ? vertx.executeBlocking(() -> Optional.of(new TlsFiles(options).read(vertx)), false)
+        ? Workers.FILES.run(vertx, () -> Optional.of(new TlsFiles(options).read(vertx)))
         : Future.succeededFuture(Optional.empty());
   }
 

@@ -17,8 +17,6 @@ import io.gossip.storage.store.FileOwnerTest;
 import io.gossip.storage.store.Identity;
 import io.gossip.storage.store.PeerStore;
 import io.vertx.core.json.JsonObject;
-import io.vertx.jdbcclient.JDBCPool;
-import io.vertx.sqlclient.PoolOptions;
 import java.io.IOException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
@@ -241,7 +239,7 @@ class DeletedStoreTest {
     PeerStore store =
         new SqliteStore(
             rig.vertx,
-            () -> JDBCPool.pool(rig.vertx, late, new PoolOptions().setMaxSize(1)),
+            late,
             database.guarded(database.reader(), guard),
             Optional.empty(),
             Optional.of(guard));

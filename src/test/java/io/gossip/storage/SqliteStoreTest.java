@@ -22,9 +22,6 @@ import io.gossip.storage.store.Identity;
 import io.gossip.storage.store.PeerRow;
 import io.gossip.storage.store.PeerStore;
 import io.vertx.core.Future;
-import io.vertx.jdbcclient.JDBCPool;
-import io.vertx.sqlclient.Pool;
-import io.vertx.sqlclient.PoolOptions;
 import java.io.RandomAccessFile;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -33,7 +30,6 @@ import java.sql.Connection;
 import java.sql.Statement;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.flywaydb.core.Flyway;
@@ -156,11 +152,7 @@ class SqliteStoreTest extends PeerStoreContract {
 
   private SqliteStore checked(SqliteFile file, WholeCheck check) {
     return new SqliteStore(
-        vertx,
-        () -> JDBCPool.pool(vertx, file.writer(), new PoolOptions().setMaxSize(1)),
-        file.reader(),
-        Optional.of(check),
-        Optional.empty());
+        vertx, file.writer(), file.reader(), Optional.of(check), Optional.empty());
   }
 
   /** For a file of which more than a kilobyte is large; its last page, of the history, is lost. */
@@ -337,9 +329,8 @@ class SqliteStoreTest extends PeerStoreContract {
     file.prepare();
     SQLiteDataSource small = file.writer();
     small.setMaxPageCount(60);
-    Supplier<Pool> writers = () -> JDBCPool.pool(vertx, small, new PoolOptions().setMaxSize(1));
     SqliteStore full =
-        new SqliteStore(vertx, writers, file.reader(), Optional.empty(), Optional.empty());
+        new SqliteStore(vertx, small, file.reader(), Optional.empty(), Optional.empty());
     int stored = 0;
     Throwable refused = null;
     while (refused == null && stored < 1000) {

@@ -12,6 +12,7 @@ import io.gossip.bus.StateList;
 import io.gossip.bus.StateRequests;
 import io.gossip.bus.Testimony;
 import io.gossip.bus.WatchesAnswer;
+import io.gossip.isolation.Workers;
 import io.gossip.member.Evidence;
 import io.gossip.member.Evidence.Accusation;
 import io.gossip.member.Evidence.Attempt;
@@ -88,7 +89,7 @@ public final class SimulatedGroup extends VerticleBase {
   public Future<?> start() {
     bus = new LocalBus(vertx);
     addresses = new Addresses(prefix);
-    return vertx.executeBlocking(this::formed).onSuccess(this::run);
+    return Workers.COMPUTE.run(vertx, this::formed).onSuccess(this::run);
   }
 
   @Override

@@ -11,6 +11,7 @@ import io.gossip.integration.cluster.replicated.EngineVersion;
 import io.gossip.integration.cluster.replicated.ProblemReporter;
 import io.gossip.integration.cluster.replicated.RaftAgreement;
 import io.gossip.integration.cluster.replicated.RaftHost;
+import io.gossip.isolation.Workers;
 import io.gossip.node.GossipNode;
 import io.gossip.node.process.ProcessWatch;
 import io.gossip.web.WebOptions;
@@ -315,10 +316,8 @@ public final class GossipClusterManager implements ClusterManager {
       return Future.succeededFuture();
     }
     Vertx vertx = Objects.requireNonNull(application, "init");
-    return joined
-        .peer()
-        .vertx()
-        .executeBlocking(() -> BusTls.read(vertx, options.getEventBusOptions()))
+    return Workers.FILES
+        .run(joined.peer().vertx(), () -> BusTls.read(vertx, options.getEventBusOptions()))
         .onSuccess(joined.monitor()::use)
         .onFailure(
             cause -> LOG.warn("Cannot check the event bus certificate: {}", cause.toString()))

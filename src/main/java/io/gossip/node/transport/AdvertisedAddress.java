@@ -1,5 +1,6 @@
 package io.gossip.node.transport;
 
+import io.gossip.isolation.Workers;
 import io.gossip.member.MemberAddress;
 import io.gossip.node.stats.MonotonicClock;
 import io.gossip.node.transport.AddressChoice.Family;
@@ -77,8 +78,8 @@ public final class AdvertisedAddress {
     if (configured.isEmpty() && bound.isLoopbackAddress()) {
       return Future.succeededFuture(use(bound, port));
     }
-    return context
-        .executeBlocking(HostAddresses::read, false)
+    return Workers.COMPUTE
+        .run(context, HostAddresses::read)
         .map(
             local -> {
               listed(local);
@@ -173,8 +174,9 @@ public final class AdvertisedAddress {
     }
     InetAddress current = Objects.requireNonNull(ip);
     List<InetAddress> before = routed;
-    return context
-        .executeBlocking(
+    return Workers.COMPUTE
+        .run(
+            context,
             () ->
                 HostAddresses.usable(current)
                     && (!provisional || HostAddresses.readRouted().equals(before)))
@@ -197,8 +199,8 @@ public final class AdvertisedAddress {
   /** A failed check, as when file descriptors run out, changes nothing. */
   private Future<Void> check() {
     InetAddress expected = Objects.requireNonNull(ip);
-    return context
-        .executeBlocking(() -> read(expected))
+    return Workers.COMPUTE
+        .run(context, () -> read(expected))
         .onSuccess(this::update)
         .onFailure(cause -> LOG.debug("Cannot read the addresses of this host", cause))
         .<Void>mapEmpty()

@@ -1,5 +1,6 @@
 package io.gossip.node.transport;
 
+import io.gossip.isolation.Workers;
 import io.gossip.member.HostAndPort;
 import io.gossip.member.MemberAddress;
 import io.gossip.message.Encoded;
@@ -115,8 +116,8 @@ public final class PacketDoor {
    * Asks the system how many datagrams it has dropped because this process was slow, and counts.
    */
   public Future<Void> countLost(Context context) {
-    return context
-        .executeBlocking(() -> KernelDrops.of(socket.address()), false)
+    return Workers.HEALTH
+        .run(context, () -> KernelDrops.of(socket.address()))
         .map(
             now -> {
               counters.add("drops", "buffer full", Math.max(0, now - lost));

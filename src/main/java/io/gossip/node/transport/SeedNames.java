@@ -1,5 +1,6 @@
 package io.gossip.node.transport;
 
+import io.gossip.isolation.Workers;
 import io.gossip.member.HostAndPort;
 import io.gossip.member.MemberAddress;
 import io.netty.resolver.dns.DefaultDnsServerAddressStreamProvider;
@@ -129,8 +130,9 @@ public final class SeedNames {
   /** All addresses of a host name or IP literal. */
   public Future<List<InetAddress>> lookUp(String host) {
     boolean literal = new HostAndPort(host, 0).literal();
+    Workers workers = literal ? Workers.COMPUTE : Workers.DNS;
     return system || literal
-        ? context.executeBlocking(() -> Arrays.asList(InetAddress.getAllByName(host)), false)
+        ? workers.run(context, () -> Arrays.asList(InetAddress.getAllByName(host)))
         : literals(host, MAX_ALIASES).compose(this::parsed);
   }
 
@@ -159,7 +161,7 @@ public final class SeedNames {
   private Future<List<MemberAddress>> service(String name) {
     Future<SearchDomains> search =
         system
-            ? context.executeBlocking(SearchDomains::ofSystem, false)
+            ? Workers.DNS.run(context, SearchDomains::ofSystem)
             : Future.succeededFuture(SearchDomains.NONE);
     return search
         .compose(domains -> firstRecords(domains.expand(name)))
@@ -217,15 +219,15 @@ public final class SeedNames {
 
   /** Literals: nobody is asked for them. */
   private Future<List<InetAddress>> parsed(List<String> literals) {
-    return context.executeBlocking(
+    return Workers.COMPUTE.run(
+        context,
         () -> {
           List<InetAddress> addresses = new ArrayList<>();
           for (String literal : literals) {
             addresses.add(InetAddress.getByName(literal));
           }
           return addresses;
-        },
-        false);
+        });
   }
 
   /** What those found together that found anything; fails as the first does if none did. */

@@ -3,6 +3,8 @@ package io.gossip.storage.file;
 import io.gossip.bus.AuditEntry;
 import io.gossip.bus.Disagreement;
 import io.gossip.bus.HistoryNote;
+import io.gossip.isolation.JsonFormat;
+import io.gossip.isolation.Workers;
 import io.gossip.member.Member;
 import io.gossip.member.MemberEvent;
 import io.gossip.member.StateEntry;
@@ -14,7 +16,6 @@ import io.gossip.storage.store.MemoryStore;
 import io.gossip.storage.store.PeerStore;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
-import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -130,7 +131,7 @@ public final class FileStore implements PeerStore {
   public Future<Void> write(Batch batch) {
     return inTurn(
         () ->
-            blocking(() -> append(BatchJson.encode(batch).encode()))
+            blocking(() -> append(JsonFormat.text(BatchJson.encode(batch))))
                 .compose(
                     written -> {
                       rows += batch.rows();
@@ -142,7 +143,7 @@ public final class FileStore implements PeerStore {
   public Future<Void> keep(List<AuditEntry> entries) {
     return inTurn(
         () ->
-            blocking(() -> append(AuditJson.encode(entries).encode()))
+            blocking(() -> append(JsonFormat.text(AuditJson.encode(entries))))
                 .compose(
                     written -> {
                       rows += entries.size();
@@ -197,7 +198,7 @@ public final class FileStore implements PeerStore {
       file.writeTo(
           copy,
           Stream.concat(parts(all).map(BatchJson::encode), AuditJson.lines(audit))
-              .map(JsonObject::encode));
+              .map(JsonFormat::text));
       copied = (long) all.rows() + audit.size();
     }
 
@@ -251,7 +252,7 @@ public final class FileStore implements PeerStore {
           step.run();
           return null;
         };
-    return vertx.executeBlocking(work, false);
+    return Workers.STORE.run(vertx, work);
   }
 
   private interface Step {

@@ -1,5 +1,6 @@
 package io.gossip.storage.sqlite;
 
+import io.gossip.isolation.Workers;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.sql.Connection;
@@ -54,7 +55,7 @@ final class SqliteReader {
   }
 
   private <T> Future<List<T>> attempt(String sql, Function<StoredRow, T> row, Object... values) {
-    Future<List<T>> read = vertx.executeBlocking(() -> rows(sql, row, values), false);
+    Future<List<T>> read = Workers.STORE.run(vertx, () -> rows(sql, row, values));
     synchronized (reading) {
       reading.add(read);
     }

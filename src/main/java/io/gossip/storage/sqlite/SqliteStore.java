@@ -3,6 +3,7 @@ package io.gossip.storage.sqlite;
 import io.gossip.bus.AuditEntry;
 import io.gossip.bus.Disagreement;
 import io.gossip.bus.HistoryNote;
+import io.gossip.isolation.Workers;
 import io.gossip.member.Member;
 import io.gossip.member.MemberEvent;
 import io.gossip.member.StateEntry;
@@ -12,7 +13,6 @@ import io.gossip.storage.store.Identity;
 import io.gossip.storage.store.PeerStore;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
-import io.vertx.sqlclient.Pool;
 import io.vertx.sqlclient.SqlConnection;
 import io.vertx.sqlclient.SqlResult;
 import io.vertx.sqlclient.Tuple;
@@ -86,28 +86,25 @@ public final class SqliteStore implements PeerStore {
           + " and not exists (select 1 from events where events.name = baseline.name))))";
 
   private final Vertx vertx;
-  private final Supplier<Pool> writers;
+  private final SqliteWriter writer;
   private final SqliteReader reader;
   private final Optional<WholeCheck> check;
   private final Optional<FileGuard> guard;
-  private Pool writer;
   private Future<Void> writing = Future.succeededFuture();
   private volatile boolean closing;
 
   /**
-   * @param writers make a pool of one connection: SQLite has one writer at a time
    * @param check of the file, which goes on meanwhile; ended with the store
    * @param guard closed with the store; empty for a store that is only read
    */
   public SqliteStore(
       Vertx vertx,
-      Supplier<Pool> writers,
+      DataSource writers,
       DataSource readers,
       Optional<WholeCheck> check,
       Optional<FileGuard> guard) {
     this.vertx = vertx;
-    this.writers = writers;
-    this.writer = writers.get();
+    this.writer = new SqliteWriter(vertx, writers);
     this.reader = new SqliteReader(vertx, readers, this::verify);
     this.check = check;
     this.guard = guard;
@@ -133,8 +130,8 @@ public final class SqliteStore implements PeerStore {
   }
 
   private Future<Void> restore() {
-    return vertx
-        .executeBlocking(() -> guard.flatMap(FileGuard::change), false)
+    return Workers.STORE
+        .run(vertx, () -> guard.flatMap(FileGuard::change))
         .compose(change -> change.isEmpty() ? Future.succeededFuture() : rewrite());
   }
 
@@ -142,8 +139,8 @@ public final class SqliteStore implements PeerStore {
   private Future<Void> rewrite() {
     return reader
         .ended()
-        .transform(ended -> renewWriter())
-        .transform(renewed -> vertx.executeBlocking(guard.orElseThrow()::restore, false))
+        .transform(ended -> writer.disconnect())
+        .transform(renewed -> Workers.STORE.run(vertx, guard.orElseThrow()::restore))
         .mapEmpty();
   }
 
@@ -215,9 +212,7 @@ public final class SqliteStore implements PeerStore {
 
   @Override
   public Future<Void> write(Batch batch) {
-    return vertx
-        .executeBlocking(() -> BatchRows.of(batch))
-        .compose(rows -> transaction(connection -> write(connection, rows)));
+    return transaction(connection -> write(connection, BatchRows.of(batch)));
   }
 
   @Override
@@ -350,17 +345,17 @@ public final class SqliteStore implements PeerStore {
         .map(WholeCheck::cancel)
         .orElseGet(Future::succeededFuture)
         .compose(cancelled -> reader.ended())
-        .transform((done, failed) -> writer.close())
+        .transform((done, failed) -> inTurn(writer::close))
         .transform((done, failed) -> guard.map(this::release).orElseGet(Future::succeededFuture));
   }
 
   private Future<Void> release(FileGuard held) {
-    return vertx.executeBlocking(
+    return Workers.STORE.run(
+        vertx,
         () -> {
           held.close();
           return null;
-        },
-        false);
+        });
   }
 
   /**
@@ -380,7 +375,7 @@ public final class SqliteStore implements PeerStore {
   }
 
   private Future<Void> attempt(Function<SqlConnection, Future<Void>> work) {
-    return restore().compose(ready -> writer.withTransaction(work).recover(this::renewed));
+    return restore().compose(ready -> writer.transaction(work).recover(this::renewed));
   }
 
   private Future<Void> inTurn(Supplier<Future<Void>> work) {
@@ -394,13 +389,7 @@ public final class SqliteStore implements PeerStore {
    * connection is used on after a failure. To close it also rolls back whatever is left.
    */
   private <T> Future<T> renewed(Throwable refused) {
-    return renewWriter().transform((closed, failed) -> Future.failedFuture(refused));
-  }
-
-  private Future<Void> renewWriter() {
-    Pool spent = writer;
-    writer = writers.get();
-    return spent.close();
+    return writer.disconnect().transform((closed, failed) -> Future.failedFuture(refused));
   }
 
   private static Future<Void> run(SqlConnection connection, String sql, List<Tuple> rows) {

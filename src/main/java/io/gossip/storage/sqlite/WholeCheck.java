@@ -1,5 +1,6 @@
 package io.gossip.storage.sqlite;
 
+import io.gossip.isolation.Workers;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.nio.file.Path;
@@ -33,7 +34,7 @@ public final class WholeCheck {
   }
 
   public void start(Vertx vertx) {
-    ended = vertx.executeBlocking(this::check, false);
+    ended = Workers.STORE.run(vertx, this::check);
   }
 
   /** The damage found so far; empty if there is none. */

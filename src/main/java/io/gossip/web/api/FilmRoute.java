@@ -7,6 +7,7 @@ import io.gossip.bus.HistoryNote;
 import io.gossip.bus.MemberJson;
 import io.gossip.health.HealthTimeline;
 import io.gossip.health.History;
+import io.gossip.isolation.Workers;
 import io.gossip.member.MemberEvent;
 import io.gossip.member.MemberEventType;
 import io.gossip.member.MemberState;
@@ -92,7 +93,7 @@ public final class FilmRoute {
           "explain must be true or false, was \"" + explain + "\"");
     }
     return explain.equals("true")
-        ? film(rc).compose(json -> rc.vertx().executeBlocking(() -> explained(json), false))
+        ? film(rc).compose(json -> Workers.COMPUTE.run(rc.vertx(), () -> explained(json)))
         : film(rc);
   }
 
@@ -124,8 +125,8 @@ public final class FilmRoute {
     List<String> events = log.events();
     long seq = log.seq();
     boolean truncated = log.floor() > 0;
-    return rc.vertx()
-        .executeBlocking(() -> ofLog(asked, list, EventLog.read(events), seq, truncated), false)
+    return Workers.COMPUTE
+        .run(rc.vertx(), () -> ofLog(asked, list, EventLog.read(events), seq, truncated))
         .map(film -> HistoryNote.addTo(film, notes.between(asked.from(), asked.until())));
   }
 

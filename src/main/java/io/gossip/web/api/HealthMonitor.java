@@ -5,6 +5,7 @@ import io.gossip.bus.MemberJson;
 import io.gossip.health.Finding;
 import io.gossip.health.Health;
 import io.gossip.health.Observation;
+import io.gossip.isolation.Workers;
 import io.gossip.member.Condition;
 import io.gossip.member.Member;
 import io.gossip.member.PeerProblems;
@@ -67,8 +68,7 @@ public final class HealthMonitor {
     return peer.list()
         .compose(
             list ->
-                vertx.executeBlocking(
-                    () -> MemberJson.decode(list.getJsonArray("members")), false));
+                Workers.HEALTH.run(vertx, () -> MemberJson.decode(list.getJsonArray("members"))));
   }
 
   private Future<Health> evaluate(List<Member> members, JsonObject stats, JsonObject drift) {
@@ -79,7 +79,8 @@ public final class HealthMonitor {
     List<HistoryNote> latest = notes.latest();
     Set<String> refusing = watch.refusing();
     long changedAt = watch.changedAt();
-    return vertx.executeBlocking(
+    return Workers.HEALTH.run(
+        vertx,
         () ->
             Health.of(
                 new Observation(
@@ -90,7 +91,6 @@ public final class HealthMonitor {
                     latest,
                     refusing,
                     changedAt,
-                    own)),
-        false);
+                    own)));
   }
 }

@@ -2,6 +2,7 @@ package io.gossip.web.api;
 
 import io.gossip.bus.internal.Operation;
 import io.gossip.health.Health;
+import io.gossip.web.http.JsonResponse;
 import io.gossip.web.http.Problem;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
@@ -51,7 +52,8 @@ public final class HealthRoutes {
         .current()
         .onComplete(
             health ->
-                rc.json(
+                JsonResponse.sendShort(
+                    rc,
                     told
                         ? health.toJson()
                         : new JsonObject().put("status", health.status().text())),
@@ -75,7 +77,7 @@ public final class HealthRoutes {
     JsonObject up = new JsonObject().put("status", "UP");
     JsonArray problems = stats.getJsonArray("problems", new JsonArray()).copy();
     monitor.serverFindings().forEach(finding -> problems.add(finding.text()));
-    rc.json(told && !problems.isEmpty() ? up.put("problems", problems) : up);
+    JsonResponse.sendShort(rc, told && !problems.isEmpty() ? up.put("problems", problems) : up);
   }
 
   private void redundancy(RoutingContext rc) {
@@ -93,12 +95,12 @@ public final class HealthRoutes {
   }
 
   private static void up(RoutingContext rc) {
-    rc.json(new JsonObject().put("status", "UP"));
+    JsonResponse.sendShort(rc, new JsonObject().put("status", "UP"));
   }
 
   private void down(RoutingContext rc, String reason) {
     rc.response().setStatusCode(UNAVAILABLE);
     JsonObject down = new JsonObject().put("status", "DOWN");
-    rc.json(told ? down.put("reason", reason) : down);
+    JsonResponse.sendShort(rc, told ? down.put("reason", reason) : down);
   }
 }

@@ -2,12 +2,13 @@ package io.gossip.web.api;
 
 import io.gossip.bus.internal.LocalServices;
 import io.gossip.bus.internal.MemberCalls;
+import io.gossip.isolation.JsonFormat;
+import io.gossip.isolation.Workers;
 import io.gossip.member.Bytes;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
-import io.vertx.core.buffer.Buffer;
 import io.vertx.core.json.JsonObject;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -37,7 +38,7 @@ record MemberAnswers(SortedMap<String, JsonObject> byMember, List<String> silent
    */
   static Future<MemberAnswers> ask(
       Vertx vertx, @Nullable MemberCalls calls, Collection<String> members, JsonObject request) {
-    Bytes payload = Bytes.wrap(request.toBuffer().getBytes());
+    Bytes payload = JsonFormat.bytes(request);
     Map<String, Future<Bytes>> responses = new TreeMap<>();
     for (String member : members.stream().limit(MAX_ASKED).toList()) {
       responses.put(
@@ -50,8 +51,7 @@ record MemberAnswers(SortedMap<String, JsonObject> byMember, List<String> silent
     Context caller = vertx.getOrCreateContext();
     Promise<MemberAnswers> result = Promise.promise();
     Future.join(List.copyOf(responses.values()))
-        .onComplete(
-            all -> caller.executeBlocking(() -> parse(responses), false).onComplete(result));
+        .onComplete(all -> Workers.COMPUTE.run(caller, () -> parse(responses)).onComplete(result));
     return result.future();
   }
 
@@ -61,7 +61,7 @@ record MemberAnswers(SortedMap<String, JsonObject> byMember, List<String> silent
     responses.forEach(
         (member, response) ->
             response
-                .map(bytes -> new JsonObject(Buffer.buffer(bytes.toArray())))
+                .map(bytes -> JsonFormat.object(bytes))
                 .onComplete(json -> answers.put(member, json), cause -> silent.add(member)));
     return new MemberAnswers(answers, silent);
   }

@@ -7,6 +7,7 @@ import io.gossip.bus.Why;
 import io.gossip.bus.WhyRequest;
 import io.gossip.bus.internal.HttpRoute;
 import io.gossip.bus.internal.Operation;
+import io.gossip.isolation.Workers;
 import io.gossip.member.Condition;
 import io.gossip.member.Member;
 import io.gossip.web.http.CoalescedResponses;
@@ -120,7 +121,7 @@ public final class PeerRoutes {
     List<String> events = Why.noStore(problem) ? log.events() : List.of();
     return Why.unknown(problem)
         ? peer.list()
-            .compose(list -> rc.vertx().executeBlocking(() -> ofList(request, events, list), false))
+            .compose(list -> Workers.COMPUTE.run(rc.vertx(), () -> ofList(request, events, list)))
             .compose(told -> ofNow(request, told))
             .map(Why::toJson)
         : Future.failedFuture(problem);

@@ -5,6 +5,8 @@ import io.gossip.bus.internal.KeyedAnnouncement;
 import io.gossip.bus.internal.LocalServices;
 import io.gossip.bus.internal.MemberCalls;
 import io.gossip.bus.internal.Operation;
+import io.gossip.isolation.UserJson;
+import io.gossip.isolation.Workers;
 import io.gossip.web.http.CoalescedResponses;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
@@ -130,7 +132,7 @@ public final class ServiceRoutes {
   private Future<List<KeyedAnnouncement>> servers(@Nullable Object service) {
     if (!(service instanceof String name) || name.isEmpty()) {
       return Future.failedFuture(
-          bad("service must be the name of a keyed service, was " + service));
+          bad("service must be the name of a keyed service, was " + UserJson.shown(service)));
     }
     return list()
         .map(
@@ -154,7 +156,7 @@ public final class ServiceRoutes {
   }
 
   private <T> Future<T> onWorker(Callable<T> work) {
-    return vertx.executeBlocking(work, false);
+    return Workers.COMPUTE.run(vertx, work);
   }
 
   private static RuntimeException bad(String message) {

@@ -1,5 +1,6 @@
 package io.gossip.web.auth;
 
+import io.gossip.isolation.Workers;
 import io.gossip.web.http.Loopback;
 import io.gossip.web.http.Problem;
 import io.gossip.web.http.RequestBodies;
@@ -145,7 +146,7 @@ public final class ActionGuard {
   Future<Optional<Path>> tokenFile(RoutingContext rc) {
     return owner == null
         ? Future.succeededFuture(Optional.empty())
-        : rc.vertx().executeBlocking(() -> owner.file(rc.request().localAddress().port()), false);
+        : Workers.FILES.run(rc.vertx(), () -> owner.file(rc.request().localAddress().port()));
   }
 
   private boolean proven(RoutingContext rc) {

@@ -1,5 +1,6 @@
 package io.gossip.web.auth;
 
+import io.gossip.isolation.Workers;
 import io.gossip.web.WebOptions;
 import io.gossip.web.http.Loopback;
 import io.gossip.web.http.Source;
@@ -137,8 +138,8 @@ public final class Login {
     }
     String file = options.getUsers();
     Users users = new Users(vertx, file == null ? null : Path.of(file));
-    return vertx
-        .executeBlocking(users::check)
+    return Workers.FILES
+        .run(vertx, users::check)
         .map(checked -> Optional.of(new Login(vertx, users, options, lifetime, mounted)))
         .onFailure(problem -> users.close());
   }

@@ -3,6 +3,7 @@ package io.gossip.web.auth;
 import io.gossip.bus.FailureCode;
 import io.gossip.web.WebOptions;
 import io.gossip.web.api.PeerRoutes;
+import io.gossip.web.http.JsonResponse;
 import io.gossip.web.http.Problem;
 import io.gossip.web.http.RequestBodies;
 import io.vertx.core.Future;
@@ -40,7 +41,8 @@ public final class SessionRoutes {
   public void mount(Router router, String api) {
     guard
         .withSession(router.get(api + "/session"))
-        .handler(rc -> tell(rc).onSuccess(rc::json).onFailure(rc::fail));
+        .handler(
+            rc -> tell(rc).onSuccess(json -> JsonResponse.sendShort(rc, json)).onFailure(rc::fail));
     guard
         .guardLogin(router.post(api + "/login"))
         .handler(RequestBodies.upTo(MAX_BODY_BYTES))

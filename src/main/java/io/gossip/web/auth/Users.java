@@ -1,6 +1,7 @@
 package io.gossip.web.auth;
 
 import io.gossip.bus.SecretFile;
+import io.gossip.isolation.Workers;
 import io.gossip.web.PasswordHash;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
@@ -83,7 +84,7 @@ public final class Users implements AuthenticationProvider {
 
   /** What is currently wrong with the file. Each change is logged once. */
   Future<Optional<String>> problem() {
-    return vertx.executeBlocking(this::inspect, false);
+    return Workers.FILES.run(vertx, this::inspect);
   }
 
   private synchronized Optional<String> inspect() {
@@ -179,7 +180,7 @@ public final class Users implements AuthenticationProvider {
   }
 
   private <T> Future<T> asked(Function<Map<String, UsersFile.Entry>, T> question) {
-    return vertx.executeBlocking(() -> question.apply(read()), false).recover(Users::unusable);
+    return Workers.FILES.run(vertx, () -> question.apply(read())).recover(Users::unusable);
   }
 
   private static <T> Future<T> unusable(Throwable problem) {

@@ -1,5 +1,7 @@
 package io.gossip.web.http;
 
+import io.gossip.isolation.JsonFormat;
+import io.gossip.isolation.Workers;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
@@ -34,16 +36,21 @@ public final class JsonResponse {
 
   public static Future<JsonResponse> of(Vertx vertx, JsonObject json) {
     if (!small(json)) {
-      return vertx.executeBlocking(() -> new JsonResponse(json.toBuffer()), false);
+      return Workers.COMPUTE.run(vertx, () -> new JsonResponse(JsonFormat.buffer(json)));
     }
-    return of(vertx, json.toBuffer());
+    return of(vertx, JsonFormat.buffer(json));
   }
 
   /** Wraps JSON that is already encoded. */
   public static Future<JsonResponse> of(Vertx vertx, Buffer text) {
     return text.length() < COMPRESSED_FROM
         ? Future.succeededFuture(new JsonResponse(text))
-        : vertx.executeBlocking(() -> new JsonResponse(text), false);
+        : Workers.COMPUTE.run(vertx, () -> new JsonResponse(text));
+  }
+
+  /** Sends a short document at once, without a worker or compression. */
+  public static void sendShort(RoutingContext rc, JsonObject json) {
+    rc.response().putHeader("content-type", "application/json").end(JsonFormat.buffer(json));
   }
 
   private static boolean small(JsonObject json) {

@@ -3,6 +3,7 @@ package io.gossip.web.metrics;
 import io.gossip.bus.Metric;
 import io.gossip.bus.MetricValue;
 import io.gossip.health.Health;
+import io.gossip.isolation.Workers;
 import io.gossip.web.api.HealthMonitor;
 import io.gossip.web.api.PeerRequests;
 import io.gossip.web.http.Problem;
@@ -55,8 +56,7 @@ public final class MetricsRoute {
             (stats, silent) ->
                 health(stats)
                     .map(this::withCertificateExpiry)
-                    .compose(
-                        health -> rc.vertx().<String>executeBlocking(() -> text(stats, health))))
+                    .compose(health -> Workers.HEALTH.run(rc.vertx(), () -> text(stats, health))))
         .onSuccess(text -> rc.response().putHeader("content-type", PrometheusText.TYPE).end(text))
         .onFailure(rc::fail);
   }

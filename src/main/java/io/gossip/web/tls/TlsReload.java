@@ -1,5 +1,6 @@
 package io.gossip.web.tls;
 
+import io.gossip.isolation.Workers;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpServer;
@@ -64,8 +65,8 @@ public final class TlsReload {
       return; // a slow disk is still serving the previous check
     }
     looking = true;
-    vertx
-        .executeBlocking(() -> files.read(vertx), false)
+    Workers.FILES
+        .run(vertx, () -> files.read(vertx))
         .compose(this::serve)
         .andThen(checked -> warnAboutValidity())
         .onComplete(

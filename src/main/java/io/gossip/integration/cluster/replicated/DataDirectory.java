@@ -1,5 +1,6 @@
 package io.gossip.integration.cluster.replicated;
 
+import io.gossip.isolation.Workers;
 import io.gossip.node.stats.Histogram;
 import io.gossip.raft.store.Storage;
 import io.vertx.core.Context;
@@ -37,14 +38,15 @@ public record DataDirectory(
    * @param loop runs the callbacks of writes
    */
   public static Future<DataDirectory> open(Path path, Context loop) {
-    return loop.executeBlocking(
+    return Workers.STORE.run(
+        loop,
         () -> {
           SqliteDisk disk = openDisk(path, task -> complete(loop, task));
           return new DataDirectory(
               path,
               new Storage(disk, disk.contents()),
               disk.flushes(),
-              () -> loop.executeBlocking(() -> DiskSpace.of(path), false),
+              () -> Workers.STORE.run(loop, () -> DiskSpace.of(path)),
               () -> Future.fromCompletionStage(disk.close()));
         });
   }
