@@ -3,12 +3,14 @@ package io.gossip.node;
 import io.gossip.bus.JsonText;
 import io.gossip.bus.SecretFile;
 import io.gossip.bus.TextFile;
+import io.gossip.isolation.JsonFormat;
+import io.gossip.isolation.Workers;
 import io.gossip.wire.Keyring;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
-import io.vertx.core.file.FileSystem;
 import io.vertx.core.json.JsonArray;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.slf4j.Logger;
@@ -18,11 +20,9 @@ import org.slf4j.LoggerFactory;
 final class KeyringFile {
   private static final Logger LOG = LoggerFactory.getLogger(GossipNode.class);
 
-  private final FileSystem files;
   private final String path;
 
-  private KeyringFile(FileSystem files, String path) {
-    this.files = files;
+  private KeyringFile(String path) {
     this.path = path;
   }
 
@@ -33,8 +33,7 @@ final class KeyringFile {
   static Future<NodeKeys> open(Vertx vertx, GossipOptions options) {
     return options.getKeyring() == null
         ? Future.succeededFuture(new NodeKeys(given(options), null))
-        : vertx.executeBlocking(
-            () -> new KeyringFile(vertx.fileSystem(), options.getKeyring()).keys(options));
+        : Workers.FILES.run(vertx, () -> new KeyringFile(options.getKeyring()).keys(options));
   }
 
   private static Keyring given(GossipOptions options) {
@@ -44,7 +43,8 @@ final class KeyringFile {
   }
 
   private NodeKeys keys(GossipOptions options) {
-    if (files.existsBlocking(path)) {
+    // Vert.x would look in vertx.cwd and on the class path, and a missed file would be overwritten.
+    if (Files.exists(Path.of(path))) {
       Keyring keyring = read();
       SecretFile.restrictIfPublic(Path.of(path), LOG::warn);
       if (options.getEncrypt() != null && !keyring.toBase64().contains(canonical(options))) {
@@ -101,7 +101,7 @@ final class KeyringFile {
    */
   void write(List<String> keys) {
     try {
-      TextFile.renew(Path.of(path), new JsonArray(keys).encodePrettily() + "\n");
+      TextFile.renew(Path.of(path), JsonFormat.indented(new JsonArray(keys)) + "\n");
     } catch (IOException e) {
       LOG.warn(
           "Cannot write the keyring {}, so a restart would load the old keys: {}",
