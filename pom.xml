@@ -39,6 +39,7 @@
     <hamcrest.version>3.0</hamcrest.version>
     <assertj.version>3.27.7</assertj.version>
     <echarts.version>6.0.0</echarts.version>
+    <archunit.version>1.5.1</archunit.version>
     <jol.version>0.17</jol.version>
     <microraft.version>0.9</microraft.version>
     <micrometer.version>1.18.0</micrometer.version>
@@ -388,6 +389,18 @@
         <exclusion>
           <groupId>*</groupId>
           <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
+    <dependency>
+      <groupId>com.tngtech.archunit</groupId>
+      <artifactId>archunit</artifactId>
+      <version>${archunit.version}</version>
+      <scope>test</scope>
+      <exclusions>
+        <exclusion>
+          <groupId>org.slf4j</groupId>
+          <artifactId>slf4j-api</artifactId>
         </exclusion>
       </exclusions>
     </dependency>
