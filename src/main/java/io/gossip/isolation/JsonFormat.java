@@ -11,7 +11,6 @@ import io.gossip.member.Bytes;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.json.DecodeException;
 import io.vertx.core.json.EncodeException;
-import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import io.vertx.core.json.jackson.JacksonCodec;
 import java.io.ByteArrayOutputStream;
@@ -86,10 +85,6 @@ public final class JsonFormat {
 
   public static JsonObject object(Bytes bytes) {
     return expect(JsonObject.class, value(parser(bytes.toArray())));
-  }
-
-  public static JsonArray array(String text) {
-    return expect(JsonArray.class, value(text));
   }
 
   public static @Nullable Object value(String text) {

@@ -10,6 +10,7 @@ import io.gossip.storage.file.BatchJson;
 import io.gossip.storage.store.Batch;
 import io.gossip.storage.store.PeerStore;
 import io.vertx.core.Vertx;
+import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -69,12 +70,28 @@ class MapperSamplesTest {
 
   @ParameterizedTest
   @ValueSource(
-      strings = {"indent", "crlf", "non-empty", "non-null", "sorted-escaped", "quoted-numbers"})
+      strings = {
+        "indent",
+        "crlf",
+        "non-empty",
+        "non-null",
+        "sorted-escaped",
+        "quoted-numbers",
+        "unwrapped-arrays"
+      })
   void opensWholeAlsoAmongPlainRecords(String name) throws Exception {
     assertEquals(contents(sample("plain")), contents(sample(name)));
     assertEquals(
         contents(sample("plain") + records("plain").repeat(2)),
         contents(sample(name) + records("plain") + records(name)));
+  }
+
+  /** Within a user's value, a quoted boolean cannot be told from a string. */
+  @Test
+  void quotedBooleansAreRestoredOutsideOfValues() throws Exception {
+    assertEquals(
+        contents(sample("plain").replace("\"on\":false", "\"on\":\"false\"")),
+        contents(sample("quoted-booleans")));
   }
 
   @Test
@@ -96,13 +113,14 @@ class MapperSamplesTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"non-empty", "quoted-numbers"})
+  @ValueSource(strings = {"non-empty", "quoted-numbers", "unwrapped-arrays"})
   void sqliteReadsTheEvidenceColumn(String name) throws Exception {
     Path file = folder.resolve("a.db");
     PeerStore store = await(new StoreOpener(vertx, StorageRig.options(file)).open()).store();
     Batch batch = BatchJson.decode(withEvents("plain"));
     await(store.write(batch));
-    JsonObject event = withEvents(name).getJsonArray("events").getJsonObject(0);
+    Object events = withEvents(name).getValue("events");
+    JsonObject event = (JsonObject) (events instanceof JsonArray all ? all.getValue(0) : events);
     StorageRig.rows(
         file,
         "update events set evidence = '" + event.getJsonObject("evidence") + "' returning id");

@@ -2,6 +2,7 @@ package io.gossip.storage.sqlite;
 
 import io.gossip.bus.HistoryNote;
 import io.gossip.isolation.JsonFormat;
+import io.gossip.storage.store.StoredJson;
 import io.vertx.core.json.JsonArray;
 import io.vertx.sqlclient.Tuple;
 import java.util.Objects;
@@ -33,7 +34,7 @@ final class NoteRows {
     return new HistoryNote(
         Objects.requireNonNull(row.number("at")),
         Objects.requireNonNull(row.text("type")),
-        JsonFormat.array(Objects.requireNonNull(row.text("names"))).stream()
+        StoredJson.parseArray(Objects.requireNonNull(row.text("names"))).stream()
             .map(String::valueOf)
             .toList(),
         Objects.requireNonNull(row.text("text")));

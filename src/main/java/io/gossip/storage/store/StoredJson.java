@@ -1,16 +1,18 @@
 package io.gossip.storage.store;
 
+import io.gossip.isolation.JsonFormat;
 import io.gossip.isolation.UserJson;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Parses stored records. Earlier releases wrote them with the application's Jackson mapper, which
- * may have quoted numbers and omitted empty strings.
+ * may have quoted numbers and booleans, unwrapped arrays of one element and omitted empty strings.
  */
 public final class StoredJson {
   private static final Set<String> INTEGERS =
@@ -36,6 +38,18 @@ public final class StoredJson {
           "suspect",
           "until");
   private static final Set<String> DECIMALS = Set.of("millis", "penalty", "rttMillis", "suspicion");
+  private static final Set<String> BOOLEANS = Set.of("deleted", "forgotten", "self", "stale");
+  private static final Set<String> ARRAYS =
+      Set.of(
+          "attempts",
+          "audit",
+          "confirmers",
+          "disagreements",
+          "events",
+          "names",
+          "notes",
+          "peers",
+          "state");
 
   /** The required strings that can be empty, by the field that contains their object. */
   private static final Map<String, List<String>> STRINGS =
@@ -57,6 +71,15 @@ public final class StoredJson {
     return record;
   }
 
+  /** Returns the array as the default mapper would have written it. */
+  public static JsonArray parseArray(String text) {
+    return asArray(Objects.requireNonNull(JsonFormat.value(text)));
+  }
+
+  private static JsonArray asArray(Object value) {
+    return value instanceof JsonArray array ? array : new JsonArray().add(value);
+  }
+
   private static void normalize(String parent, @Nullable Object json) {
     if (json instanceof JsonArray array) {
       array.forEach(element -> normalize(parent, element));
@@ -67,8 +90,14 @@ public final class StoredJson {
           object.put(field, Long.parseLong(text));
         } else if (value instanceof String text && DECIMALS.contains(field)) {
           object.put(field, Double.parseDouble(text));
+        } else if (("true".equals(value) || "false".equals(value)) && BOOLEANS.contains(field)) {
+          object.put(field, "true".equals(value));
         } else if (!OPAQUE.contains(field)) {
           normalize(field, value);
+          // A member's "state" is a string.
+          if (value != null && ARRAYS.contains(field) && !parent.equals("member")) {
+            object.put(field, asArray(value));
+          }
         }
       }
       STRINGS
