@@ -39,7 +39,8 @@ public enum Workers {
   /** Host name lookups. */
   DNS(8);
 
-  private record Pool(WorkerExecutor executor) implements Shareable {}
+  /** Keeps the owner, because an executor of Vert.x 5.2 stops working once that is collected. */
+  private record Pool(WorkerExecutor executor, Context owner) implements Shareable {}
 
   private final int threads;
 
@@ -66,24 +67,23 @@ public enum Workers {
 
   /**
    * An executor normally closes with the current deployment or, outside of one, before Vert.x stops
-   * the verticles, whose last writes need it. This one has no owner, so Vert.x closes it last.
+   * the verticles, whose last writes need it. Its owner here never closes, so Vert.x ends it last.
    */
   private Pool create(Vertx vertx) {
-    Context unowned =
+    Context owner =
         ((VertxInternal) vertx)
             .contextBuilder()
             .withEventLoop(((ContextInternal) vertx.getOrCreateContext()).nettyEventLoop())
             .withCloseFuture(new CloseFuture())
             .build();
     String name = "gossip-" + name().toLowerCase(Locale.ROOT);
-    WorkerExecutor executor =
-        within(unowned, () -> vertx.createSharedWorkerExecutor(name, threads));
+    WorkerExecutor executor = within(owner, () -> vertx.createSharedWorkerExecutor(name, threads));
     if (((VertxInternal) vertx).workerPool().executor().isShutdown()) {
       // Nothing would close this pool, and its threads would keep the JVM running.
       executor.close();
       throw new RejectedExecutionException("Vert.x is closed");
     }
-    return new Pool(executor);
+    return new Pool(executor, owner);
   }
 
   private static <T> T within(Context context, Supplier<T> action) {

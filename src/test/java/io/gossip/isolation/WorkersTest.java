@@ -35,11 +35,12 @@ class WorkersTest {
   }
 
   @Test
-  void aPoolOutlivesTheVerticleThatStartedIt() throws Exception {
+  void aPoolOutlivesItsVerticleAndAGarbageCollection() throws Exception {
     vertx
         .deployVerticle(context -> Workers.STORE.run(vertx, () -> 1))
         .compose(vertx::undeploy)
         .await(30, SECONDS);
+    System.gc();
     assertEquals(2, Workers.STORE.run(vertx, () -> 2).await(30, SECONDS));
   }
 
