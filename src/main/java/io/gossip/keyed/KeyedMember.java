@@ -563,12 +563,19 @@ public final class KeyedMember implements Departure.Service {
       }
     }
 
-    /** Repeats a failed announcement, and updates the number of keys in the current one. */
+    /**
+     * Repeats a failed or deleted announcement, and updates the number of keys in the current one.
+     */
     void refresh() {
       if (host.now() >= refreshAt
-          && (announcementFailed || announcedKeys != endpoint.activeKeys())) {
+          && (announcementFailed || deleted() || announcedKeys != endpoint.activeKeys())) {
         announce(endpoint.status());
       }
+    }
+
+    /** An operator can delete any state key. Without this one, new clients miss this server. */
+    private boolean deleted() {
+      return endpoint.status().phase() == Phase.SERVING && !membership.hasAnnouncement(member);
     }
 
     private void failStart(String problem, Failure failure) {

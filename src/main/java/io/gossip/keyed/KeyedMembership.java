@@ -55,6 +55,10 @@ final class KeyedMembership {
         && self.details().awayUntil().orElse(0) <= host.wallTime();
   }
 
+  boolean hasAnnouncement(String member) {
+    return announced.containsKey(member);
+  }
+
   /** The live members that serve with the other value of {@code exclusive}, sorted by name. */
   List<String> disagreeing(boolean exclusive) {
     return announced.values().stream()

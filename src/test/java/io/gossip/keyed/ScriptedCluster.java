@@ -399,6 +399,11 @@ final class ScriptedCluster {
       later(done);
     }
 
+    /** Deletes the state key without the member's knowledge, as an operator can. */
+    void deleteAnnouncement() {
+      publish(null);
+    }
+
     private void publish(@Nullable Announcement own) {
       announcement = own;
       for (Node other : nodes.values()) {
