@@ -25,7 +25,7 @@ final class CpuShortage {
 
   private volatile boolean present;
   private boolean wasLate;
-  private int contrary;
+  private long contrary;
 
   /**
    * Judges one period.
@@ -36,10 +36,15 @@ final class CpuShortage {
    */
   void period(long planned, long elapsed, List<Times> loops) {
     boolean late = elapsed >= 2 * planned;
-    // One late period is a pause of the process or of its virtual machine.
-    boolean starved = late ? wasLate : loops.stream().anyMatch(loop -> starved(loop, elapsed));
+    boolean pause = late && !wasLate;
     wasLate = late;
-    contrary = starved == present ? 0 : contrary + 1;
+    // One late period may be a pause of the process or of its virtual machine, and proves nothing.
+    if (pause) {
+      return;
+    }
+    boolean starved = late || loops.stream().anyMatch(loop -> starved(loop, elapsed));
+    // A late period counts by its length, or the worst shortage would be the last to be reported.
+    contrary = starved == present ? 0 : contrary + Math.max(1, elapsed / planned);
     if (contrary >= PERIODS) {
       present = starved;
       contrary = 0;

@@ -41,7 +41,23 @@ class CpuShortageTest {
       assertFalse(period(600_000, 5, 596_000));
       assertFalse(period(4_000, 100, 3_900));
       assertFalse(period(4_000, 100, 3_900));
+      assertFalse(period(4_000, 100, 0));
     }
+  }
+
+  @Test
+  void checksThatAreVeryLateReportItAfterTwoPeriods() {
+    assertFalse(period(15_000, 20, 14_900));
+    assertTrue(period(15_000, 20, 14_900));
+  }
+
+  @Test
+  void aLatePeriodBetweenStarvedOnesDoesNotHideIt() {
+    for (int i = 0; i < 2; i++) {
+      assertFalse(period(7_000, 50, 6_900));
+      assertFalse(period(9_000, 50, 8_900));
+    }
+    assertTrue(period(7_000, 50, 6_900));
   }
 
   @Test
