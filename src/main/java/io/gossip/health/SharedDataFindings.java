@@ -135,7 +135,8 @@ final class SharedDataFindings {
     if (conflict.isPresent()) {
       return "Resolve the data conflict first.";
     }
-    String check = unreachable ? "" : "Check the disks, logs and links of the running voters. ";
+    String check =
+        unreachable ? "" : "Check the logs, CPU load, disks and links of the running voters. ";
     // Reports of earlier releases do not state the mode.
     if (report.getBoolean("durable", false)
         || object(stats, "voting").getBoolean("durable", false)) {

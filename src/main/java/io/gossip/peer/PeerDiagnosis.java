@@ -366,8 +366,8 @@ final class PeerDiagnosis {
                 ? "the only other member has not responded for "
                 : "none of the " + others + " other members has responded for ")
             + seconds(now - answeredAt)
-            + ": this peer may be isolated. Check its network and firewall. Unresponsive members"
-            + " are declared failed within "
+            + ": this peer may be isolated. Check its CPU load, network and firewall."
+            + " Unresponsive members are declared failed within "
             + seconds(door.suspicionMaxMillis())
             + " of being suspected");
   }

@@ -38,7 +38,7 @@ public final class ConsensusStatus {
   public record Taken(String name, String node, long fence, long since) {}
 
   private static final String CHECK_VOTERS =
-      ". Check the disks of the voters, and the network between them";
+      ". Check the CPU load and disks of the voters, and the network between them";
 
   /** A lost ping can cause a short detour. */
   private static final long DETOUR_MILLIS = 3_000;

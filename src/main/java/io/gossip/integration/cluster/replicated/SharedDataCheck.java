@@ -194,7 +194,8 @@ public final class SharedDataCheck {
           DataProblems.CALLS,
           true,
           "Calls on " + self() + " get no answer: " + withNames(unanswered, status),
-          "Check the network between this node and the Raft voters with 'gossip doctor'.");
+          "Check the CPU load of this node and the Raft voters, and the network between them"
+              + " with 'gossip doctor'.");
     }
     return calls
         .failing(host.now())

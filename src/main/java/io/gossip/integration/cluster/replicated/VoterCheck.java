@@ -39,7 +39,8 @@ record VoterCheck(Host host, UnaryOperator<String> names) {
     text.add(
         "Only " + working + " of " + status.intendedVoters() + " Raft voters acknowledge writes");
     if (absent.size() < idle.size()) {
-      advice.add("Check the disk, log and network of each voter that does not acknowledge writes.");
+      advice.add(
+          "Check the log, CPU load, disk and network of each voter that does not acknowledge writes.");
     }
     if (!returned.isEmpty()) {
       text.add(list(returned) + " came back without the data directory that holds the seat");
