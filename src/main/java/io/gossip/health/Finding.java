@@ -90,6 +90,10 @@ public record Finding(
     return subject.isEmpty() ? code : code + "." + subject;
   }
 
+  Finding withAdvice(String other) {
+    return new Finding(code, severity, title, text, other, members, since, tags, subject);
+  }
+
   Finding withTags(Map<String, String> referred) {
     return new Finding(code, severity, title, text, advice, members, since, referred);
   }

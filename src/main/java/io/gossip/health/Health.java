@@ -36,10 +36,11 @@ public record Health(
       findings.addAll(sharedData.current());
       findings.addAll(peer.problems());
       findings.addAll(members.findings());
-      ProblemJson.in(seen.stats()).forEach(problem -> findings.add(Finding.of(problem)));
+      findings.addAll(ProblemJson.in(seen.stats()).stream().map(Finding::of).toList());
       findings.addAll(KeyedFindings.of(seen));
       findings.addAll(sharedData.recent());
       findings.addAll(peer.others());
+      findings = new ArrayList<>(new ShortageFindings(seen).explain(findings));
     }
     findings.addAll(seen.serverFindings());
     if (findings.isEmpty() && expected == 1) {
