@@ -24,7 +24,7 @@ final class MemberFindings {
   private static final int FEW = 3;
 
   private static final String CHECK_NETWORK =
-      "If their processes are running, check the routes and firewalls between the two sides for UDP and TCP on the gossip port. The cluster merges automatically when the network recovers.";
+      "If their processes are running and not overloaded, check the routes and firewalls between the two sides for UDP and TCP on the gossip port. The cluster merges automatically when the network recovers.";
 
   private final Observation seen;
   private final List<String> unseen;

@@ -194,7 +194,7 @@ public final class SharedDataCheck {
           DataProblems.CALLS,
           true,
           "Calls on " + self() + " get no answer: " + withNames(unanswered, status),
-          "Check the CPU load of this node and the Raft voters, and the network between them"
+          "Check the CPU load of this node and the Raft voters. Test the network between them"
               + " with 'gossip doctor'.");
     }
     return calls
@@ -252,7 +252,7 @@ public final class SharedDataCheck {
           DataProblems.DISK_HANGING,
           false,
           Objects.requireNonNullElse(failure, "writes to the disk take " + millis + " ms"),
-          "Check the disk or volume. The node acknowledges no writes while it waits.");
+          "Check the disk or volume, and the CPU load. The node acknowledges no writes while it waits.");
     }
     if (failure != null) {
       return own(
