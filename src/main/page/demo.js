@@ -4,7 +4,7 @@ import { get } from "./feed.js";
 import { count, number } from "./figures.js";
 import { MemberLink } from "./links.js";
 import { Mark } from "./marks.js";
-import { post, refusalOf } from "./session.js";
+import { askSession, post, refusalOf } from "./session.js";
 
 /** @typedef {"crash" | "pause" | "cut" | "restart" | "add"} Action */
 /** @typedef {"starting" | "running" | "paused" | "cut off" | "crashed" | "restarting"} PeerState */
@@ -166,6 +166,7 @@ const Controls = {
 
     onMounted(() => {
       timer = setInterval(load, REFRESH_MILLIS);
+      askSession();
       load();
     });
     onUnmounted(() => clearInterval(timer));

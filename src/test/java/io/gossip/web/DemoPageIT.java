@@ -118,12 +118,14 @@ class DemoPageIT extends InTheBrowser {
       page.find("a", "See the evidence").click();
       assertThat(page.find("main")).containsText("declared failed by");
       page.shots("demo-evidence");
-      page.find("button", "Restart").click();
+
+      // Nothing else on this page asks what the viewer may do.
+      page.at("?page=charts").find("button", "Restart").click();
       awaitOutcome(page, victim + " was restarted. Alive to all " + TIME);
       assertThat(tile(page, victim).locator("i")).not().hasCount(0);
 
       // The page outlasts the peer whose view it shows.
-      String shown = page.find("header .self").innerText();
+      String shown = page.at("").find("header .self").innerText();
       tile(page, shown).click();
       page.find("button", "Crash " + shown).click();
       awaitOutcome(page, shown + " crashed. Known to all");
