@@ -42,6 +42,7 @@ function noCounts() {
 /** Takes a whole list and the events known so far. */
 export function relisted(list, page) {
   const restarted = cluster.listed && cluster.run !== list.run;
+  const previous = self.value?.name;
   members.value = new Map(list.members.map((member) => [member.name, member]));
   cluster.run = list.run;
   cluster.seq = list.seq;
@@ -51,7 +52,7 @@ export function relisted(list, page) {
   }
   const earlier = events.value.filter((event) => event.run !== list.run && !(page.notices && event.run === SAID));
   if (restarted) {
-    earlier.unshift(restartOf(list));
+    earlier.unshift(restartOf(list, previous));
   }
   const known = page.run === list.run ? page.events : [];
   const notices = (page.notices ?? []).map(({ type, at, body }) => noticeOf(type, at, body));
@@ -62,9 +63,11 @@ export function relisted(list, page) {
   known.forEach(happened);
 }
 
-function restartOf(list) {
+/** Behind a load balancer and in the demo, a new run can be another peer, which has not restarted. */
+function restartOf(list, previous) {
   const member = list.members.find((candidate) => candidate.self) ?? { name: "this peer" };
-  return { run: `before ${list.run}`, seq: 0, at: peerNow(), type: "restart", member };
+  const at = peerNow();
+  return { run: `before ${list.run} at ${at}`, seq: 0, at, type: previous && member.self && member.name !== previous ? "other-peer" : "restart", member };
 }
 
 /** Applies one event. False if it does not follow on from what is known: then list again. */

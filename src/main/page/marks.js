@@ -25,6 +25,7 @@ export const EVENTS = {
   "member-failed": { shape: "failed", tone: "failed", verb: "failed" },
   "member-reap": { shape: "reap", tone: "left", verb: "was removed" },
   restart: { shape: "restart", tone: "left", verb: "restarted" },
+  "other-peer": { shape: "restart", tone: "left", verb: "now provides this view" },
   "user-event": { shape: "said", tone: "said", verb: "event sent" },
   conflict: { shape: "failed", tone: "failed", verb: "has a name conflict" },
   recovery: { shape: "restart", tone: "suspect", verb: "recovered maps, locks and counters" },

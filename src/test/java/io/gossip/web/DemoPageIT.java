@@ -131,6 +131,9 @@ class DemoPageIT extends InTheBrowser {
       awaitOutcome(page, shown + " crashed. Known to all");
       assertThat(page.find("header .self")).not().hasText(shown);
       assertThat(page.find("header .word")).hasText("live");
+      assertThat(page.find(".events"))
+          .containsText(page.find("header .self").innerText() + " now provides this view");
+      assertThat(page.find(".event[data-type=restart]")).hasCount(0);
     }
   }
 
