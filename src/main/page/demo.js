@@ -158,7 +158,7 @@ const Controls = {
      */
     async function run(action, peer) {
       problem.value = "";
-      // While the peer is broken, the buttons stay with it. Afterwards they follow the suggestion again.
+      // The buttons follow the suggestion again. While it names no peer, they stay with the broken one.
       choice.value = "";
       acted = action === "add" ? "" : peer;
       await show(post(`demo/${action}`, { peer })).catch((/** @type {Error} */ failure) => { problem.value = failure.message; });
@@ -175,7 +175,7 @@ const Controls = {
     function Panel(current) {
       const { peers, suggestion, canAdd } = current;
       const broken = peers.find(({ name, state }) => name === acted && state !== "running");
-      const chosen = peers.find(({ name }) => name === (choice.value || broken?.name || suggestion.peer)) ?? peers[0];
+      const chosen = peers.find(({ name }) => name === (choice.value || suggestion.peer || broken?.name)) ?? peers[0];
       const refusal = refusalOf({ forOwner: false });
 
       /** @type {(action: Action, possible: boolean) => Vue.Node} */

@@ -134,6 +134,15 @@ class DemoPageIT extends InTheBrowser {
       assertThat(page.find(".events"))
           .containsText(page.find("header .self").innerText() + " now provides this view");
       assertThat(page.find(".event[data-type=restart]")).hasCount(0);
+
+      // With two crashed peers, Restart applies to the one that the page suggests.
+      Locator last = page.find(".demo-peer.tone-alive").last();
+      String second = last.getAttribute("data-peer");
+      last.click();
+      page.find("button", "Crash " + second).click();
+      awaitOutcome(page, second + " crashed. Known to all");
+      String selected = page.find(".demo-peer[aria-pressed=true]").getAttribute("data-peer");
+      assertThat(page.find(".demo-suggestion")).containsText("Restart " + selected);
     }
   }
 
