@@ -42,7 +42,8 @@ import { askSession, post, refusalOf } from "./session.js";
  * @property {{ text: string, peer?: string }} suggestion
  * @property {number} requests since the last action
  * @property {number} failures
- * @property {number} longestMillis
+ * @property {number} waiting requests that have had no response for some time
+ * @property {number} longestMillis of the requests that have ended
  * @property {Effect} [effect]
  */
 
@@ -83,14 +84,23 @@ function results({ action, peer, goneMillis, aliveMillis, keys, keysMillis, sing
   ].flat();
 }
 
+/**
+ * While requests wait, the slowest completed one would understate the delay.
+ * @param {Status} status
+ */
+function requestsText({ effect, requests, failures, waiting, longestMillis }) {
+  const delay = waiting ? `${number(waiting)} ${waiting === 1 ? "is" : "are"} waiting` : `the slowest took ${duration(longestMillis)}`;
+  return requests + waiting ? `${effect ? "Since then" : "So far"}, ${number(failures)} of ${count(requests + waiting, "request")} failed, and ${delay}. ` : "";
+}
+
 /** @param {Status} status */
-function Outcome({ effect, peers, requests, failures, longestMillis }) {
+function Outcome(status) {
+  const { effect, peers, failures } = status;
   const witnesses = peers.some(({ name, state }) => name !== effect?.peer && state === "running");
   return h("p", { class: "demo-outcome" }, [
     h("span", { role: "status" }, effect ? results(effect) : []),
     effect?.awaitsDeparture && witnesses ? `Not yet known to all after ${duration(effect.elapsedMillis)}. ` : null,
-    h("span", { class: ["demo-requests", { "has-failures": failures > 0 }] }, !requests ? ""
-      : `${effect ? "Since then" : "So far"}, ${number(failures)} of ${count(requests, "request")} failed, and the slowest took ${duration(longestMillis)}. `),
+    h("span", { class: ["demo-requests", { "has-failures": failures > 0 }] }, requestsText(status)),
     effect ? h(MemberLink, { name: effect.peer, "aria-label": `See the evidence on ${effect.peer}` }, () => "See the evidence") : null,
   ]);
 }

@@ -154,6 +154,7 @@ class DemoPageIT extends InTheBrowser {
         String victim = singletonPeer(page);
         tile(page, victim).click();
         page.find(".demo-actions button", action).click();
+        awaitOutcome(page, "and \\d+ are waiting");
         awaitOutcome(
             page,
             victim

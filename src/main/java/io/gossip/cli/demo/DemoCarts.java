@@ -62,7 +62,7 @@ final class DemoCarts extends VerticleBase {
   }
 
   private void request(KeyedService carts, String key) {
-    long start = measurements.now();
+    long start = measurements.sent(peer);
     carts
         .<String>request(key, "add an item")
         .onComplete(

@@ -3,6 +3,7 @@ package io.gossip.cli.demo;
 import io.gossip.member.MemberState;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -19,6 +20,9 @@ import org.jspecify.annotations.Nullable;
  * broken one has no users. Thread-safe.
  */
 final class Measurements {
+  /** A request counts as waiting after this time. Some younger ones are always in progress. */
+  private static final long WAITING_MILLIS = 500;
+
   private final LongSupplier clock;
 
   /** The time since which each witness has been intact. */
@@ -28,6 +32,9 @@ final class Measurements {
 
   /** The peer that last answered for each key. */
   private final Map<String, String> servers = new TreeMap<>();
+
+  /** The start of each unanswered request, by witness. */
+  private final Map<String, List<Long>> unanswered = new HashMap<>();
 
   private final Set<String> singletons = new HashSet<>();
   private @Nullable Effect effect;
@@ -93,6 +100,7 @@ final class Measurements {
       intact.putIfAbsent(peer, now());
     } else {
       intact.remove(peer);
+      unanswered.remove(peer);
     }
     checkViews();
   }
@@ -151,6 +159,24 @@ final class Measurements {
     return List.copyOf(effect.unmoved);
   }
 
+  /** Notes that a request is sent now, and returns that time. */
+  synchronized long sent(String caller) {
+    long start = now();
+    if (intact.containsKey(caller)) {
+      unansweredOf(caller).add(start);
+    }
+    return start;
+  }
+
+  private List<Long> unansweredOf(String caller) {
+    return unanswered.computeIfAbsent(caller, any -> new ArrayList<>());
+  }
+
+  private long waiting() {
+    long latest = now() - WAITING_MILLIS;
+    return unanswered.values().stream().flatMap(List::stream).filter(at -> at <= latest).count();
+  }
+
   synchronized void answered(String caller, String key, String server, long start) {
     if (!count(caller, start)) {
       return;
@@ -173,6 +199,7 @@ final class Measurements {
   private boolean count(String caller, long start) {
     boolean counts = start >= intact.getOrDefault(caller, Long.MAX_VALUE);
     if (counts) {
+      unansweredOf(caller).remove(Long.valueOf(start));
       requests++;
       longestMillis = Math.max(longestMillis, now() - start);
     }
@@ -205,7 +232,8 @@ final class Measurements {
   /** The requests since the last action, and that action's effect. */
   synchronized JsonObject toJson() {
     JsonObject json =
-        JsonObject.of("requests", requests, "failures", failures, "longestMillis", longestMillis);
+        JsonObject.of("requests", requests, "failures", failures, "longestMillis", longestMillis)
+            .put("waiting", waiting());
     if (effect != null) {
       json.put(
           "effect",

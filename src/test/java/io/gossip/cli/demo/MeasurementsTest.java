@@ -76,6 +76,21 @@ class MeasurementsTest {
   }
 
   @Test
+  void aRequestWaitsUntilItEndsOrItsCallerIsBroken() {
+    measurements.begin(Action.CUT, "a");
+    long start = now;
+    List.of("a", "b", "b", "b", "c").forEach(measurements::sent);
+    assertEquals(0, measurements.toJson().getLong("waiting"));
+    now += 3_000;
+    assertEquals(4, measurements.toJson().getLong("waiting"));
+    measurements.answered("b", "one", "c", start);
+    measurements.failed("b", start);
+    assertEquals(2, measurements.toJson().getLong("waiting"));
+    measurements.begin(Action.CRASH, "c");
+    assertEquals(1, measurements.toJson().getLong("waiting"));
+  }
+
+  @Test
   void withoutAWitnessNothingIsKnownToAll() {
     measurements.intact("b", false);
     measurements.intact("c", false);
