@@ -7,6 +7,7 @@ import { collator, PLACES, tagKeys } from "./groups.js";
 import { rowLink } from "./links.js";
 import { Mark } from "./marks.js";
 import { visible } from "./names.js";
+import { StateLabel } from "./parts.js";
 import { peerNow } from "./time.js";
 
 const NAMED_UP_TO = 18; // members; in a larger cluster, only those with a problem or a role have a row
@@ -57,6 +58,12 @@ function rolesOf(services, raft) {
 /** @type {(kind: string, text: string, title?: string) => Vue.Node} */
 const Role = (kind, text, title) => h("span", { class: ["role", `is-${kind}`], title }, [kind === "singleton" ? h("span", { class: "kind" }, "singleton ") : null, h("bdi", text)]);
 
+/** @param {{ name: string, state?: string }[]} singletons */
+const SingletonRoles = (singletons) => [
+  singletons.slice(0, SINGLETONS).map(({ name, state }) => Role("singleton", visible(name) + (state && state !== "running" ? ` (${state})` : ""), `Singleton verticle ${visible(name)}`)),
+  singletons.length > SINGLETONS ? Role("more", `+${count(singletons.length - SINGLETONS, "singleton")}`) : null,
+];
+
 /** @param {Map<string, number>} shares */
 const Shares = (shares) => [...shares].map(([service, share]) => h("div", { class: "share", key: service, title: `Share of the keys of ${visible(service)}` },
   [h("bdi", visible(service)), " ", Share(share), h("span", percent(Math.round(100 * share) / 100 || share))]));
@@ -67,7 +74,6 @@ const Shares = (shares) => [...shares].map(([service, share]) => h("div", { clas
  * @param {boolean} withShares
  */
 function Row({ name, state, self, away }, roles, withShares) {
-  const singletons = roles?.singletons ?? [];
   return h("li", { key: name, class: ["host", `tone-${state}`], "data-member": name, "data-state": state }, [
     h("div", { class: "host-head" }, [
       h(Mark, { shape: state }),
@@ -76,8 +82,7 @@ function Row({ name, state, self, away }, roles, withShares) {
       self ? h("span", { class: "footnote" }, "this peer") : null,
       away && away > peerNow() ? Role("away", "maintenance") : null,
       roles?.raft ? Role(roles.raft, roles.raft === "leader" ? "Raft leader" : "voter") : null,
-      singletons.slice(0, SINGLETONS).map((each) => Role("singleton", visible(each.name) + (each.state === "running" ? "" : ` (${each.state})`), `Singleton verticle ${visible(each.name)}`)),
-      singletons.length > SINGLETONS ? Role("more", `+${count(singletons.length - SINGLETONS, "singleton")}`) : null,
+      SingletonRoles(roles?.singletons ?? []),
     ]),
     withShares && roles ? Shares(roles.shares) : null,
   ]);
@@ -127,6 +132,20 @@ function zonesOf() {
 /** @type {(page: string, text: string) => Vue.Node} */
 export const MoreLink = (page, text) => h("a", { class: "more-link", href: hrefOfPage(page), onClick: (/** @type {MouseEvent} */ event) => turn(event, page, { text: "", states: [] }) }, text);
 
+/**
+ * A singleton without an instance is in no member's row, and would otherwise vanish from the picture.
+ *
+ * @param {Api.Services | null} services
+ */
+function NotRunning(services) {
+  const names = services?.singletons.items.filter(({ instances }) => !instances.total).map(({ name }) => name) ?? [];
+  return names.length ? h("p", { class: "not-running" }, [
+    StateLabel("Not running", "failed"),
+    SingletonRoles(names.map((name) => ({ name }))),
+    MoreLink("services", "Details"),
+  ]) : null;
+}
+
 /** @param {{ services: Api.Services | null, raft: Raft | undefined }} props */
 export function Picture({ services, raft }) {
   const { tag, size, zones } = zonesOf();
@@ -145,6 +164,7 @@ export function Picture({ services, raft }) {
         tag ? h("h3", [h("bdi", zone ? visible(zone) : `no ${tag}`), dense ? h("span", { class: "found" }, countsOf(list)) : null]) : null,
         dense ? Summary(list, roles) : h("ul", list.map((member) => Row(member, roles.get(member.name), true))),
       ]))),
+    NotRunning(services),
   ]);
 }
 Picture.props = ["services", "raft"];

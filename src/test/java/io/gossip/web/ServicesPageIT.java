@@ -98,6 +98,11 @@ class ServicesPageIT extends InTheBrowser {
       assertThat(dashboard.find("main img")).hasCount(0);
       dashboard.isAccessible();
       dashboard.shots("services");
+
+      dashboard.at("");
+      assertThat(dashboard.find(".not-running .role")).hasText("singleton <img src=x>\\u202e");
+      dashboard.isAccessibleInEveryLayout();
+      dashboard.shots("overview-singleton-down");
     }
   }
 
