@@ -2,7 +2,7 @@
 import { h, ref } from "./lib/vue.js";
 import { members } from "./cluster.js";
 import { get } from "./feed.js";
-import { count, Figures, number, percent, size } from "./figures.js";
+import { count, Figures, number, percent, raftCondition, size } from "./figures.js";
 import { findings, withCommands } from "./health.js";
 import { About, MemberLink, Names } from "./links.js";
 import { NotKept } from "./machine.js";
@@ -179,7 +179,8 @@ export const ClusterPage = {
   setup() {
     const text = ref("");
     const wanted = () => text.value.trim();
-    const latest = polled(/** @returns {Promise<Api.Cluster>} */ () => get(`cluster?${new URLSearchParams({ filter: wanted() })}`), REFRESH_MILLIS, { input: wanted });
+    const latest = polled(/** @returns {Promise<Api.Cluster>} */ () => get(`cluster?${new URLSearchParams({ filter: wanted() })}`), REFRESH_MILLIS,
+      { input: wanted, condition: raftCondition });
     return () => {
       const { data: status, at, problem } = latest.value;
       const live = clock.past == null;

@@ -37,6 +37,9 @@ export const Figure = (key, label, value, detail, tone) => h("div", { class: ["f
 const Refused = ({ refusedWrites, refusedAt }) => refusedWrites && refusedAt
   ? h("span", { title: exact(refusedAt) }, `, ${count(refusedWrites, "write")} refused, last at ${shortTime(refusedAt)}`) : "";
 
+/** @param {Api.Cluster} status */
+export const raftCondition = ({ sharedData }) => sharedData?.raft ? `${sharedData.raft.state} ${sharedData.raft.failuresTolerated}` : "";
+
 /**
  * All figures, or those with the given keys.
  *

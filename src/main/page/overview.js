@@ -2,14 +2,14 @@
 import { h } from "./lib/vue.js";
 import { cluster, events } from "./cluster.js";
 import { get } from "./feed.js";
-import { Figures } from "./figures.js";
+import { Figures, raftCondition } from "./figures.js";
 import { Health } from "./health.js";
 import { Notice } from "./parts.js";
 import { MoreLink, Picture } from "./picture.js";
 import { polled } from "./polling.js";
 import { clock, timeOfDay } from "./time.js";
 import { Item } from "./timeline.js";
-import { Coverage, Traffic } from "./traffic.js";
+import { Coverage, servicesCondition, Traffic } from "./traffic.js";
 
 const SERVICES_MILLIS = 2000;
 const CLUSTER_MILLIS = 3000;
@@ -34,9 +34,9 @@ const Services = (services, at, problem) => h("div", { class: "cluster-parts is-
 export const Overview = {
   setup() {
     const services = polled(/** @returns {Promise<Api.Services>} */ () => get("services?activity=true"), SERVICES_MILLIS,
-      { pause: ({ keyed, singletons }) => keyed.total || singletons.total ? 0 : WITHOUT_SERVICES_MILLIS });
+      { condition: servicesCondition, pause: ({ keyed, singletons }) => keyed.total || singletons.total ? 0 : WITHOUT_SERVICES_MILLIS });
     const status = polled(/** @returns {Promise<Api.Cluster>} */ () => get("cluster"), CLUSTER_MILLIS,
-      { pause: ({ nodes, sharedData }) => nodes.total || sharedData ? 0 : WITHOUT_NODES_MILLIS });
+      { condition: raftCondition, pause: ({ nodes, sharedData }) => nodes.total || sharedData ? 0 : WITHOUT_NODES_MILLIS });
     return () => {
       const live = clock.past == null;
       const { data, at, problem } = services.value;

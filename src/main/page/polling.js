@@ -1,6 +1,6 @@
 // Data that a view requests repeatedly, but only while the view is open, visible and shows the present.
 import { onMounted, onUnmounted, shallowRef, watch } from "./lib/vue.js";
-import { whileLookedAt } from "./feed.js";
+import { assess, whileLookedAt } from "./feed.js";
 import { clock } from "./time.js";
 
 /**
@@ -20,8 +20,10 @@ import { clock } from "./time.js";
  * @param {object} [options]
  * @param {() => string} [options.input] what the request depends on; a change repeats it at once
  * @param {(data: T) => number} [options.pause] how many milliseconds to skip after this response
+ * @param {(data: T) => string} [options.condition] the part of the response that health also reports. A change refreshes
+ *   the headline, which is requested less often and would contradict the figures below it.
  */
-export function polled(request, millis, { input = () => "", pause = () => 0 } = {}) {
+export function polled(request, millis, { input = () => "", pause = () => 0, condition = () => "" } = {}) {
   const latest = shallowRef(/** @type {Polled<T>} */ ({ data: null, at: 0, problem: "" }));
   let loading = false;
   let closed = false;
@@ -35,6 +37,9 @@ export function polled(request, millis, { input = () => "", pause = () => 0 } = 
     const asked = input();
     try {
       const data = await request();
+      if (condition(data) !== (latest.value.data ? condition(latest.value.data) : "")) {
+        assess();
+      }
       latest.value = { data, at: Date.now() + clock.offset, problem: "" };
       pausedUntil = performance.now() + pause(data);
     } catch (failure) {

@@ -1,6 +1,6 @@
 // The Services page: how each keyed service performs on each server, and where singleton verticles run.
-import { h, onMounted, watch } from "./lib/vue.js";
-import { assess, get } from "./feed.js";
+import { h, onMounted } from "./lib/vue.js";
+import { get } from "./feed.js";
 import { count, Figure, number, percent } from "./figures.js";
 import { filter, hrefOfPage, turn } from "./filter.js";
 import { withCommands } from "./health.js";
@@ -12,7 +12,7 @@ import { nameCell, Notice, Part, ServiceState, StateLabel, Table } from "./parts
 import { polled } from "./polling.js";
 import { askSession, session } from "./session.js";
 import { clock, Dash, exact, longTime, timeOfDay } from "./time.js";
-import { Coverage, millisText, rateText, Sparkline, Traffic, Trend } from "./traffic.js";
+import { Coverage, millisText, rateText, reportsOf, servicesCondition, Sparkline, Traffic, Trend } from "./traffic.js";
 
 const REFRESH_MILLIS = 2000;
 const IN_DETAIL = 4; // keyed services; more are listed in a table that links to each
@@ -138,9 +138,6 @@ function Service(service) {
   ]);
 }
 
-/** @param {Api.Services} services */
-const reportsOf = ({ singletons, keyed }) => [...singletons.items, ...keyed.items].flatMap(({ reports = [] }) => reports);
-
 const AllServices = () => h("a", { class: "back", href: hrefOfPage("services"), onClick: (/** @type {MouseEvent} */ event) => turn(event, "services") }, "← All services");
 
 /** @param {Api.Services} services */
@@ -167,10 +164,8 @@ function Listing(services) {
 
 export const ServicesPage = {
   setup() {
-    const services = polled(/** @returns {Promise<Api.Services>} */ () => get("services?activity=true"), REFRESH_MILLIS);
+    const services = polled(/** @returns {Promise<Api.Services>} */ () => get("services?activity=true"), REFRESH_MILLIS, { condition: servicesCondition });
     onMounted(askSession);
-    // The headline is refreshed less often, and must not stay green above a problem.
-    watch(() => services.value.data && reportsOf(services.value.data).length, () => assess());
     return () => {
       const { data, at, problem } = services.value;
       return h("section", { class: "panel cluster-page services-page", "aria-label": "Services" }, [
