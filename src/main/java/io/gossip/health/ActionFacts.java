@@ -69,6 +69,11 @@ final class ActionFacts {
           entry(
               "keys/remove",
               new Phrase("removed", "remove", " an encryption key", " the encryption key ")),
+          entry("demo/crash", new Phrase("crashed", "crash", " a peer", " the peer ")),
+          entry("demo/pause", new Phrase("paused", "pause", " a peer", " the peer ")),
+          entry("demo/cut", new Phrase("cut off", "cut off", " a peer", " the peer ")),
+          entry("demo/restart", new Phrase("restarted", "restart", " a peer", " the peer ")),
+          entry("demo/add", new Phrase("added", "add", " a peer", " the peer ")),
           entry("login", new Phrase("logged", "log", " in")),
           entry("logout", new Phrase("logged", "log", " out")));
 

@@ -119,6 +119,9 @@ class DemoPageIT extends InTheBrowser {
       assertThat(page.find("main")).containsText("declared failed by");
       page.shots("demo-evidence");
 
+      assertThat(page.at("?page=history").find("main"))
+          .containsText(Pattern.compile("A local user crashed the peer .?" + victim));
+
       // Nothing else on this page asks what the viewer may do.
       page.at("?page=charts").find("button", "Restart").click();
       awaitOutcome(page, victim + " was restarted. Alive to all " + TIME);

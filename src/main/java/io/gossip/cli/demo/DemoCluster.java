@@ -181,8 +181,8 @@ public final class DemoCluster {
         .otherwiseEmpty();
   }
 
-  /** Begins an action. The name is ignored when a peer is added. */
-  synchronized void act(Action action, @Nullable Object name) {
+  /** Begins an action, and returns the name of its peer. An added peer gets a name of its own. */
+  synchronized String act(Action action, @Nullable Object name) {
     if (!started || stopping) {
       throw FailureCode.CONFLICT.failure("the demo is " + (stopping ? "stopping" : "starting"));
     }
@@ -196,6 +196,7 @@ public final class DemoCluster {
       case RESTART -> submit(peer, State.RESTARTING, () -> restart(peer, action));
       case ADD -> submit(peer, State.STARTING, () -> restart(peer, action));
     }
+    return peer.name;
   }
 
   private Peer added() {

@@ -3,6 +3,7 @@ package io.gossip.cli.demo;
 import io.gossip.bus.internal.HttpRoute;
 import io.gossip.web.api.ExtraRoutes;
 import io.gossip.web.api.PeerRoutes;
+import io.gossip.web.auth.Audit;
 import io.gossip.web.auth.AuditedCommands;
 import io.gossip.web.http.Asset;
 import io.gossip.web.http.RequestBodies;
@@ -10,6 +11,7 @@ import io.vertx.core.Future;
 import io.vertx.core.json.JsonObject;
 import io.vertx.ext.web.Route;
 import io.vertx.ext.web.Router;
+import io.vertx.ext.web.RoutingContext;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -56,12 +58,13 @@ final class DemoRoutes implements ExtraRoutes {
           .handler(RequestBodies.upTo(HttpRoute.MAX_BODY_BYTES))
           .handler(
               rc ->
-                  PeerRoutes.answer(rc, AuditedCommands.run(rc, (any, body) -> act(action, body))));
+                  PeerRoutes.answer(
+                      rc, AuditedCommands.run(rc, (any, body) -> act(rc, action, body))));
     }
   }
 
-  private Future<JsonObject> act(Action action, JsonObject body) {
-    cluster.act(action, body.getValue("peer"));
+  private Future<JsonObject> act(RoutingContext rc, Action action, JsonObject body) {
+    Audit.target(rc, cluster.act(action, body.getValue("peer")));
     return Future.succeededFuture(cluster.toJson());
   }
 }

@@ -96,6 +96,11 @@ public final class Audit implements PlatformHandler {
     rc.put(ABOUT, AuditFacts.target(action(rc), body));
   }
 
+  /** Notes the target of an action that is not an operation of the peer. */
+  public static void target(RoutingContext rc, String target) {
+    rc.put(ABOUT, target);
+  }
+
   /** Notes the outcome of an action where the HTTP status does not show it. */
   public static void result(RoutingContext rc, AsyncResult<JsonObject> result) {
     rc.put(OUTCOME, AuditFacts.outcome(action(rc), result));
