@@ -41,6 +41,9 @@ public final class LogSetup {
       // Every crash that the viewer causes would print a stack trace for each refused connection.
       setDefault("log.io.vertx.core.eventbus", "error");
       setDefault("log.io.netty.bootstrap.ServerBootstrap", "error");
+      // A crashed peer ends within this process, and would log its stop after the successor's
+      // start.
+      setDefault("log.io.gossip.client.SingletonDeployment", "warn");
     }
     SETTINGS.forEach(LogSetup::setDefault);
   }
