@@ -115,7 +115,7 @@ const zoneOf = ({ name }) => members.value.get(name)?.tags?.zone ?? "";
 const ZONE = ["Zone", (replica) => zoneOf(replica) ? h("bdi", visible(zoneOf(replica))) : h(Dash)];
 
 /** @param {Raft} raft */
-const Replicas = ({ replicas, leader, dataId }) => Part("replicas", "Raft group", { total: replicas.length, items: replicas }, [
+const Replicas = ({ replicas, leader, dataId }) => Part("replicas is-stacked", "Raft group", { total: replicas.length, items: replicas }, [
   ["Node", ({ name }) => Member(name)],
   ...replicas.some(zoneOf) ? [ZONE] : [],
   ["Role", ({ name, voter, state }) => name === leader && state !== "unreachable" ? "Leader" : voter ? "Voter" : "Learner"],
@@ -148,7 +148,7 @@ const Consumers = ({ nodes, nodeCount }) => h("span", [
 ]);
 
 /** @param {Api.Cluster["addresses"]} addresses */
-const Addresses = (addresses) => Part("addresses", "Event bus addresses", addresses, [
+const Addresses = (addresses) => Part("addresses is-stacked", "Event bus addresses", addresses, [
   ["Address", nameCell],
   ["Nodes", Consumers],
   ["Consumers", ({ consumers }) => number(consumers), true],

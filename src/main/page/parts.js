@@ -69,8 +69,12 @@ export function Part(key, title, { total, matching = total, items }, columns, { 
   ]);
 }
 
-/** @param {{ name: string }} item */
-export const nameCell = ({ name }) => name ? h("bdi", visible(name)) : h("em", "(empty name)");
+/**
+ * A long name wraps after a dot rather than within a word.
+ *
+ * @param {{ name: string }} item
+ */
+export const nameCell = ({ name }) => name ? h("bdi", visible(name).split(".").flatMap((part, i) => i ? [".", h("wbr"), part] : [part])) : h("em", "(empty name)");
 
 /**
  * A label with the mark and color of a member state.
