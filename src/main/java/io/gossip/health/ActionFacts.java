@@ -78,7 +78,15 @@ final class ActionFacts {
           entry("logout", new Phrase("logged", "log", " out")));
 
   private static final Set<String> READ_ONLY =
-      Set.of("login", "logout", "keys", "keys/list", "query", "everywhere", "snapshot");
+      Set.of(
+          "login",
+          "logout",
+          "keys",
+          "keys/list",
+          "query",
+          "everywhere",
+          "snapshot",
+          "services/locate");
 
   private ActionFacts() {}
 

@@ -130,6 +130,14 @@ class HistoryTest {
   }
 
   @Test
+  void aKeyLookupIsNotOfferedAsTheCauseOfAnIncident() {
+    actions.add(new AuditEntry(90_000, "local", "::1", "", "services/locate", "", "done", 200));
+    at(100, FAILED, "a", "");
+    at(140, ALIVE, "a", "");
+    assertEquals(List.of("a was declared failed. It was back 40 seconds later."), incidents());
+  }
+
+  @Test
   void aFlappingMemberIsOneIncident() {
     for (long start = 100; start < 900; start += 100) {
       at(start, FAILED, "a", "");
