@@ -38,6 +38,7 @@ import io.gossip.web.metrics.SampleRoute;
 import io.gossip.web.metrics.Sampler;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
+import io.vertx.core.Handler;
 import io.vertx.core.Vertx;
 import io.vertx.ext.web.Route;
 import io.vertx.ext.web.Router;
@@ -198,10 +199,14 @@ final class WebRoutes {
       trail.mount(router, api, guard);
     }
     Context own = vertx.getOrCreateContext();
+    Handler<Void> peerReplaced =
+        now -> {
+          watch.restart();
+          sampler.peerReplaced();
+        };
     ExtraRoutes.of(vertx)
         .ifPresent(
-            extra ->
-                extra.mount(router, guard::guard, () -> own.runOnContext(now -> watch.restart())));
+            extra -> extra.mount(router, guard::guard, () -> own.runOnContext(peerReplaced)));
     health.mount(router);
     DocRoutes.mount(vertx, router);
     if (closed) {

@@ -44,6 +44,11 @@ public final class Sampler {
     sample();
   }
 
+  /** Starts over with another peer, whose counters cannot be compared with the last sample. */
+  public void peerReplaced() {
+    last = null;
+  }
+
   /** {@code {"everyMillis","times","rates","gauges","p50","p99"}} of what came after a moment. */
   JsonObject toJson(long since) {
     return ring.toJson(since).put("everyMillis", EVERY_MILLIS);
@@ -63,7 +68,7 @@ public final class Sampler {
     peer.stats().onComplete(this::sampled, silent -> sampled(null));
   }
 
-  private void sampled(JsonObject stats) {
+  void sampled(JsonObject stats) {
     long now = System.nanoTime();
     Map<String, Double> numbers = new HashMap<>();
     if (stats != null) {
