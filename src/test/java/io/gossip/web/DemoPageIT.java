@@ -173,4 +173,21 @@ class DemoPageIT extends InTheBrowser {
       page.isAccessible();
     }
   }
+
+  @Test
+  void theOverviewExplainsALostQuorumByMemberNames() throws Exception {
+    try (Dashboard page = open("--clustered", "--peers=3")) {
+      assertThat(page.find(".is-tolerance")).containsText("1 more voter can fail", AFTER_A_FAULT);
+      for (String victim : List.of("shop-2", "shop-3")) {
+        tile(page, victim).click();
+        page.find("button", "Crash " + victim).click();
+        awaitOutcome(page, victim + " crashed. Known to all");
+      }
+      assertThat(page.find(".health")).containsText("calls on shop-1 fail", AFTER_A_FAULT);
+      assertThat(page.find(".health"))
+          .containsText(Pattern.compile("missing .shop-[23], shop-[23]. of"), AFTER_A_FAULT);
+      assertThat(page.find(".not-running")).containsText("billing");
+      page.shots("demo-quorum-lost");
+    }
+  }
 }

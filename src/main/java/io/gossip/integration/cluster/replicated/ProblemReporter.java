@@ -109,9 +109,9 @@ public final class ProblemReporter {
     return calls
         .failing(host.now())
         .filter(failing -> problem.code().equals(DataProblems.CALLS))
-        .map(failing -> failing.cause().detail())
-        .filter(message -> !problem.text().contains(message))
-        .map(message -> problem.withText(problem.text() + " (" + message + ")"))
+        .map(failing -> failing.cause())
+        .filter(cause -> !cause.text().contains(cause.detail()))
+        .map(cause -> problem.withText(problem.text() + " (" + cause.detail() + ")"))
         .orElse(problem);
   }
 }

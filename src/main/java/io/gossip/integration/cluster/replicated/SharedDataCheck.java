@@ -209,7 +209,7 @@ public final class SharedDataCheck {
                             failing.all() ? "All" : "Some",
                             failing.kind().text(),
                             self(),
-                            failing.cause().text()),
+                            withNames(failing.cause().text(), status)),
                     "See the other findings and the log of " + self() + " for the cause."));
   }
 
@@ -346,8 +346,8 @@ public final class SharedDataCheck {
   }
 
   /** Raft words its problems with node IDs, which operators do not know. */
-  private String withNames(String text, ConsensusStatus status) {
-    GroupView view = status.effectiveView();
+  private String withNames(String text, @Nullable ConsensusStatus status) {
+    GroupView view = status == null ? null : status.effectiveView();
     List<String> longestFirst =
         Stream.concat(
                 host.nodes().stream(), view == null ? Stream.empty() : view.voterNodes().stream())
