@@ -152,6 +152,33 @@ class ServicesPageIT extends InTheBrowser {
     }
   }
 
+  @Test
+  void theOverviewRefreshesItsHeadlineWhenAServiceFails() throws Exception {
+    peers.group("shop-1");
+    serve(peers.client("shop-1"), "carts");
+    Monitoring monitoring = Monitoring.of(peers.vertx(), "shop-1");
+    try (Dashboard dashboard = new Dashboard(chromium, Site.on(peers.vertx(), "shop-1"))) {
+      // The event stream would also refresh the headline, only later. This one seems to be alive.
+      dashboard.page.addInitScript(
+          """
+          window.EventSource = class {
+            addEventListener(type, listener) {
+              if (type === "user-event") setInterval(listener, 1000, { data: '{"name":"tick"}' });
+            }
+            close() {}
+          };
+          """);
+      assertThat(dashboard.at("").find(".is-traffic")).containsText("Serving");
+      long now = monitoring.now();
+      monitoring
+          .calls()
+          .series(CallKind.KEYED_LOAD, "carts")
+          .failed(now - 5_000, now, Cause.of("the store is down"));
+      assertThat(dashboard.find(".is-traffic")).containsText("Failing");
+      assertThat(dashboard.find(".health")).containsText("the store is down");
+    }
+  }
+
   private static void assertLocation(Dashboard dashboard, String key, String expected) {
     dashboard.page.getByLabel("Where is this key?").fill(key);
     dashboard.page.keyboard().press("Enter");
