@@ -90,7 +90,7 @@ function results({ action, peer, goneMillis, aliveMillis, keys, keysMillis, sing
  */
 function requestsText({ effect, requests, failures, waiting, longestMillis }) {
   const delay = waiting ? `${number(waiting)} ${waiting === 1 ? "is" : "are"} waiting` : `the slowest took ${duration(longestMillis)}`;
-  return requests + waiting ? `${effect ? "Since then" : "So far"}, ${number(failures)} of ${count(requests + waiting, "request")} failed, and ${delay}. ` : "";
+  return requests + waiting ? `${effect ? "Since then" : "So far"}, ${number(failures)} of ${count(requests + waiting, "cart request")} failed, and ${delay}. ` : "";
 }
 
 /** @param {Status} status */
