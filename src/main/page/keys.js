@@ -9,7 +9,7 @@ import { getAsOperator, post } from "./session.js";
 import { peerNow, timeOfDay } from "./time.js";
 import { rateText } from "./traffic.js";
 
-const REFRESH_MILLIS = 4000;
+const REFRESH_MILLIS = 6000;
 
 /** @type {Record<string, string>} */
 const INSTANCE_STATES = { waiting: "Not loaded yet", loading: "Loading", idle: "Active and idle", busy: "Active and busy", releasing: "Being released" };

@@ -1,5 +1,6 @@
 // The overview: whether the application works, and where it runs. It shows only the features that are in use.
 import { h } from "./lib/vue.js";
+import { polledServices } from "./activity.js";
 import { cluster, events } from "./cluster.js";
 import { get } from "./feed.js";
 import { Figures, raftCondition } from "./figures.js";
@@ -9,11 +10,9 @@ import { MoreLink, Picture } from "./picture.js";
 import { polled } from "./polling.js";
 import { clock, timeOfDay } from "./time.js";
 import { Item } from "./timeline.js";
-import { Coverage, servicesCondition, Traffic } from "./traffic.js";
+import { Coverage, Traffic } from "./traffic.js";
 
-const SERVICES_MILLIS = 2000;
 const CLUSTER_MILLIS = 3000;
-const WITHOUT_SERVICES_MILLIS = 5000;
 const WITHOUT_NODES_MILLIS = 30_000;
 const SERVICES = 5;
 const EVENTS = 6;
@@ -33,8 +32,7 @@ const Services = (services, at, problem) => h("div", { class: "cluster-parts is-
 
 export const Overview = {
   setup() {
-    const services = polled(/** @returns {Promise<Api.Services>} */ () => get("services?activity=true"), SERVICES_MILLIS,
-      { condition: servicesCondition, pause: ({ keyed, singletons }) => keyed.total || singletons.total ? 0 : WITHOUT_SERVICES_MILLIS });
+    const services = polledServices();
     const status = polled(/** @returns {Promise<Api.Cluster>} */ () => get("cluster"), CLUSTER_MILLIS,
       { condition: raftCondition, pause: ({ nodes, sharedData }) => nodes.total || sharedData ? 0 : WITHOUT_NODES_MILLIS });
     return () => {

@@ -19,15 +19,17 @@ import { clock } from "./time.js";
  * @param {number} millis the interval
  * @param {object} [options]
  * @param {() => string} [options.input] what the request depends on; a change repeats it at once
- * @param {(data: T) => number} [options.pause] how many milliseconds to skip after this response
+ * @param {(data: T) => number} [options.pause] how many milliseconds to skip after this response; evaluated at every interval
  * @param {(data: T) => string} [options.condition] the part of the response that health also reports. A change refreshes
- *   the headline, which is requested less often and would contradict the figures below it.
+ *   the headline, which has its own schedule and would contradict the figures below it.
  */
 export function polled(request, millis, { input = () => "", pause = () => 0, condition = () => "" } = {}) {
   const latest = shallowRef(/** @type {Polled<T>} */ ({ data: null, at: 0, problem: "" }));
   let loading = false;
   let closed = false;
-  let pausedUntil = 0;
+  let loadedAt = 0;
+
+  const due = () => !latest.value.data || performance.now() >= loadedAt + pause(latest.value.data);
 
   async function load() {
     if (loading || closed || document.hidden || clock.past != null) {
@@ -41,7 +43,7 @@ export function polled(request, millis, { input = () => "", pause = () => 0, con
         assess();
       }
       latest.value = { data, at: Date.now() + clock.offset, problem: "" };
-      pausedUntil = performance.now() + pause(data);
+      loadedAt = performance.now();
     } catch (failure) {
       latest.value = { ...latest.value, problem: /** @type {Error} */ (failure).message };
     }
@@ -54,6 +56,6 @@ export function polled(request, millis, { input = () => "", pause = () => 0, con
   onMounted(load);
   onUnmounted(() => { closed = true; });
   watch([input, () => clock.past == null], load);
-  whileLookedAt(() => performance.now() >= pausedUntil && load(), millis);
+  whileLookedAt(() => due() && load(), millis);
   return latest;
 }

@@ -1,6 +1,6 @@
 // The Services page: how each keyed service performs on each server, and where singleton verticles run.
 import { h, onMounted } from "./lib/vue.js";
-import { get } from "./feed.js";
+import { polledServices, reportsOf } from "./activity.js";
 import { count, Figure, number, percent } from "./figures.js";
 import { filter, hrefOfPage, turn } from "./filter.js";
 import { withCommands } from "./health.js";
@@ -9,12 +9,10 @@ import { About, MemberLink, Names } from "./links.js";
 import { NotKept } from "./machine.js";
 import { visible } from "./names.js";
 import { nameCell, Notice, Part, ServiceState, StateLabel, Table } from "./parts.js";
-import { polled } from "./polling.js";
 import { askSession, session } from "./session.js";
 import { clock, Dash, exact, longTime, timeOfDay } from "./time.js";
-import { Coverage, millisText, rateText, reportsOf, servicesCondition, Sparkline, Traffic, Trend } from "./traffic.js";
+import { Coverage, millisText, rateText, Sparkline, Traffic, Trend } from "./traffic.js";
 
-const REFRESH_MILLIS = 2000;
 const IN_DETAIL = 4; // keyed services; more are listed in a table that links to each
 const SERVER_ERRORS = 3;
 
@@ -164,7 +162,7 @@ function Listing(services) {
 
 export const ServicesPage = {
   setup() {
-    const services = polled(/** @returns {Promise<Api.Services>} */ () => get("services?activity=true"), REFRESH_MILLIS, { condition: servicesCondition });
+    const services = polledServices();
     onMounted(askSession);
     return () => {
       const { data, at, problem } = services.value;

@@ -34,12 +34,6 @@ export function Sparkline(values, tone) {
 /** @type {(text: string, values: (number | null)[], tone?: string) => Vue.Node} */
 export const Trend = (text, values, tone) => h("span", { class: "trend" }, [Sparkline(values, tone), h("span", text)]);
 
-/** @param {Api.Services} services */
-export const reportsOf = ({ singletons, keyed }) => [...singletons.items, ...keyed.items].flatMap(({ reports = [] }) => reports);
-
-/** @param {Api.Services} services */
-export const servicesCondition = (services) => reportsOf(services).map(({ title, critical }) => [title, critical]).join();
-
 /** @param {Keyed} service */
 function Status({ reports, members }) {
   if (reports?.length) {

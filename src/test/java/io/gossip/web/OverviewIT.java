@@ -4,6 +4,7 @@ import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertTha
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.microsoft.playwright.Route;
 import com.microsoft.playwright.options.BoundingBox;
 import io.gossip.member.MemberEventType;
 import io.gossip.member.MemberState;
@@ -63,6 +64,25 @@ class OverviewIT extends NineOnThePage {
     for (boolean hidden : List.of(true, false)) {
       assertEquals(false, look.page.evaluate(ASKS, hidden));
     }
+  }
+
+  @Test
+  void aMembershipChangeEndsThePauseBetweenRequestsForServices() {
+    String services =
+        """
+        {"keyed": {"total": 1, "items": [{"name": "carts", "members": {"total": 0, "items": []}}]},
+         "singletons": {"total": 0, "items": []}}
+        """;
+    look.page.route(
+        url -> url.endsWith("/services?activity=true"),
+        route -> route.fulfill(new Route.FulfillOptions().setBody(services)));
+    // With this clock, a pause never ends by itself.
+    look.page.addInitScript("performance.now = () => 1");
+    assertThat(look.at("").find(".is-traffic")).containsText("carts");
+    assertThat(look.find(".picture .found")).hasText("9 alive");
+    assertEquals(false, look.page.evaluate(ASKS, false));
+    turn("api-5", MemberEventType.FAILED, MemberState.DEAD);
+    look.page.waitForCondition(() -> (Boolean) look.page.evaluate(ASKS, false));
   }
 
   private void turn(String name, MemberEventType type, MemberState state) {
