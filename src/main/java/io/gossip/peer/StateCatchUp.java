@@ -102,6 +102,10 @@ final class StateCatchUp {
       if (waiting.isEmpty() || now < nextAt || door.seeking()) {
         return;
       }
+      if (door.awaitsRefutations(now)) {
+        next(now, RETRY_MILLIS, out);
+        return;
+      }
       served = waiting;
       waiting = new ArrayList<>();
       refusals = 0;

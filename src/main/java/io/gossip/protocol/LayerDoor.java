@@ -263,6 +263,11 @@ public final class LayerDoor {
     return rules.rejoiner().seeking();
   }
 
+  /** Whether the first join has listed members as alive that are about to be revived here. */
+  public boolean awaitsRefutations(long now) {
+    return rules.pushPulls().awaitsRefutations(now);
+  }
+
   public String self() {
     return core.self().name;
   }

@@ -38,6 +38,7 @@ public final class PushPulls {
   private final DeadRule deadRule;
   private final Contacts contacts;
   private final JoinVerifier joinVerifier;
+  private final DisputedMembers disputed = new DisputedMembers(this::gone);
 
   public PushPulls(
       SwimContext core,
@@ -58,6 +59,16 @@ public final class PushPulls {
   /** Whether others list us. */
   public JoinVerifier joinVerifier() {
     return joinVerifier;
+  }
+
+  /** See {@link DisputedMembers}. */
+  public boolean awaitsRefutations(long now) {
+    return disputed.awaited(now);
+  }
+
+  private boolean gone(String name) {
+    Entry entry = core.members().get(name);
+    return entry != null && !entry.present();
   }
 
   public void start(Effects out) {
@@ -168,6 +179,9 @@ public final class PushPulls {
     for (NodeState node : exchange.nodes()) {
       apply(now, node, from, accuser, out);
       meet(node, from);
+      if (!core.self().arrived() && node.state() == NodeState.ALIVE) {
+        disputed.listedAlive(now, node.name());
+      }
     }
     core.self().merged(true);
     core.self().arrived(core.self().arrived() || core.others() > 0);
