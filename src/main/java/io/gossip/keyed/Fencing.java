@@ -69,6 +69,9 @@ final class Fencing {
   private long applyFrom = Long.MIN_VALUE;
   private long spentToken = -1;
 
+  /** The highest token that this server has had from a roster of other shared data; 0 if none. */
+  private long foreignToken;
+
   /** Whether this server was removed while it served, and is not listed again yet. */
   private boolean removed;
 
@@ -273,6 +276,10 @@ final class Fencing {
     leaseEnd = lastStart + LEASE_MILLIS;
     leases.removeIf(lease -> now >= lease.end);
     boolean changed = read.token() != roster.token();
+    // Every successor of the known roster has replaced that one or a later one.
+    if (changed && read.quorum() && read.previous() < roster.token()) {
+      foreignToken = Math.max(foreignToken, roster.token());
+    }
     roster = read;
     boolean wasListed = ranking.contains(session());
     if (changed) {
@@ -288,7 +295,35 @@ final class Fencing {
       followApplication(now, interrupted);
       review(now);
     }
+    if (!changed && roster.token() <= foreignToken && ranking.contains(session())) {
+      spend(now, roster.token()); // Raft may have raised its tokens since this one was drawn.
+    }
     return changed;
+  }
+
+  /**
+   * After a merge of two Raft groups, makes the listed servers load their keys again. This server
+   * may have stored higher tokens than their instances have, which would then keep acknowledging
+   * changes that they can never save. It waits for a token above its former one, or the new
+   * instances would be refused too.
+   *
+   * @return whether this server must now release its own keys
+   */
+  boolean supersedeAfterMerge() {
+    if (foreignToken == 0 || roster.token() <= foreignToken) {
+      return false;
+    }
+    foreignToken = 0;
+    for (Status server : ranking.servers()) {
+      Peer peer = peers.find(server.session());
+      if (peer != null && !peers.isSelf(peer)) {
+        peer.supersede();
+        if (peer.live()) {
+          Takeovers.report(peer);
+        }
+      }
+    }
+    return true;
   }
 
   private void adopt(long now) {

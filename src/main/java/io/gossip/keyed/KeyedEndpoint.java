@@ -270,6 +270,9 @@ public final class KeyedEndpoint {
       // The token tells an exclusive instance exactly whether it may still save.
       Ending reason = instances.exclusive() ? Ending.MOVED : Ending.SUPERSEDED;
       instances.evictAll(reason, slot -> true);
+      if (instances.exclusive()) {
+        fencing.spend(now, fencing.token()); // A load that is already confirmed would reuse it.
+      }
     } else if (message instanceof Taken taken) {
       instances.evict(Ending.SUPERSEDED, instances.slot(taken.key()));
     } else if (message instanceof Waiting waiting) {
@@ -370,7 +373,8 @@ public final class KeyedEndpoint {
   /** Ends a read or change of the roster with the roster that is now stored. */
   public void roster(long now, Roster roster) {
     if (fencing.received(now, roster) && instances.exclusive()) {
-      instances.evictAll(Ending.MOVED, slot -> !fencing.owns(slot.key));
+      boolean merged = fencing.supersedeAfterMerge();
+      instances.evictAll(Ending.MOVED, slot -> merged || !fencing.owns(slot.key));
     }
     settle(now);
   }
