@@ -22,8 +22,9 @@ public final class SimulatedStats {
   private final ProblemReports problems;
 
   /** The writer sets a state key, or deletes it if the value is empty. */
-  public SimulatedStats(Monitoring monitoring, BiFunction<String, Bytes, Future<?>> writer) {
-    this.clock = monitoring::now;
+  public SimulatedStats(
+      Monitoring monitoring, LongSupplier clock, BiFunction<String, Bytes, Future<?>> writer) {
+    this.clock = clock;
     this.reports = new QuorumReports(clock, event -> {});
     this.problems =
         new ProblemReports(monitoring, value -> writer.apply(ProblemReports.KEY, value));

@@ -62,6 +62,15 @@ public final class SimulatedHosts {
     peer.peer().start(peer.now(), peer.effects());
   }
 
+  /** Sets the clock with which a peer starts. */
+  public void setClock(SimPeer peer, long aheadMillis) {
+    peer.clockAhead(aheadMillis);
+  }
+
+  public long clock(SimPeer peer) {
+    return peer.now();
+  }
+
   public void crash(SimPeer peer) {
     peer.crash();
   }
@@ -104,6 +113,12 @@ public final class SimulatedHosts {
     Links links = simulation.network().links();
     return links.of(one, other).tcp() == Conditions.Tcp.WORKS
         && links.of(other, one).tcp() == Conditions.Tcp.WORKS;
+  }
+
+  /** Whether both directions of a link have these conditions, apart from {@link #dropUdp}. */
+  public boolean bothWays(MemberAddress one, MemberAddress other, Conditions conditions) {
+    Links links = simulation.network().links();
+    return links.of(one, other).equals(conditions) && links.of(other, one).equals(conditions);
   }
 
   /** Draws the time that a TCP segment takes, including its retransmissions. */

@@ -22,7 +22,7 @@ final class AppProcess implements Scheduler {
   final String run;
   final long startedAt;
   final GossipLayer gossip;
-  final Monitoring monitoring = new Monitoring(this::now);
+  final Monitoring monitoring = new Monitoring(this::monotonicTime);
   final SimulatedStats stats;
 
   /** Null without a cluster manager. */
@@ -32,6 +32,7 @@ final class AppProcess implements Scheduler {
   KeyedLayer keyed;
 
   private final SimPeer host;
+  private final long clockOrigin;
   private SingletonLayer singleton;
   private Future<?> started;
   private boolean up = true;
@@ -45,8 +46,9 @@ final class AppProcess implements Scheduler {
     this.run = run;
     this.host = machine.peer;
     this.startedAt = now();
+    this.clockOrigin = cluster.clocks.drawOrigin();
     this.gossip = new GossipLayer(this);
-    this.stats = new SimulatedStats(monitoring, gossip::setOrDelete);
+    this.stats = new SimulatedStats(monitoring, gossip::now, gossip::setOrDelete);
     this.manager = cluster.setup.clustered() ? new ClusterLayer(this) : null;
     stats.listeners().forEach(gossip::listen);
   }
@@ -127,6 +129,10 @@ final class AppProcess implements Scheduler {
     return cluster.hosts.paused(host);
   }
 
+  boolean pausedWithin(long millis) {
+    return cluster.faults.pausedMillis(machine, now() - millis) > 0;
+  }
+
   long endedAt() {
     return endedAt;
   }
@@ -139,6 +145,11 @@ final class AppProcess implements Scheduler {
     return host.address();
   }
 
+  long monotonicTime() {
+    return clockOrigin + now() - startedAt;
+  }
+
+  /** The true time. */
   @Override
   public long now() {
     return cluster.time.now();
@@ -197,7 +208,7 @@ final class AppProcess implements Scheduler {
 
   /** The result of {@code /api/v1/health}, without the warnings about recent events. */
   Future<Health> health() {
-    return stats().map(all -> Health.of(Observation.of(now(), gossip.members(), all)));
+    return stats().map(all -> Health.of(Observation.of(gossip.now(), gossip.members(), all)));
   }
 
   @Override

@@ -37,6 +37,7 @@ final class Cluster {
   final Network network;
   final Store store = new Store(this);
   final Database database = new Database(this);
+  final Clocks clocks;
   final Calls calls;
   final Copies copies;
   final Writers writers;
@@ -74,6 +75,7 @@ final class Cluster {
     journal = new Journal(time);
     faults = new Faults(time);
     network = new Network(hosts, setup.lateMillis() > 0 ? noise : null);
+    clocks = new Clocks(this, new Random(noise.nextLong()));
     calls = new Calls(this);
     copies = new Copies(this);
     writers = new Writers(this);

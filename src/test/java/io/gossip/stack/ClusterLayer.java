@@ -164,12 +164,12 @@ final class ClusterLayer implements RaftPeer, SimulatedDisk.User {
 
   @Override
   public long now() {
-    return process.now();
+    return process.monotonicTime();
   }
 
   @Override
   public long time() {
-    return process.now();
+    return process.now() + process.cluster.clocks.error(process.machine);
   }
 
   @Override

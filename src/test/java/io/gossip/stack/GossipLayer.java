@@ -60,9 +60,10 @@ final class GossipLayer {
             (from, payload) ->
                 process.run(
                     () -> tell(each -> each.delivered(new MessageHeard(payload, from, "", "")))));
+    cluster.hosts.setClock(host, cluster.clocks.error(process.machine));
     cluster.hosts.start(host, cluster.setup.production(), cluster.platform.mode(), this::changed);
     if (!process.machine.zone.isEmpty()) {
-      peer().setTags(process.now(), Map.of("zone", process.machine.zone), host.world());
+      peer().setTags(now(), Map.of("zone", process.machine.zone), host.world());
     }
   }
 
@@ -98,35 +99,39 @@ final class GossipLayer {
         });
   }
 
+  /** The peer's clock, which is set from the wall clock at its start. */
+  long now() {
+    return cluster.hosts.clock(host);
+  }
+
   Peer peer() {
     return host.peer();
   }
 
   List<Member> members() {
-    return peer().members(process.now());
+    return peer().members(now());
   }
 
   List<StateEntry> entries() {
-    return peer().state().list(process.now());
+    return peer().state().list(now());
   }
 
   /** Null unless the peer lists the member as live. */
   MemberAddress addressOf(String member) {
-    return peer().liveAddress(process.now(), member);
+    return peer().liveAddress(now(), member);
   }
 
   Future<Void> set(String key, Bytes value) {
-    return command(() -> peer().state().set(process.now(), key, value, 0, "", host.world()));
+    return command(() -> peer().state().set(now(), key, value, 0, "", host.world()));
   }
 
   /** Sets a key and asks all members to confirm it. */
   Future<Void> setAndConfirm(String key, Bytes value) {
-    return command(
-        () -> peer().state().setAll(process.now(), Map.of(key, value), 0, "", host.world()));
+    return command(() -> peer().state().setAll(now(), Map.of(key, value), 0, "", host.world()));
   }
 
   Future<Void> delete(String key) {
-    return command(() -> peer().state().delete(process.now(), key, host.world()));
+    return command(() -> peer().state().delete(now(), key, host.world()));
   }
 
   /** An empty value deletes the key. */
@@ -147,15 +152,14 @@ final class GossipLayer {
                     () ->
                         peer()
                             .state()
-                            .confirm(
-                                process.now(), peer().state().version(), millis, host.world())));
+                            .confirm(now(), peer().state().version(), millis, host.world())));
   }
 
   /** Returns whether the peer has joined its seeds and has their state within the time. */
   Future<Boolean> joined(long millis) {
     Promise<Boolean> done = Promise.promise();
     process.after(millis, () -> done.tryComplete(false));
-    confirmed(() -> peer().state().catchUp(process.now(), true, host.world()))
+    confirmed(() -> peer().state().catchUp(now(), true, host.world()))
         .onSuccess(missing -> done.tryComplete(true));
     return done.future();
   }
@@ -170,11 +174,11 @@ final class GossipLayer {
   }
 
   Future<Void> away(long millis) {
-    return command(() -> peer().away(process.now(), millis, host.world()));
+    return command(() -> peer().away(now(), millis, host.world()));
   }
 
   Future<Void> forceLeave(String member) {
-    return command(() -> peer().serf().forceLeave(process.now(), member, false, host.world()));
+    return command(() -> peer().serf().forceLeave(now(), member, false, host.world()));
   }
 
   private Future<Void> command(Runnable command) {
@@ -195,9 +199,9 @@ final class GossipLayer {
     return command(
             () -> {
               for (String key : TransientKeys.of(process.name(), entries())) {
-                peer().state().delete(process.now(), key, host.world());
+                peer().state().delete(now(), key, host.world());
               }
-              peer().leave(process.now(), host.world());
+              peer().leave(now(), host.world());
             })
         .compose(begun -> left());
   }

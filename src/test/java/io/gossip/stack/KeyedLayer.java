@@ -206,12 +206,13 @@ final class KeyedLayer implements KeyedHost, NodeListener {
 
   @Override
   public long now() {
-    return process.now();
+    return process.monotonicTime();
   }
 
   @Override
   public long wallTime() {
-    return process.now();
+    // It is compared only with the times of members, which the model leaves on the peer's clock.
+    return gossip.now();
   }
 
   @Override

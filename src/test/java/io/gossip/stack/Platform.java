@@ -5,11 +5,13 @@ import java.util.List;
 import java.util.Random;
 
 /**
- * What the network of a deployment carries. It is not a fault, so it excuses nothing.
+ * The network and the clocks of a deployment. They are not faults, so they excuse nothing but
+ * {@link Groups#onlyClocksRelate}.
  *
  * @param sidecars whether a proxy accepts every TCP connection, even for a process that has ended
+ * @param wrongClocks whether wall clocks are up to two hours wrong, and step
  */
-record Platform(Udp udp, boolean sidecars) {
+record Platform(Udp udp, boolean sidecars, boolean wrongClocks) {
   static final Platform PLAIN = new Platform(Udp.WORKS, false);
 
   enum Udp {
@@ -22,7 +24,16 @@ record Platform(Udp udp, boolean sidecars) {
     OUTAGES
   }
 
+  Platform(Udp udp, boolean sidecars) {
+    this(udp, sidecars, false);
+  }
+
   static Platform draw(Random random) {
+    Platform network = drawNetwork(random);
+    return new Platform(network.udp, network.sidecars, random.nextInt(3) == 0);
+  }
+
+  private static Platform drawNetwork(Random random) {
     if (random.nextInt(3) > 0) {
       return PLAIN;
     }
@@ -34,7 +45,7 @@ record Platform(Udp udp, boolean sidecars) {
 
   /** The plain network runs as between peers that have no fallback, such as older releases. */
   PacketRoutes.Mode mode() {
-    if (equals(PLAIN)) {
+    if (udp == Udp.WORKS && !sidecars) {
       return PacketRoutes.Mode.NEVER;
     }
     return udp == Udp.FORBIDDEN ? PacketRoutes.Mode.ALWAYS : PacketRoutes.Mode.AS_NEEDED;

@@ -48,7 +48,7 @@ final class SingletonLayer implements Host {
 
   @Override
   public long now() {
-    return process.now();
+    return process.monotonicTime();
   }
 
   @Override
