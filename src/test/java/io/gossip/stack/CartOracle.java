@@ -5,13 +5,14 @@ import io.gossip.keyed.Result;
 import io.gossip.keyed.Task;
 import io.gossip.stack.Carts.Cart;
 import io.gossip.stack.Carts.Request;
-import io.gossip.stack.Faults.Fault;
 import io.gossip.stack.Faults.Kind;
 import io.vertx.core.Future;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableSet;
+import java.util.TreeSet;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
@@ -26,6 +27,7 @@ final class CartOracle {
   private final Cluster cluster;
   private final Journal journal;
   private final Faults faults;
+  private final Groups groups;
 
   /** The instances of each key, in the order of their loads. */
   private final Map<String, List<Cart>> instances = new HashMap<>();
@@ -33,20 +35,53 @@ final class CartOracle {
   /** For each sender and key, the latest judged request that is known to have run. */
   private final Map<List<Object>, Request> lastRun = new HashMap<>();
 
+  /** The moments at which an exclusive service may have lacked its shared data. */
+  private final NavigableSet<Long> withoutData = new TreeSet<>();
+
+  private int seenCalls;
   private int turns;
 
   CartOracle(Cluster cluster) {
     this.cluster = cluster;
     this.journal = cluster.journal;
     this.faults = cluster.faults;
+    this.groups = cluster.groups;
+    declareChecks(journal.coverage);
+  }
+
+  private void declareChecks(Coverage coverage) {
+    coverage.addWithoutExcuse(Rule.AT_MOST_ONCE, Rule.IN_ORDER, Rule.ONE_AT_A_TIME);
+    coverage.add(Rule.DEADLINE, process -> process.pausedWithin(Carts.TIMEOUT_MILLIS));
+    coverage.add(
+        Rule.RELEASED_IN_TIME, process -> process.pausedWithin(KeyedAccidents.GRACE_MILLIS));
+    coverage.add(Rule.TIMERS_PUNCTUAL, process -> timerMayWait(process, PUNCTUAL_MILLIS));
+    coverage.add(Rule.NO_FAILED_REQUEST, process -> requestMayFail(process.now(), process.now()));
+    coverage.add(Rule.ONE_INSTANCE, "loads of keys", this::mayHaveTwin);
+    coverage.add(
+        Rule.MINORITY_WAITS,
+        "in a short cut",
+        process ->
+            cluster.running().stream()
+                .allMatch(other -> faults.cutBetween(process, other).isEmpty()));
+    coverage.add(
+        Rule.UPDATE_KEPT,
+        process ->
+            cluster.setup.writeBehind()
+                && (cluster.store.down
+                    || cutOff(process, process.now())
+                    || (cluster.setup.exclusive() && groups.diverged())));
+    if (cluster.setup.exclusive()) {
+      coverage.add(Rule.ONE_INSTANCE, "exclusive keys", groups::apartFromAny);
+      coverage.add(Rule.TOKENS_RISE, "keys", process -> justResumed(process) || groups.diverged());
+    }
   }
 
   void loading(Cart cart) {
     List<Cart> earlier = instances.computeIfAbsent(cart.key, first -> new ArrayList<>());
-    if (!earlier.isEmpty() && cluster.setup.exclusive()) {
-      checkToken(earlier.get(earlier.size() - 1), cart);
-    }
     for (Cart other : earlier) {
+      if (cluster.setup.exclusive()) {
+        checkToken(other, cart);
+      }
       if (other.endedAt == Long.MAX_VALUE
           && other.process.up()
           && !other.process.equals(cart.process)) {
@@ -61,7 +96,7 @@ final class CartOracle {
         cart.token > previous.token
             || (cart.token == previous.token && cart.process.equals(previous.process));
     // A member that is paused after its confirmation loads late, with the token from before.
-    if (!rises && !previous.diverged && !cart.diverged && !justResumed(cart.process)) {
+    if (!rises && !justResumed(cart.process) && !groups.unrelated(previous.source, cart.source)) {
       journal.broken(
           Rule.TOKENS_RISE,
           "%s loads %s with %d after %s with %d"
@@ -77,10 +112,15 @@ final class CartOracle {
         .filter(cut -> first.loadedAt < cut.start)
         .isPresent()) {
       journal.broken(Rule.MINORITY_WAITS, evidence);
-    } else if (faults.between(first.loadedAt - AFTERMATH_MILLIS, second.loadedAt).stream()
-        .allMatch(each -> each.kind == Kind.OVERLOAD)) {
+    } else if (!mayHaveTwin(first.process) && !mayHaveTwin(second.process)) {
       journal.broken(Rule.ONE_INSTANCE, evidence);
     }
+  }
+
+  /** Whether a key may be loaded here and elsewhere, without a release in between. */
+  private boolean mayHaveTwin(AppProcess process) {
+    return cluster.reach.disturbed(process, AFTERMATH_MILLIS)
+        || (cluster.setup.exclusive() && groups.apartFromAny(process));
   }
 
   /** Runs a function of an instance. Only one that has exceeded its time limit may be overtaken. */
@@ -102,8 +142,7 @@ final class CartOracle {
   /** Runs a quick timer. The time that its key has spent in other functions does not count. */
   Future<Void> tick(Cart cart, Task task) {
     long late = cart.process.now() - cart.tickFrom;
-    if (late > PUNCTUAL_MILLIS
-        && !faults.recently(late + AFTERMATH_MILLIS, CartOracle::maySilenceAServer)) {
+    if (late > PUNCTUAL_MILLIS && !timerMayWait(cart.process, late)) {
       journal.broken(
           Rule.TIMERS_PUNCTUAL,
           "%s runs a timer of %s %d ms late".formatted(cart.process, cart.key, late));
@@ -112,8 +151,17 @@ final class CartOracle {
     return function(cart, task, Future::succeededFuture);
   }
 
-  private static boolean maySilenceAServer(Fault fault) {
-    return fault.kind == Kind.KILL || (fault.kind.separates() && fault.kind != Kind.SILENT_CLIENTS);
+  /** A server holds its timers while other servers are silent. */
+  private boolean timerMayWait(AppProcess process, long late) {
+    long millis = late + AFTERMATH_MILLIS;
+    return faults.recently(
+        millis,
+        fault ->
+            fault.kind == Kind.KILL
+                ? fault.affected.get(0).server
+                : fault.kind.separates()
+                    && fault.kind != Kind.SILENT_CLIENTS
+                    && cluster.reach.disturbed(process, millis));
   }
 
   /** Checks a process that was told to stop this long ago. Only a pause excuses it. */
@@ -146,8 +194,7 @@ final class CartOracle {
     for (Cart later : all.subList(all.lastIndexOf(cart) + 1, all.size())) {
       if (later.token > cart.token
           && cart.process.now() - later.loadedAt > 0
-          && !later.diverged
-          && !cluster.copies.groupsMayDiverge()) {
+          && !groups.unrelated(later.source, groups.source(cart.process))) {
         journal.broken(
             Rule.ONE_INSTANCE,
             "%s still serves %s, which %s has loaded"
@@ -157,7 +204,7 @@ final class CartOracle {
   }
 
   private boolean justResumed(AppProcess process) {
-    return faults.pausedMillis(process.machine, process.now() - 100) > 0;
+    return process.pausedWithin(100);
   }
 
   void ended(Request request, Result result) {
@@ -176,7 +223,7 @@ final class CartOracle {
         .filter(cart -> cart.process.equals(process) && cart.endedAt == Long.MAX_VALUE);
   }
 
-  void judge(Request request, boolean stored, boolean selfHealing) {
+  void judge(Request request, boolean stored) {
     Result.Kind outcome = request.result == null ? Result.Kind.UNKNOWN : request.result.kind();
     if (outcome != Result.Kind.UNKNOWN
         && (outcome == Result.Kind.NOT_RUN) != (request.cart == null)) {
@@ -197,19 +244,49 @@ final class CartOracle {
       if (fate == Fate.LOST) {
         journal.broken(
             Rule.UPDATE_KEPT,
-            "the store lacks an update of %s that %s ran at %s"
-                .formatted(request.cart.key, request.cart.process, journal.at(request.call.end)));
+            "the store lacks an update of %s that %s ran at %s%s"
+                .formatted(
+                    request.cart.key,
+                    request.cart.process,
+                    journal.at(request.call.end),
+                    request.cart.rival == null
+                        ? ""
+                        : "; "
+                            + request.cart.rival.process
+                            + " overtook it at "
+                            + journal.at(request.cart.staleAt)));
       }
     }
-    // Accidents that need an operator can stop an exclusive service for any length of time.
     Calls.Call call = request.call;
     if (call.failure != null
-        && (selfHealing || !cluster.setup.exclusive())
-        && faults
-            .between(call.start - AFTERMATH_MILLIS, call.start + Carts.TIMEOUT_MILLIS)
-            .isEmpty()) {
+        && !(request.cart != null && outbid(request.cart))
+        && !requestMayFail(call.start, call.start + Carts.TIMEOUT_MILLIS)) {
       journal.broken(Rule.NO_FAILED_REQUEST, call.toString());
     }
+  }
+
+  /** Every sender uses keys on every server, so a fault of one member affects all senders. */
+  private boolean requestMayFail(long from, long to) {
+    return !faults.between(from - AFTERMATH_MILLIS, to).isEmpty()
+        || !withoutData.subSet(from - Carts.TIMEOUT_MILLIS, to + Carts.TIMEOUT_MILLIS).isEmpty();
+  }
+
+  /**
+   * Call it if the accidents may leave shared data waiting for an operator. An exclusive service is
+   * then excused while the groups diverge or the application's writes fail.
+   */
+  void allowDataOutages() {
+    cluster.every(
+        1_000,
+        () -> {
+          List<Calls.Call> ended = cluster.calls.ended;
+          if (groups.diverged()
+              || ended.subList(seenCalls, ended.size()).stream()
+                  .anyMatch(each -> each.kind == Calls.Kind.SHARED_DATA && each.failure != null)) {
+            withoutData.add(cluster.time.now());
+          }
+          seenCalls = ended.size();
+        });
   }
 
   private Fate excuse(Cart cart) {
@@ -224,30 +301,24 @@ final class CartOracle {
         .anyMatch(each -> each.kind == Kind.STORE_DOWN)) {
       return Fate.STORE_DOWN_AT_RELEASE;
     }
-    List<Fault> separations =
-        faults.between(cart.loadedAt - AFTERMATH_MILLIS, end).stream()
-            .filter(each -> each.kind.separates())
-            // Clients may be voters, which an exclusive service needs.
-            .filter(
-                each ->
-                    each.kind != Kind.SILENT_CLIENTS
-                        || (cluster.setup.exclusive() && cluster.setup.raft()))
-            .toList();
-    boolean inMajority =
-        separations.isEmpty()
-            || (separations.size() == 1 && sparedBy(separations.get(0), cart.process.machine));
-    // A token from another Raft group can be higher than those that this instance's group has.
-    boolean outbid =
-        cluster.setup.exclusive()
-            && instances.get(cart.key).stream()
-                .anyMatch(
-                    other -> other.diverged && other.token > cart.token && other.loadedAt <= end);
-    return inMajority && !outbid ? Fate.LOST : Fate.INSTANCE_CUT_OFF;
+    if (outbid(cart)) {
+      return Fate.UNRELATED_TOKEN;
+    }
+    long unseatedAt = Math.min(cart.staleAt, Math.min(cart.releasedAt, end));
+    return cutOff(cart.process, unseatedAt) ? Fate.INSTANCE_CUT_OFF : Fate.LOST;
   }
 
-  private static boolean sparedBy(Fault fault, Machine machine) {
-    return (fault.kind == Kind.CUT || fault.kind == Kind.PAUSE)
-        && fault.millis() <= Faults.SHORT_CUT_MILLIS
-        && !fault.affected.contains(machine);
+  private boolean cutOff(AppProcess process, long moment) {
+    return cluster.reach.unprotected(process, moment - AFTERMATH_MILLIS, moment);
+  }
+
+  /** Whether the store refuses an instance because of a token from another Raft group. */
+  private boolean outbid(Cart cart) {
+    if (!cluster.setup.exclusive() || cart.rival == null) {
+      return false;
+    }
+    return cart.rival.loadedAt < cart.loadedAt
+        ? groups.unrelated(cart.rival.source, cart.source)
+        : groups.unrelated(cart.source, cart.rival.source);
   }
 }

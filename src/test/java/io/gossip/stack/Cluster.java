@@ -38,6 +38,8 @@ final class Cluster {
   final Store store = new Store(this);
   final Database database = new Database(this);
   final Clocks clocks;
+  final Reach reach;
+  final Groups groups;
   final Calls calls;
   final Copies copies;
   final Writers writers;
@@ -76,11 +78,16 @@ final class Cluster {
     faults = new Faults(time);
     network = new Network(hosts, setup.lateMillis() > 0 ? noise : null);
     clocks = new Clocks(this, new Random(noise.nextLong()));
+    reach = new Reach(this);
+    groups = new Groups(this);
     calls = new Calls(this);
     copies = new Copies(this);
     writers = new Writers(this);
     carts = new Carts(this);
     jobs = new Jobs(this);
+    journal.coverage.add(Rule.STOP_ENDS, process -> stopMayHang());
+    journal.coverage.addWithoutExcuse(Rule.NO_EXCEPTION);
+    every(1_000, () -> running().forEach(journal.coverage::countSecond));
   }
 
   /** Adds a machine in the next zone. */
@@ -107,7 +114,11 @@ final class Cluster {
 
   /** Whether a process of this machine would find no other, because the only seed is absent. */
   boolean lacksSeed(Machine machine) {
-    return setup.oneSeed() && (machine.equals(seed) || !seed.up());
+    return isOnlySeed(machine) || seedIsDown();
+  }
+
+  boolean seedIsDown() {
+    return setup.oneSeed() && !seed.up();
   }
 
   boolean isOnlySeed(Machine machine) {
@@ -131,6 +142,7 @@ final class Cluster {
     network.attach(process);
     updateDns();
     journal.note("start " + process + (machine.usesDisk() ? " with a directory" : ""));
+    reach.check();
     copies.started(process);
     process
         .start()
@@ -186,12 +198,18 @@ final class Cluster {
         GRACE_MILLIS,
         () -> {
           if (process.up()) {
-            if (faults.recent(GRACE_MILLIS).stream().allMatch(each -> each.kind == Kind.OVERLOAD)) {
+            if (!stopMayHang()) {
               journal.broken(Rule.STOP_ENDS, process + " has not closed");
             }
             kill(machine);
           }
         });
+  }
+
+  /** A stop must have ended by itself if the second half of its time was free of faults. */
+  private boolean stopMayHang() {
+    return faults.recently(
+        GRACE_MILLIS / 2, each -> each.kind != Kind.OVERLOAD && each.kind != Kind.DOWNTIME);
   }
 
   /** Whether the other servers can carry the application, and a durable group keeps its quorum. */
@@ -246,6 +264,11 @@ final class Cluster {
 
   List<AppProcess> running() {
     return machines.stream().filter(Machine::up).map(each -> each.process).toList();
+  }
+
+  /** The running processes that may hold a copy of the shared data. */
+  List<AppProcess> holders() {
+    return running().stream().filter(each -> holdsData(each.machine)).toList();
   }
 
   <T> T any(List<T> choices) {

@@ -14,9 +14,6 @@ final class Copies {
   /** A cluster that has been whole and undisturbed for this long has all its voters and copies. */
   static final long SETTLE_MILLIS = 10_000;
 
-  /** Groups that were created separately have met and merged after this long without faults. */
-  private static final long MERGE_MILLIS = 30_000;
-
   private static final long CHECK_MILLIS = 250;
 
   /** An acknowledged write. */
@@ -47,29 +44,26 @@ final class Copies {
 
   private final Cluster cluster;
   private final Setup setup;
+  private final Groups groups;
 
   /** The size of the group that the configuration promises now. */
   private int voters = 1;
 
   private boolean durable;
   private long disturbedAt;
-  private long settledAt;
   private long workedAt;
   private final List<Destruction> destructions = new ArrayList<>();
-
-  /** Whether a process may have created a group of its own that has not merged with the others. */
-  private boolean separate;
-
-  private boolean rolledBack;
-
-  /** Until then, nodes that started together may have met each other before the older nodes. */
-  private long racingUntil;
 
   Copies(Cluster cluster) {
     this.cluster = cluster;
     this.setup = cluster.setup;
+    this.groups = cluster.groups;
     disturbedAt = cluster.time.now();
     cluster.every(CHECK_MILLIS, this::check);
+    if (setup.clustered()) {
+      cluster.journal.coverage.add(
+          Rule.WRITE_KEPT, process -> groups.rolledBack() || (groups.diverged() && !onDisk()));
+    }
   }
 
   /** The number of voters that a durable group has had, and that only a command lowers. */
@@ -77,41 +71,35 @@ final class Copies {
     return durable ? voters : 0;
   }
 
-  /** Whether two groups may exist, which the manual says can grant the same lock. */
-  boolean groupsMayDiverge() {
-    return separate || rolledBack || racing();
-  }
-
-  private boolean racing() {
-    return cluster.time.now() < racingUntil;
-  }
-
   boolean settled() {
     return cluster.time.now() - disturbedAt >= SETTLE_MILLIS;
   }
 
   void acknowledged(String key, Calls.Call call) {
+    groups.observe(call.caller);
+    boolean separate = groups.separate();
     Write write = new Write(key, call.start);
     write.copies = separate ? 1 : voters / 2 + 1;
-    write.durable = durable && !(separate && holders().stream().anyMatch(this::inMemory));
+    write.durable = onDisk();
     // A copy may have been destroyed between the commit and its acknowledgement.
     for (Destruction each : destructions) {
       if (each.at >= call.start && each.affected.test(write) && --write.copies <= 0) {
         write.excuse(Fate.LAST_COPY_DESTROYED);
       }
     }
-    if ((separate || racing()) && !write.durable) {
+    if ((separate || groups.racing()) && !write.durable) {
       write.excuse(Fate.IN_MEMORY_MERGE);
     }
-    if (rolledBack) {
+    if (groups.rolledBack()) {
       write.excuse(Fate.UNWITNESSED_ROLLBACK);
     }
     workedAt = Math.max(workedAt, call.start);
     writes.add(write);
   }
 
-  private List<AppProcess> holders() {
-    return cluster.running().stream().filter(each -> cluster.holdsData(each.machine)).toList();
+  /** Whether a write that is acknowledged now must be on disks. */
+  private boolean onDisk() {
+    return durable && !(groups.separate() && cluster.holders().stream().anyMatch(this::inMemory));
   }
 
   private boolean inMemory(AppProcess process) {
@@ -120,7 +108,7 @@ final class Copies {
 
   private void check() {
     long now = cluster.time.now();
-    List<AppProcess> holders = holders();
+    List<AppProcess> holders = cluster.holders();
     boolean disturbed =
         cluster.machines.stream()
                 .anyMatch(each -> !each.up() || !each.process.active() || each.directoryDropped)
@@ -132,8 +120,8 @@ final class Copies {
     if (!setup.raft()) {
       return;
     }
-    if (cluster.faults.recently(CHECK_MILLIS, each -> each.kind.separates())) {
-      checkSeparation(holders);
+    if (groups.separate()) {
+      each(write -> !write.durable, Fate.IN_MEMORY_MERGE);
     }
     if (!durable) {
       shrink(holders);
@@ -164,10 +152,8 @@ final class Copies {
   }
 
   private void settle(List<AppProcess> holders, long now) {
-    settledAt = now;
-    // Durable groups that were created separately stay so until an operator chooses one.
-    separate &= setup.durable() || now - disturbedAt < MERGE_MILLIS;
-    if (separate) {
+    groups.settled(now - disturbedAt);
+    if (groups.separate()) {
       return;
     }
     int disks = (int) holders.stream().filter(each -> !inMemory(each)).count();
@@ -186,48 +172,9 @@ final class Copies {
 
   void started(AppProcess process) {
     disturbedAt = cluster.time.now();
-    if (!setup.raft()) {
-      return;
+    if (setup.raft()) {
+      groups.started(process);
     }
-    boolean dataStopped =
-        cluster.machines.stream()
-            .filter(each -> each.disk != null && each.disk.bytes() > 0)
-            .anyMatch(each -> !each.up() || each.directoryDropped);
-    // Nodes without data that find no node with data create a group, although data exists.
-    if (cluster.faults.recently(0, each -> each.kind.separates())
-        || (dataStopped && holders().stream().allMatch(this::newcomer))) {
-      checkSeparation(holders());
-    }
-    long now = cluster.time.now();
-    long together =
-        holders().stream().filter(each -> newcomer(each) && each.startedAt >= now - 100).count();
-    if (together >= Math.max(2, setup.expectNodes())
-        && together < holders().size()
-        && !writes.isEmpty()) {
-      racingUntil = now + SETTLE_MILLIS / 2;
-    }
-    if (process.machine.foreign) {
-      separate();
-    }
-  }
-
-  /** Whether a process has no data directory with contents, and may not have met the others. */
-  private boolean newcomer(AppProcess process) {
-    return process.manager.startedEmpty && process.startedAt >= settledAt;
-  }
-
-  private void checkSeparation(List<AppProcess> holders) {
-    if (holders.stream().filter(this::newcomer).count() >= setup.expectNodes()) {
-      separate();
-    }
-  }
-
-  private void separate() {
-    if (!separate) {
-      cluster.journal.note("from now on, separate groups may exist");
-    }
-    separate = true;
-    each(write -> !write.durable, Fate.IN_MEMORY_MERGE);
   }
 
   void killed(AppProcess process) {
@@ -246,7 +193,8 @@ final class Copies {
         () -> !process.up(),
         () -> {
           boolean heir =
-              holders().stream().anyMatch(each -> each.active() && each.startedAt < begun - 2_000);
+              cluster.holders().stream()
+                  .anyMatch(each -> each.active() && each.startedAt < begun - 2_000);
           if (!heir) {
             each(
                 write -> !write.durable && write.at <= process.endedAt(), Fate.LAST_COPY_DESTROYED);
@@ -264,7 +212,7 @@ final class Copies {
 
   /** A directory was rolled back to a time while some node that could notice it was absent. */
   void rolledBackUnwitnessed(long since) {
-    rolledBack = true;
+    groups.rolledBackUnwitnessed(since);
     each(write -> write.at >= since - Carts.TIMEOUT_MILLIS, Fate.UNWITNESSED_ROLLBACK);
   }
 

@@ -15,6 +15,7 @@ enum Fate {
   // What a cart that is saved on release can lose
   UNSAVED_AT_KILL,
   STORE_DOWN_AT_RELEASE,
+  UNRELATED_TOKEN,
   INSTANCE_CUT_OFF;
 
   boolean excused() {

@@ -2,7 +2,6 @@ package io.gossip.stack;
 
 import io.gossip.singleton.Candidate;
 import io.gossip.singleton.Grant;
-import io.gossip.stack.Faults.Kind;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -16,13 +15,26 @@ final class Jobs {
   /** The time in which the members of a healed cluster find that they have two instances. */
   private static final long MERGE_MILLIS = 45_000;
 
+  private record Token(long value, Groups.Source source) {}
+
   private final Cluster cluster;
   private final List<Job> instances = new ArrayList<>();
-  private long highestToken;
+  private final List<Token> tokens = new ArrayList<>();
 
   Jobs(Cluster cluster) {
     this.cluster = cluster;
     cluster.every(CHECK_MILLIS, this::checkOverlap);
+    Coverage coverage = cluster.journal.coverage;
+    coverage.add(
+        Rule.ONE_INSTANCE,
+        cluster.setup.clustered() ? "exclusive singleton" : "plain singleton",
+        process -> cluster.running().stream().anyMatch(other -> mayOverlap(process, other)));
+    if (cluster.setup.clustered()) {
+      coverage.add(
+          Rule.TOKENS_RISE,
+          "singleton",
+          process -> mayStartLate(process) || cluster.groups.diverged());
+    }
   }
 
   Candidate.Service on(AppProcess process) {
@@ -35,18 +47,8 @@ final class Jobs {
   }
 
   private void starting(AppProcess process, Grant grant) {
-    // A process that was paused after it got its mandate starts late, with the token from before.
-    if (grant.agreed()
-        && grant.fence() <= highestToken
-        && !cluster.copies.groupsMayDiverge()
-        && cluster.faults.pausedMillis(process.machine, process.now() - 1_000) == 0) {
-      cluster.journal.broken(
-          Rule.TOKENS_RISE,
-          "%s starts the singleton with %d after %d"
-              .formatted(process, grant.fence(), highestToken));
-    }
-    if (!cluster.copies.groupsMayDiverge()) {
-      highestToken = Math.max(highestToken, grant.fence());
+    if (grant.agreed()) {
+      checkToken(new Token(grant.fence(), cluster.groups.source(process)));
     }
     if (!grant.agreed()
         && running().stream()
@@ -55,20 +57,43 @@ final class Jobs {
     }
   }
 
-  private void checkOverlap() {
-    // Nothing can stop an instance whose process is paused.
-    List<AppProcess> working =
-        running().stream()
-            .filter(each -> cluster.faults.pausedMillis(each.machine, each.now() - 100) == 0)
-            .toList();
-    boolean allowed =
-        cluster.setup.clustered()
-            ? cluster.copies.groupsMayDiverge()
-            : cluster.faults.recently(
-                MERGE_MILLIS, fault -> fault.kind.separates() || fault.kind == Kind.DOWNTIME);
-    if (working.size() > 1 && !allowed) {
-      cluster.journal.broken(Rule.ONE_INSTANCE, "the singleton runs on " + working);
+  private void checkToken(Token token) {
+    AppProcess process = token.source.holder();
+    for (Token earlier : tokens) {
+      if (token.value <= earlier.value
+          && !mayStartLate(process)
+          && !cluster.groups.unrelated(earlier.source, token.source)) {
+        cluster.journal.broken(
+            Rule.TOKENS_RISE,
+            "%s starts the singleton with %d after %s with %d"
+                .formatted(process, token.value, earlier.source.holder(), earlier.value));
+      }
     }
+    tokens.add(token);
+  }
+
+  /** A process that was paused after it got its mandate starts with the token from before. */
+  private boolean mayStartLate(AppProcess process) {
+    return process.pausedWithin(1_000);
+  }
+
+  private void checkOverlap() {
+    List<AppProcess> running = running();
+    for (int i = 0; i < running.size(); i++) {
+      for (AppProcess other : running.subList(0, i)) {
+        if (!mayOverlap(running.get(i), other)) {
+          cluster.journal.broken(Rule.ONE_INSTANCE, "the singleton runs on " + running);
+        }
+      }
+    }
+  }
+
+  private boolean mayOverlap(AppProcess one, AppProcess other) {
+    // Nothing can stop an instance whose process is paused.
+    return cluster.setup.clustered()
+        ? one.pausedWithin(100) || other.pausedWithin(100) || cluster.groups.apart(one, other)
+        : cluster.reach.disturbed(one, MERGE_MILLIS)
+            || cluster.reach.disturbed(other, MERGE_MILLIS);
   }
 
   private final class Job implements Candidate.Service {

@@ -20,6 +20,8 @@ final class Journal {
   /** The same for the updates of carts. */
   final Map<Fate, Integer> updates = new EnumMap<>(Fate.class);
 
+  final Coverage coverage = new Coverage();
+
   private final VirtualTime time;
   private final long start;
 

@@ -8,7 +8,7 @@ import java.util.List;
 /** Accidents that turn the protections of keyed services against them. Each returns at its end. */
 final class KeyedAccidents {
   /** The grace period of the shipped manifests. */
-  private static final long GRACE_MILLIS = 30_000;
+  static final long GRACE_MILLIS = 30_000;
 
   private final Accidents accidents;
   private final Cluster cluster;

@@ -32,10 +32,20 @@ final class LivenessOracle {
 
   private final Cluster cluster;
   private final Journal journal;
+  private List<AppProcess> observed = List.of();
 
   LivenessOracle(Cluster cluster) {
     this.cluster = cluster;
     this.journal = cluster.journal;
+    for (Rule rule :
+        List.of(
+            Rule.DATA_SERVED,
+            Rule.KEYS_SERVED,
+            Rule.VOTERS,
+            Rule.SINGLETON_RUNS,
+            Rule.HEALTH_CLEARS)) {
+      journal.coverage.add(rule, "after the accidents", process -> !observed.contains(process));
+    }
   }
 
   /** Call it {@link #RECOVERY_MILLIS} after the last accident. */
@@ -43,7 +53,9 @@ final class LivenessOracle {
     boolean faultsLast = !cluster.faults.recent(0).isEmpty();
     List<AppProcess> majority = majority();
     long from = cluster.time.now();
+    observed = majority;
     cluster.time.run(OBSERVED_MILLIS);
+    observed = List.of();
     long to = cluster.time.now();
     cluster.time.run(Carts.TIMEOUT_MILLIS + 1_000);
     for (Call call : cluster.calls.all) {

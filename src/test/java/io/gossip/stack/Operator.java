@@ -72,6 +72,15 @@ final class Operator {
     return acted;
   }
 
+  /** Returns whether the store had tokens that no node can know and no clock can exceed. */
+  boolean resetTokensOfWrongClocks(List<AppProcess> majority) {
+    Groups groups = cluster.groups;
+    return cluster.carts.resetTokens(
+        stored ->
+            majority.stream()
+                .allMatch(each -> groups.onlyClocksRelate(stored, groups.source(each))));
+  }
+
   /** A node with the option refuses any other data, also that which the operator may choose. */
   private boolean removeDataId() {
     List<AppProcess> pinned =

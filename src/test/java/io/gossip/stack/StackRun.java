@@ -1,5 +1,7 @@
 package io.gossip.stack;
 
+import io.gossip.Seeds;
+import io.gossip.config.Logged;
 import io.gossip.stack.Copies.Write;
 import java.util.List;
 import java.util.Random;
@@ -15,6 +17,7 @@ final class StackRun {
   final boolean selfHealing;
 
   private final Cluster cluster;
+  private final LivenessOracle liveness;
   private final Consumer<Accidents> script;
 
   private StackRun(
@@ -29,6 +32,7 @@ final class StackRun {
     this.script = script;
     this.cluster = new Cluster(setup, platform, random);
     this.journal = cluster.journal;
+    this.liveness = new LivenessOracle(cluster);
     journal.note(setup.toString());
     platform.install(cluster, platformRandom);
   }
@@ -69,7 +73,16 @@ final class StackRun {
     return new Random(new SplittableRandom(seed).nextLong());
   }
 
+  /** The product's log has no simulated times, so it is printed only for a single seed. */
   StackRun play() {
+    String log = Logged.during(this::run);
+    if (Seeds.single()) {
+      System.err.print(log);
+    }
+    return this;
+  }
+
+  private void run() {
     try {
       deploy();
       script.accept(new Accidents(cluster));
@@ -79,11 +92,13 @@ final class StackRun {
       journal.broken(
           Rule.NO_EXCEPTION, e + " at " + List.of(e.getStackTrace()).stream().limit(5).toList());
     }
-    return this;
   }
 
   private void deploy() {
     new HealthOracle(cluster);
+    if (!selfHealing && setup.exclusive() && setup.raft()) {
+      cluster.carts.oracle.allowDataOutages();
+    }
     for (int i = 0; i < setup.servers() + setup.clients(); i++) {
       cluster.add(i < setup.servers());
     }
@@ -95,16 +110,19 @@ final class StackRun {
   private void judge() {
     WriteOracle writes = new WriteOracle(cluster);
     Operator operator = new Operator(cluster, writes);
-    LivenessOracle liveness = new LivenessOracle(cluster);
     if (!selfHealing) {
       operator.startEverything();
       // No node can know the tokens of a group that it never met. Troubleshooting has this step.
-      cluster.carts.resetTokens(process -> setup.raft() && cluster.faults.cutOffForLife(process));
+      cluster.carts.resetTokens(
+          source -> setup.raft() && cluster.faults.cutOffForLife(source.holder()));
     }
     journal.note("the accidents are over");
     cluster.time.run(LivenessOracle.RECOVERY_MILLIS);
     List<Write> kept = setup.clustered() ? writes.judge(liveness.majority()) : List.of();
     if (!selfHealing && setup.raft() && operator.recover(kept)) {
+      cluster.time.run(LivenessOracle.RECOVERY_MILLIS);
+    }
+    if (operator.resetTokensOfWrongClocks(liveness.majority())) {
       cluster.time.run(LivenessOracle.RECOVERY_MILLIS);
     }
     liveness.check();
@@ -118,7 +136,7 @@ final class StackRun {
     cluster.time.run(2 * Carts.TIMEOUT_MILLIS);
     cluster.machines.forEach(cluster::beginClose);
     cluster.machines.forEach(cluster::close);
-    cluster.carts.judge(selfHealing);
+    cluster.carts.judge();
   }
 
   /** A hash of every packet, event and call, and of the story. */

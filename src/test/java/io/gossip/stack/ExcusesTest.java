@@ -1,0 +1,116 @@
+package io.gossip.stack;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.gossip.LongSimulation;
+import io.gossip.stack.Setup.Backend;
+import java.util.List;
+import java.util.function.BiConsumer;
+import org.junit.jupiter.api.Test;
+
+/** An excuse covers only the time and the members that its accident affects. */
+@LongSimulation
+class ExcusesTest {
+  @Test
+  void aForeignGroupExcusesOnlyComparisonsWithItsNodesUntilItIsGone() {
+    play(
+        Setup.of(Backend.DISK, 3),
+        (accidents, cluster) -> {
+          Groups groups = cluster.groups;
+          Groups.Source before = groups.source(process(cluster, 0));
+          accidents.addForeignNodes(1);
+          cluster.time.run(60_000);
+          AppProcess foreign = process(cluster, 3);
+          assertTrue(groups.apart(process(cluster, 0), foreign));
+          assertTrue(groups.unrelated(before, groups.source(foreign)));
+          assertFalse(groups.apart(process(cluster, 0), process(cluster, 1)));
+          assertFalse(groups.unrelated(before, groups.source(process(cluster, 1))));
+
+          cluster.close(foreign.machine);
+          accidents.loseHost(foreign.machine);
+          cluster.time.run(Copies.SETTLE_MILLIS + 5_000);
+          assertFalse(groups.diverged());
+        });
+  }
+
+  @Test
+  void tokensMustExceedThoseOfBothGroupsAfterAMerge() {
+    play(
+        Setup.of(Backend.MEMORY, 3),
+        (accidents, cluster) -> {
+          Groups groups = cluster.groups;
+          accidents.addForeignNodes(1);
+          cluster.time.run(9_900);
+          Groups.Source foreign = groups.source(process(cluster, 3));
+          assertTrue(groups.unrelated(foreign, groups.source(process(cluster, 0))));
+          cluster.time.run(35_000);
+          assertFalse(groups.unrelated(foreign, groups.source(process(cluster, 0))));
+        });
+  }
+
+  @Test
+  void aRollbackExcusesNoWriteAfterTheClusterHasSettled() {
+    play(
+        Setup.of(Backend.DISK, 3),
+        (accidents, cluster) -> {
+          accidents.takeSnapshots();
+          cluster.time.run(5_000);
+          accidents.restart(
+              cluster.machines.get(0), true, 0, old -> accidents.rollBack(old, false));
+          assertTrue(cluster.groups.rolledBack());
+          cluster.time.run(30_000);
+          List<Copies.Write> writes = cluster.copies.writes;
+          assertNull(writes.get(writes.size() - 1).excuse);
+        });
+  }
+
+  @Test
+  void twoCutsExcuseOnlyTheMembersThatWereCutOff() {
+    play(
+        Setup.of(Backend.NONE, 5).withCarts(false, true),
+        (accidents, cluster) -> {
+          long start = cluster.time.now();
+          for (Machine machine : cluster.machines.subList(0, 2)) {
+            accidents.cut(List.of(machine), 10_000);
+            cluster.time.run(6_000);
+          }
+          cluster.time.run(10_000);
+          assertEquals(cluster.running().subList(0, 2), unprotectedSince(cluster, start));
+          assertEquals(List.of(), unprotectedSince(cluster, start + 17_000));
+        });
+  }
+
+  @Test
+  void aOneWayLinkExcusesOnlyItsEnds() {
+    play(
+        Setup.of(Backend.NONE, 5).withCarts(false, true),
+        (accidents, cluster) -> {
+          long start = cluster.time.now();
+          accidents.breakLink(
+              cluster.machines.get(0), cluster.machines.get(1), false, false, 45_000);
+          cluster.time.run(45_000);
+          assertEquals(cluster.running().subList(0, 2), unprotectedSince(cluster, start));
+        });
+  }
+
+  private static List<AppProcess> unprotectedSince(Cluster cluster, long since) {
+    return cluster.running().stream()
+        .filter(each -> cluster.reach.unprotected(each, since, each.now()))
+        .toList();
+  }
+
+  private static AppProcess process(Cluster cluster, int machine) {
+    return cluster.machines.get(machine).process;
+  }
+
+  /** A run reports a failed assertion of its script as a violation. */
+  private static void play(Setup setup, BiConsumer<Accidents, Cluster> script) {
+    StackRun run =
+        StackRun.of(
+            0, setup, Platform.PLAIN, accidents -> script.accept(accidents, accidents.cluster()));
+    assertEquals(List.of(), run.play().journal.failures());
+  }
+}

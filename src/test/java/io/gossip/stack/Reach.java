@@ -1,0 +1,132 @@
+package io.gossip.stack;
+
+import io.gossip.sim.Conditions;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableSet;
+import java.util.TreeSet;
+import java.util.function.Predicate;
+
+/**
+ * Records whom the injected faults have kept from whom, and when. It reads the simulated network,
+ * so overlapping faults need no rules of their own.
+ */
+final class Reach {
+  private static final long CHECK_MILLIS = 100;
+
+  /** A process that has reached the others for this long has joined them. */
+  private static final long JOIN_MILLIS = 2_000;
+
+  /** A minority's wait continues across a shorter gap between two cuts. */
+  private static final long RETURN_MILLIS = 10_000;
+
+  private static final class History {
+    final NavigableSet<Long> disturbed = new TreeSet<>();
+    final NavigableSet<Long> unprotected = new TreeSet<>();
+    long disturbedSince;
+
+    /** Until then, it may not know the other members. */
+    long joinedAt;
+
+    History(AppProcess process) {
+      joinedAt = process.startedAt + JOIN_MILLIS;
+    }
+  }
+
+  private final Cluster cluster;
+  private final Map<AppProcess, History> histories = new HashMap<>();
+
+  Reach(Cluster cluster) {
+    this.cluster = cluster;
+    cluster.every(CHECK_MILLIS, this::check);
+  }
+
+  /** Whether it was paused, or could not reach some member, during the last milliseconds. */
+  boolean disturbed(AppProcess process, long millis) {
+    return of(process).disturbed.ceiling(process.now() - millis) != null;
+  }
+
+  /** Whether the manual has allowed another server to take its keys at some moment of a period. */
+  boolean unprotected(AppProcess process, long from, long to) {
+    return !of(process).unprotected.subSet(from, true, to, true).isEmpty();
+  }
+
+  private History of(AppProcess process) {
+    return histories.computeIfAbsent(process, History::new);
+  }
+
+  /** Also call it when a process starts, which may act before the next check. */
+  void check() {
+    long now = cluster.time.now();
+    List<AppProcess> running = cluster.running();
+    for (AppProcess process : running) {
+      if (running.stream().anyMatch(other -> !inTouch(process, other))) {
+        History history = of(process);
+        history.disturbedSince = disturbed(process, RETURN_MILLIS) ? history.disturbedSince : now;
+        history.disturbed.add(now);
+      }
+      if (joining(process)
+          && (cluster.seedIsDown()
+              || running.stream().anyMatch(other -> other.paused() || !linked(process, other)))) {
+        of(process).joinedAt = now + JOIN_MILLIS;
+      }
+    }
+    for (AppProcess process : running) {
+      if (disturbed(process, 0) && !isProtected(process, running)) {
+        of(process).unprotected.add(now);
+      }
+    }
+  }
+
+  private boolean joining(AppProcess process) {
+    return process.now() < of(process).joinedAt;
+  }
+
+  private boolean inTouch(AppProcess one, AppProcess other) {
+    return !one.paused()
+        && !other.paused()
+        && (one.equals(other) || (linked(one, other) && !alone(one) && !alone(other)));
+  }
+
+  private boolean alone(AppProcess process) {
+    return joining(process) && cluster.lacksSeed(process.machine);
+  }
+
+  private boolean linked(AppProcess one, AppProcess other) {
+    return cluster.hosts.bothWays(one.address(), other.address(), Conditions.LAN);
+  }
+
+  /** The majority keeps its keys while the others are paused, or wait behind a short, clean cut. */
+  private boolean isProtected(AppProcess process, List<AppProcess> running) {
+    List<AppProcess> lost = running.stream().filter(other -> !inTouch(process, other)).toList();
+    if (process.paused() || joining(process) || !lost.stream().allMatch(silentFor(process))) {
+      return false;
+    }
+    // Clients take no keys, but may be the voters that an exclusive service needs.
+    boolean clientsCount = cluster.setup.exclusive() && cluster.setup.raft();
+    if (lost.stream().allMatch(each -> each.paused() || !(each.machine.server || clientsCount))) {
+      return true;
+    }
+    return 2 * lost.size() < running.size()
+        && 2 * servers(lost) < servers(running)
+        && lost.stream().allMatch(this::waits);
+  }
+
+  private Predicate<AppProcess> silentFor(AppProcess process) {
+    return other ->
+        other.paused()
+            || cluster.hosts.bothWays(process.address(), other.address(), Conditions.CUT);
+  }
+
+  /** A server that stops saves its instances, and one that has never joined misses nobody. */
+  private boolean waits(AppProcess process) {
+    return process.active()
+        && !joining(process)
+        && process.now() - of(process).disturbedSince <= Faults.SHORT_CUT_MILLIS;
+  }
+
+  private static long servers(List<AppProcess> processes) {
+    return processes.stream().filter(each -> each.machine.server).count();
+  }
+}
