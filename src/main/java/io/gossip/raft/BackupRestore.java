@@ -4,6 +4,7 @@ import io.gossip.member.Bytes;
 import io.gossip.raft.data.Backup;
 import io.gossip.raft.data.DataStateMachine;
 import io.gossip.raft.model.Group;
+import io.gossip.raft.model.GroupSize;
 import io.gossip.raft.model.GroupView;
 import io.gossip.raft.model.Operation;
 import io.gossip.raft.model.SnapshotRecord;
@@ -33,7 +34,8 @@ public final class BackupRestore {
       Iterator<Bytes> records, Disk disk, String id, long nowMicros) {
     Backup.Header header = Backup.Header.decode(records.next());
     List<Operation> saved = new ArrayList<>();
-    saved.add(new SnapshotRecord.Header(header.logTime(), 0, 0, Bytes.EMPTY).encode());
+    saved.add(
+        new SnapshotRecord.Header(header.logTime(), 0, 0, Bytes.EMPTY, GroupSize.NONE).encode());
     records.forEachRemaining(record -> saved.addAll(Backup.decode(record)));
 
     long origin = Math.max(nowMicros, header.highestToken() + Group.FENCE_MARGIN);

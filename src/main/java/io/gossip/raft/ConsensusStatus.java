@@ -5,7 +5,6 @@ import io.gossip.raft.data.DataStateMachine;
 import io.gossip.raft.data.DataSummary;
 import io.gossip.raft.data.Inventory;
 import io.gossip.raft.engine.Replica;
-import io.gossip.raft.leader.GroupSize;
 import io.gossip.raft.leader.Membership;
 import io.gossip.raft.leader.Quorum;
 import io.gossip.raft.leader.ReplicaStatus;
@@ -15,6 +14,7 @@ import io.gossip.raft.message.NodeReport.Service;
 import io.gossip.raft.message.Routes;
 import io.gossip.raft.message.TermWitness;
 import io.gossip.raft.model.DataConflict;
+import io.gossip.raft.model.GroupSize;
 import io.gossip.raft.model.GroupView;
 import io.gossip.raft.model.Host;
 import io.gossip.raft.model.RoleTimes;
@@ -148,7 +148,9 @@ public final class ConsensusStatus {
       return 0;
     }
     int voters = view.voters().size();
-    return durable() ? Math.max(voters, GroupSize.shownBy(voters, maxVoters(view))) : voters;
+    DataStateMachine state = state();
+    GroupSize size = state == null ? GroupSize.NONE : state.groupSize();
+    return durable() ? Math.max(voters, size.intended(view, maxVoters(view))) : voters;
   }
 
   /**

@@ -2,12 +2,17 @@ package io.gossip.raft;
 
 import static io.gossip.raft.SimulatedCluster.HANDOVER_MILLIS;
 import static io.gossip.raft.SimulatedHealth.name;
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gossip.health.Finding;
 import io.gossip.raft.SimulatedNodes.Node;
+import io.gossip.raft.model.GroupSize;
+import io.gossip.raft.model.Later;
+import io.gossip.raft.model.Operation;
+import io.gossip.raft.model.Settings;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -27,10 +32,14 @@ class GroupSizeTest {
 
   /** Returns the leader first. */
   private List<Node> start(int nodes, int voters) {
-    cluster = new SimulatedCluster(1, SimulatedNodes.settings(1, voters, 10_000, Long.MAX_VALUE));
+    cluster = new SimulatedCluster(1, settings(voters));
     network = cluster.network;
     health = new SimulatedHealth(network);
     return cluster.durable(nodes, 10);
+  }
+
+  private static Settings settings(int voters) {
+    return SimulatedNodes.settings(1, voters, 10_000, Long.MAX_VALUE);
   }
 
   private void assertVoters(Node... expected) {
@@ -102,6 +111,143 @@ class GroupSizeTest {
     assertTrue(onlyFinding("tolerance").advice().startsWith("A seat is empty"));
 
     assertVoters(nodes.get(0), nodes.get(2), cluster.startOn(new SimulatedDisk(network)));
+  }
+
+  /** Restarts the voter from an older directory, and stops it as soon as it has been removed. */
+  private SimulatedDisk emptySeatOf(Node voter) {
+    SimulatedDisk backup = voter.disk.copy();
+    cluster.write(voter, "k", 10);
+    cluster.kill(List.of(voter));
+    Node rolledBack = cluster.startOn(backup);
+    assertTrue(network.runUntil(10_000, () -> !voters().contains(voter.self())));
+    network.kill(rolledBack);
+    network.run(LONG_AFTER_MILLIS);
+    return backup;
+  }
+
+  /** Returns the three voters that remain, the leader first. */
+  private List<Node> threeOfFive() {
+    List<Node> nodes = start(5, 5);
+    nodes.subList(3, 5).forEach(this::emptySeatOf);
+    return nodes.subList(0, 3);
+  }
+
+  private void assertWarns(int working, int size) {
+    network.run(LONG_AFTER_MILLIS);
+    assertEquals(working, voters().size());
+    Finding finding = onlyFinding(working < 3 ? "tolerance" : "voters");
+    assertThat(finding.line()).contains("Only %d of %d Raft voters".formatted(working, size));
+    assertThat(finding.advice()).startsWith("A seat is empty");
+    assertSize(size);
+    cluster.assertIntact(10);
+  }
+
+  private void assertComplete(int size) {
+    network.run(LONG_AFTER_MILLIS);
+    assertEquals(size, voters().size());
+    assertEquals(List.of(), health.onAgent().findings());
+    assertSize(size);
+  }
+
+  private void assertSize(int size) {
+    network.up().forEach(node -> assertEquals(size, node.consensus.status().intendedVoters()));
+  }
+
+  private void compactLogs() {
+    List<Node> nodes = network.up();
+    long before = nodes.get(0).time();
+    while (nodes.stream().anyMatch(node -> node.consensus.status().snapshotAt() <= before)) {
+      cluster.ask(nodes.get(0), SimulatedCluster.put("k0", 500_000));
+    }
+    network.run(2_000);
+  }
+
+  private void restartAll(int voters) {
+    List<Node> nodes = network.up();
+    cluster.kill(nodes);
+    nodes.forEach(node -> network.start(name(node), node.disk, settings(voters), 0));
+  }
+
+  @Test
+  void twoEmptySeatsAreReportedAndRefilledOneByOne() {
+    List<Node> nodes = start(5, 5);
+    List<SimulatedDisk> backups = nodes.subList(3, 5).stream().map(this::emptySeatOf).toList();
+    assertWarns(3, 5);
+
+    cluster.startOn(backups.get(0));
+    assertWarns(4, 5);
+    cluster.startOn(backups.get(1));
+    assertComplete(5);
+  }
+
+  @Test
+  void theSizeSurvivesAChangeOfLeader() {
+    Node leader = threeOfFive().get(0);
+    leader.pause(10_000);
+    assertWarns(3, 5);
+    assertFalse(leader.consensus.status().leads());
+  }
+
+  @Test
+  void theSizeSurvivesARestartOfAllNodes() {
+    threeOfFive();
+    restartAll(5);
+    assertWarns(3, 5);
+  }
+
+  @Test
+  void theSizeSurvivesTheCompactionOfTheLog() {
+    threeOfFive();
+    compactLogs();
+    restartAll(5);
+    assertWarns(3, 5);
+  }
+
+  @Test
+  void theSizeSurvivesTheRestartOfASoleVoter() {
+    List<Node> nodes = start(3, 3);
+    nodes.subList(1, 3).forEach(this::emptySeatOf);
+    restartAll(3);
+    assertWarns(1, 3);
+  }
+
+  @Test
+  void aNodeWhoseSnapshotOmitsTheSizeLearnsItFromTheLeader() {
+    Node follower = threeOfFive().get(1);
+    // Like an older release, the follower does not know the size when it takes its snapshot.
+    follower.consensus.status().state().apply(1, Operation.recordGroupSize(GroupSize.NONE));
+    compactLogs();
+    cluster.kill(List.of(follower));
+    cluster.startOn(follower.disk);
+    assertWarns(3, 5);
+  }
+
+  @Test
+  void aLowerOptionGivesUpEmptySeatsForGood() {
+    threeOfFive();
+    restartAll(3);
+    assertComplete(3);
+    restartAll(5);
+    assertComplete(3);
+  }
+
+  @Test
+  void aRecoveryStartsWithANewSize() {
+    List<Node> nodes = start(5, 5);
+    cluster.kill(nodes.subList(1, 5));
+    cluster.await(nodes.get(0).consensus.recover(10_000));
+    assertComplete(1);
+  }
+
+  @Test
+  void theNextLeaderCompletesAnOperatorsRemoval() {
+    List<Node> nodes = start(5, 5);
+    cluster.kill(nodes.subList(3, 5));
+    Later.ignore(remove(nodes.get(0), nodes.get(3)));
+    ConsensusStatus follower = nodes.get(1).consensus.status();
+    assertTrue(network.runUntil(10_000, () -> follower.effectiveView().voters().size() == 4));
+    nodes.get(0).pause(10_000);
+    assertComplete(3);
   }
 
   @Test

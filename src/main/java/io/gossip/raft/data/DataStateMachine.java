@@ -6,6 +6,7 @@ import io.gossip.raft.data.MapStore.Entry;
 import io.gossip.raft.model.ByteReader;
 import io.gossip.raft.model.ByteWriter;
 import io.gossip.raft.model.Group;
+import io.gossip.raft.model.GroupSize;
 import io.gossip.raft.model.Operation;
 import io.gossip.raft.model.Operation.Caller;
 import io.gossip.raft.model.Operation.Kind;
@@ -76,6 +77,7 @@ public final class DataStateMachine {
   private final long origin;
   private long fenceBase;
   private long clockSkew;
+  private GroupSize groupSize = GroupSize.NONE;
   private WriteHistory loaded = WriteHistory.EMPTY;
   private WriteHistory.@Nullable Mark lastWrite;
   private long reachedIndex;
@@ -121,6 +123,10 @@ public final class DataStateMachine {
   /** How far the time of the log was ahead of the clocks of the nodes when it was last compared. */
   public long clockSkew() {
     return clockSkew;
+  }
+
+  public GroupSize groupSize() {
+    return groupSize;
   }
 
   /** The latest timestamp of an applied operation. */
@@ -229,6 +235,7 @@ public final class DataStateMachine {
     reachedIndex = index;
     if (operation.kind() == Kind.TIME) {
       clockSkew = operation.recordsClockSkew() ? operation.clockSkew() : clockSkew;
+      groupSize = operation.recordsGroupSize() ? operation.groupSize() : groupSize;
       fenceBase = Math.max(fenceBase, operation.fenceBase());
       return Outcome.of(true);
     }
@@ -355,7 +362,8 @@ public final class DataStateMachine {
   /** Produces a snapshot of the whole state, in chunks of a limited size. */
   public void save(Consumer<List<Operation>> part) {
     Parts parts = new Parts(part);
-    parts.add(new Header(now, fenceBase, clockSkew, history().write(new ByteWriter()).done()));
+    parts.add(
+        new Header(now, fenceBase, clockSkew, history().write(new ByteWriter()).done(), groupSize));
     maps.forEach(
         each -> parts.add(new MapEntry(each.map(), each.key(), each.value(), each.expiresAt())));
     counters.forEach((name, value) -> parts.add(new Counter(name, value)));
@@ -428,6 +436,7 @@ public final class DataStateMachine {
         Header header = Header.decode(saved);
         now = header.time();
         clockSkew = header.clockSkew();
+        groupSize = header.groupSize();
         if (header.history().length() > 0) {
           loaded = WriteHistory.read(new ByteReader(header.history()));
         }

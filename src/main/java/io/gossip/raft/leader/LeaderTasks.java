@@ -13,6 +13,7 @@ import io.gossip.raft.message.RaftCodec;
 import io.gossip.raft.message.Routes;
 import io.gossip.raft.model.Endpoint;
 import io.gossip.raft.model.Group;
+import io.gossip.raft.model.GroupSize;
 import io.gossip.raft.model.GroupView;
 import io.gossip.raft.model.Held;
 import io.gossip.raft.model.Host;
@@ -24,6 +25,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
@@ -55,13 +57,15 @@ public final class LeaderTasks {
   private final ClockSurvey clocks;
   private final LockLeases leases;
   private final Set<Endpoint> goneReplicas = new HashSet<>();
-  private final GroupSize size = new GroupSize();
 
   /** The stopped voters that an operator has asked to remove, and until when that holds. */
   private final Map<Endpoint, Long> removals = new HashMap<>();
 
   /** The nodes that have asked for a standby, oldest first. */
   private final List<String> newcomers = new ArrayList<>();
+
+  /** The processes that hosted the replicas when this node last logged the size of the group. */
+  private Set<String> informedRuns = Set.of();
 
   private CompletableFuture<?> change = CompletableFuture.completedFuture(null);
   private long probeAt = Long.MAX_VALUE;
@@ -85,7 +89,7 @@ public final class LeaderTasks {
   public void reset() {
     goneReplicas.clear();
     removals.clear();
-    size.forget();
+    informedRuns = Set.of();
     change = CompletableFuture.completedFuture(null);
   }
 
@@ -180,21 +184,42 @@ public final class LeaderTasks {
     newcomers.retainAll(Set.copyOf(candidates));
     removals.values().removeIf(until -> until < host.now());
     boolean durable = view.voterNodes().stream().allMatch(host::durable);
-    if (!durable) {
-      size.forget();
+    if (durable && !leader.appliedEarlierTerms()) {
+      // An entry of an earlier leader may still change the size.
+      return;
     }
-    List<Membership.Member> voters = members(leader, view.voters());
-    new Membership(
+    GroupSize stored = leader.state().groupSize();
+    Membership membership =
+        new Membership(
             host.self(),
             candidates,
-            voters,
+            members(leader, view.voters()),
             members(leader, view.learners()),
             settings.voters(),
-            durable ? size.of(view, settings.voters()) : 0,
+            durable ? stored.intended(view, settings.voters()) : 0,
             newcomers.isEmpty() ? null : newcomers.get(newcomers.size() - 1),
-            new Placement(host::place))
-        .next()
-        .ifPresent(step -> apply(leader, step, voters));
+            new Placement(host::place));
+    Optional<Membership.Step> step = membership.next();
+    int voters = step.map(membership::sizeAfter).orElse(membership.size());
+    GroupSize size = durable ? new GroupSize(view.group().succession(), voters) : GroupSize.NONE;
+    if (!size.equals(stored)) {
+      // The size comes first, so that the next leader can tell a removal from a loss.
+      begin(logSize(leader, size));
+    } else if (step.isPresent()) {
+      begin(apply(leader, step.get()));
+    } else if (durable && !informedRuns.containsAll(runs(view))) {
+      // A node may have restarted from the snapshot of an older release, which omits the size.
+      ignore(logSize(leader, size));
+    }
+  }
+
+  private CompletableFuture<?> logSize(Replica leader, GroupSize size) {
+    informedRuns = Set.copyOf(runs(leader.view()));
+    return leader.write(Operation.recordGroupSize(size));
+  }
+
+  private List<String> runs(GroupView view) {
+    return view.memberNodes().stream().filter(roster.able()::contains).map(host::run).toList();
   }
 
   /** Gossip keeps a member alive that reaches no voter, as long as some other member reaches it. */
@@ -295,20 +320,17 @@ public final class LeaderTasks {
     }
   }
 
-  private void apply(Replica leader, Membership.Step step, List<Membership.Member> voters) {
-    change =
-        switch (step.action()) {
-          case ADD -> leader.add(step.member().node());
-          case PROMOTE -> leader.promote(step.member());
-          case REMOVE -> leader.remove(step.member());
-          case TRANSFER_LEADERSHIP -> leader.transferLeadership(step.member());
-        };
-    if (step.action() == Membership.Action.REMOVE
-        && voters.stream()
-            .anyMatch(each -> each.leaves() && each.endpoint().equals(step.member()))) {
-      // A durable voter leaves only on an operator's command.
-      change = change.thenRun(() -> size.lowerTo(voters.size() - 1));
-    }
-    ignore(change.thenRun(changed));
+  private static CompletableFuture<?> apply(Replica leader, Membership.Step step) {
+    return switch (step.action()) {
+      case ADD -> leader.add(step.member().node());
+      case PROMOTE -> leader.promote(step.member());
+      case REMOVE -> leader.remove(step.member());
+      case TRANSFER_LEADERSHIP -> leader.transferLeadership(step.member());
+    };
+  }
+
+  private void begin(CompletableFuture<?> next) {
+    change = next;
+    ignore(next.thenRun(changed));
   }
 }

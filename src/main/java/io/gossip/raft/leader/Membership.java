@@ -1,6 +1,7 @@
 package io.gossip.raft.leader;
 
 import io.gossip.raft.model.Endpoint;
+import io.gossip.raft.model.GroupSize;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -102,6 +103,14 @@ public record Membership(
         .or(this::moveLearner);
   }
 
+  /** Only the removal of a leaving voter lowers the size, and only an operator makes one leave. */
+  int sizeAfter(Step step) {
+    boolean lowers =
+        step.action == Action.REMOVE
+            && count(voter -> voter.leaves() && voter.endpoint.equals(step.member)) > 0;
+    return lowers ? Math.min(size, odd(voters.size() - 1)) : size;
+  }
+
   private int count(Predicate<Member> condition) {
     return (int) voters.stream().filter(condition).count();
   }
@@ -181,8 +190,8 @@ public record Membership(
           : Optional.empty();
     }
     // An even number of voters tolerates no more failures than the odd number below it, and has one
-    // more voter that can fail. The group therefore grows only by two.
-    boolean replaces = count(Member::seated) < voters.size();
+    // more voter that can fail. The group therefore grows beyond its size only by two.
+    boolean replaces = count(Member::seated) < Math.max(voters.size(), size);
     boolean endsOdd =
         voters.size() % 2 == 0 || learners.stream().filter(Member::healthy).count() > 1;
     if (!replaces && !endsOdd) {

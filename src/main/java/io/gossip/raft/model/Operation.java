@@ -18,6 +18,7 @@ public final class Operation {
   // The names of the TIME entries that carry a number
   private static final String CLOCK = "clock";
   private static final String FENCE = "fence";
+  private static final String GROUP_SIZE = "size";
 
   /** The encoding contains the name of the kind, so no constant may be renamed. */
   public enum Kind {
@@ -169,7 +170,7 @@ public final class Operation {
     return name;
   }
 
-  /** The map key; empty for other operations. */
+  /** The map key, or an encoded {@link GroupSize}; empty for other operations. */
   public Bytes key() {
     return key;
   }
@@ -306,6 +307,20 @@ public final class Operation {
   public long fenceBase() {
     require(kind == Kind.TIME, "fence base");
     return first;
+  }
+
+  /** A {@code TIME} entry that stores the size of the group. Older releases ignore its key. */
+  public static Operation recordGroupSize(GroupSize size) {
+    return of(Kind.TIME, GROUP_SIZE, size.encode());
+  }
+
+  public boolean recordsGroupSize() {
+    return kind == Kind.TIME && name.equals(GROUP_SIZE);
+  }
+
+  public GroupSize groupSize() {
+    require(recordsGroupSize(), "group size");
+    return GroupSize.decode(key);
   }
 
   /** Ends the lives of a node up to the given one, and releases its locks. */

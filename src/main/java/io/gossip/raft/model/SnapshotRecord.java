@@ -17,15 +17,23 @@ public sealed interface SnapshotRecord {
    * @param time the time of the log, in epoch ms
    * @param history the encoded history of writes; empty if the snapshot has none
    */
-  record Header(long time, long fenceBase, long clockSkew, Bytes history)
+  record Header(long time, long fenceBase, long clockSkew, Bytes history, GroupSize groupSize)
       implements SnapshotRecord {
     public static Header decode(Operation saved) {
-      return new Header(saved.time(), saved.first(), saved.second(), saved.value());
+      return new Header(
+          saved.time(),
+          saved.first(),
+          saved.second(),
+          saved.value(),
+          GroupSize.decode(saved.key()));
     }
 
     @Override
     public Operation encode() {
-      return Operation.of(Kind.TIME, "").with(history).numbers(fenceBase, clockSkew).at(time);
+      return Operation.of(Kind.TIME, "", groupSize.encode())
+          .with(history)
+          .numbers(fenceBase, clockSkew)
+          .at(time);
     }
   }
 

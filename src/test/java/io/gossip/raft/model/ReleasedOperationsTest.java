@@ -84,6 +84,19 @@ class ReleasedOperationsTest {
   }
 
   @Test
+  void theGroupSizeOccupiesOnlyTheKeyOfATimeRecord() {
+    Operation entry = Operation.recordGroupSize(new GroupSize(2, 5));
+    DataStateMachine state = new DataStateMachine(0, lock -> {});
+    state.apply(1, entry);
+
+    Bytes size = Bytes.ofHex("0205");
+    Bytes noWrites = Bytes.ofHex("0000");
+    assertThat(entry).isEqualTo(Operation.of(Kind.TIME, "size", size));
+    assertThat(snapshot(state))
+        .containsExactly(hex(Operation.of(Kind.TIME, "", size).with(noWrites)));
+  }
+
+  @Test
   void everyKindIsRecorded() {
     Stream<Operation> saved = released("snapshot").stream().map(ReleasedOperationsTest::decode);
 

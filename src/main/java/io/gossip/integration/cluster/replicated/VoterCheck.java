@@ -59,7 +59,8 @@ record VoterCheck(Host host, UnaryOperator<String> names) {
               : "Restart " + list(stopped) + ", or add a node.");
     }
     if (view.voters().size() < status.intendedVoters()) {
-      advice.add("A seat is empty: start a node with a data directory.");
+      advice.add(
+          "A seat is empty: start a node with a data directory, or lower the option voters.");
     }
     if (last) {
       text.add("If another one fails, maps, locks and counters become unavailable");
