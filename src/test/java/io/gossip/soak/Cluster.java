@@ -19,7 +19,10 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 
-/** Starts and stops node processes as an orchestrator does. No name is used twice. */
+/**
+ * Starts and stops node processes as an orchestrator does. A name returns only with its peer store,
+ * which refuses any other.
+ */
 final class Cluster extends ProcessCluster<NodeProcess> implements AutoCloseable {
   static final int SIZE = 3;
 
@@ -77,6 +80,11 @@ final class Cluster extends ProcessCluster<NodeProcess> implements AutoCloseable
 
     Template withDataDirectory() {
       return new Template(classPath, heapMiB, graceSeconds, options, true);
+    }
+
+    /** A volume with a peer store and a data directory, as in the production checklist. */
+    Template withPeerStore() {
+      return withDataDirectory().with(JsonObject.of("storage", new JsonObject()));
     }
   }
 
@@ -139,11 +147,14 @@ final class Cluster extends ProcessCluster<NodeProcess> implements AutoCloseable
   }
 
   private NodeProcess launch(Template template, List<NodeProcess> seeds) throws IOException {
-    String name = "node" + (all().size() + 1);
+    String process = "node" + (all().size() + 1);
+    boolean peerStore = template.options().containsKey("storage");
+    String name = peerStore ? volumes.nextOwner().orElse(process) : process;
     Network.Address address =
         network.allocate(running().stream().map(NodeProcess::address).toList());
     JsonObject gossip =
-        JsonObject.of("name", name, "host", address.ip(), "port", address.port(), "storage", false)
+        JsonObject.of(
+                "name", name, "host", address.ip(), "port", address.port(), "storage", peerStore)
             .put(
                 "seeds",
                 seeds.stream()
@@ -152,8 +163,11 @@ final class Cluster extends ProcessCluster<NodeProcess> implements AutoCloseable
                     .toList());
     JsonObject options =
         JsonObject.of("gossip", gossip, "expectNodes", 2, "joinMillis", TIMEOUT_SECONDS * 1_000)
-            .mergeIn(template.options(), true);
-    if (template.durable()) {
+            .mergeIn(template.options().copy(), true);
+    if (peerStore) {
+      options.put("dataDirectory", volumes.attach(name).resolve("raft").toString());
+      options.getJsonObject("storage").put("file", volumes.peerStore(name).toString());
+    } else if (template.durable()) {
       options.put("dataDirectory", volumes.attach(name).toString());
     }
     ProcessBuilder java =
@@ -163,7 +177,7 @@ final class Cluster extends ProcessCluster<NodeProcess> implements AutoCloseable
             "-Dvertx.disableFileCPResolving=true",
             SoakNode.class.getName(),
             options.encode());
-    NodeProcess node = add(new NodeProcess(name, address, logs.resolve(name + ".log")));
+    NodeProcess node = add(new NodeProcess(name, address, logs.resolve(process + ".log")));
     node.start(network.on(address, java), line -> System.out.println(name + ": " + line));
     return node;
   }

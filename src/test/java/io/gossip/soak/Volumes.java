@@ -8,6 +8,7 @@ import java.util.Comparator;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Data directories. A new node takes over the directory of a stopped one, if there is any. */
@@ -25,6 +26,15 @@ final class Volumes {
     Path directory = detached.isEmpty() ? root.resolve(node) : detached.remove();
     attached.put(node, directory);
     return directory;
+  }
+
+  /** The name of the node that has created the directory which is attached next. */
+  Optional<String> nextOwner() {
+    return Optional.ofNullable(detached.peek()).map(path -> path.getFileName().toString());
+  }
+
+  Path peerStore(String node) {
+    return attached.get(node).resolve("gossip.db");
   }
 
   boolean has(String node) {
