@@ -68,6 +68,22 @@ class DataConflictTest {
   }
 
   @Test
+  void keepingDataWhoseOnlyNodeHasJustFailedDoesNotSucceedWithOtherData() {
+    Node operator = cluster.durable(1, 5).get(0);
+    Node chosen = network.start("chosen", null, operator.settings, 5_000);
+    cluster.write(chosen, "other", 1);
+    network.run(20_000);
+
+    var command = operator.consensus.recover(id(chosen), 5_000);
+    operator.falselyFailed = List.of(chosen.id);
+    network.kill(chosen);
+
+    String failure = cluster.failure(command);
+    assertTrue(failure.startsWith("Recovery timed out"), failure);
+    assertEquals(5, cluster.size(operator));
+  }
+
+  @Test
   @LongSimulation
   void aLoneDirectoryOfAnotherClusterIsReportedAndUnchanged() {
     List<Node> other = cluster.durable(3, 50);

@@ -1,0 +1,68 @@
+package io.gossip.raft;
+
+import static io.gossip.raft.SimulatedCluster.HANDOVER_MILLIS;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotNull;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.gossip.raft.SimulatedNodes.Node;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** A change of the voters that a directory has forgotten, or that overlaps a change of leader. */
+class SeatChangeTest {
+  private final SimulatedCluster cluster = new SimulatedCluster(1);
+  private final SimulatedNodes network = cluster.network;
+
+  @ParameterizedTest(name = "the directory has a replica: {0}")
+  @ValueSource(booleans = {false, true})
+  void aSoleVoterWhoseDirectoryPredatesItsSeatIsReportedAndRecovered(boolean hasReplica) {
+    Node first = cluster.durable(1, 10).get(0);
+    Node second = cluster.startOn(new SimulatedDisk(network));
+    if (!hasReplica) {
+      network.breakBothWays(first, second);
+    }
+    network.run(2_000);
+    SimulatedDisk backup = second.disk.copy();
+    network.repairLinks();
+    cluster.await(first.consensus.decommission(HANDOVER_MILLIS));
+    cluster.kill(List.of(first));
+    Node learner = cluster.startOn(first.disk);
+    cluster.write(learner, "later", 5);
+    network.run(2_000);
+    assertEquals(List.of(second.self()), learner.consensus.status().group().voterNodes());
+
+    // After its own restart, the learner cannot tell what the voter has acknowledged. It
+    // announces the voters while the quorum is missing.
+    cluster.kill(network.up());
+    learner = cluster.startOn(first.disk);
+    network.run(5_000);
+    assertEquals(second.self(), cluster.startOn(backup).self());
+    network.run(20_000);
+
+    assertNotNull(learner.consensus.status().problem());
+    cluster.await(learner.consensus.recover(10_000));
+    network.up().forEach(node -> assertEquals(15, cluster.size(node)));
+  }
+
+  @Test
+  void aClosingLeaderDoesNotRemoveItsSuccessor() {
+    List<Node> nodes = cluster.durable(3, 10);
+    Node leader = nodes.get(0);
+    Node successor = nodes.get(1);
+    // The leader has not noticed the crash when it chooses its successor.
+    network.kill(successor);
+    var closed = network.leave(leader, HANDOVER_MILLIS);
+    network.run(100);
+    network.start(SimulatedHealth.name(successor), new SimulatedDisk(network));
+    network.run(500);
+
+    assertTrue(leader.consensus.status().leads());
+    assertTrue(leader.consensus.status().effectiveView().voterNodes().contains(successor.self()));
+    cluster.await(closed);
+    cluster.startOn(leader.disk);
+    cluster.assertIntact(10);
+  }
+}
