@@ -132,6 +132,20 @@ enum Scenario {
       Setup.of(Backend.DISK, 2),
       (accidents, cluster) ->
           accidents.crashLoop(cluster.machines.get(0), cluster.machines.get(1))),
+  MEMBER_RETURNS_WITH_AN_OUTDATED_CLAIM_TO_A_DIRECTORY(
+      Rule.DATA_SERVED,
+      Setup.of(Backend.DISK, 5).asPods(0),
+      (accidents, cluster) -> {
+        // The restarted pod first reaches only the member that still lists its predecessor.
+        Machine restarted = cluster.machines.get(1);
+        accidents.pause(cluster.machines.get(0), 20_000);
+        Machine moved = cluster.add(true);
+        moved.disk = restarted.disk;
+        accidents.cut(List.of(cluster.machines.get(0), moved), 30_000);
+        cluster.kill(restarted);
+        cluster.machines.remove(restarted);
+        cluster.start(moved);
+      }),
   HOST_IS_LOST_WHILE_ALL_STALL(
       Rule.MEMBERS_KNOWN,
       Setup.of(Backend.NONE, 5),

@@ -1,9 +1,22 @@
 package io.gossip.stack;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gossip.LongSimulation;
+import io.gossip.bus.SharedDataConflict;
+import io.gossip.raft.model.Group;
+import io.gossip.stack.Setup.Backend;
+import io.vertx.core.json.JsonObject;
+import io.vertx.core.shareddata.AsyncMap;
+import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Random;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
@@ -17,6 +30,84 @@ class ScenarioTest {
           List.of(),
           scenario.play(seed).journal.failures(),
           "seed " + seed + " of the scenario for " + scenario.rule);
+    }
+  }
+
+  /** Without {@code expectNodes}, any node may create a group. Changes arrive up to 1 s late. */
+  private static Cluster startWithDefaultOptions(Backend backend, int servers, long seed) {
+    Setup setup =
+        new Setup(
+            backend,
+            servers,
+            0,
+            3,
+            false,
+            false,
+            true,
+            false,
+            1_000,
+            true,
+            false,
+            Setup.DEFAULT_IDLE_MILLIS,
+            Setup.DEFAULT_MAX_ACTIVE_KEYS);
+    Cluster cluster = new Cluster(setup, Platform.PLAIN, new Random(seed));
+    for (int i = 0; i < servers; i++) {
+      cluster.add(true);
+    }
+    cluster.machines.forEach(cluster::start);
+    return cluster;
+  }
+
+  /** Each node calls as soon as it has joined, when it knows the others only as members. */
+  @ParameterizedTest
+  @EnumSource(names = {"MEMORY", "DISK"})
+  void nodesThatStartTogetherCreateOneGroup(Backend backend) {
+    List<Long> failed = new ArrayList<>();
+    for (long seed = 0; seed < 10; seed++) {
+      Cluster cluster = startWithDefaultOptions(backend, 3, seed);
+      Set<Group> groups = new HashSet<>();
+      cluster.every(
+          1,
+          () ->
+              cluster.running().stream()
+                  .flatMap(process -> Stream.ofNullable(process.manager.raft.inUse()))
+                  .flatMap(consensus -> Stream.ofNullable(consensus.status().group()))
+                  .forEach(view -> groups.add(view.group())));
+      List<AppProcess> joining = new ArrayList<>(cluster.running());
+      while (!joining.isEmpty()) {
+        assertTrue(
+            cluster.await(5_000, () -> joining.stream().anyMatch(each -> each.manager.member())));
+        for (AppProcess joined : joining.stream().filter(each -> each.manager.member()).toList()) {
+          joining.remove(joined);
+          joined.manager.map("early").compose(AsyncMap::size);
+        }
+      }
+      cluster.time.run(3_000);
+      if (groups.size() != 1) {
+        failed.add(seed);
+      }
+    }
+    assertThat(failed).as("seeds without exactly one group").isEmpty();
+  }
+
+  /** A conflict needs an operator, so this is no {@link Scenario}. */
+  @Test
+  void aVoterWhoseNameRunsAgainWithOtherDataIsOnOneSideOfTheConflict() {
+    Cluster cluster = startWithDefaultOptions(Backend.DISK, 3, 0);
+    Accidents accidents = new Accidents(cluster);
+    List<Machine> machines = cluster.machines;
+    cluster.time.run(20_000);
+
+    accidents.cut(machines.subList(0, 1), 30_000);
+    accidents.restart(machines.get(0), true, 0, accidents::emptyDirectory);
+    cluster.time.run(60_000);
+
+    List<String> names = cluster.running().stream().map(AppProcess::name).toList();
+    for (AppProcess process : cluster.running()) {
+      JsonObject stats = cluster.await(1_000, process.stats());
+      assertThat(SharedDataConflict.ofJson(stats.getJsonObject(SharedDataConflict.FIELD)).data())
+          .map(side -> Set.copyOf(side.nodes()))
+          .containsExactlyInAnyOrder(Set.of(names.get(0)), Set.of(names.get(1), names.get(2)));
     }
   }
 }
