@@ -145,6 +145,8 @@ final class Announcer {
         local.leads()
             || meeting
             || quorum.missing()
+            // A voter that was rolled back may learn of its seat only from another replica's view.
+            || (local.replica() != null && leaderlessSince <= host.now() - LEADERLESS_MILLIS)
             || current.stalled()
             || !current.closed().isEmpty()
             || (current.endedReplica() >= 0

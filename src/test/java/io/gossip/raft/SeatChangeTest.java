@@ -9,16 +9,16 @@ import io.gossip.raft.SimulatedNodes.Node;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** A change of the voters that a directory has forgotten, or that overlaps a change of leader. */
 class SeatChangeTest {
   private final SimulatedCluster cluster = new SimulatedCluster(1);
   private final SimulatedNodes network = cluster.network;
 
-  @ParameterizedTest(name = "the directory has a replica: {0}")
-  @ValueSource(booleans = {false, true})
-  void aSoleVoterWhoseDirectoryPredatesItsSeatIsReportedAndRecovered(boolean hasReplica) {
+  @ParameterizedTest(name = "the directory has a replica: {0}; it starts {1} ms late")
+  @CsvSource({"false, 0", "false, 5000", "true, 0", "true, 5000"})
+  void aSoleVoterWhoseDirectoryPredatesItsSeatIsReportedAndRecovered(boolean hasReplica, long lateMillis) {
     Node first = cluster.durable(1, 10).get(0);
     Node second = cluster.startOn(new SimulatedDisk(network));
     if (!hasReplica) {
@@ -34,11 +34,10 @@ class SeatChangeTest {
     network.run(2_000);
     assertEquals(List.of(second.self()), learner.consensus.status().group().voterNodes());
 
-    // After its own restart, the learner cannot tell what the voter has acknowledged. It
-    // announces the voters while the quorum is missing.
+    // After its own restart, the learner cannot tell what the voter has acknowledged.
     cluster.kill(network.up());
     learner = cluster.startOn(first.disk);
-    network.run(5_000);
+    network.run(lateMillis);
     assertEquals(second.self(), cluster.startOn(backup).self());
     network.run(20_000);
 
