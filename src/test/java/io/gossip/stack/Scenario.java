@@ -73,6 +73,21 @@ enum Scenario {
       Rule.TIMERS_PUNCTUAL,
       Setup.of(Backend.NONE, 1),
       (accidents, cluster) -> new KeyedAccidents(accidents).slowTimers()),
+  RESTART_WITH_THE_FAILURES_OF_A_PARTITION(
+      Rule.ONE_INSTANCE,
+      Setup.of(Backend.NONE, 3).withCarts(false, true),
+      (accidents, cluster) -> {
+        for (Machine machine : cluster.machines) {
+          accidents.cut(List.of(machine), 29_000);
+          cluster.time.run(15_000);
+          accidents.restart(machine, true, 60_000, same -> {});
+          cluster.time.run(15_000);
+        }
+      }),
+  GROUP_WITH_HIGHER_TOKENS_IS_MERGED(
+      Rule.ONE_INSTANCE,
+      Setup.of(Backend.MEMORY, 3).withCarts(true, true),
+      (accidents, cluster) -> accidents.addForeignNodes(3)),
   MISSED_SUSPICION(
       Rule.ONE_INSTANCE,
       Setup.of(Backend.DATABASE, 5).withCarts(true, false),

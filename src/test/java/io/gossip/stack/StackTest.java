@@ -51,19 +51,6 @@ class StackTest {
     }
   }
 
-  /** Rare accidents that the first seeds do not draw. */
-  @ParameterizedTest(name = "seed {0}: {1}")
-  @LongSimulation
-  @CsvSource({
-    "749, a restarted peer remembers a returned member as left",
-    "765, in-memory nodes start together and do not list each other yet",
-    "896, durable nodes start together and do not list each other yet",
-    "1515, a member returns from a cut with an outdated claim to a directory",
-    "1581, a voter's name runs again on the other side of a conflict",
-  })
-  void theStackSurvives(long seed, String accident) {
-    assertEquals(List.of(), StackRun.of(seed).play().journal.failures(), accident);
-  }
 
   @Test
   @LongSimulation
