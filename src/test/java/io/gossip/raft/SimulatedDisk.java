@@ -41,7 +41,7 @@ public final class SimulatedDisk implements Disk {
   public boolean hangs;
 
   /** The share of the flushes that report an error, although their data may be on the disk. */
-  double failing;
+  public double failing;
 
   public long minLatency = 1;
   long maxLatency = 5;

@@ -65,18 +65,35 @@ final class Accidents {
 
   /** Breaks the link between two machines. Each still reaches all others. */
   void breakLink(Machine from, Machine to, boolean bothWays, boolean tcpOnly, long millis) {
+    Fault fault =
+        links(
+            List.of(),
+            (a, b) ->
+                (a.equals(from) && b.equals(to)) || (bothWays && a.equals(to) && b.equals(from)),
+            tcpOnly ? Conditions.LAN.withTcp(Conditions.Tcp.SILENT) : Conditions.CUT,
+            millis,
+            "break "
+                + (tcpOnly ? "TCP " : "")
+                + (bothWays ? "both ways " : "")
+                + "from "
+                + from
+                + " to "
+                + to);
+    fault.singleLink = true;
+  }
+
+  /** Only datagrams reach a machine. */
+  void blockTcpPort(Machine machine, long millis) {
     links(
-        List.of(),
-        (a, b) -> (a.equals(from) && b.equals(to)) || (bothWays && a.equals(to) && b.equals(from)),
-        tcpOnly ? Conditions.LAN.withTcp(Conditions.Tcp.SILENT) : Conditions.CUT,
+        List.of(machine),
+        (a, b) -> b.equals(machine),
+        Conditions.LAN.withTcp(Conditions.Tcp.SILENT),
         millis,
-        "break "
-            + (tcpOnly ? "TCP " : "")
-            + (bothWays ? "both ways " : "")
-            + "from "
-            + from
-            + " to "
-            + to);
+        "block the TCP port of " + machine);
+  }
+
+  void blockAllPorts(long millis) {
+    links(cluster.machines, (a, b) -> true, Conditions.CUT, millis, "block all ports");
   }
 
   /** A machine that sends but receives nothing can disturb the others without ever yielding. */
@@ -94,17 +111,15 @@ final class Accidents {
         "lose " + share + " of the packets");
   }
 
-  private void links(
+  private Fault links(
       List<Machine> isolated,
       BiPredicate<Machine, Machine> links,
       Conditions conditions,
       long millis,
       String what) {
-    during(
-        millis,
-        cluster.faults.begin(Kind.LINKS, isolated),
-        what,
-        cluster.network.change(links, conditions));
+    Fault fault = cluster.faults.begin(Kind.LINKS, isolated);
+    during(millis, fault, what, cluster.network.change(links, conditions));
+    return fault;
   }
 
   // Hosts
@@ -205,13 +220,14 @@ final class Accidents {
     }
   }
 
-  /** Makes a disk slow, full or hanging. */
+  /** Makes a disk slow, full or hanging, or lets all or some of its flushes fail. */
   void impairDisk(Machine machine, long millis) {
     SimulatedDisk disk = machine.disk;
-    String how = cluster.any(List.of("slow", "full", "hanging"));
+    String how = cluster.any(List.of("slow", "full", "hanging", "failing", "flaky"));
     disk.minLatency = how.equals("slow") ? 300 : 1;
     disk.full = how.equals("full");
     disk.hangs = how.equals("hanging");
+    disk.failing = how.equals("failing") ? 1 : how.equals("flaky") ? 0.3 : 0;
     during(
         millis,
         cluster.faults.begin(Kind.DISK, List.of(machine)),
@@ -220,7 +236,19 @@ final class Accidents {
           disk.minLatency = 1;
           disk.full = false;
           disk.hangs = false;
+          disk.failing = 0;
         });
+  }
+
+  void slowDisks(long flushMillis, long millis) {
+    List<Machine> machines = cluster.machines.stream().filter(Machine::usesDisk).toList();
+    List<SimulatedDisk> disks = machines.stream().map(each -> each.disk).toList();
+    disks.forEach(disk -> disk.minLatency = flushMillis);
+    during(
+        millis,
+        cluster.faults.begin(Kind.DISK, machines),
+        "all disks take " + flushMillis + " ms a flush",
+        () -> disks.forEach(disk -> disk.minLatency = 1));
   }
 
   // Data directories of stopped machines

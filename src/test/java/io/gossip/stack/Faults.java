@@ -28,6 +28,7 @@ final class Faults {
     /** A process has started without a way to find the others. */
     ALONE,
     DISK,
+    FULL_MAPS,
     STORE_DOWN,
     /** The application asks more of its store than the store can do in time. */
     OVERLOAD,
@@ -49,6 +50,9 @@ final class Faults {
     final List<Machine> affected;
     final long start = time.now();
     long end = Long.MAX_VALUE;
+
+    /** Whether it breaks only the link between two machines, which both reach all others. */
+    boolean singleLink;
 
     private Fault(Kind kind, List<Machine> affected) {
       this.kind = kind;

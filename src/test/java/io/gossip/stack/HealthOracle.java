@@ -14,6 +14,9 @@ final class HealthOracle {
   /** Calls that have failed for this long, with no success in between, must show in health. */
   static final long FAILING_MILLIS = 15_000;
 
+  /** The same for shared data, counted from the start of the first call, even if none has ended. */
+  private static final long UNSERVED_MILLIS = 10_000;
+
   /** A member must know within this time that a process has ended, however overloaded it is. */
   static final long DETECTION_MILLIS = 60_000;
 
@@ -46,6 +49,24 @@ final class HealthOracle {
     failing.keySet().removeIf(source -> !source.caller.active());
     failing.values().forEach(this::checkFailures);
     cluster.running().forEach(this::checkMembers);
+    List<AppProcess> observed = cluster.running().stream().filter(each -> !excused(each)).toList();
+    List<AppProcess> unserved =
+        observed.stream().filter(each -> cluster.writers.waited(each) >= UNSERVED_MILLIS).toList();
+    for (AppProcess process : unserved) {
+      String evidence =
+          process + " has not been served for " + cluster.writers.waited(process) + " ms";
+      expect(process, Severity.WARNING, Rule.HEALTH_SHOWS_DATA, evidence);
+      if (unserved.size() == observed.size()) {
+        expect(
+            process, Severity.CRITICAL, Rule.HEALTH_SHOWS_OUTAGE, evidence + ", like all others");
+      }
+    }
+  }
+
+  /** A process observes no calls while it is paused, and makes none while it closes. */
+  private boolean excused(AppProcess process) {
+    return !process.active()
+        || cluster.faults.pausedMillis(process.machine, process.now() - UNSERVED_MILLIS) > 0;
   }
 
   private void checkFailures(Failures failures) {
@@ -59,13 +80,17 @@ final class HealthOracle {
         failures.last.kind == Calls.Kind.SHARED_DATA
             ? Rule.HEALTH_SHOWS_DATA
             : Rule.HEALTH_SHOWS_SERVICES;
-    caller
+    expect(caller, Severity.WARNING, rule, failures.last.toString());
+  }
+
+  private void expect(AppProcess process, Severity least, Rule rule, String evidence) {
+    process
         .health()
         .onSuccess(
             health -> {
-              if (health.status().compareTo(Severity.WARNING) < 0) {
+              if (health.status().compareTo(least) < 0) {
                 cluster.journal.broken(
-                    rule, "health says \"" + health.headline() + "\", but " + failures.last);
+                    rule, "health says \"" + health.headline() + "\", but " + evidence);
               }
             });
   }

@@ -31,6 +31,9 @@ final class RecklessScript {
       cluster.time.run(random.nextBoolean() ? random.nextInt(1_000) : random.nextInt(25_000));
     }
     new KeyedAccidents(accidents).draw(true);
+    if (setup.raft()) {
+      new DataAccidents(accidents).incident();
+    }
     cluster.await(
         120_000,
         () ->

@@ -16,6 +16,8 @@ enum Rule {
   /** A request does not start after its timeout. */
   DEADLINE,
   TOKENS_RISE,
+  /** A counter never returns a value twice, unless its data was lost or replaced. */
+  COUNTS_UNIQUE,
   /** An exclusive key or singleton works on one member; any other does so without faults. */
   ONE_INSTANCE,
   /** A minority that is cut off for up to 30 s takes over no key and no singleton. */
@@ -25,6 +27,10 @@ enum Rule {
   /** Without faults, no keyed request fails, also while processes start and stop in order. */
   NO_FAILED_REQUEST,
   STOP_ENDS,
+  /** A handover of shared data ends before its time limit, unless a fault hinders it. */
+  HANDOVER_ENDS,
+  /** Three or more voters keep serving calls during one fault of a process, a disk or a link. */
+  FAULT_TOLERATED,
   /** A server that is told to stop calls every release within the shipped grace period. */
   RELEASED_IN_TIME,
   /** A quick timer waits neither for the timers of other keys nor for members that only send. */
@@ -44,6 +50,8 @@ enum Rule {
   // Health
   /** Health is not ok while a member's shared data calls keep failing. */
   HEALTH_SHOWS_DATA,
+  /** Health is critical on every member while the shared data calls of all keep failing. */
+  HEALTH_SHOWS_OUTAGE,
   /** Health is not ok while a member's keyed requests or singleton starts keep failing. */
   HEALTH_SHOWS_SERVICES,
   /** After the accidents, health reports only the faults that are still in place. */

@@ -40,6 +40,14 @@ final class SelfHealingScript {
       cluster.time.run(random.nextBoolean() ? random.nextInt(2_000) : random.nextInt(45_000));
     }
     settled(() -> new KeyedAccidents(accidents).draw(setup.backend() != Backend.MEMORY));
+    if (setup.raft()) {
+      settled(new DataAccidents(accidents)::incident);
+      AvailabilityOracle.awaitRecovery(cluster);
+    }
+    for (int step = setup.backend() == Backend.MEMORY ? 2 : 0; step > 0; step--) {
+      settled(
+          () -> new DataAccidents(accidents).rescale(tolerance() > 0 && random.nextInt(3) == 0));
+    }
     settle();
     cluster.any(lasting()).run();
   }

@@ -2,13 +2,24 @@ package io.gossip.stack;
 
 import io.vertx.core.Future;
 import io.vertx.core.shareddata.AsyncMap;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
 import java.util.Set;
 
 /** The application's use of shared data. Each write adds a key of its own to one map. */
 final class Writers {
   static final String MAP = "orders";
 
+  /** Whether the values are too large for a datagram. */
+  boolean largeValues;
+
   private final Cluster cluster;
+  private final Counts counts = new Counts();
+
+  /** When each process began its first write after its latest success. */
+  private final Map<AppProcess, Long> waitingSince = new HashMap<>();
+
   private int keys;
   private boolean writing = true;
 
@@ -23,6 +34,12 @@ final class Writers {
 
   void stop() {
     writing = false;
+    waitingSince.clear();
+  }
+
+  /** For how many milliseconds a process has been writing without a success. */
+  long waited(AppProcess process) {
+    return process.now() - waitingSince.getOrDefault(process, process.now());
   }
 
   private void write(AppProcess process) {
@@ -31,15 +48,21 @@ final class Writers {
     }
     String key = "k" + keys++;
     Calls.Call call = cluster.calls.begin(process, Calls.Kind.SHARED_DATA);
+    waitingSince.putIfAbsent(process, call.start);
     process
         .manager
         .map(MAP)
-        .compose(map -> map.put(key, "v"))
+        .compose(map -> map.put(key, "v".repeat(largeValues ? 2_000 : 1)))
         .onComplete(
             (done, cause) -> {
               call.ended(cause == null ? null : String.valueOf(cause.getMessage()));
               if (cause == null) {
+                waitingSince.remove(process);
                 cluster.copies.acknowledged(key, call);
+                if (cluster.setup.raft()) {
+                  List<Copies.Write> writes = cluster.copies.writes;
+                  counts.number(process, writes.get(writes.size() - 1));
+                }
               }
             });
     process.after(cluster.noise.nextInt(2_000), () -> write(process));
