@@ -112,6 +112,42 @@ class PlantedFaultsTest {
   }
 
   @Test
+  void healthThatReportsFailingCallsLate() throws Exception {
+    plant("calls/CallSeries", "FAILING_MILLIS = 3_000", "FAILING_MILLIS = 12_000");
+    assertReports(Rule.HEALTH_SHOWS_DATA, 39, run -> run.setup.backend() == Backend.DATABASE);
+  }
+
+  @Test
+  void anOutageThatIsOnlyAWarning() throws Exception {
+    plant("calls/CallSeries", "failedAt - succeededAt >= FAILING_MILLIS", "false");
+    assertReports(Rule.HEALTH_SHOWS_OUTAGE, 39, run -> run.setup.backend() == Backend.DATABASE);
+  }
+
+  @Test
+  void anIncrementThatIsNotAtomic() throws Exception {
+    plant(
+        "integration/cluster/replicated/RaftCounter",
+        "agreement.ask(Operation.add(name, value)).map(Outcome::number)",
+        "get().compose(old -> compareAndSet(old, old + value).map(old + value))");
+    assertReports(Rule.COUNTS_UNIQUE, 10, run -> run.setup.raft());
+  }
+
+  @Test
+  void aHandoverThatMissesItsEnd() throws Exception {
+    plant("raft/Handover", "view == null || action == Simple.CLOSE", "view == null || lastNode");
+    assertReports(Rule.HANDOVER_ENDS, 10, run -> run.setup.backend() == Backend.MEMORY);
+  }
+
+  @Test
+  void callsThatTakeNoDetour() throws Exception {
+    plant("raft/message/Routes", "send(node, expect(node, PING_MILLIS),", "send(node, DIRECT,");
+    assertReports(
+        Rule.FAULT_TOLERATED,
+        58,
+        run -> run.selfHealing && run.setup.raft() && run.setup.servers() >= 3);
+  }
+
+  @Test
   void healthThatIgnoresKeyedServicesAndSingletons() throws Exception {
     plant("bus/internal/Monitoring", "CallProblems.of(calls, member, now())", "List.of()");
     assertReports(Rule.HEALTH_SHOWS_SERVICES, 103, run -> run.setup.backend() == Backend.NONE);
