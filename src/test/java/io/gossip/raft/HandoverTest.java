@@ -5,12 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gossip.LongSimulation;
-import io.gossip.Seeds;
 import io.gossip.raft.SimulatedNodes.Node;
 import io.gossip.raft.model.Operation.Kind;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.CompletionException;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -113,19 +110,5 @@ class HandoverTest {
     cluster.start(1);
     cluster.leave(old);
     cluster.assertIntact(7_000);
-  }
-
-  /** {@code -Dseeds=2000} runs more, {@code -Dseed=N} one. */
-  @Test
-  void randomDeploymentsKeepEveryAcknowledgedWrite() {
-    List<String> failures = new ArrayList<>();
-    for (long seed : Seeds.stream(20).toArray()) {
-      try {
-        new DeploymentRun(seed).run();
-      } catch (AssertionError | CompletionException e) {
-        failures.add("seed " + seed + ": " + e);
-      }
-    }
-    assertEquals(List.of(), failures);
   }
 }

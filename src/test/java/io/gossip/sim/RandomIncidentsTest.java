@@ -45,8 +45,8 @@ import org.junit.jupiter.api.Test;
 
 /**
  * Compares one peer's health result and history with the incidents that really happened. {@code
- * -Dseeds=N} sets the number of runs, and {@code -Dseed=S} repeats one. {@code
- * RandomDataIncidentsTest} does the same for the cluster manager.
+ * -Dseeds=N} sets the number of runs, and {@code -Dseed=S} repeats one. {@code StackTest} does the
+ * same for the cluster manager.
  */
 @LongSimulation
 class RandomIncidentsTest {
