@@ -28,6 +28,10 @@ final class AvailabilityOracle {
     this.cluster = cluster;
     if (cluster.setup.raft()) {
       cluster.every(CHECK_MILLIS, this::check);
+      cluster.journal.coverage.add(Rule.FAULT_TOLERATED, this::excused);
+      cluster.journal.coverage.add(
+          Rule.HANDOVER_ENDS,
+          process -> hindered(cluster, process.manager.options.getHandoverMillis()));
     }
   }
 
@@ -59,7 +63,7 @@ final class AvailabilityOracle {
     long stopped = intact.stream().filter(each -> !each.active()).count();
     return !intact.contains(process)
         || !process.active()
-        || cluster.copies.groupsMayDiverge()
+        || cluster.groups.diverged()
         || stopped + faults.size() > 1
         || !faults.stream().allMatch(fault -> spares(fault, process));
   }
@@ -87,9 +91,13 @@ final class AvailabilityOracle {
   static void checkHandover(AppProcess process, long start) {
     Cluster cluster = process.cluster;
     if (process.now() - start >= process.manager.options.getHandoverMillis()
-        && !cluster.faults.recently(process.now() - start, AvailabilityOracle::hindersRaft)) {
+        && !hindered(cluster, process.now() - start)) {
       cluster.journal.broken(Rule.HANDOVER_ENDS, process + " has given up its handover");
     }
+  }
+
+  private static boolean hindered(Cluster cluster, long millis) {
+    return cluster.faults.recently(millis, AvailabilityOracle::hindersRaft);
   }
 
   /** Call it when faults that have destroyed no copy are repaired. */

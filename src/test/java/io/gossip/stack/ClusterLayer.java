@@ -67,7 +67,10 @@ final class ClusterLayer implements RaftPeer, SimulatedDisk.User {
     this.network = process.cluster.network;
     Cluster cluster = process.cluster;
     Machine machine = process.machine;
-    options = new GossipClusterOptions().setMaxDataBytes(MAX_BYTES).setMaxQueuedBytes(MAX_BYTES);
+    options =
+        new GossipClusterOptions()
+            .setMaxDataBytes(DataAccidents.MAX_DATA_BYTES)
+            .setMaxQueuedBytes(MAX_BYTES);
     if (!machine.foreign) {
       options
           .setExpectNodes(cluster.setup.expectNodes())
@@ -141,8 +144,10 @@ final class ClusterLayer implements RaftPeer, SimulatedDisk.User {
 
   Future<?> leave() {
     relay.stop();
+    long start = process.now();
     return process
         .within(options.getHandoverMillis() + 3_000L, agreement.leave())
+        .andThen(ended -> AvailabilityOracle.checkHandover(process, start))
         .transform(handedOver -> call(raft::close))
         .onComplete(closed -> member = false);
   }

@@ -61,9 +61,15 @@ final class Copies {
     disturbedAt = cluster.time.now();
     cluster.every(CHECK_MILLIS, this::check);
     if (setup.clustered()) {
-      cluster.journal.coverage.add(
-          Rule.WRITE_KEPT, process -> groups.rolledBack() || (groups.diverged() && !onDisk()));
+      cluster.journal.coverage.add(Rule.WRITE_KEPT, process -> excusesNewWrites());
     }
+    if (setup.raft()) {
+      cluster.journal.coverage.add(Rule.COUNTS_UNIQUE, process -> excusesNewWrites());
+    }
+  }
+
+  private boolean excusesNewWrites() {
+    return groups.rolledBack() || (groups.diverged() && !onDisk());
   }
 
   /** The number of voters that a durable group has had, and that only a command lowers. */

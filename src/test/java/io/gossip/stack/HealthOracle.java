@@ -36,6 +36,14 @@ final class HealthOracle {
   HealthOracle(Cluster cluster) {
     this.cluster = cluster;
     cluster.every(CHECK_MILLIS, this::check);
+    Coverage coverage = cluster.journal.coverage;
+    coverage.add(Rule.MEMBERS_KNOWN, this::mayNotKnow);
+    coverage.add(Rule.NO_FALSE_FAILURE, HealthOracle::mayLookFailed);
+    coverage.add(Rule.HEALTH_SHOWS_SERVICES, process -> excused(process, FAILING_MILLIS));
+    if (cluster.setup.clustered()) {
+      coverage.add(Rule.HEALTH_SHOWS_DATA, process -> excused(process, UNSERVED_MILLIS));
+      coverage.add(Rule.HEALTH_SHOWS_OUTAGE, process -> excused(process, UNSERVED_MILLIS));
+    }
   }
 
   private void check() {
@@ -49,7 +57,8 @@ final class HealthOracle {
     failing.keySet().removeIf(source -> !source.caller.active());
     failing.values().forEach(this::checkFailures);
     cluster.running().forEach(this::checkMembers);
-    List<AppProcess> observed = cluster.running().stream().filter(each -> !excused(each)).toList();
+    List<AppProcess> observed =
+        cluster.running().stream().filter(each -> !excused(each, UNSERVED_MILLIS)).toList();
     List<AppProcess> unserved =
         observed.stream().filter(each -> cluster.writers.waited(each) >= UNSERVED_MILLIS).toList();
     for (AppProcess process : unserved) {
@@ -64,16 +73,15 @@ final class HealthOracle {
   }
 
   /** A process observes no calls while it is paused, and makes none while it closes. */
-  private boolean excused(AppProcess process) {
-    return !process.active()
-        || cluster.faults.pausedMillis(process.machine, process.now() - UNSERVED_MILLIS) > 0;
+  private static boolean excused(AppProcess process, long millis) {
+    return !process.active() || process.pausedWithin(millis);
   }
 
   private void checkFailures(Failures failures) {
     AppProcess caller = failures.last.caller;
     if (failures.last.end - failures.first.end < FAILING_MILLIS
         || caller.now() - failures.last.end > CHECK_MILLIS
-        || cluster.faults.pausedMillis(caller.machine, caller.now() - FAILING_MILLIS) > 0) {
+        || excused(caller, FAILING_MILLIS)) {
       return;
     }
     Rule rule =
@@ -97,8 +105,7 @@ final class HealthOracle {
 
   static void checkFailure(AppProcess observer, MemberEvent event) {
     Cluster cluster = observer.cluster;
-    if (event.type() != MemberEventType.FAILED
-        || cluster.faults.recently(AFTERMATH_MILLIS, fault -> fault.kind.separates())) {
+    if (event.type() != MemberEventType.FAILED) {
       return;
     }
     String name = event.member().name();
@@ -107,16 +114,19 @@ final class HealthOracle {
             .filter(each -> each.name().equals(name))
             .filter(each -> each.endedAt() > observer.now() - AFTERMATH_MILLIS)
             .toList();
-    if (!runs.isEmpty() && runs.stream().allMatch(AppProcess::up)) {
+    if (!runs.isEmpty() && runs.stream().allMatch(each -> each.up() && !mayLookFailed(each))) {
       cluster.journal.broken(
           Rule.NO_FALSE_FAILURE, observer + " declares " + name + " failed: " + event.reason());
     }
   }
 
-  private void checkMembers(AppProcess observer) {
-    long since = observer.now() - DETECTION_MILLIS;
-    // An observer that has just started or resumed has not had the time to find out.
-    if (observer.startedAt > since
+  private static boolean mayLookFailed(AppProcess process) {
+    return process.cluster.reach.disturbed(process, AFTERMATH_MILLIS);
+  }
+
+  /** An observer that has just started, resumed or returned has not had the time to find out. */
+  private boolean mayNotKnow(AppProcess observer) {
+    return observer.startedAt > observer.now() - DETECTION_MILLIS
         || !observer.active()
         || cluster.faults.recently(
             DETECTION_MILLIS,
@@ -124,9 +134,14 @@ final class HealthOracle {
                 fault.kind.separates()
                     && (fault.kind == Faults.Kind.PAUSE
                         ? fault.millis() > 2_000 && fault.affected.contains(observer.machine)
-                        : fault.end < observer.now()))) {
+                        : fault.end < observer.now()));
+  }
+
+  private void checkMembers(AppProcess observer) {
+    if (mayNotKnow(observer)) {
       return;
     }
+    long since = observer.now() - DETECTION_MILLIS;
     for (Member member : observer.gossip.members()) {
       if (member.state().present()
           && cluster.processes.stream()

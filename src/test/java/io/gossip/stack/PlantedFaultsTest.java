@@ -79,6 +79,18 @@ class PlantedFaultsTest {
   }
 
   @Test
+  void aJoinThatTrustsStoredFailures() throws Exception {
+    plant("peer/StateCatchUp", "door.awaitsRefutations(now)", "false");
+    assertReports(Scenario.RESTART_WITH_THE_FAILURES_OF_A_PARTITION);
+  }
+
+  @Test
+  void instancesThatOutliveAMerge() throws Exception {
+    plant("keyed/Fencing", "read.previous() < roster.token()", "false");
+    assertReports(Scenario.GROUP_WITH_HIGHER_TOKENS_IS_MERGED);
+  }
+
+  @Test
   void savesThatWaitForSilentClients() throws Exception {
     plant("keyed/Takeovers", "wait.lacksAnswers(now)", "wait.delaysTakeovers()");
     assertReports(Scenario.CLIENTS_GO_SILENT);

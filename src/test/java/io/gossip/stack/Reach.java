@@ -37,6 +37,9 @@ final class Reach {
   private final Cluster cluster;
   private final Map<AppProcess, History> histories = new HashMap<>();
 
+  /** Light loss is not recorded as a fault, and excuses nothing. */
+  private boolean separated;
+
   Reach(Cluster cluster) {
     this.cluster = cluster;
     cluster.every(CHECK_MILLIS, this::check);
@@ -59,6 +62,7 @@ final class Reach {
   /** Also call it when a process starts, which may act before the next check. */
   void check() {
     long now = cluster.time.now();
+    separated = cluster.faults.recently(0, fault -> fault.kind.separates());
     List<AppProcess> running = cluster.running();
     for (AppProcess process : running) {
       if (running.stream().anyMatch(other -> !inTouch(process, other))) {
@@ -94,7 +98,7 @@ final class Reach {
   }
 
   private boolean linked(AppProcess one, AppProcess other) {
-    return cluster.hosts.bothWays(one.address(), other.address(), Conditions.LAN);
+    return !separated || cluster.hosts.bothWays(one.address(), other.address(), Conditions.LAN);
   }
 
   /** The majority keeps its keys while the others are paused, or wait behind a short, clean cut. */
