@@ -86,6 +86,19 @@ class BrokenLinkTest {
     nodes.forEach(each -> assertNull(each.consensus.status().linkProblem()));
   }
 
+  @ParameterizedTest
+  @ValueSource(ints = {1, 4})
+  void aReplicaThatReceivesOnlyDatagramsDelaysNoWrite(int index) {
+    network.breakStreams((from, to) -> to.equals(nodes.get(index)));
+    network.run(4_000);
+
+    // Enough for several snapshots, each of which the replica requests in vain.
+    for (int i = 0; i < 100; i++) {
+      cluster.await(leader.consensus.ask(put("large", 1 << 20), 500));
+      network.run(200);
+    }
+  }
+
   @Test
   void smallCallsStillWorkIfNoDetourHasTcp() {
     network.breakStreams((from, to) -> to.equals(leader));

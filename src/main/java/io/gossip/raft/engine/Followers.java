@@ -46,6 +46,8 @@ public final class Followers {
     long sentAfterIndex = -1;
     long respondedAt;
     long progressedAt = Long.MIN_VALUE;
+    long wantedSnapshot;
+    int wantedChunk;
     boolean caughtUp;
     boolean rejected;
     boolean empty;
@@ -154,8 +156,17 @@ public final class Followers {
           !follower.empty && follower.matchIndex >= follower.sentCommitIndex - MAX_LAG_ENTRIES;
     } else if (message instanceof AppendEntriesFailureResponse) {
       follower.rejected = true;
-    } else if (message instanceof InstallSnapshotResponse) {
-      follower.progressedAt = host.now();
+    } else if (message instanceof InstallSnapshotResponse wanted) {
+      // A replica whose TCP port is blocked requests the same chunk forever, in datagrams. It would
+      // delay the next snapshot, and with it all writes.
+      boolean gotChunk =
+          wanted.getSnapshotIndex() == follower.wantedSnapshot
+              && wanted.getRequestedSnapshotChunkIndex() > follower.wantedChunk;
+      if (gotChunk || host.connected(((Endpoint) wanted.getSender()).node())) {
+        follower.progressedAt = host.now();
+      }
+      follower.wantedSnapshot = wanted.getSnapshotIndex();
+      follower.wantedChunk = wanted.getRequestedSnapshotChunkIndex();
       follower.caughtUp = false;
     } else {
       return;
