@@ -59,8 +59,7 @@ final class HealthOracle {
     cluster.running().forEach(this::checkMembers);
     List<AppProcess> observed =
         cluster.running().stream().filter(each -> !excused(each, UNSERVED_MILLIS)).toList();
-    List<AppProcess> unserved =
-        observed.stream().filter(each -> cluster.writers.waited(each) >= UNSERVED_MILLIS).toList();
+    List<AppProcess> unserved = observed.stream().filter(this::unserved).toList();
     for (AppProcess process : unserved) {
       String evidence =
           process + " has not been served for " + cluster.writers.waited(process) + " ms";
@@ -70,6 +69,12 @@ final class HealthOracle {
             process, Severity.CRITICAL, Rule.HEALTH_SHOWS_OUTAGE, evidence + ", like all others");
       }
     }
+  }
+
+  /** Until its first leader, a node reports only calls that have timed out, at its next check. */
+  private boolean unserved(AppProcess process) {
+    Writers writers = cluster.writers;
+    return writers.waited(process) >= UNSERVED_MILLIS + (writers.wasServed(process) ? 0 : 1_000);
   }
 
   /** A process observes no calls while it is paused, and makes none while it closes. */

@@ -158,6 +158,7 @@ final class LivenessOracle {
           finding.severity() == Severity.NOTICE
               || (finding.code().equals("keyed-releases")
                   && cluster.carts.releaseFailedWithin(REPORTED_MILLIS))
+              || (finding.code().equals(DataProblems.ZONE_QUORUM) && zones(majority) < 3)
               || (incomplete
                   && !OUTAGES.contains(finding.code())
                   && (faultsLast || concernsLoss(finding, majority)));
@@ -165,6 +166,15 @@ final class LivenessOracle {
         journal.broken(Rule.HEALTH_CLEARS, observer + " reports: " + finding.line());
       }
     }
+  }
+
+  /** Scaling down can leave too few zones to survive the loss of one. */
+  private long zones(List<AppProcess> processes) {
+    return processes.stream()
+        .filter(each -> cluster.holdsData(each.machine))
+        .map(each -> each.machine.zone)
+        .distinct()
+        .count();
   }
 
   private static boolean concernsLoss(Finding finding, List<AppProcess> majority) {

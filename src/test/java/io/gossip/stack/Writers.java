@@ -3,6 +3,7 @@ package io.gossip.stack;
 import io.vertx.core.Future;
 import io.vertx.core.shareddata.AsyncMap;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -16,6 +17,7 @@ final class Writers {
 
   private final Cluster cluster;
   private final Counts counts = new Counts();
+  private final Set<AppProcess> served = new HashSet<>();
 
   /** When each process began its first write after its latest success. */
   private final Map<AppProcess, Long> waitingSince = new HashMap<>();
@@ -35,6 +37,10 @@ final class Writers {
   void stop() {
     writing = false;
     waitingSince.clear();
+  }
+
+  boolean wasServed(AppProcess process) {
+    return served.contains(process);
   }
 
   /** For how many milliseconds a process has been writing without a success. */
@@ -58,6 +64,7 @@ final class Writers {
               call.ended(cause == null ? null : String.valueOf(cause.getMessage()));
               if (cause == null) {
                 waitingSince.remove(process);
+                served.add(process);
                 cluster.copies.acknowledged(key, call);
                 if (cluster.setup.raft()) {
                   List<Copies.Write> writes = cluster.copies.writes;
