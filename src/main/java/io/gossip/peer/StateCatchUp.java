@@ -1,14 +1,18 @@
 package io.gossip.peer;
 
 import io.gossip.member.MemberAddress;
+import io.gossip.member.StateVersion;
 import io.gossip.message.StateDelta;
 import io.gossip.protocol.LayerDoor;
+import io.gossip.protocol.MemberRecord;
 import io.gossip.state.States;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * Fetches the shared state that another member has and this peer lacks, after each join and on
@@ -30,6 +34,10 @@ final class StateCatchUp {
   private static final long MET_MILLIS = 1_000;
 
   private static final int MOST_ASKED = 4;
+  private static final int MOST_COMPARED = 8;
+
+  /** Enough for TCP to repeat a lost SYN. A seed whose host is down delays a start by this much. */
+  private static final long WIDEN_MILLIS = 2_000;
 
   /**
    * After this many comparisons are closed without a response, the cluster is assumed to have no
@@ -47,6 +55,14 @@ final class StateCatchUp {
 
   /** The members asked in the current comparison, by stream token. */
   private final Map<Long, MemberAddress> asked = new HashMap<>();
+
+  /** The members that {@link #widen} has considered. */
+  private final Set<MemberAddress> compared = new HashSet<>();
+
+  private long widenUntil = Long.MAX_VALUE;
+
+  /** Whether a comparison for a caller has ended. */
+  private boolean caughtUp;
 
   private Optional<MemberAddress> seed = Optional.empty();
   private long since;
@@ -159,9 +175,41 @@ final class StateCatchUp {
     }
     if (answer.more() && news) {
       ask(now, from, out);
-    } else {
+    } else if (!widen(now, from, out)) {
       end(out);
     }
+  }
+
+  /**
+   * Continues the first comparison for which a caller waits, if its partner may have just started
+   * too. Two peers that start together would otherwise catch up with each other, find no servers,
+   * and take all keys and singletons.
+   */
+  private boolean widen(long now, MemberAddress partner, Door out) {
+    if (caughtUp || served.stream().allMatch(token -> token == NOBODY)) {
+      return false;
+    }
+    widenUntil = Math.min(widenUntil, now + WIDEN_MILLIS);
+    compared.add(partner);
+    if (now >= widenUntil || compared.size() >= MOST_COMPARED) {
+      return false;
+    }
+    Optional<MemberAddress> unknown =
+        door.members(now).stream()
+            .filter(member -> states.known(member.name()).equals(StateVersion.ZERO))
+            .map(MemberRecord::address)
+            .filter(address -> door.peerAt(address) != null && !compared.contains(address))
+            .findFirst();
+    if (unknown.isPresent()) {
+      compared.add(unknown.get());
+      ask(now, unknown.get(), out);
+      return true;
+    }
+    boolean joining = door.awaitsSeeds();
+    if (joining) {
+      next(now, RETRY_MILLIS, out);
+    }
+    return joining;
   }
 
   /**
@@ -186,6 +234,7 @@ final class StateCatchUp {
     nextAt = Long.MIN_VALUE;
     for (long token : ended) {
       if (token != NOBODY) {
+        caughtUp = true;
         out.confirmed(token, List.of());
       }
     }

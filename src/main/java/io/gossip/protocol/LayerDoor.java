@@ -268,6 +268,11 @@ public final class LayerDoor {
     return rules.pushPulls().awaitsRefutations(now);
   }
 
+  /** Whether this peer is joining an address at which it knows no member yet. */
+  public boolean awaitsSeeds() {
+    return rules.streams().dialed().anyMatch(address -> core.members().at(address) == null);
+  }
+
   public String self() {
     return core.self().name;
   }

@@ -91,6 +91,12 @@ class PlantedFaultsTest {
   }
 
   @Test
+  void aJoinThatTrustsAnotherNewPeer() throws Exception {
+    plant("peer/StateCatchUp", "!widen(now, from, out)", "true");
+    assertReports(Scenario.PODS_START_TOGETHER_ON_A_LOSSY_NETWORK);
+  }
+
+  @Test
   void savesThatWaitForSilentClients() throws Exception {
     plant("keyed/Takeovers", "wait.lacksAnswers(now)", "wait.delaysTakeovers()");
     assertReports(Scenario.CLIENTS_GO_SILENT);

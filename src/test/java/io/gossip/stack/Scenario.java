@@ -2,6 +2,7 @@ package io.gossip.stack;
 
 import static io.gossip.stack.Accidents.FOR_GOOD;
 
+import io.gossip.sim.Conditions;
 import io.gossip.stack.Setup.Backend;
 import java.util.List;
 import java.util.function.BiConsumer;
@@ -88,6 +89,19 @@ enum Scenario {
       Rule.ONE_INSTANCE,
       Setup.of(Backend.MEMORY, 3).withCarts(true, true),
       (accidents, cluster) -> accidents.addForeignNodes(3)),
+  PODS_START_TOGETHER_ON_A_LOSSY_NETWORK(
+      Rule.ONE_INSTANCE,
+      Setup.of(Backend.NONE, 1).withCarts(false, true).asPods(0),
+      (accidents, cluster) -> {
+        for (int round = 0; round < 10; round++) {
+          Runnable repair = cluster.network.change((a, b) -> true, Conditions.LAN.withLoss(0.05));
+          List<Machine> added = List.of(cluster.add(true), cluster.add(true), cluster.add(true));
+          added.forEach(cluster::start);
+          cluster.time.run(5_000);
+          repair.run();
+          added.forEach(accidents::retire);
+        }
+      }),
   MISSED_SUSPICION(
       Rule.ONE_INSTANCE,
       Setup.of(Backend.DATABASE, 5).withCarts(true, false),

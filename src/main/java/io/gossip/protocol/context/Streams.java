@@ -7,6 +7,7 @@ import io.gossip.protocol.Effects;
 import io.gossip.protocol.table.Entry;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /** The streams that this peer has opened, and what for. */
 public final class Streams {
@@ -117,6 +118,13 @@ public final class Streams {
   /** Whether a group may just be taking us in. */
   public boolean joining() {
     return open.values().stream().anyMatch(stream -> stream.purpose().joins());
+  }
+
+  /** The addresses of the joins that are in progress, including their checks of the name. */
+  public Stream<MemberAddress> dialed() {
+    return open.values().stream()
+        .filter(stream -> stream.purpose().joins() || stream.purpose() == Purpose.NAME_LOOK)
+        .map(Open::to);
   }
 
   public int count() {
