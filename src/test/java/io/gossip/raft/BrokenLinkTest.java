@@ -94,7 +94,7 @@ class BrokenLinkTest {
 
     // Enough for several snapshots, each of which the replica requests in vain.
     for (int i = 0; i < 100; i++) {
-      cluster.await(leader.consensus.ask(put("large", 1 << 20), 500));
+      cluster.await(leader.consensus.ask(put("large" + i % 5, 1 << 20), 500));
       network.run(200);
     }
   }

@@ -46,8 +46,6 @@ public final class Followers {
     long sentAfterIndex = -1;
     long respondedAt;
     long progressedAt = Long.MIN_VALUE;
-    long wantedSnapshot;
-    int wantedChunk;
     boolean caughtUp;
     boolean rejected;
     boolean empty;
@@ -156,17 +154,12 @@ public final class Followers {
           !follower.empty && follower.matchIndex >= follower.sentCommitIndex - MAX_LAG_ENTRIES;
     } else if (message instanceof AppendEntriesFailureResponse) {
       follower.rejected = true;
-    } else if (message instanceof InstallSnapshotResponse wanted) {
-      // A replica whose TCP port is blocked requests the same chunk forever, in datagrams. It would
-      // delay the next snapshot, and with it all writes.
-      boolean gotChunk =
-          wanted.getSnapshotIndex() == follower.wantedSnapshot
-              && wanted.getRequestedSnapshotChunkIndex() > follower.wantedChunk;
-      if (gotChunk || host.connected(((Endpoint) wanted.getSender()).node())) {
+    } else if (message instanceof InstallSnapshotResponse) {
+      // A replica whose TCP port is blocked requests one chunk after the other in datagrams, and
+      // never gets any. It would delay the next snapshot, and with it all writes.
+      if (host.connected(((Endpoint) message.getSender()).node())) {
         follower.progressedAt = host.now();
       }
-      follower.wantedSnapshot = wanted.getSnapshotIndex();
-      follower.wantedChunk = wanted.getRequestedSnapshotChunkIndex();
       follower.caughtUp = false;
     } else {
       return;
