@@ -349,8 +349,9 @@ public final class GossipNode {
 
   /**
    * Waits until this node has joined the cluster and has all the state that another member had at
-   * some time after this call. During a join, that is the member it joined through. Completes
-   * immediately for a node without seeds.
+   * some time after this call. During a join, that is the member it joined through. The first call
+   * also waits up to 2 s for seeds that have not responded yet. Completes immediately for a node
+   * without seeds.
    *
    * <p>If no seed responds, the future stays pending until one does or the node stops, so apply a
    * {@code timeout}.

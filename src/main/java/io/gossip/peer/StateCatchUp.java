@@ -181,9 +181,9 @@ final class StateCatchUp {
   }
 
   /**
-   * Continues the first comparison for which a caller waits, if its partner may have just started
-   * too. Two peers that start together would otherwise catch up with each other, find no servers,
-   * and take all keys and singletons.
+   * Continues the first comparison for which a caller waits, because its partner may have just
+   * started too. Two peers that start together would otherwise catch up with each other, find no
+   * servers, and take all keys and singletons.
    */
   private boolean widen(long now, MemberAddress partner, Door out) {
     if (caughtUp || served.stream().allMatch(token -> token == NOBODY)) {

@@ -32,6 +32,8 @@ import io.vertx.core.shareddata.Counter;
 import io.vertx.core.shareddata.Lock;
 import io.vertx.core.spi.cluster.ClusteredNode;
 import java.lang.reflect.Method;
+import java.net.InetAddress;
+import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -170,6 +172,26 @@ class GossipClusterManagerTest {
     Throwable alone =
         assertThrows(IllegalStateException.class, () -> start(new GossipClusterManager(options)));
     assertTrue(alone.getMessage().contains("127.0.0.1:1"), alone.getMessage());
+  }
+
+  @Test
+  void oneSilentSeedDoesNotFailAStartWithAShortJoinTime() throws Exception {
+    Vertx plain = Vertx.vertx();
+    try (ServerSocket silent = new ServerSocket(0, 8, InetAddress.getLoopbackAddress())) {
+      GossipOptions gossip = new GossipOptions().setHost("127.0.0.1").setPort(0).setStorage(false);
+      GossipNode seed =
+          new GossipNode(plain, new GossipOptions(gossip).setName("seed"), event -> {});
+      seed.start().await(20, TimeUnit.SECONDS);
+      gossip.setSeeds(
+          List.of("127.0.0.1:" + seed.actualPort(), "127.0.0.1:" + silent.getLocalPort()));
+      GossipClusterManager manager =
+          new GossipClusterManager(
+              new GossipClusterOptions().setGossip(gossip).setJoinMillis(950).setStartAlone(false));
+      start(manager);
+      assertTrue(manager.isActive());
+    } finally {
+      plain.close().await(20, TimeUnit.SECONDS);
+    }
   }
 
   @Test

@@ -129,15 +129,19 @@ public final class InnerPeer {
     return !member.self() && member.state() == MemberState.ALIVE;
   }
 
-  /** Other members have responded, so a slow start gets the same time again. */
+  /**
+   * Other members have responded, so a slow start gets the same time again. The minimum covers the
+   * peer's wait for the remaining seeds, or one seed that is down would fail the start.
+   */
   private Future<Void> synchronizing(Future<Void> inStep) {
+    long millis = Math.max(options.getJoinMillis(), GossipClusterOptions.DEFAULT_JOIN_MILLIS);
     return inStep
-        .timeout(options.getJoinMillis(), TimeUnit.MILLISECONDS)
+        .timeout(millis, TimeUnit.MILLISECONDS)
         .recover(
             late ->
                 startAnyway(
-                    "Found other members, but did not finish synchronizing with them within %d ms (twice joinMillis)"
-                        .formatted(2L * options.getJoinMillis()),
+                    "Found other members, but did not finish synchronizing with them within %d ms (option joinMillis)"
+                        .formatted(options.getJoinMillis() + millis),
                     "Starting now; their consumers appear as they become known"));
   }
 
