@@ -167,7 +167,7 @@ final class Groups {
 
   /** Null if the process uses none. */
   private static Group group(AppProcess process) {
-    Consensus consensus = process.keyed == null ? null : process.manager.raft.inUse();
+    Consensus consensus = process.manager.raft.inUse();
     GroupView view = consensus == null ? null : consensus.status().group();
     return view == null ? null : view.group();
   }

@@ -97,6 +97,12 @@ class PlantedFaultsTest {
   }
 
   @Test
+  void raftThatStartsBeforeTheJoin() throws Exception {
+    plant("integration/cluster/replicated/RaftHost", "unused || !started", "unused");
+    assertReports(Scenario.RAFT_IS_INSPECTED_DURING_THE_JOIN);
+  }
+
+  @Test
   void savesThatWaitForSilentClients() throws Exception {
     plant("keyed/Takeovers", "wait.lacksAnswers(now)", "wait.delaysTakeovers()");
     assertReports(Scenario.CLIENTS_GO_SILENT);

@@ -102,6 +102,14 @@ enum Scenario {
           added.forEach(accidents::retire);
         }
       }),
+  RAFT_IS_INSPECTED_DURING_THE_JOIN(
+      Rule.DATA_SERVED,
+      Setup.of(Backend.MEMORY, 2),
+      (accidents, cluster) -> {
+        Machine added = cluster.add(true);
+        cluster.start(added);
+        cluster.await(10_000, () -> added.process.manager.raft.inUse() != null);
+      }),
   MISSED_SUSPICION(
       Rule.ONE_INSTANCE,
       Setup.of(Backend.DATABASE, 5).withCarts(true, false),

@@ -183,13 +183,13 @@ public final class RaftHost implements Host, NodeListener {
   /** Returns {@code null} if no node is known to have used shared data. */
   public @Nullable Consensus inUse() {
     boolean unused = told.isEmpty() && settings.dataId() == 0;
-    return unused || leaving || conflict != null ? consensus : consensus();
+    // Raft that started before the join would make all its calls without the ID of this node.
+    return unused || !started || leaving || conflict != null ? consensus : consensus();
   }
 
   /** See {@code GossipClusterManager#ready}. */
   boolean ready() {
-
-    if (leaving || storageProblem() != null) {
+    if (!started || leaving || storageProblem() != null) {
       return false;
     }
     Consensus used = inUse();
