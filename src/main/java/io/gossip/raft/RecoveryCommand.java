@@ -1,6 +1,7 @@
 package io.gossip.raft;
 
 import io.gossip.raft.leader.Quorum;
+import io.gossip.raft.message.NodeReport.Service;
 import io.gossip.raft.model.Group;
 import io.gossip.raft.model.GroupView;
 import io.gossip.raft.model.Host;
@@ -92,6 +93,12 @@ final class RecoveryCommand {
                 + keep
                 + ": some nodes require other data with the option dataId. Stop them, or restart them without it");
       }
+      if (vanished(chosen) && conflict.stream().anyMatch(body -> !body.holders().isEmpty())) {
+        return refuse(
+            "Cannot keep "
+                + keep
+                + ": its voters are running, but no node has a copy of it. Restore their directories, or keep other data");
+      }
       announcer.decree(GroupRules.verdict(chosen, conflict, true));
     }
     open =
@@ -102,6 +109,17 @@ final class RecoveryCommand {
             new CompletableFuture<>());
     bootstrap.command(keep != null);
     return open.result;
+  }
+
+  /**
+   * After a sole voter was rolled back, its clients still follow the branch that it has lost. The
+   * voter would give up its data for that branch, in which it can never be elected.
+   */
+  private boolean vanished(Body body) {
+    return body.holders().isEmpty()
+        && body.service() == Service.DOWN
+        && !body.unreported()
+        && host.nodes().containsAll(body.view().voterNodes());
   }
 
   private static CompletableFuture<Group> refuse(String cause) {

@@ -84,6 +84,28 @@ class DataConflictTest {
   }
 
   @Test
+  void aBranchThatOnlyClientsRememberCannotBeKept() {
+    Node voter = cluster.durable(1, 5).get(0);
+    Node client = cluster.startClient();
+    SimulatedDisk backup = voter.disk.copy();
+    cluster.kill(List.of(voter));
+    voter = cluster.startOn(voter.disk);
+    cluster.write(client, "lost", 1);
+    cluster.kill(List.of(voter));
+    voter = cluster.startOn(backup);
+    cluster.write(voter, "kept", 2);
+    network.run(20_000);
+    Map<Boolean, String> ids =
+        voter.consensus.status().conflict().bodies().stream()
+            .collect(Collectors.toMap(body -> body.nodes().isEmpty(), DataConflict.Body::id));
+
+    String refusal = cluster.failure(voter.consensus.recover(ids.get(true), 10_000));
+    assertTrue(refusal.contains("no node has a copy of it"), refusal);
+    cluster.await(voter.consensus.recover(ids.get(false), 10_000));
+    assertEquals(7, cluster.size(client));
+  }
+
+  @Test
   @LongSimulation
   void aLoneDirectoryOfAnotherClusterIsReportedAndUnchanged() {
     List<Node> other = cluster.durable(3, 50);

@@ -101,7 +101,18 @@ final class Operator {
       run(target, Optional.empty());
       return false;
     }
-    SharedDataConflict.Data choice = cluster.any(SharedDataConflict.ofJson(conflict).data());
+    // The command refuses data that no node has, and the operator then chooses again.
+    for (SharedDataConflict.Data choice :
+        cluster.shuffled(SharedDataConflict.ofJson(conflict).data())) {
+      if (keep(target, choice) || !choice.nodes().isEmpty()) {
+        break;
+      }
+    }
+    return true;
+  }
+
+  /** Returns whether the command has succeeded. */
+  private boolean keep(AppProcess target, SharedDataConflict.Data choice) {
     Set<String> largest =
         cluster.running().stream()
             .filter(each -> choice.nodes().contains(each.name()))
@@ -113,7 +124,8 @@ final class Operator {
         cluster.running().stream().filter(each -> each.manager.disk != null).toList();
     Set<String> onDisk = new HashSet<>();
     durable.forEach(each -> onDisk.addAll(oracle.stored(each)));
-    if (run(target, Optional.of(choice.id()))) {
+    boolean done = run(target, Optional.of(choice.id()));
+    if (done) {
       cluster.time.run(COMMAND_MILLIS);
       Set<String> served = oracle.served(cluster.running());
       if (!served.isEmpty() && !served.containsAll(largest)) {
@@ -124,7 +136,7 @@ final class Operator {
         cluster.journal.broken(Rule.WRITE_KEPT, "data that was not chosen was not set aside");
       }
     }
-    return true;
+    return done;
   }
 
   private boolean run(AppProcess target, Optional<String> keep) {
