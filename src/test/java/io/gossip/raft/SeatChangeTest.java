@@ -18,7 +18,8 @@ class SeatChangeTest {
 
   @ParameterizedTest(name = "the directory has a replica: {0}; it starts {1} ms late")
   @CsvSource({"false, 0", "false, 5000", "true, 0", "true, 5000"})
-  void aSoleVoterWhoseDirectoryPredatesItsSeatIsReportedAndRecovered(boolean hasReplica, long lateMillis) {
+  void aSoleVoterWhoseDirectoryPredatesItsSeatIsReportedAndRecovered(
+      boolean hasReplica, long lateMillis) {
     Node first = cluster.durable(1, 10).get(0);
     Node second = cluster.startOn(new SimulatedDisk(network));
     if (!hasReplica) {

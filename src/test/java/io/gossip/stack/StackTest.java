@@ -13,8 +13,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 
 /**
  * Runs drawn setups and accidents. {@code -Dseeds=2000} runs more, {@code -DfirstSeed=N} others,
@@ -50,7 +48,6 @@ class StackTest {
       summary.assertFewExcuses();
     }
   }
-
 
   @Test
   @LongSimulation
