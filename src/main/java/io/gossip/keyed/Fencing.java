@@ -69,6 +69,9 @@ final class Fencing {
   private long applyFrom = Long.MIN_VALUE;
   private long spentToken = -1;
 
+  /** The last time at which a read has ended a period without a lease. */
+  private long resumedAt = Long.MIN_VALUE;
+
   /** The highest token that this server has had from a roster of other shared data; 0 if none. */
   private long foreignToken;
 
@@ -270,6 +273,7 @@ final class Fencing {
    */
   boolean received(long now, Roster read) {
     boolean interrupted = !leased(now);
+    resumedAt = interrupted ? now : resumedAt;
     inFlight = false;
     failing = false;
     confirmedCall = startedCalls;
@@ -331,10 +335,20 @@ final class Fencing {
     ranking = new Ranking(roster.servers().stream().filter(Fencing::serves).toList());
     ranking.servers().forEach(server -> peers.learn(now, server));
     for (Status server : before.servers()) {
-      if (!roster.quorum() && !ranking.contains(server.session())) {
+      if (!ranking.contains(server.session()) && mayHaveLease(server)) {
         leases.add(new Lease(server, before, now + LEASE_MILLIS));
       }
     }
+  }
+
+  /**
+   * With a quorum, the lease of a silent server runs out before its failure is detected. A failure
+   * from a time without a quorum proves nothing: the repair may have renewed the leases of both.
+   */
+  private boolean mayHaveLease(Status server) {
+    Peer peer = peers.find(server.session());
+    return !roster.quorum()
+        || (peer != null && peers.missing().contains(peer) && peer.missingSince <= resumedAt);
   }
 
   private void followApplication(long now, boolean interrupted) {

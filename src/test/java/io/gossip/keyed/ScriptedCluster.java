@@ -93,6 +93,7 @@ final class ScriptedCluster {
   Application application = new Application() {};
   Roster roster = Roster.EMPTY;
   boolean rosterAvailable = true;
+  boolean rosterHasQuorum;
   int rosterWrites;
 
   /** Loads of keys that had an instance on a running member. */
@@ -445,7 +446,7 @@ final class ScriptedCluster {
         return;
       }
       if (token == roster.token()) {
-        roster = new Roster(token + 1, token, servers);
+        roster = new Roster(token + 1, token, servers, rosterHasQuorum);
         rosterWrites++;
       }
       Roster read = roster;

@@ -200,13 +200,39 @@ class TakeoverTest {
   @Test
   void aFailureWithoutASuspicionDoesNotSkipTheLease() {
     form(EXCLUSIVE);
+    declareFailedByTheOthers();
+    assertEquals("pending", outcome(a, ofC.get(0), Fencing.LEASE_MILLIS - 100));
+    assertServedByTheMajority(ofC.get(0), 300);
+    assertEquals(0, cluster.overlaps);
+  }
+
+  @Test
+  void aServerThatFailedWithoutAQuorumKeepsItsLeaseWhenTheQuorumReturns() {
+    cluster.rosterHasQuorum = true;
+    form(EXCLUSIVE);
+    cluster.rosterAvailable = false;
+    cluster.run(Fencing.LEASE_MILLIS);
+    declareFailedByTheOthers();
+    cluster.run(1_000);
+    cluster.rosterAvailable = true;
+    assertTrue(cluster.time.runUntil(5_000, () -> !listed().contains("c")));
+    assertEquals("pending", outcome(a, ofC.get(0), Fencing.LEASE_MILLIS - 100));
+    assertServedByTheMajority(ofC.get(0), 500);
+  }
+
+  @Test
+  void aQuorumThatNeverStoppedTakesOverAtOnce() {
+    cluster.rosterHasQuorum = true;
+    form(EXCLUSIVE);
+    declareFailedByTheOthers();
+    assertServedByTheMajority(ofC.get(0), 500);
+  }
+
+  private void declareFailedByTheOthers() {
     for (Node other : List.of(a, b)) {
       cluster.setLink(other, c, false);
       other.see(c, MemberEventType.FAILED, MemberState.DEAD, Evidence.NONE);
     }
-    assertEquals("pending", outcome(a, ofC.get(0), Fencing.LEASE_MILLIS - 100));
-    assertServedByTheMajority(ofC.get(0), 300);
-    assertEquals(0, cluster.overlaps);
   }
 
   @Test
