@@ -130,7 +130,8 @@ final class DataAccidents {
     for (int added = random.nextInt(4); added > 0; added--) {
       cluster.start(cluster.add(true));
     }
-    if (random.nextBoolean()) {
+    boolean awaited = random.nextBoolean();
+    if (awaited) {
       cluster.machines.forEach(accidents::awaitReady);
     }
     List<Machine> leaving =
@@ -142,5 +143,11 @@ final class DataAccidents {
     leaving.forEach(cluster::close);
     cluster.machines.removeAll(leaving);
     repair.run();
+    // The old nodes may have left before they met a new one, and a new group needs expectNodes.
+    if (!awaited && leaving.size() == old.size()) {
+      while (cluster.servers().size() < cluster.setup.expectNodes()) {
+        cluster.start(cluster.add(true));
+      }
+    }
   }
 }

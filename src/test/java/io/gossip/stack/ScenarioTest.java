@@ -110,4 +110,32 @@ class ScenarioTest {
           .containsExactlyInAnyOrder(Set.of(names.get(0)), Set.of(names.get(1), names.get(2)));
     }
   }
+
+  @Test
+  void fewerReplacementsThanExpectNodesReportItAndRecoverWithOneMore() {
+    Cluster cluster =
+        new Cluster(Setup.of(Backend.MEMORY, 5).asPods(1_000), Platform.PLAIN, new Random(0));
+    Accidents accidents = new Accidents(cluster);
+    Stream.generate(() -> cluster.add(true)).limit(3).toList().forEach(cluster::start);
+    cluster.time.run(20_000);
+    List.copyOf(cluster.machines.subList(1, 3)).forEach(accidents::retire);
+    cluster.time.run(20_000);
+
+    cluster.start(cluster.add(true));
+    cluster.start(cluster.add(true));
+    accidents.retire(cluster.machines.get(0));
+    cluster.time.run(60_000);
+
+    assertThat(cluster.running())
+        .hasSize(2)
+        .allSatisfy(
+            process ->
+                assertThat(cluster.await(1_000, process.health()).findings())
+                    .anyMatch(finding -> finding.line().contains("expectNodes")));
+
+    cluster.start(cluster.add(true));
+    cluster.time.run(30_000);
+
+    assertThat(cluster.running()).hasSize(3).allMatch(cluster.writers::wasServed);
+  }
 }
