@@ -10,6 +10,7 @@ import io.gossip.raft.model.Group;
 import io.gossip.stack.Setup.Backend;
 import io.vertx.core.json.JsonObject;
 import io.vertx.core.shareddata.AsyncMap;
+import io.vertx.core.shareddata.Lock;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -137,5 +138,25 @@ class ScenarioTest {
     cluster.time.run(30_000);
 
     assertThat(cluster.running()).hasSize(3).allMatch(cluster.writers::wasServed);
+  }
+
+  /** Lock calls fit into datagrams, and a node without a replica misses no heartbeat. */
+  @Test
+  void largeWritesBehindABlockedTcpPortShowInHealthBeforeTheyTimeOut() {
+    Cluster cluster = startWithDefaultOptions(Backend.DISK, 1, 0);
+    Machine client = cluster.add(false);
+    cluster.start(client);
+    cluster.time.run(20_000);
+    AppProcess caller = client.process;
+    cluster.every(
+        1_000, () -> caller.manager.agreement.lock("report", 10_000).onSuccess(Lock::release));
+    new Accidents(cluster).blockTcpPort(cluster.machines.get(0), 30_000);
+    cluster.time.run(10_000);
+
+    cluster.writers.largeValues = true;
+    assertTrue(cluster.await(10_000, () -> cluster.writers.waited(caller) > 7_000));
+
+    assertThat(cluster.await(1_000, caller.health()).findings())
+        .anyMatch(finding -> finding.code().equals("calls"));
   }
 }

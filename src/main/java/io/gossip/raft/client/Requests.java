@@ -80,6 +80,9 @@ public final class Requests {
     long windowBytes;
     long answeredAt = Long.MIN_VALUE;
 
+    /** Kept per lane, or the small lock calls would hide writes that a blocked TCP port stops. */
+    long waitingSince = Long.MAX_VALUE;
+
     // The latest transmission that has certainly, or possibly, been answered.
     long answeredSend;
     long possiblyAnsweredSend;
@@ -88,6 +91,10 @@ public final class Requests {
     boolean seemsLost(Call call, long now) {
       return call.lastSend
           < (answeredAt <= now - FIRST_RETRY_MILLIS ? possiblyAnsweredSend : answeredSend);
+    }
+
+    int size() {
+      return queue.size() + window.size();
     }
 
     boolean canAdvance() {
@@ -111,7 +118,6 @@ public final class Requests {
   private long last;
   private long sends;
   private boolean advancing;
-  private long waitingSince = Long.MAX_VALUE;
 
   Requests(String self, Limits limits) {
     this(self, limits, 0);
@@ -129,11 +135,11 @@ public final class Requests {
   }
 
   /**
-   * Since when calls have been waiting without any of them being answered, including calls that
-   * have timed out since; {@link Long#MAX_VALUE} if none is.
+   * Since when the lock calls, or the other calls, have been waiting without any of them being
+   * answered, including calls that have timed out since; {@link Long#MAX_VALUE} if none is.
    */
   public long waitingSince() {
-    return waitingSince;
+    return Math.min(data.waitingSince, locks.waitingSince);
   }
 
   private Lane lane(Operation operation) {
@@ -148,7 +154,7 @@ public final class Requests {
       return CompletableFuture.failedFuture(refusal);
     }
     Lane lane = lane(operation);
-    waitingSince = Math.min(waitingSince, now);
+    lane.waitingSince = Math.min(lane.waitingSince, now);
     open.put(call.number, call);
     lane.queue.add(call);
     lane.bytes += operation.size();
@@ -183,7 +189,7 @@ public final class Requests {
       return null;
     }
     Lane lane = lane(operation);
-    if (lane.reserved + lane.queue.size() + lane.window.size() >= limits.maxQueuedCalls()) {
+    if (lane.reserved + lane.size() >= limits.maxQueuedCalls()) {
       return overloaded("maxQueuedCalls", limits.maxQueuedCalls());
     }
     return lane.bytes >= limits.maxQueuedBytes()
@@ -258,7 +264,12 @@ public final class Requests {
       return;
     }
     Lane lane = lane(call.operation);
-    waitingSince = open.size() == 1 ? Long.MAX_VALUE : now;
+    lane.waitingSince = lane.size() == 1 ? Long.MAX_VALUE : now;
+    Lane other = lane.equals(data) ? locks : data;
+    if (other.size() == 0) {
+      // If its calls have timed out, there may never be another one to end their wait.
+      other.waitingSince = Long.MAX_VALUE;
+    }
     lane.answeredAt = now;
     lane.answeredSend = Math.max(lane.answeredSend, call.firstSend);
     lane.possiblyAnsweredSend = Math.max(lane.possiblyAnsweredSend, call.lastSend);

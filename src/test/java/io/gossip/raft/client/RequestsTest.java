@@ -56,4 +56,34 @@ class RequestsTest {
     requests.retry(600, false, sender);
     assertEquals(List.of(5L, 6L), sent);
   }
+
+  @Test
+  void answeredLockCallsHideNoWaitingWrite() {
+    Requests requests = new Requests("a", SimulatedNodes.LIMITS);
+    Operation lock = Operation.of(Kind.HOLDER, "lock", Bytes.EMPTY);
+    ignore(requests.add(SimulatedCluster.INCREMENT, 100, 10_000));
+    ignore(requests.add(lock, 200, 10_000));
+    requests.advance(200, operation -> true);
+
+    requests.answered(6_000, 1, 2, Outcome.of(true));
+    assertEquals(100, requests.waitingSince());
+
+    requests.answered(7_000, 1, 1, Outcome.of(true));
+    assertEquals(Long.MAX_VALUE, requests.waitingSince());
+  }
+
+  /** The probe after a timeout is no lock call, and the application may never make another one. */
+  @Test
+  void anyAnswerEndsTheWaitOfALockCallThatHasTimedOut() {
+    Requests requests = new Requests("a", SimulatedNodes.LIMITS);
+    ignore(requests.add(Operation.of(Kind.HOLDER, "lock", Bytes.EMPTY), 0, 10_000));
+    requests.expire(10_000, () -> "no answer");
+    ignore(requests.add(SimulatedCluster.INCREMENT, 10_000, 10_000));
+    requests.advance(10_000, operation -> true);
+    assertEquals(0, requests.waitingSince());
+
+    requests.answered(10_001, 1, 2, Outcome.of(true));
+
+    assertEquals(Long.MAX_VALUE, requests.waitingSince());
+  }
 }
