@@ -96,6 +96,36 @@ class ExcusesTest {
         });
   }
 
+  @Test
+  void aStartWithoutTheSeedIsExcusedUntilTheNextAttemptToJoin() {
+    play(
+        new Setup(
+            Backend.NONE,
+            2,
+            0,
+            3,
+            false,
+            false,
+            true,
+            true,
+            0,
+            false,
+            true,
+            3_000,
+            Setup.DEFAULT_MAX_ACTIVE_KEYS),
+        (accidents, cluster) -> {
+          Machine seed = cluster.machines.get(0);
+          cluster.close(seed);
+          cluster.start(cluster.add(true));
+          cluster.time.run(40_000);
+          long returned = cluster.time.now();
+          cluster.start(seed);
+          cluster.time.run(30_000);
+          assertEquals(cluster.running(), unprotectedSince(cluster, returned + 14_000));
+          assertEquals(List.of(), unprotectedSince(cluster, returned + 15_000));
+        });
+  }
+
   private static List<AppProcess> unprotectedSince(Cluster cluster, long since) {
     return cluster.running().stream()
         .filter(each -> cluster.reach.unprotected(each, since, each.now()))

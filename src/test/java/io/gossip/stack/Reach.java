@@ -29,6 +29,9 @@ final class Reach {
     /** Until then, it may not know the other members. */
     long joinedAt;
 
+    /** Its last attempt to join has found no seed, and the next one may be this late. */
+    long retriesAt;
+
     History(AppProcess process) {
       joinedAt = process.startedAt + JOIN_MILLIS;
     }
@@ -70,10 +73,13 @@ final class Reach {
         history.disturbedSince = disturbed(process, RETURN_MILLIS) ? history.disturbedSince : now;
         history.disturbed.add(now);
       }
+      if (joining(process) && cluster.seedIsDown()) {
+        of(process).retriesAt = now + longestRetryDelay(process);
+      }
       if (joining(process)
           && (cluster.seedIsDown()
               || running.stream().anyMatch(other -> other.paused() || !linked(process, other)))) {
-        of(process).joinedAt = now + JOIN_MILLIS;
+        of(process).joinedAt = Math.max(now, of(process).retriesAt) + JOIN_MILLIS;
       }
     }
     for (AppProcess process : running) {
@@ -81,6 +87,11 @@ final class Reach {
         of(process).unprotected.add(now);
       }
     }
+  }
+
+  /** As the manual says: a quarter of the time since the start, up to 30 s, with 50% jitter. */
+  private static long longestRetryDelay(AppProcess process) {
+    return Math.min(30_000, (process.now() - process.startedAt) / 4) * 3 / 2;
   }
 
   private boolean joining(AppProcess process) {
@@ -94,7 +105,8 @@ final class Reach {
   }
 
   private boolean alone(AppProcess process) {
-    return joining(process) && cluster.lacksSeed(process.machine);
+    return joining(process)
+        && (cluster.lacksSeed(process.machine) || process.now() < of(process).retriesAt);
   }
 
   private boolean linked(AppProcess one, AppProcess other) {
