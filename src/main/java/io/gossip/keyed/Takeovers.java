@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * keys were taken, so that a false failure costs it no others.
  */
 final class Takeovers {
-  /** Beyond either limit, a returning server is told that all its instances are stale. */
+  /** Beyond either limit, the taken keys are forgotten, and all of the server's count as stale. */
   static final int MAX_TAKEN_KEYS = 10_000;
 
   static final long MAX_ABSENCE_MILLIS = 300_000;
@@ -170,10 +170,23 @@ final class Takeovers {
     long before = server.live() ? now : now - SAME_INCIDENT_MILLIS;
     for (Peer peer : peers.missing()) {
       // A member that starts can know a healthy server's announcement before its member.
-      if (peer.met && !peer.live() && peer.missingSince < before) {
+      if (peer.met && !peer.live() && peer.missingSince < before && outlasted(server, peer)) {
         peer.supersede();
       }
     }
+  }
+
+  /**
+   * Whether a lost server has run on this side while another was missing. An isolated member sees
+   * the healthy servers fail one by one, and would make them drop their unsaved changes.
+   */
+  private boolean outlasted(Peer server, Peer missing) {
+    if (server.live() || server.stopped()) {
+      return true;
+    }
+    // The two may have met again since a sender was cut off from both.
+    boolean cutOffSender = peers.self.status.phase() == Phase.IDLE && wait.outnumbered();
+    return server.acceptedAt >= missing.missingSince && !cutOffSender;
   }
 
   /** Tells a server that has returned what was taken from it. */
@@ -203,9 +216,19 @@ final class Takeovers {
     if (heldSince != NEVER) {
       holdsSaves(now);
     }
+    long lastLoss = Long.MIN_VALUE;
     for (Peer peer : peers.missing()) {
-      if (!peer.live() && peer.missingSince <= now - MAX_ABSENCE_MILLIS) {
+      if (!peer.live() && !peer.taken.isEmpty() && peer.missingSince <= now - MAX_ABSENCE_MILLIS) {
         peer.supersede();
+      }
+      if (peer.met && peer.status.phase() != Phase.IDLE) {
+        lastLoss = Math.max(lastLoss, peer.missingSince);
+      }
+    }
+    // Without traffic, nothing else shows which servers have outlasted a missing one.
+    for (Peer peer : peers.others()) {
+      if (peer.participates() && peer.acceptedAt < lastLoss) {
+        peers.probe(peer);
       }
     }
   }

@@ -173,6 +173,49 @@ class TakeoverTest {
     assertEquals(2, cluster.events.stream().filter(event -> event.endsWith("SUPERSEDED")).count());
   }
 
+  @ParameterizedTest(name = "serves: {0}, between the failures: {1}, afterwards: {2}")
+  @CsvSource({"false, 5000, 0", "true, 5000, 0", "false, 0, 400000", "true, 0, 400000"})
+  void anIsolatedMemberThatHasTakenNothingSupersedesNothing(boolean serves, long gap, long rest) {
+    Settings settings = new Settings(false, 100, 1_000_000, 10_000);
+    Node isolated = cluster.start("d", serves ? settings : null);
+    form(settings);
+    keysOf("a", 3, "a", "b", "c", "d").forEach(isolated::request);
+    cluster.run(100);
+    cluster.events.clear();
+    for (Node server : List.of(a, b, c)) {
+      cluster.setLink(server, isolated, false);
+      isolated.see(server, MemberEventType.SUSPECT, MemberState.SUSPECT);
+    }
+    cluster.run(35_000);
+    for (Node server : List.of(a, b, c)) {
+      isolated.see(server, MemberEventType.FAILED, MemberState.DEAD);
+      cluster.run(gap);
+    }
+    cluster.run(rest);
+
+    cluster.heal(isolated);
+    cluster.run(6_000);
+
+    assertEquals(List.of(), cluster.events);
+  }
+
+  @ParameterizedTest(name = "the witness serves: {0}")
+  @ValueSource(booleans = {false, true})
+  void allInstancesAreSupersededIfTheServerThatTookThemLosesItsPower(boolean serves) {
+    a = cluster.start("a", serves ? PLAIN : null);
+    b = cluster.start("b", PLAIN);
+    c = cluster.start("c", PLAIN);
+    assertEquals("c", outcome(a, ofC.get(0), 100));
+    cluster.pause(c);
+    cluster.run(15_000);
+    cluster.powerOff(b);
+
+    cluster.heal(c);
+    cluster.run(15_000);
+
+    assertEquals(1, cluster.count("c release " + ofC.get(0) + " SUPERSEDED"));
+  }
+
   @ParameterizedTest(name = "exclusive: {0}, delay: {1}")
   @CsvSource({"false, 30000", "false, 10000", "true, 30000", "true, 10000"})
   void aMinorityTakesOverAfterTheDelay(boolean exclusive, long delay) {

@@ -60,6 +60,20 @@ enum Scenario {
       Setup.of(Backend.NONE, 2).withCarts(false, true).withClients(3),
       (accidents, cluster) ->
           new KeyedAccidents(accidents).withSilentClients(() -> cluster.time.run(60_000))),
+  CLIENT_IS_CUT_OFF_FOR_MINUTES(
+      Rule.UPDATE_KEPT,
+      Setup.of(Backend.NONE, 2).withCarts(false, true).withClients(1),
+      (accidents, cluster) ->
+          new KeyedAccidents(accidents).withSilentClients(() -> cluster.time.run(400_000))),
+  CLIENT_MISSES_THE_RETURN_OF_A_SERVER(
+      Rule.UPDATE_KEPT,
+      Setup.of(Backend.NONE, 3).withCarts(false, true).withClients(3),
+      (accidents, cluster) -> {
+        accidents.cut(first(cluster, 1), 8_000);
+        cluster.time.run(7_000);
+        accidents.cut(List.of(cluster.machines.get(5)), 60_000);
+        cluster.time.run(60_000);
+      }),
   STOP_WHILE_CLIENTS_ARE_SILENT(
       Rule.RELEASED_IN_TIME,
       Setup.of(Backend.NONE, 2).withCarts(false, true).withClients(3),
