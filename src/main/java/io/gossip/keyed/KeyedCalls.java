@@ -113,11 +113,15 @@ final class KeyedCalls {
     }
   }
 
-  /** No caller receives the error of a release or a timer, and a load must give a code. */
+  /**
+   * No caller receives the error of a release or a timer. An error that costs the key its instance
+   * must have a code, or a store that refuses every save would not show in health.
+   */
   private static boolean answers(Task task, Failure failure) {
+    boolean coded = failure.deliberate() && failure.code() != Failure.INTERNAL;
     return switch (task.slot.stage) {
-      case HANDLING -> failure.deliberate();
-      case LOADING -> failure.deliberate() && failure.code() != Failure.INTERNAL;
+      case HANDLING -> task.slot.ending == Ending.DISCARDED ? coded : failure.deliberate();
+      case LOADING -> coded;
       default -> false;
     };
   }

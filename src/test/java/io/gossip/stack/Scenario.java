@@ -201,6 +201,15 @@ enum Scenario {
       Rule.MEMBERS_KNOWN,
       Setup.of(Backend.NONE, 5),
       (accidents, cluster) -> accidents.loseHostUnderOverload(cluster.machines.get(0))),
+  STORE_REFUSES_EVERY_TOKEN(
+      Rule.HEALTH_SHOWS_SERVICES,
+      Setup.of(Backend.MEMORY, 3).withCarts(true, false),
+      (accidents, cluster) -> {
+        cluster.faults.begin(Faults.Kind.STORE_DOWN, List.of()).endIn(30_000);
+        cluster.carts.storeHighestTokens();
+        cluster.time.run(30_000);
+        cluster.carts.resetTokens(source -> true);
+      }),
   STORE_IS_DOWN(
       Rule.HEALTH_SHOWS_SERVICES,
       Setup.of(Backend.NONE, 3),
