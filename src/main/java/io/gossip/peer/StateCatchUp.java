@@ -205,7 +205,7 @@ final class StateCatchUp {
       ask(now, unknown.get(), out);
       return true;
     }
-    boolean joining = door.awaitsSeeds();
+    boolean joining = door.awaitsSeeds() || door.awaitsRefutations(now);
     if (joining) {
       next(now, RETRY_MILLIS, out);
     }

@@ -263,7 +263,7 @@ public final class LayerDoor {
     return rules.rejoiner().seeking();
   }
 
-  /** Whether the first join has listed members as alive that are about to be revived here. */
+  /** Whether the first joins have listed members as alive that are about to be revived here. */
   public boolean awaitsRefutations(long now) {
     return rules.pushPulls().awaitsRefutations(now);
   }

@@ -80,7 +80,7 @@ class PlantedFaultsTest {
 
   @Test
   void aJoinThatTrustsStoredFailures() throws Exception {
-    plant("peer/StateCatchUp", "door.awaitsRefutations(now)", "false");
+    plant("protocol/sync/DisputedMembers", "!names.isEmpty()", "false");
     assertReports(Scenario.RESTART_WITH_THE_FAILURES_OF_A_PARTITION);
   }
 

@@ -99,6 +99,24 @@ enum Scenario {
           cluster.time.run(15_000);
         }
       }),
+  RESTART_AFTER_A_PARTITION_FIRST_MEETS_A_NEW_PEER(
+      Rule.ONE_INSTANCE,
+      Setup.of(Backend.NONE, 2).withCarts(false, true),
+      (accidents, cluster) -> {
+        Machine restarted = cluster.machines.get(0);
+        Machine running = cluster.machines.get(1);
+        accidents.cut(List.of(restarted), 29_000);
+        cluster.time.run(15_000);
+        cluster.kill(restarted);
+        cluster.time.run(60_000);
+        cluster.carts.pauseMillis = 10;
+        Runnable repair = cluster.network.dropUdp((a, b) -> a.equals(running));
+        cluster.start(restarted);
+        cluster.start(cluster.add(false));
+        cluster.time.run(500);
+        repair.run();
+        cluster.carts.pauseMillis = 200;
+      }),
   GROUP_WITH_HIGHER_TOKENS_IS_MERGED(
       Rule.ONE_INSTANCE,
       Setup.of(Backend.MEMORY, 3).withCarts(true, true),

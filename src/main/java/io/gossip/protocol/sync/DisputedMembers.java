@@ -23,10 +23,11 @@ final class DisputedMembers {
     this.gone = gone;
   }
 
+  /** Not only the first list counts, because it may come from a peer that has just started too. */
   void listedAlive(long now, String name) {
+    deadline = Math.min(deadline, now + REFUTATION_MILLIS);
     if (now < deadline && gone.test(name)) {
       names.add(name);
-      deadline = Math.min(deadline, now + REFUTATION_MILLIS);
     }
   }
 

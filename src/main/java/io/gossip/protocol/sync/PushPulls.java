@@ -179,7 +179,7 @@ public final class PushPulls {
     for (NodeState node : exchange.nodes()) {
       apply(now, node, from, accuser, out);
       meet(node, from);
-      if (!core.self().arrived() && node.state() == NodeState.ALIVE) {
+      if (node.state() == NodeState.ALIVE && !node.name().equals(core.self().name)) {
         disputed.listedAlive(now, node.name());
       }
     }
