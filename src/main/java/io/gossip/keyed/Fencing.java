@@ -294,6 +294,8 @@ final class Fencing {
     if (wasListed ? out : interrupted) {
       unprovenSince = now;
       peers.askAll();
+    } else if (interrupted) {
+      peers.askAll(); // The others may be about to remove it, and must know of its new lease.
     }
     if (changed || interrupted || cutOff() || appliedSince != NEVER) {
       followApplication(now, interrupted);
@@ -335,7 +337,7 @@ final class Fencing {
     ranking = new Ranking(roster.servers().stream().filter(Fencing::serves).toList());
     ranking.servers().forEach(server -> peers.learn(now, server));
     for (Status server : before.servers()) {
-      if (!ranking.contains(server.session()) && mayHaveLease(server)) {
+      if (!ranking.contains(server.session()) && mayHaveLease(now, server)) {
         leases.add(new Lease(server, before, now + LEASE_MILLIS));
       }
     }
@@ -344,11 +346,14 @@ final class Fencing {
   /**
    * With a quorum, the lease of a silent server runs out before its failure is detected. A failure
    * from a time without a quorum proves nothing: the repair may have renewed the leases of both.
+   * Neither does that of a server that has returned too late to refute its suspicion.
    */
-  private boolean mayHaveLease(Status server) {
+  private boolean mayHaveLease(long now, Status server) {
     Peer peer = peers.find(server.session());
     return !roster.quorum()
-        || (peer != null && peers.missing().contains(peer) && peer.missingSince <= resumedAt);
+        || (peer != null
+            && peers.missing().contains(peer)
+            && (peer.missingSince <= resumedAt || peer.heardAt > now - LEASE_MILLIS));
   }
 
   private void followApplication(long now, boolean interrupted) {

@@ -56,6 +56,9 @@ final class Peer {
   /** The start of the last transfer that it has accepted. */
   long acceptedAt = Long.MIN_VALUE;
 
+  /** When its last batch has arrived, even if its member counted as failed. */
+  long heardAt = Long.MIN_VALUE;
+
   /** The keys of which it has yet to learn that this endpoint loaded them in its absence. */
   final Set<String> taken = new LinkedHashSet<>();
 

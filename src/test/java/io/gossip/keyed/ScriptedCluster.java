@@ -238,7 +238,7 @@ final class ScriptedCluster {
     private final List<Runnable> backlog = new ArrayList<>();
     private @Nullable Announcement announcement;
     private boolean running = true;
-    private boolean paused;
+    boolean paused;
 
     private Node(String name) {
       this.name = name;

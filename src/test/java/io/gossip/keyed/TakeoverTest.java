@@ -267,8 +267,22 @@ class TakeoverTest {
   void aQuorumThatNeverStoppedTakesOverAtOnce() {
     cluster.rosterHasQuorum = true;
     form(EXCLUSIVE);
-    declareFailedByTheOthers();
+    cluster.powerOff(c);
     assertServedByTheMajority(ofC.get(0), 500);
+  }
+
+  @Test
+  void aServerThatReturnsJustBeforeItsFailureKeepsItsNewLease() {
+    cluster.rosterHasQuorum = true;
+    form(EXCLUSIVE);
+    c.paused = true;
+    cluster.run(5_000);
+    cluster.heal(c);
+    assertEquals("c", outcome(c, ofC.get(0), 100));
+    declareFailedByTheOthers();
+    assertEquals("pending", outcome(a, ofC.get(0), Fencing.LEASE_MILLIS - 100));
+    assertServedByTheMajority(ofC.get(0), 500);
+    assertEquals(0, cluster.overlaps);
   }
 
   private void declareFailedByTheOthers() {
