@@ -263,8 +263,12 @@ final class LocalReplica implements CallerContext {
   /** Like {@link #group}, but with later changes from the local log, which decide elections. */
   @Nullable GroupView effectiveView() {
     GroupView known = views.known();
-    GroupView local = replica == null ? null : replica.effectiveView();
-    return local != null && known != null && local.index() > known.index() ? local : known;
+    // No leader corrects the log of a removed replica, so an undone change would keep it running.
+    if (replica == null || known == null || known.removed(replica.self())) {
+      return known;
+    }
+    GroupView local = replica.effectiveView();
+    return local.index() > known.index() ? local : known;
   }
 
   /** The node that currently leads as far as this node can tell; empty if there is none. */

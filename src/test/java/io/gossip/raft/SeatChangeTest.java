@@ -1,6 +1,7 @@
 package io.gossip.raft;
 
 import static io.gossip.raft.SimulatedCluster.HANDOVER_MILLIS;
+import static io.gossip.raft.model.Later.ignore;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -64,5 +65,30 @@ class SeatChangeTest {
     cluster.await(closed);
     cluster.startOn(leader.disk);
     cluster.assertIntact(10);
+  }
+
+  @Test
+  void aRemovedReplicaEndsAlthoughItsLogHasALaterChangeThatNeverCommitted() {
+    List<Node> nodes = cluster.settled(3, 10);
+    Node leader =
+        nodes.stream().filter(node -> node.consensus.status().leads()).findAny().orElseThrow();
+    Node standby = network.start("standby");
+    network.run(2_000);
+    network.cut(List.of(leader, standby));
+    for (int i = 0; i < 60; i++) {
+      ignore(leader.consensus.ask(SimulatedCluster.INCREMENT, 1_000));
+      network.run(1);
+    }
+    standby.consensus.ready();
+    network.run(30_000);
+    long undone = leader.consensus.status().effectiveView().index();
+    assertTrue(undone > leader.consensus.status().group().index());
+
+    network.heal();
+    network.run(10_000);
+
+    assertTrue(undone > leader.consensus.status().group().index());
+    assertEquals(leader.consensus.status().group(), leader.consensus.status().effectiveView());
+    cluster.awaitReady(network.up());
   }
 }
