@@ -126,6 +126,21 @@ class ExcusesTest {
         });
   }
 
+  @Test
+  void aStartBehindACutIsExcusedUntilItsAttemptToJoinHasTimedOut() {
+    play(
+        Setup.of(Backend.MEMORY, 3).withCarts(false, true),
+        (accidents, cluster) -> {
+          Machine added = cluster.add(true);
+          long repaired = cluster.time.now() + 2_000;
+          accidents.cut(List.of(added), 2_000);
+          cluster.start(added);
+          cluster.time.run(30_000);
+          assertEquals(cluster.running(), unprotectedSince(cluster, repaired + 10_000));
+          assertEquals(List.of(), unprotectedSince(cluster, repaired + 11_000));
+        });
+  }
+
   private static List<AppProcess> unprotectedSince(Cluster cluster, long since) {
     return cluster.running().stream()
         .filter(each -> cluster.reach.unprotected(each, since, each.now()))

@@ -18,6 +18,9 @@ final class Reach {
   /** A process that has reached the others for this long has joined them. */
   private static final long JOIN_MILLIS = 2_000;
 
+  /** An attempt to join a silent seed lasts this long, and no second one starts meanwhile. */
+  private static final long ATTEMPT_MILLIS = 10_000;
+
   /** A minority's wait continues across a shorter gap between two cuts. */
   private static final long RETURN_MILLIS = 10_000;
 
@@ -73,8 +76,10 @@ final class Reach {
         history.disturbedSince = disturbed(process, RETURN_MILLIS) ? history.disturbedSince : now;
         history.disturbed.add(now);
       }
-      if (joining(process) && cluster.seedIsDown()) {
-        of(process).retriesAt = now + longestRetryDelay(process);
+      if (joining(process) && seedsAreSilent(process, running)) {
+        of(process).retriesAt = now + ATTEMPT_MILLIS + longestRetryDelay(process);
+      } else if (joining(process) && cluster.seedIsDown()) {
+        of(process).retriesAt = Math.max(of(process).retriesAt, now + longestRetryDelay(process));
       }
       if (joining(process)
           && (cluster.seedIsDown()
@@ -87,6 +92,15 @@ final class Reach {
         of(process).unprotected.add(now);
       }
     }
+  }
+
+  private boolean seedsAreSilent(AppProcess process, List<AppProcess> running) {
+    List<AppProcess> seeds =
+        running.stream()
+            .filter(each -> !each.equals(process))
+            .filter(each -> !cluster.setup.oneSeed() || cluster.isOnlySeed(each.machine))
+            .toList();
+    return !seeds.isEmpty() && seeds.stream().noneMatch(each -> linked(process, each));
   }
 
   /** As the manual says: a quarter of the time since the start, up to 30 s, with 50% jitter. */
