@@ -540,6 +540,11 @@
         <configuration>
           <!-- deploy/lint.sh shows them, for newer files. -->
           <showWarnings>false</showWarnings>
+          <compilerArgs>
+            <!-- By default, the JVM generates code for each string concatenation when it first runs.
+                 That slows the start, and code that runs only after a failure. -->
+            <arg>-XDstringConcat=inline</arg>
+          </compilerArgs>
           <annotationProcessorPaths>
             <path>
               <groupId>io.vertx</groupId>
