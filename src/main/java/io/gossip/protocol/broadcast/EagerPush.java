@@ -181,9 +181,11 @@ public final class EagerPush {
           packer.send(packet, branch.until(), branch.to(), out);
         }
       }
-      // One redundant copy goes to a random peer, in case a branch is lost.
+      // One redundant copy goes to a random branch, in case that is lost. Only a leaf may get it:
+      // a peer that knows the update before its wave arrives does not serve its range.
       if (!leavesOnly && context.budget().take(now)) {
-        packer.send(packet, null, range.get(context.random().nextInt(range.size())), out);
+        int branch = context.random().nextInt(context.fanOut());
+        packer.send(packet, null, Tree.leaf(range, context.fanOut(), branch), out);
       }
     }
   }

@@ -28,6 +28,7 @@ import io.gossip.protocol.queue.Heard;
 import io.gossip.protocol.table.Entry;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 import org.junit.jupiter.api.BeforeEach;
@@ -85,6 +86,24 @@ class WavesTest {
     receive("m69", wave("m60", NEWS));
     assertEquals(new TreeSet<>(names.subList(0, 50)), reached());
     assertEquals(peer.core.fanOut() + 1, out.packets.size());
+  }
+
+  /** A peer that knew the update before its wave would not serve its own range. */
+  @Test
+  void theRedundantCopyGoesToTheLastMemberOfARange() {
+    for (String suspect : names.subList(50, 58)) {
+      out.clear();
+      receive("m69", wave("m60", new Suspect(3, suspect, "m31")));
+
+      List<String> lastMembers =
+          out.packets.stream()
+              .map(packet -> packet.first(Wave.class).until())
+              .filter(Objects::nonNull)
+              .map(new TreeSet<>(names)::lower)
+              .toList();
+      String copied = peer.core.members().at(out.packets.get(peer.core.fanOut()).to()).name();
+      assertTrue(lastMembers.contains(copied), copied + " is not among " + lastMembers);
+    }
   }
 
   @Test
