@@ -45,9 +45,6 @@ final class ClockSurvey {
   }
 
   void run(Replica leader) {
-    if (!leader.appliedEarlierTerms()) {
-      return;
-    }
     GroupView view = leader.view();
     List<String> nodes =
         Stream.of(List.of(host.self()), view.memberNodes(), host.nodes())

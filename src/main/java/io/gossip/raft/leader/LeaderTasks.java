@@ -144,6 +144,10 @@ public final class LeaderTasks {
   }
 
   public void run(Replica leader) {
+    if (!leader.appliedEarlierTerms()) {
+      // An entry of an earlier leader may still change the size of the group, or release a lock.
+      return;
+    }
     clocks.run(leader);
     if (!leader.knowsTime()) {
       return;
@@ -184,10 +188,6 @@ public final class LeaderTasks {
     newcomers.retainAll(Set.copyOf(candidates));
     removals.values().removeIf(until -> until < host.now());
     boolean durable = view.voterNodes().stream().allMatch(host::durable);
-    if (durable && !leader.appliedEarlierTerms()) {
-      // An entry of an earlier leader may still change the size.
-      return;
-    }
     GroupSize stored = leader.state().groupSize();
     Membership membership =
         new Membership(
