@@ -10,6 +10,7 @@ import io.gossip.node.transport.OutboundLinks;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -22,6 +23,7 @@ public final class NodeLinks implements NodeListener {
   private final Map<String, MemberAddress> addresses = new HashMap<>();
   private @Nullable OutboundLinks outbound;
   private @Nullable GossipNode node;
+  private Consumer<String> lost = member -> {};
   private boolean left;
 
   /**
@@ -31,7 +33,17 @@ public final class NodeLinks implements NodeListener {
    */
   public void attach(GossipNode node, BiConsumer<String, Bytes> receiver) {
     this.node = node;
-    node.openLinks(receiver).onSuccess(opened -> outbound = opened);
+    node.openLinks(receiver)
+        .onSuccess(
+            opened -> {
+              outbound = opened;
+              opened.onLost(member -> lost.accept(member));
+            });
+  }
+
+  /** Reports each member whose connection has broken and cannot be opened again. */
+  public void onLost(Consumer<String> listener) {
+    lost = listener;
   }
 
   /**

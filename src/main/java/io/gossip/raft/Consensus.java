@@ -447,6 +447,21 @@ public final class Consensus {
     tickSoon();
   }
 
+  /**
+   * The connection to a node has broken, and a new one was refused. If that node leads, the
+   * election need not wait for gossip to confirm a crash: voters that still reach it refuse the
+   * pre-vote.
+   */
+  public void connectionLost(String node) {
+    Replica replica = local.replica();
+    if (!closed && replica != null && !replica.over()) {
+      Endpoint leader = replica.leader();
+      if (leader != null && leader.node().equals(node)) {
+        replica.leaderGone();
+      }
+    }
+  }
+
   /** The response of a node without MicroRaft to any message. */
   public static ByteWriter unable(String node) {
     return new ControlMessage.Unable().encode(node);

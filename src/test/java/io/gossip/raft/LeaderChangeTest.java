@@ -13,6 +13,7 @@ import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** What callers notice of an election. */
 @LongSimulation
@@ -32,8 +33,7 @@ class LeaderChangeTest {
             .boxed()
             .toList();
 
-    // The other voter's regular timer can fire in the same few milliseconds, and split the votes.
-    assertTrue(slow.size() <= 2, slow.toString());
+    assertEquals(List.of(), slow);
   }
 
   private static long pauseAfterTheNews(long seed, int late, int behind) {
@@ -59,6 +59,58 @@ class LeaderChangeTest {
     cluster.ask(caller, INCREMENT);
     cluster.ask(caller, INCREMENT);
     return network.now() - knownAt;
+  }
+
+  /** With slow messages, the second voter's regular timer often fires during the election. */
+  @ParameterizedTest(name = "messages take {0} ms")
+  @ValueSource(ints = {1, 30})
+  void lostConnectionsElectALeaderInOneTermBeforeTheCrashIsKnown(int delay) {
+    for (long seed = 0; seed < 2 * SEEDS; seed++) {
+      SimulatedCluster cluster = new SimulatedCluster(seed);
+      SimulatedNodes network = cluster.network;
+      List<Node> nodes = cluster.settled(3, 1);
+      Node leader = nodes.get(0);
+      List<Node> followers = nodes.subList(1, 3);
+      long term = term(leader);
+      network.run(network.random.nextInt(200));
+      network.minDelay = delay;
+      followers.forEach(node -> node.lateNews = List.of(leader.id));
+      network.kill(leader);
+      followers.forEach(node -> network.breakBothWays(node, leader));
+      long killedAt = network.now();
+
+      followers.forEach(node -> node.consensus.connectionLost(leader.id));
+      cluster.ask(nodes.get(1), INCREMENT);
+
+      long pause = network.now() - killedAt;
+      network.run(500);
+      assertEquals(term + 1, term(nodes.get(1)), "seed " + seed);
+      assertTrue(pause <= 15L * (delay + 2), "seed " + seed + ": " + pause + " ms");
+    }
+  }
+
+  @ParameterizedTest(name = "follower {0}")
+  @ValueSource(ints = {1, 2})
+  void oneLostConnectionDoesNotDeposeAHealthyLeader(int follower) {
+    for (long seed = 0; seed < SEEDS; seed++) {
+      SimulatedCluster cluster = new SimulatedCluster(seed);
+      List<Node> nodes = cluster.settled(3, 1);
+      Node leader = nodes.get(0);
+      long term = term(leader);
+      cluster.network.breakStreams(
+          (from, to) -> from.equals(nodes.get(follower)) && to.equals(leader));
+
+      nodes.get(follower).consensus.connectionLost(leader.id);
+      cluster.network.run(3_000);
+      cluster.ask(nodes.get(follower), INCREMENT);
+
+      assertTrue(leader.consensus.status().leads(), "seed " + seed);
+      assertEquals(term, term(leader), "seed " + seed);
+    }
+  }
+
+  private static long term(Node node) {
+    return node.consensus.status().group().term();
   }
 
   @Test

@@ -110,6 +110,7 @@ final class AppProcess implements Scheduler {
     up = false;
     endedAt = now();
     cluster.hosts.crash(host);
+    cluster.network.ended(this);
   }
 
   boolean up() {

@@ -56,6 +56,7 @@ final class ClusterLayer implements RaftPeer, SimulatedDisk.User {
   private final ClusterNodes nodes = new ClusterNodes(new RegistrationListener() {}, Runnable::run);
   private final ObservedCalls calls;
   private BiConsumer<String, Bytes> receiver = (from, message) -> {};
+  private Consumer<String> linkLost = member -> {};
   private Function<RecoverRequest, Future<Recovery>> recovery =
       request -> Future.failedFuture("the node has not started");
   private boolean member;
@@ -217,6 +218,15 @@ final class ClusterLayer implements RaftPeer, SimulatedDisk.User {
   @Override
   public void onLinkMessage(BiConsumer<String, Bytes> handler) {
     receiver = handler;
+  }
+
+  @Override
+  public void onLinkLost(Consumer<String> listener) {
+    linkLost = listener;
+  }
+
+  void linkLost(String to) {
+    linkLost.accept(to);
   }
 
   @Override

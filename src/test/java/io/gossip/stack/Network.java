@@ -31,6 +31,7 @@ final class Network {
   private static final long STALL_MILLIS = 400;
 
   private static final long RETRANSMIT_MILLIS = 200;
+  private static final long REFUSAL_MILLIS = 3;
 
   /**
    * TCP alone can back off for minutes. A real link is replaced after 3 s without an
@@ -148,6 +149,23 @@ final class Network {
           }
         });
     return true;
+  }
+
+  /** The host of an ended process closes its links, and refuses their replacements. */
+  void ended(AppProcess process) {
+    for (AppProcess from : processes.values()) {
+      Route route = new Route(from, process.address());
+      if (from.up() && lastArrival.remove(route) != null && connects(from, process)) {
+        from.after(
+            REFUSAL_MILLIS,
+            () -> {
+              if (listener(route.to, process.name()) == null) {
+                stalledSince.put(route, time.now() - STALL_MILLIS);
+                from.manager.linkLost(process.name());
+              }
+            });
+      }
+    }
   }
 
   /** Whether the sender has noticed that its link to a member does not work. */

@@ -12,6 +12,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Consumer;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -44,6 +45,7 @@ public final class OutboundLinks {
   private final Counters.Count framesOut;
   private final LinkTicker ticker;
   private final String self;
+  private Consumer<String> lost = member -> {};
   private long unwrittenBytes;
   private boolean closed;
 
@@ -62,6 +64,11 @@ public final class OutboundLinks {
     ticker = new LinkTicker(context.owner(), tickMillis, this::tick);
   }
 
+  /** Reports each member whose link has broken and cannot be opened again, as after a crash. */
+  public void onLost(Consumer<String> listener) {
+    lost = listener;
+  }
+
   /**
    * Queues a message, which is written at the end of this turn of the event loop and is lost if the
    * link fails. Returns false if the caller has to send it another way.
@@ -76,7 +83,7 @@ public final class OutboundLinks {
       if (sender != null) {
         sender.close();
       }
-      sender = new Sender(route, address);
+      sender = new Sender(route, address, false);
       links.put(route, sender);
       ticker.start();
     }
@@ -117,13 +124,16 @@ public final class OutboundLinks {
     private final Route route;
     private final MemberAddress address;
     private final Link link;
+    private final boolean replacesBroken;
     private boolean unacknowledged = true;
+    private long ageTicks;
     private int silentTicks;
 
     /** Since the latest message, or since the link has ended. */
     private int idleTicks;
 
-    Sender(Route route, MemberAddress address) {
+    Sender(Route route, MemberAddress address, boolean replacesBroken) {
+      this.replacesBroken = replacesBroken;
       this.route = route;
       this.address = address;
       link = dialer.dial(address, self, route.member, size -> unwrittenBytes += size, this);
@@ -169,6 +179,7 @@ public final class OutboundLinks {
 
     /** Returns whether to keep it. A failed link is kept for a while, to delay the next attempt. */
     boolean tick() {
+      ageTicks++;
       idleTicks++;
       if (link.closed()) {
         return idleTicks < RECONNECT_TICKS;
@@ -191,6 +202,12 @@ public final class OutboundLinks {
     @Override
     public void failed(String cause) {
       ended(link.opened() ? "broken" : "refused");
+      if (!link.opened() && replacesBroken) {
+        lost.accept(route.member);
+      } else if (link.opened() && !route.bulk && ageTicks >= RECONNECT_TICKS) {
+        // Tells a crash from a reset. A young link waits, or one that always breaks would spin.
+        links.put(route, new Sender(route, address, true));
+      }
     }
 
     private void ended(String event) {

@@ -28,9 +28,14 @@ final class Elections {
   private final Runnable checkLeader;
   private @Nullable PreVoteRequest lastRequest;
   private long lastRequestAt;
+  private int yieldedTerm;
+  private long yieldedAt;
 
   /** The latest term in which this replica knew a leader. */
   private int lastLedTerm;
+
+  /** The node of the latest leader that seemed gone. Gossip may still list it. */
+  private String goneLeader = "";
 
   private int reportedTerm;
   private boolean led;
@@ -63,6 +68,9 @@ final class Elections {
    * time, and would split the votes if they did the same.
    */
   void leaderGone(List<String> voters) {
+    if (raft.getTerm().getLeaderEndpoint() instanceof Endpoint leader) {
+      goneLeader = leader.node();
+    }
     clock.skipLeaderTimeout();
     if (lastRequest != null && host.now() - lastRequestAt < REQUEST_MILLIS) {
       // Its sender knew of the crash earlier, and was refused because the leader seemed alive.
@@ -72,23 +80,32 @@ final class Elections {
     }
   }
 
-  void received(RaftMessage message) {
+  /** Returns whether MicroRaft should handle the message. */
+  boolean received(RaftMessage message) {
     if (message instanceof PreVoteRequest request) {
       lastRequest = request;
       lastRequestAt = host.now();
     }
     adoptTermOfRefusal(message);
+    return !(message instanceof PreVoteResponse response
+        && response.isGranted()
+        && response.getTerm() == yieldedTerm
+        && host.now() - yieldedAt < REQUEST_MILLIS);
   }
 
-  /**
-   * A follower that refuses a shorter log stands itself if its leader is overdue. One without a
-   * leader may just have voted, and would interrupt that election.
-   */
-  void sending(RaftMessage message) {
-    if (message instanceof PreVoteResponse response
-        && !response.isGranted()
-        && led
-        && !self.equals(raft.getTerm().getLeaderEndpoint())) {
+  /** This replica responds to another's request for a pre-vote. */
+  void responding(Endpoint candidate, PreVoteResponse response, List<String> voters) {
+    if (response.isGranted()) {
+      // Two voters that grant each other a pre-vote would split the votes, so the later one yields.
+      // It does so once per term, or a candidate that hears no response would block all others.
+      if (response.getTerm() > yieldedTerm
+          && voters.indexOf(candidate.node()) < voters.indexOf(self.node())) {
+        yieldedTerm = response.getTerm();
+        yieldedAt = host.now();
+      }
+    } else if (led && !self.equals(raft.getTerm().getLeaderEndpoint())) {
+      // A follower that refuses a shorter log stands itself if its leader is overdue. One without a
+      // leader may just have voted, and would interrupt that election.
       checkLeader.run();
     }
   }
@@ -103,12 +120,17 @@ final class Elections {
     return host.now() - leaderlessSince >= (turn(voters) + running) * clock.roundMillis() * 3 / 4;
   }
 
-  /** Absent voters get no turn: the others would wait for them in every term. */
+  /** Voters that are gone get no turn: the others would wait for them in every term. */
   private long turn(List<String> voters) {
+    List<String> present = host.nodes();
     return voters.stream()
         .takeWhile(node -> !node.equals(self.node()))
-        .filter(host.nodes()::contains)
+        .filter(node -> present.contains(node) && !lost(node))
         .count();
+  }
+
+  private boolean lost(String node) {
+    return node.equals(goneLeader) && !host.connected(node);
   }
 
   /** The delay of one of MicroRaft's timers. Election timeouts grow with each failed term. */

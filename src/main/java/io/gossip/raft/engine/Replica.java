@@ -31,6 +31,7 @@ import io.microraft.RaftNode;
 import io.microraft.RaftNodeStatus;
 import io.microraft.model.message.InstallSnapshotRequest;
 import io.microraft.model.message.PreVoteRequest;
+import io.microraft.model.message.PreVoteResponse;
 import io.microraft.model.message.RaftMessage;
 import io.microraft.report.RaftGroupMembers;
 import io.microraft.report.RaftNodeReport;
@@ -287,7 +288,9 @@ public final class Replica {
     if (message instanceof InstallSnapshotRequest request && request.getSnapshotChunk() != null) {
       ((Saved) request.getSnapshotChunk().getOperation()).part().replaceAll(existing::share);
     }
-    elections.received(message);
+    if (!elections.received(message)) {
+      return;
+    }
     // A late response from an earlier term says nothing about the entries of this one.
     boolean ownTerm = leads() && message.getTerm() == raft.getTerm().getTerm();
     raft.handle(ownTerm ? followers().received(message) : message);
@@ -390,9 +393,7 @@ public final class Replica {
     return raft.changeMembership(member, mode, raft.getCommittedMembers().getLogIndex());
   }
 
-  /**
-   * The leader is known to be gone, so the election need not wait for its heartbeats to time out.
-   */
+  /** The leader seems to be gone, so the election need not wait for its heartbeats to time out. */
   public void leaderGone() {
     elections.leaderGone(effectiveView().voterNodes());
   }
@@ -461,7 +462,9 @@ public final class Replica {
         // write different entries with the same index and term.
         store.flush();
       }
-      elections.sending(message);
+      if (message instanceof PreVoteResponse response) {
+        elections.responding(target, response, effectiveView().voterNodes());
+      }
       RaftMessage adapted = followers().sending(target, message, snapshots.latest());
       outbox.send(target.node(), new ControlMessage.Raft(group, target.number(), adapted));
     }

@@ -153,6 +153,43 @@ class LinksTest extends LinkFixture {
   }
 
   @Test
+  void aBrokenLinkIsReopenedAtOnceButNotRepeatedly() {
+    List<String> lost = established();
+
+    on(() -> accepted.get(0).close());
+    until(() -> counters.get("links.opened") == 2);
+    on(() -> accepted.get(1).close());
+    until(() -> counters.get("links.broken") == 2);
+    tick(OutboundLinks.RECONNECT_TICKS - 1);
+
+    assertFalse(on(out::tick), "a link is left");
+    assertEquals(List.of(), on(() -> List.copyOf(lost)));
+  }
+
+  @Test
+  void aBrokenLinkThatCannotBeReopenedIsReportedLost() {
+    List<String> lost = established();
+    holdsConnections = true;
+
+    on(() -> accepted.get(0).close());
+    // Like a sidecar whose application has crashed, the port accepts and then closes.
+    until(() -> accepted.size() == 2);
+    on(() -> accepted.get(1).close());
+
+    until(() -> lost.equals(List.of("b")));
+    assertTrue(on(() -> out.failing("b")));
+  }
+
+  /** Opens a link and lets it age. Returns the members that are reported lost from then on. */
+  private List<String> established() {
+    List<String> lost = new ArrayList<>();
+    run(() -> out.onLost(lost::add));
+    open(SMALL);
+    tick(OutboundLinks.RECONNECT_TICKS);
+    return lost;
+  }
+
+  @Test
   void theReceiverClosesAnIdleLink() {
     open(SMALL);
 

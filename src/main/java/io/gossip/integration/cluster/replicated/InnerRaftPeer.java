@@ -91,6 +91,11 @@ public final class InnerRaftPeer implements RaftPeer, NodeListener {
   }
 
   @Override
+  public void onLinkLost(Consumer<String> listener) {
+    links.onLost(listener);
+  }
+
+  @Override
   public void onRecoverRequest(Function<RecoverRequest, Future<Recovery>> handler) {
     peer().recoveryHandler(handler);
   }

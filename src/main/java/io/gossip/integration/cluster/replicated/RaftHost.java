@@ -107,6 +107,7 @@ public final class RaftHost implements Host, NodeListener {
     }
     started = true;
     peer.onLinkMessage(this::received);
+    peer.onLinkLost(this::linkLost);
     if (ENGINE) {
       reporter = new QuorumReporter(peer, this);
       reporter.start();
@@ -307,6 +308,14 @@ public final class RaftHost implements Host, NodeListener {
       }
     } catch (IllegalArgumentException e) {
       LOG.debug("Ignoring an invalid Raft control message from {}: {}", member, e.getMessage());
+    }
+  }
+
+  private void linkLost(String member) {
+    for (String node : nodes()) {
+      if (consensus != null && member(node).equals(member)) {
+        consensus.connectionLost(node);
+      }
     }
   }
 

@@ -54,6 +54,9 @@ public interface RaftPeer {
   /** Starts to accept links. The receiver gets each message with the name of its sender. */
   void onLinkMessage(BiConsumer<String, Bytes> receiver);
 
+  /** Reports each member whose link has broken and cannot be opened again, as after a crash. */
+  void onLinkLost(Consumer<String> listener);
+
   void onRecoverRequest(Function<RecoverRequest, Future<Recovery>> handler);
 
   /** Sends a message, which may be lost. Returns false if no link to the member is ready. */
