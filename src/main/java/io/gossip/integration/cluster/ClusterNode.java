@@ -229,11 +229,8 @@ final class ClusterNode {
     if (routing.enabled()) {
       routing.start(peer, id, probe);
     }
-    bus.addInboundInterceptor(monitor::receiving);
+    bus.addInboundInterceptor(this::receiving);
     bus.addOutboundInterceptor(new TransparentInterceptor(application.owner(), this::sending));
-    if (drain.enabled()) {
-      bus.addInboundInterceptor(drain::receiving);
-    }
     // Vert.x waits for its close hooks before it undeploys verticles.
     ((VertxInternal) application.owner())
         .addCloseHook(
@@ -247,11 +244,19 @@ final class ClusterNode {
             });
   }
 
+  private void receiving(DeliveryContext<Object> delivery) {
+    monitor.receiving(delivery);
+    drain.receiving(delivery);
+    delivery.next();
+  }
+
   private void sending(DeliveryContext<Object> delivery) {
-    routing.sending(delivery);
-    monitor.sending(delivery);
-    drain.sending(delivery);
-    updates.beforeSending(delivery.message().address());
+    // Vert.x sends a reply straight to its requester, without looking for consumers.
+    if (!drain.answers(delivery)) {
+      routing.sending(delivery);
+      monitor.sending(delivery);
+      updates.beforeSending(delivery.message().address());
+    }
   }
 
   private boolean consumedElsewhere(String address) {

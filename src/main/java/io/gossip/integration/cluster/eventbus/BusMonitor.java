@@ -125,10 +125,9 @@ public final class BusMonitor implements NodeListener {
     traffic.sending(delivery);
   }
 
-  /** The inbound interceptor; called on any thread. */
+  /** Notes an inbound message; called on any thread. */
   public void receiving(DeliveryContext<Object> delivery) {
     traffic.receiving(delivery);
-    delivery.next();
   }
 
   @Override

@@ -68,7 +68,7 @@ public final class Drain {
         address, (key, all) -> all.remove(handler) && all.isEmpty() ? null : all);
   }
 
-  /** The inbound interceptor. */
+  /** Notes an inbound message. */
   public void receiving(DeliveryContext<Object> delivery) {
     Message<Object> message = delivery.message();
     String replyAddress = message.replyAddress();
@@ -84,14 +84,15 @@ public final class Drain {
         prune(now);
       }
     }
-    delivery.next();
   }
 
-  /** Notes an outbound message, which may be a reply. */
-  public void sending(DeliveryContext<Object> delivery) {
-    if (unanswered.remove(delivery.message().address()) != null && draining) {
+  /** Notes an outbound message, and returns whether it is an awaited reply. */
+  public boolean answers(DeliveryContext<Object> delivery) {
+    boolean awaited = unanswered.remove(delivery.message().address()) != null;
+    if (awaited && draining) {
       activeAt = System.nanoTime();
     }
+    return awaited;
   }
 
   /** Consumers need not reply, so no request is awaited for longer than the limit. */
