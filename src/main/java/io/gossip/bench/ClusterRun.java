@@ -175,7 +175,11 @@ public final class ClusterRun {
       progress("killing a node");
       Thread.sleep(AGAIN_MILLIS);
       WriteGaps writes =
-          new WriteGaps(vertx.sharedData().getCounter("kill").await(30, TimeUnit.SECONDS));
+          new WriteGaps(
+              vertx.sharedData().getCounter("kill").await(30, TimeUnit.SECONDS),
+              plan.rate() == 0
+                  ? Runnable::run
+                  : next -> vertx.setTimer(intervalMillis(), due -> next.run()));
       writes.begin();
       figures.put("lastLost", lastLost(vertx, () -> others.get(1).kill()));
       figures.put("withoutWrites", writes.longestNanos() / 1e6);
@@ -412,7 +416,7 @@ public final class ClusterRun {
   }
 
   /** How long after a kill requests were still sent to the dead node; 0 if none was lost. */
-  private static double lastLost(Vertx vertx, Outage kill) throws Exception {
+  private double lastLost(Vertx vertx, Outage kill) throws Exception {
     AtomicLong killed = new AtomicLong();
     Queue<Long> lost =
         lost(
@@ -425,15 +429,17 @@ public final class ClusterRun {
     return lost.stream().mapToLong(sent -> Math.max(0, sent - killed.get())).max().orElse(0) / 1e6;
   }
 
-  /**
-   * Sends a request every 2 ms, and returns the send times of those that failed during the outage.
-   */
-  private static Queue<Long> lost(Vertx vertx, Outage outage) throws Exception {
+  private long intervalMillis() {
+    return plan.rate() == 0 ? 2 : Math.max(1, 1_000 / plan.rate());
+  }
+
+  /** Sends requests regularly, and returns the send times of those that failed in the outage. */
+  private Queue<Long> lost(Vertx vertx, Outage outage) throws Exception {
     Queue<Long> lost = new ConcurrentLinkedQueue<>();
     DeliveryOptions patience = new DeliveryOptions().setSendTimeout(TIMEOUT_MILLIS);
     long asking =
         vertx.setPeriodic(
-            2,
+            intervalMillis(),
             tick -> {
               long sent = System.nanoTime();
               vertx.eventBus().request("work", "", patience).onFailure(problem -> lost.add(sent));

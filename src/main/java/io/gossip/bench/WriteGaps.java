@@ -1,15 +1,19 @@
 package io.gossip.bench;
 
 import io.vertx.core.shareddata.Counter;
+import java.util.concurrent.Executor;
 
 /** Increments a counter continuously, and records the longest time without a successful write. */
 final class WriteGaps {
   private final Counter counter;
+  private final Executor pace;
   private volatile long last = System.nanoTime();
   private volatile long longest;
   private volatile boolean enough;
 
-  WriteGaps(Counter counter) {
+  /** The executor starts each write after the first. */
+  WriteGaps(Counter counter, Executor pace) {
+    this.pace = pace;
     this.counter = counter;
   }
 
@@ -24,7 +28,7 @@ final class WriteGaps {
                 last = now;
               }
               if (!enough) {
-                begin();
+                pace.execute(this::begin);
               }
             });
   }

@@ -25,7 +25,7 @@ class WriteGapsTest {
                     counted.incrementAndGet() <= 3
                         ? Future.succeededFuture(counted.get())
                         : Promise.promise().future());
-    WriteGaps writes = new WriteGaps(counter);
+    WriteGaps writes = new WriteGaps(counter, Runnable::run);
     writes.begin();
     assertTrue(counted.get() > 3);
     long limit = Duration.ofMillis(200).toNanos();

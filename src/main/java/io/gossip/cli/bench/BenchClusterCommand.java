@@ -98,7 +98,7 @@ final class BenchClusterCommand implements Callable<Integer> {
       names = "--rate",
       paramLabel = "N",
       description = {
-        "Calls per second in the bus, put, get, lock, throughput and clients rows, up to 100000."
+        "Calls per second in all rows except calls and register, up to 100000."
             + " Each is timed from when it was due (default: 0, as fast as calls complete)."
       })
   private int rate;
