@@ -49,6 +49,15 @@ final class BenchCluster implements AutoCloseable {
     this.network = new FaultyNetwork(List.of(BenchNode.SENDER, HEALTHY, VICTIM));
   }
 
+  void configureKernels(String setting) throws IOException, InterruptedException {
+    for (String host : List.of(BenchNode.SENDER, HEALTHY, VICTIM)) {
+      ProcessBuilder command = network.on(host, new ProcessBuilder("sysctl", "-qw", setting));
+      if (command.inheritIO().start().waitFor() != 0) {
+        throw new IOException("the kernel does not accept " + setting);
+      }
+    }
+  }
+
   void start() throws IOException, InterruptedException {
     launch(HEALTHY, HEALTHY);
     launch(BenchNode.SENDER, BenchNode.SENDER);

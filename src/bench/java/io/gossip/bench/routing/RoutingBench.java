@@ -5,6 +5,7 @@ import io.gossip.bench.Comparison.Trial;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
 import picocli.CommandLine;
@@ -50,6 +51,9 @@ public final class RoutingBench implements Callable<Integer> {
           "Ping interval of the event bus in ms, with a 1 MiB send buffer; 0 for defaults.")
   private int pingMillis;
 
+  @Option(names = "--sysctl", description = "A kernel setting for each host, as net.NAME=VALUE.")
+  private List<String> kernelSettings = new ArrayList<>();
+
   @Option(names = "--logs", description = "Directory for the results and the node logs.")
   private Path logs = Path.of("target", "bench-routing");
 
@@ -63,6 +67,11 @@ public final class RoutingBench implements Callable<Integer> {
       System.err.println("--managers must list only gossip and hazelcast, was " + managers);
       return 2;
     }
+    // Other settings are not confined to a network namespace, and would change the machine.
+    if (!kernelSettings.stream().allMatch(setting -> setting.startsWith("net."))) {
+      System.err.println("--sysctl must start with net., was " + kernelSettings);
+      return 2;
+    }
     Comparison comparison = new Comparison(managers, logs, BenchCluster.JVM_FLAGS);
     comparison.run(managers, rounds, this::run);
     return comparison.finish();
@@ -70,6 +79,9 @@ public final class RoutingBench implements Callable<Integer> {
 
   private void run(Trial trial) throws IOException, InterruptedException {
     try (BenchCluster cluster = new BenchCluster(trial, pingMillis)) {
+      for (String setting : kernelSettings) {
+        cluster.configureKernels(setting);
+      }
       cluster.start();
       Thread.sleep(WARM_UP_MILLIS);
       outage(trial, cluster);
