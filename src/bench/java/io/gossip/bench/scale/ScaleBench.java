@@ -1,5 +1,6 @@
 package io.gossip.bench.scale;
 
+import io.gossip.bench.Comparison;
 import io.gossip.member.MemberEvent;
 import io.gossip.member.MemberEventType;
 import io.gossip.protocol.ProtocolConfig;
@@ -7,16 +8,16 @@ import io.gossip.sim.Conditions;
 import io.gossip.sim.Observer;
 import io.gossip.sim.SimPeer;
 import io.gossip.sim.Simulation;
+import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.lang.management.MemoryPoolMXBean;
 import java.lang.management.MemoryUsage;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
-import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Random;
@@ -36,9 +37,13 @@ public final class ScaleBench implements Observer {
   /** A zone loss takes about 1 GB at 1,000 members, and grows with the square of their number. */
   private static final int MAX_ZONE_LOSS = 2_000;
 
+  private interface Rows {
+    void add(String row, double sample) throws IOException;
+  }
+
   private final Simulation sim;
   private final Random random;
-  private final Map<String, List<Double>> rows;
+  private final Rows rows;
   private final Set<String> survivors = new LinkedHashSet<>();
   private MemberEventType awaited = MemberEventType.UPDATE;
   private long missingEvents;
@@ -46,33 +51,37 @@ public final class ScaleBench implements Observer {
   private long falseFailures;
   private double peakBytes;
 
-  private ScaleBench(long seed, Map<String, List<Double>> rows) {
+  private ScaleBench(long seed, Rows rows) {
     this.sim = new Simulation(seed, ProtocolConfig.lan(), Conditions.LAN);
     this.random = new Random(seed);
     this.rows = rows;
   }
 
-  public static void main(String[] args) {
+  public static void main(String[] args) throws IOException {
     if (args.length == 0
         || !Arrays.stream(args).allMatch(arg -> arg.matches("[1-9]\\d{1,4}:[1-9]\\d?"))) {
       System.err.println("usage: ScaleBench MEMBERS:SEEDS... (at least 10 members, as in 100:3)");
       System.exit(2);
     }
     // Static data must not count towards the heap of the first cluster.
-    new ScaleBench(0, new LinkedHashMap<>()).run(10);
+    new ScaleBench(0, (row, sample) -> {}).run(10);
+    List<String> sizes = Arrays.stream(args).map(arg -> arg.split(":", 2)[0]).toList();
+    Comparison comparison =
+        new Comparison(
+            sizes,
+            Path.of("target", "bench-scale"),
+            ManagementFactory.getRuntimeMXBean().getInputArguments());
     for (String arg : args) {
       String[] parts = arg.split(":", 2);
-      int members = Integer.parseInt(parts[0]);
-      Map<String, List<Double>> rows = new LinkedHashMap<>();
-      for (int seed = 1; seed <= Integer.parseInt(parts[1]); seed++) {
-        String trace = new ScaleBench(seed, rows).run(members);
-        System.out.printf("%d members, seed %d: trace %s%n", members, seed, trace);
-      }
-      rows.forEach((row, samples) -> System.out.printf("  %-45s %s%n", row, cell(samples)));
+      comparison.run(
+          List.of(parts[0]),
+          Integer.parseInt(parts[1]),
+          trial -> new ScaleBench(trial.round, trial::add).run(Integer.parseInt(trial.system)));
     }
+    System.exit(comparison.finish());
   }
 
-  private String run(int members) {
+  private void run(int members) throws IOException {
     long emptyHeap = usedHeap();
     sim.withoutHistory();
     sim.startFormed(members);
@@ -82,22 +91,23 @@ public final class ScaleBench implements Observer {
     sim.runFor(Math.max(WARMUP_SECONDS * 1_000L, members + 4_000L));
     long before = sentBytes();
     sim.runFor(IDLE_SECONDS * 1_000L);
-    add("Idle traffic per member, B/s", (sentBytes() - before) / (double) IDLE_SECONDS / members);
-    add("Heap per member, kB", (usedHeap() - emptyHeap) / 1_000.0 / members);
+    rows.add(
+        "Idle traffic per member, B/s", (sentBytes() - before) / (double) IDLE_SECONDS / members);
+    rows.add("Heap per member, kB", (usedHeap() - emptyHeap) / 1_000.0 / members);
     for (String name : pick(SAMPLES)) {
       Runnable update = () -> sim.setTags(name, Map.of("version", "2"));
-      add("Update reaches all, ms", millisUntil(MemberEventType.UPDATE, members, update));
+      rows.add("Update reaches all, ms", millisUntil(MemberEventType.UPDATE, members, update));
     }
     for (int i = 0; i < SAMPLES; i++) {
-      add("Killed process known to all, ms", millisToLose(1, true));
+      rows.add("Killed process known to all, ms", millisToLose(1, true));
     }
-    add("Silent process known to all, s", millisToLose(1, false) / 1_000);
+    rows.add("Silent process known to all, s", millisToLose(1, false) / 1_000);
     if (members <= MAX_ZONE_LOSS) {
-      add("Lost zone known to all, s", millisToLose(members / 3, false) / 1_000);
-      add("Peak traffic per member in that loss, kB/s", peakBytes / 1_000 / (members - SAMPLES));
+      rows.add("Lost zone known to all, s", millisToLose(members / 3, false) / 1_000);
+      rows.add(
+          "Peak traffic per member in that loss, kB/s", peakBytes / 1_000 / (members - SAMPLES));
     }
-    add("False failures", (double) falseFailures);
-    return sim.trace();
+    rows.add("False failures", (double) falseFailures);
   }
 
   private double millisToLose(int count, boolean killed) {
@@ -151,11 +161,6 @@ public final class ScaleBench implements Observer {
     return sim.traffic().bytes() + sim.traffic().headerBytes();
   }
 
-  private void add(String row, double sample) {
-    System.err.printf(Locale.ROOT, "%s: %.1f%n", row, sample);
-    rows.computeIfAbsent(row, name -> new ArrayList<>()).add(sample);
-  }
-
   private static long usedHeap() {
     System.gc();
     return ManagementFactory.getMemoryPoolMXBeans().stream()
@@ -163,12 +168,5 @@ public final class ScaleBench implements Observer {
         .filter(Objects::nonNull)
         .mapToLong(MemoryUsage::getUsed)
         .sum();
-  }
-
-  private static String cell(List<Double> samples) {
-    double[] sorted = samples.stream().mapToDouble(Double::doubleValue).sorted().toArray();
-    int last = sorted.length - 1;
-    double median = (sorted[last / 2] + sorted[(last + 1) / 2]) / 2;
-    return String.format(Locale.ROOT, "%.1f (%.1f-%.1f)", median, sorted[0], sorted[last]);
   }
 }
