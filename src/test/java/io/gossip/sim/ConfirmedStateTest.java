@@ -66,8 +66,13 @@ class ConfirmedStateTest {
   @Test
   @LongSimulation
   void allChangesAreConfirmedWithThirtyPercentLoss() {
-    List<Long> took = confirmations(group(2, 100, Conditions.LAN.withLoss(0.3)), 20);
-    assertTrue(took.get(10) <= 500, took.toString());
+    // The median of a single seed varies by 150 ms.
+    List<Long> took = new ArrayList<>();
+    for (int seed = 1; seed <= 5; seed++) {
+      took.addAll(confirmations(group(seed, 100, Conditions.LAN.withLoss(0.3)), 20));
+    }
+    took.sort(null);
+    assertTrue(took.get(50) <= 500, took.toString());
   }
 
   @Test
