@@ -34,6 +34,11 @@ public final class Worker implements AutoCloseable {
     return new ProcessBuilder(ChildProcess.java(flags, main, arguments));
   }
 
+  /** A port that the kernel gives to no other socket before a worker binds it. */
+  public static int freePort() throws IOException {
+    return ClusterBench.freePorts(1).get(0);
+  }
+
   public long pid() {
     return process.pid();
   }

@@ -4,8 +4,6 @@ import io.gossip.bench.Comparison;
 import io.gossip.bench.Worker;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -89,7 +87,7 @@ final class Run implements AutoCloseable {
 
   private Worker launch(boolean serves) throws IOException {
     int number = members.size();
-    int port = freePort();
+    int port = Worker.freePort();
     if (number == 0) {
       seedPort = port;
     }
@@ -105,12 +103,6 @@ final class Run implements AutoCloseable {
   private static Worker ready(Worker member) throws Exception {
     member.answer();
     return member;
-  }
-
-  private static int freePort() throws IOException {
-    try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-      return socket.getLocalPort();
-    }
   }
 
   @Override
