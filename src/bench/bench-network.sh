@@ -48,8 +48,9 @@ measure() {
   local java=${JAVA_HOME:+$JAVA_HOME/bin/}java failed=0
   add_delay
   check_delay before
-  "$java" io.gossip.cli.Main bench cluster --managers gossip,hazelcast --rows put,lock,requests \
-    --value-bytes 10 --rate "$rate" --repeat "$rounds" --warm-up 8s --duration 5s \
+  "$java" io.gossip.cli.Main bench cluster --managers gossip,hazelcast \
+    --rows put,lock,requests,kill --value-bytes 10 \
+    --rate "$rate" --repeat "$rounds" --warm-up 8s --duration 5s \
     --append "$out/cluster.json" >/dev/null || failed=1
   "$java" io.gossip.cli.Main bench table "$out/cluster.json" || failed=1
   "$java" io.gossip.bench.keyed.KeyedBench --systems "$systems" --rate "$rate" --rounds "$rounds" \
