@@ -101,6 +101,7 @@ public final class EagerPush {
     int sent = sendOutsideTree(now, updates, out);
     for (Heard heard : fresh) {
       heard.countSent(sent, context.retransmitLimit());
+      heard.markForwarded();
     }
   }
 
@@ -115,7 +116,7 @@ public final class EagerPush {
   }
 
   /**
-   * Applies a wave and forwards the updates that were new to its range.
+   * Applies a wave and forwards its updates to its range, each only once.
    *
    * @param apply passes a message to its handler
    */
@@ -127,8 +128,8 @@ public final class EagerPush {
       context.noteDuplicate(update.message());
       if (context.rumours().pass(now, update, () -> apply.accept(update.message()))) {
         fresh.add(update);
-        onward.add(update);
-      } else if (isKnownNotice(update.message())) {
+      }
+      if (wave.until() != null && claimForwarding(update.message())) {
         onward.add(update);
       }
     }
@@ -145,11 +146,13 @@ public final class EagerPush {
   }
 
   /**
-   * A redundant copy can overtake the wave. Digests repair other updates, but the range would lose
-   * the messages of a burst, because they are displaced before it can request them.
+   * A known update is forwarded too: a redundant copy or a repair can overtake the wave, and the
+   * range would then wait for gossip. A notice is forwarded with every wave, because those of a
+   * burst are displaced before the range can request them.
    */
-  private boolean isKnownNotice(GossipMessage message) {
-    return message instanceof Notice && context.rumours().get(RumourId.of(message)) != null;
+  private boolean claimForwarding(GossipMessage message) {
+    Heard heard = context.rumours().get(RumourId.of(message));
+    return heard != null && (heard.markForwarded() || message instanceof Notice);
   }
 
   /** Whether the member list is still on its way. Without it, no range can be served. */
@@ -181,11 +184,9 @@ public final class EagerPush {
           packer.send(packet, branch.until(), branch.to(), out);
         }
       }
-      // One redundant copy goes to a random branch, in case that is lost. Only a leaf may get it:
-      // a peer that knows the update before its wave arrives does not serve its range.
+      // One redundant copy goes to a random peer, in case a branch is lost.
       if (!leavesOnly && context.budget().take(now)) {
-        int branch = context.random().nextInt(context.fanOut());
-        packer.send(packet, null, Tree.leaf(range, context.fanOut(), branch), out);
+        packer.send(packet, null, range.get(context.random().nextInt(range.size())), out);
       }
     }
   }

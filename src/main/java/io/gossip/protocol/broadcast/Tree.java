@@ -38,11 +38,6 @@ final class Tree {
     return tree.branches;
   }
 
-  /** The last member of one part of a range, which serves no other member at any depth. */
-  static Entry leaf(List<Entry> range, int fanOut, int part) {
-    return range.get((int) ((long) range.size() * (part + 1) / fanOut) - 1);
-  }
-
   private void split(List<Entry> range) {
     int n = range.size();
     if (n <= DIRECT * fanOut) {

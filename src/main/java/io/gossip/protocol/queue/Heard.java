@@ -33,6 +33,8 @@ public final class Heard {
   /** Times that others told it us, once we had it. */
   int echoes;
 
+  private boolean forwarded;
+
   Heard(int id, Encoded rumour, long at, BroadcastQueue queue, String key) {
     this.id = id;
     this.rumour = rumour;
@@ -54,6 +56,13 @@ public final class Heard {
   /** Counts one sign that another member has it. */
   public void countEcho() {
     echoes++;
+  }
+
+  /** Records that it is sent along the tree. Returns false if it was sent before or is outdated. */
+  public boolean markForwarded() {
+    boolean first = !forwarded && !outdated;
+    forwarded = true;
+    return first;
   }
 
   public boolean missed() {

@@ -11,6 +11,7 @@ import io.gossip.member.MemberState;
 import io.gossip.message.Alive;
 import io.gossip.message.Announcement;
 import io.gossip.message.Announcement.Carried;
+import io.gossip.message.Dead;
 import io.gossip.message.Encoded;
 import io.gossip.message.GossipMessage;
 import io.gossip.message.Ping;
@@ -28,7 +29,6 @@ import io.gossip.protocol.queue.Heard;
 import io.gossip.protocol.table.Entry;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 import org.junit.jupiter.api.BeforeEach;
@@ -88,24 +88,6 @@ class WavesTest {
     assertEquals(peer.core.fanOut() + 1, out.packets.size());
   }
 
-  /** A peer that knew the update before its wave would not serve its own range. */
-  @Test
-  void theRedundantCopyGoesToTheLastMemberOfARange() {
-    for (String suspect : names.subList(50, 58)) {
-      out.clear();
-      receive("m69", wave("m60", new Suspect(3, suspect, "m31")));
-
-      List<String> lastMembers =
-          out.packets.stream()
-              .map(packet -> packet.first(Wave.class).until())
-              .filter(Objects::nonNull)
-              .map(new TreeSet<>(names)::lower)
-              .toList();
-      String copied = peer.core.members().at(out.packets.get(peer.core.fanOut()).to()).name();
-      assertTrue(lastMembers.contains(copied), copied + " is not among " + lastMembers);
-    }
-  }
-
   @Test
   void aSmallRangeIsServedDirectlyExceptForTheSender() {
     receive("m12", wave("m15", NEWS));
@@ -114,9 +96,25 @@ class WavesTest {
   }
 
   @Test
-  void knownUpdatesAndThoseWithoutARangeAreNotForwarded() {
+  void anUpdateThatOvertookItsWaveIsForwardedOnce() {
     receive("m12", wave(null, NEWS));
-    receive("m12", wave("m60", NEWS));
+    assertEquals(List.of(), out.packets);
+
+    receive("m69", wave("m60", NEWS));
+    assertEquals(new TreeSet<>(names.subList(0, 50)), reached());
+
+    out.clear();
+    receive("m68", wave("m60", NEWS));
+    assertEquals(List.of(), out.packets);
+  }
+
+  @Test
+  void anOutdatedUpdateIsNotForwarded() {
+    receive("m12", wave(null, NEWS));
+    receive("m12", wave(null, new Dead(3, "m30", "m31")));
+    out.clear();
+
+    receive("m69", wave("m60", NEWS));
     assertEquals(List.of(), out.packets);
   }
 
