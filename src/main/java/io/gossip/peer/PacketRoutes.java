@@ -91,6 +91,9 @@ public final class PacketRoutes {
 
     /** Calls {@link #due} once. */
     void wakeAfter(long millis);
+
+    /** Cancels the pending call of {@link #due}. */
+    void cancelWakeup();
   }
 
   /** When packets take links. */
@@ -308,8 +311,8 @@ public final class PacketRoutes {
     if (route.reported() && !retests.remove(route) && retests.isEmpty()) {
       // A firewall rule rarely concerns one member, and the next probe may be minutes away.
       routes.values().stream().filter(Route::reported).forEach(retests::add);
-      wake(patienceMillis());
     }
+    wake(patienceMillis());
   }
 
   /** Continues the tests. */
@@ -380,11 +383,15 @@ public final class PacketRoutes {
     return Math.max(least, Math.min(Math.round(1.5 * slowestMillis), probeTimeoutMillis / 2));
   }
 
+  /** Keeps a timer only while a test is open, or each answered probe would wake an idle peer. */
   private void wake(long millis) {
-    if (!waking && !(undecided.isEmpty() && retests.isEmpty())) {
-      waking = true;
+    boolean needed = !undecided.isEmpty() || !retests.isEmpty();
+    if (needed && !waking) {
       network.wakeAfter(millis);
+    } else if (waking && !needed) {
+      network.cancelWakeup();
     }
+    waking = needed;
   }
 
   /** Whether the latest tests say that a ping to the address gets its ack only over a link. */

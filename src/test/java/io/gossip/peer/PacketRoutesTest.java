@@ -47,6 +47,7 @@ class PacketRoutesTest {
     probe(a, b, 60);
 
     assertEquals(60, a.datagrams);
+    assertEquals(0, a.wakeups + b.wakeups);
     assertEquals(0, a.copies + b.copies);
   }
 
@@ -265,6 +266,8 @@ class PacketRoutesTest {
     long seqNo;
     int datagrams;
     int copies;
+    int wakeups;
+    int timer;
 
     Host(Mode mode) {
       hosts.put(address, this);
@@ -321,7 +324,20 @@ class PacketRoutesTest {
 
     @Override
     public void wakeAfter(long millis) {
-      after(millis, () -> routes.due(now));
+      int id = ++timer;
+      after(
+          millis,
+          () -> {
+            if (id == timer) {
+              wakeups++;
+              routes.due(now);
+            }
+          });
+    }
+
+    @Override
+    public void cancelWakeup() {
+      timer++;
     }
   }
 }

@@ -29,6 +29,7 @@ final class SimulatedFallback implements PacketPath, PacketRoutes.Network {
   private final long staleMillis;
   private final PacketRoutes routes;
   private final Map<MemberAddress, Link> links = new HashMap<>();
+  private int timer;
 
   SimulatedFallback(
       SimulatedHosts hosts, SimPeer peer, ProtocolConfig protocol, PacketRoutes.Mode mode) {
@@ -81,7 +82,19 @@ final class SimulatedFallback implements PacketPath, PacketRoutes.Network {
 
   @Override
   public void wakeAfter(long millis) {
-    after(millis, () -> routes.due(peer.now()));
+    int id = ++timer;
+    after(
+        millis,
+        () -> {
+          if (id == timer) {
+            routes.due(peer.now());
+          }
+        });
+  }
+
+  @Override
+  public void cancelWakeup() {
+    timer++;
   }
 
   /** Runs an input of this process after a time, and after any pause. */

@@ -140,6 +140,11 @@ public final class PacketFallback implements PacketRoutes.Network {
     timer = context.owner().setTimer(millis, id -> wake(dueAt));
   }
 
+  @Override
+  public void cancelWakeup() {
+    context.owner().cancelTimer(timer);
+  }
+
   private void wake(long dueAt) {
     if (datagrams.postpones(now(), dueAt)) {
       timer = context.owner().setTimer(1, id -> wake(dueAt));
@@ -187,7 +192,7 @@ public final class PacketFallback implements PacketRoutes.Network {
 
   /** Closes the outbound links. The inbound ones close with the streams. */
   public void close() {
-    context.owner().cancelTimer(timer);
+    cancelWakeup();
     reporter.stop();
     outbound.close();
   }
