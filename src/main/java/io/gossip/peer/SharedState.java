@@ -173,7 +173,7 @@ final class SharedState {
       return 0;
     }
     long token = nextToken();
-    catchUp.request(now, token, out);
+    catchUp.request(now, token, patient, out);
     return token;
   }
 

@@ -12,6 +12,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 
 /**
@@ -61,8 +62,8 @@ final class StateCatchUp {
 
   private long widenUntil = Long.MAX_VALUE;
 
-  /** Whether a comparison for a caller has ended. */
-  private boolean caughtUp;
+  /** The token of the first request that must not rely on a single member. */
+  private OptionalLong widened = OptionalLong.empty();
 
   private Optional<MemberAddress> seed = Optional.empty();
   private long since;
@@ -85,8 +86,13 @@ final class StateCatchUp {
 
   /**
    * Requests a comparison. It starts with the next input, so it cannot end before this one does.
+   *
+   * @param patient false for the caller of a join, which takes no keys and needs only one member
    */
-  void request(long now, long token, Door out) {
+  void request(long now, long token, boolean patient, Door out) {
+    if (patient && widened.isEmpty()) {
+      widened = OptionalLong.of(token);
+    }
     add(now, token);
     requesting = true;
     out.wakeAfter(0, new StateWakeup.CatchUpDue());
@@ -181,12 +187,12 @@ final class StateCatchUp {
   }
 
   /**
-   * Continues the first comparison for which a caller waits, because its partner may have just
-   * started too. Two peers that start together would otherwise catch up with each other, find no
-   * servers, and take all keys and singletons.
+   * Continues the first comparison for a patient caller, because its partner may have just started
+   * too. Two peers that start together would otherwise catch up with each other, find no servers,
+   * and take all keys and singletons.
    */
   private boolean widen(long now, MemberAddress partner, Door out) {
-    if (caughtUp || served.stream().allMatch(token -> token == NOBODY)) {
+    if (widened.isEmpty() || !served.contains(widened.getAsLong())) {
       return false;
     }
     widenUntil = Math.min(widenUntil, now + WIDEN_MILLIS);
@@ -234,7 +240,6 @@ final class StateCatchUp {
     nextAt = Long.MIN_VALUE;
     for (long token : ended) {
       if (token != NOBODY) {
-        caughtUp = true;
         out.confirmed(token, List.of());
       }
     }

@@ -98,6 +98,26 @@ class ConfirmedStateTest {
     assertTrue(took.get(0) <= 20, took.toString());
   }
 
+  @Test
+  void aJoinAsksOneMemberAndTheFirstServiceStillAsksSeveral() {
+    Simulation group = group(3, 10, Conditions.LAN);
+    SimPeer peer = group.peer("peer-0");
+    group.runFor(10_000); // until the monitoring connections are open
+    long before = group.traffic().streams();
+
+    peer.input(
+        () -> {
+          long token = peer.peer().state().catchUp(peer.now(), false, peer.effects());
+          peer.state().await(token, missing -> {});
+        });
+    group.runFor(200);
+    assertEquals(1, group.traffic().streams() - before);
+
+    peer.state().onceInStep(() -> {});
+    group.runFor(200);
+    assertEquals(1 + 8, group.traffic().streams() - before);
+  }
+
   /** A random draw can miss the only other member, which must not count as being alone. */
   @Test
   void aPeerHasNotCaughtUpWhileTheOnlyOtherMemberStalls() {
