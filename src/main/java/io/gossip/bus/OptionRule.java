@@ -6,14 +6,10 @@ import io.vertx.core.json.JsonObject;
 import java.lang.reflect.Method;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.Type;
-import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.regex.MatchResult;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
@@ -21,10 +17,6 @@ import java.util.stream.Stream;
  * value that may be a key is not shown.
  */
 public final class OptionRule {
-  private static final Pattern BASE64 = Pattern.compile("[A-Za-z0-9+/]{22,}={0,2}");
-
-  private static final Pattern UNUSUAL = Pattern.compile("[^/].*[0-9+/].*");
-
   private static final int LONGEST_SHOWN = 300;
 
   private OptionRule() {}
@@ -123,28 +115,7 @@ public final class OptionRule {
 
   /** A value for a message; what may be a key in it is left out, as messages go to logs. */
   public static String shown(Object value) {
-    return BASE64.matcher(UserJson.shown(value)).replaceAll(OptionRule::masked);
-  }
-
-  private static String masked(MatchResult found) {
-    String text = found.group();
-    // Without padding it may as well be the name of an option or a path.
-    if (text.endsWith("=") || UNUSUAL.matcher(text).matches()) {
-      return masked(text);
-    }
-    return Matcher.quoteReplacement(text);
-  }
-
-  private static String masked(String text) {
-    try {
-      int bytes = Base64.getDecoder().decode(text).length;
-      if (bytes == 16 || bytes == 24 || bytes == 32) {
-        return "(a string of " + text.length() + " characters)";
-      }
-    } catch (IllegalArgumentException e) {
-      // No base64, and so no key.
-    }
-    return Matcher.quoteReplacement(text);
+    return KeyMask.apply(UserJson.shown(value));
   }
 
   private static Map<String, Type> types(Class<?> options) {
