@@ -23,7 +23,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Keeps this node's {@link NodeReport}, and tells the others when they need it. In a healthy
- * cluster only the leader announces. A node that has spoken once keeps its announcement true.
+ * cluster only the leader announces. A node that has announced once keeps its announcement up to
+ * date.
  */
 final class Announcer {
   /** Long enough for several elections to fail. */
@@ -160,7 +161,8 @@ final class Announcer {
   private NodeReport refresh(GroupView view, boolean meeting) {
     verdict = host.now() < verdictUntil ? verdict : null;
 
-    // What a stalled disk has not stored is no copy that others may rely on.
+    // A node whose disk has stalled may not have stored its data, so others must not rely on its
+    // copy.
     boolean stalled = persistence.stalled();
     NodeReport last = report;
     NodeReport next =
@@ -215,7 +217,8 @@ final class Announcer {
     long now = host.now();
     GroupView view = Objects.requireNonNull(local.effectiveView());
     if (now - leadingAt >= settings.restartMillis() && view.voters().size() == 1) {
-      // The other node has recovered meanwhile, and it is the one that has served.
+      // This sole voter has stalled for restartMillis, so another node may have recovered and
+      // served calls meanwhile. This group must not appear to have kept its quorum.
       staleUntil = now + STALE_MILLIS;
     }
     leadingAt = local.leads() ? now : Long.MAX_VALUE;

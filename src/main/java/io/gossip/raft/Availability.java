@@ -118,7 +118,7 @@ final class Availability {
 
   State state() {
     long limit = host.now() - FAILING_MILLIS;
-    // Calls that have waited for the first election say nothing against its winner.
+    // The time that calls have waited for the first election is not blamed on the new leader.
     long waitingSince = Math.max(requests.waitingSince(), firstLeaderAt);
     if (Math.min(waitingSince, Math.min(leaderlessSince, writingSince)) > limit) {
       return State.WORKING;

@@ -91,7 +91,9 @@ final class Bootstrap {
     paxos.restore(vote);
   }
 
-  /** This node has changed to a group whose successors have nothing to do with its last vote. */
+  /**
+   * Discards the last vote after a change of group, because it concerned another group's successor.
+   */
   void forget() {
     persistence.saveVote(paxos.forget());
   }

@@ -89,7 +89,7 @@ public final class Consensus {
   private boolean unavailable;
   private boolean closed;
 
-  /** Creates it. With a storage, {@link #restore} must be the first call. */
+  /** Connects the parts. With a storage, {@link #restore} must be the first call. */
   public Consensus(Host host, Settings settings, @Nullable Storage storage) {
     this.host = host;
     this.settings = settings;

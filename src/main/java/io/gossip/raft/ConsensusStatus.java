@@ -206,7 +206,7 @@ public final class ConsensusStatus {
 
   private DataConflict.Body describe(Body body, List<Body> all) {
     DataSummary data = body.data();
-    // A voter that is present but has no copy of this data has changed sides.
+    // A voter that is present but has no copy of this data now follows another group.
     Stream<String> voters =
         body.view().voterNodes().stream()
             .filter(

@@ -15,7 +15,10 @@ final class Disks {
   private static final Logger LOG = LoggerFactory.getLogger(LogCategory.RAFT);
   private static final long RETRY_MILLIS = 1_000;
 
-  /** Nodes tell their flush time only when they are slow to answer, so a figure must expire. */
+  /**
+   * How long a reported flush time is valid. Nodes report it only while they are slow to respond,
+   * so no later report may correct it.
+   */
   private static final long FIGURE_MILLIS = 30_000;
 
   private static final int MAX_NODES = 64;

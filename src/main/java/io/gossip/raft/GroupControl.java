@@ -153,7 +153,7 @@ final class GroupControl {
     return copy == null || earlier ? copy : copy.asLastResort();
   }
 
-  // What other nodes say
+  // Input from other nodes
 
   /** Handles a view, which an older node sends without a report. */
   void heard(GroupView view, @Nullable NodeReport report) {
@@ -246,7 +246,10 @@ final class GroupControl {
     }
   }
 
-  /** An entry that is requested after a copy was made commits only behind all that it holds. */
+  /**
+   * Asks the leader to commit an entry. That entry follows all those in the spare copy, so its
+   * commit proves that the group no longer needs the copy.
+   */
   private void requestCommit() {
     if (commit.isDone()) {
       DataCopy spare = local.spare();

@@ -162,7 +162,8 @@ final class LocalReplica implements CallerContext {
   }
 
   /**
-   * Whether it has less than it acknowledged. A sole voter has stored the entry that made it one.
+   * Whether the replica has lost entries that it acknowledged. A sole voter must at least have the
+   * entry that made it the sole voter.
    */
   private boolean behind(Replica checked) {
     GroupView known = views.known();

@@ -94,7 +94,7 @@ final class OlderMerge {
       return;
     }
     if (host.featureLevel(view.leader()) == 0) {
-      return; // It cannot decide. The copy waits for a leader that can.
+      return; // A leader at level 0 ignores offers, so the copy waits for a newer leader.
     }
     outbox.send(view.leader(), describe(view.group(), superseded.group, superseded.copy));
   }

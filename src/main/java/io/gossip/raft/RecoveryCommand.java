@@ -140,7 +140,7 @@ final class RecoveryCommand {
             || (recovered
                 && view.group().startedEmpty()
                 && view.group().founder().equals(host.self()));
-    // The most advanced copy may be on a node that has not changed sides yet.
+    // The most advanced copy may be on a node that does not follow the chosen group yet.
     boolean united = chosen && !situation.undecided();
     situation.declareLostUntil(united ? request.deadline : Long.MIN_VALUE);
     if (request.keep == null

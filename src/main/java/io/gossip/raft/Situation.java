@@ -36,7 +36,7 @@ final class Situation {
   /** How long the nodes of a group without a leader get to report their copies. */
   private static final long SETTLE_MILLIS = 500;
 
-  /** A meeting that takes longer is reported as a conflict. */
+  /** Groups that see each other for longer than this without merging are reported as a conflict. */
   private static final long OVERDUE_MILLIS = 10_000;
 
   /** Older nodes do not withdraw a view when they leave its group. */
@@ -92,7 +92,7 @@ final class Situation {
         (old, next) -> view.newerThan(old.view) ? next : new OlderView(old.view, next.heardAt));
   }
 
-  /** Treats a missing quorum as lost until the given time, on the word of an operator. */
+  /** Treats a missing quorum as lost until the given time, at an operator's request. */
   void declareLostUntil(long time) {
     declaredUntil = time;
   }
@@ -141,7 +141,7 @@ final class Situation {
     return tokenFloor;
   }
 
-  /** Starts the meeting anew, because this node has changed sides. */
+  /** Restarts the timing of the meeting, because this node now follows another group. */
   void joined(Group group) {
     olderViews.remove(group);
     metAt.clear();
@@ -300,7 +300,10 @@ final class Situation {
     return !GroupRules.conflicts(now(), true).isEmpty();
   }
 
-  /** What an operator calls a body: its data ID, and its origin if that is ambiguous. */
+  /**
+   * The ID by which an operator names a body of data: its data ID, plus its origin if that ID is
+   * ambiguous.
+   */
   static String id(Body body, List<Body> all) {
     Group group = body.group();
     return all.stream().filter(each -> each.group().related(group)).count() > 1

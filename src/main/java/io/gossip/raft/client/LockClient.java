@@ -366,7 +366,8 @@ public final class LockClient {
         (missed, problem) -> {
           queue.polling = false;
           openPolls--;
-          // One accident usually affects many waiters, which must not need a round each.
+          // A fault that loses one notification usually loses many, so the next waiters are polled
+          // at once instead of one per round.
           if (problem == null && missed) {
             host.soon(
                 () -> {

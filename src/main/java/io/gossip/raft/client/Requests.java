@@ -267,7 +267,8 @@ public final class Requests {
     lane.waitingSince = lane.size() == 1 ? Long.MAX_VALUE : now;
     Lane other = lane.equals(data) ? locks : data;
     if (other.size() == 0) {
-      // If its calls have timed out, there may never be another one to end their wait.
+      // The other lane's calls may have timed out. Without a further call in that lane, it would
+      // count as waiting forever.
       other.waitingSince = Long.MAX_VALUE;
     }
     lane.answeredAt = now;

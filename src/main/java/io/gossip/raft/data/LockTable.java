@@ -21,7 +21,10 @@ final class LockTable {
       return new RequestId(owner.node(), owner.life(), owner.number());
     }
 
-    /** The life is part of it, so that no call can release a lock that was granted in another. */
+    /**
+     * The request that an operation refers to. It includes the caller's life, so that no call can
+     * release a lock that was granted in another life.
+     */
     static RequestId referredToBy(Operation operation) {
       Caller caller = operation.caller();
       return new RequestId(caller.node(), caller.life(), operation.lockRequest());

@@ -73,7 +73,8 @@ final class Elections {
     }
     clock.skipLeaderTimeout();
     if (lastRequest != null && host.now() - lastRequestAt < REQUEST_MILLIS) {
-      // Its sender knew of the crash earlier, and was refused because the leader seemed alive.
+      // Repeats the last pre-vote request. Its sender learned of the crash earlier, and was refused
+      // because the leader still seemed alive.
       raft.handle(lastRequest);
     } else if (turn(voters) == 0) {
       checkLeader.run();
@@ -104,8 +105,8 @@ final class Elections {
         yieldedAt = host.now();
       }
     } else if (led && !self.equals(raft.getTerm().getLeaderEndpoint())) {
-      // A follower that refuses a shorter log stands itself if its leader is overdue. One without a
-      // leader may just have voted, and would interrupt that election.
+      // A follower that refuses a shorter log starts its own election if its leader is overdue. One
+      // without a leader may just have voted, and would interrupt that election.
       checkLeader.run();
     }
   }

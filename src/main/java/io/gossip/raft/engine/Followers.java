@@ -62,7 +62,7 @@ public final class Followers {
 
   private @Nullable Endpoint added;
 
-  /** Creates it, with the time that disks add to a response. */
+  /** Creates the tracker, with the time that disks add to a response. */
   public Followers(Host host, Outbox outbox, LongSupplier diskMillis) {
     this.diskMillis = diskMillis;
     this.outbox = outbox;

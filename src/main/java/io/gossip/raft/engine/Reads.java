@@ -23,7 +23,7 @@ final class Reads {
   private int readTerm = -1;
 
   /**
-   * Creates it.
+   * Creates the read path of one replica.
    *
    * @param formsMajority whether this replica leads, and is a majority together with the witness
    */

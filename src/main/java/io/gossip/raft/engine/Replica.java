@@ -93,7 +93,7 @@ public final class Replica {
   private int followersTerm;
 
   /**
-   * Starts it. One of the first voters looks for a leader; any other waits to be added.
+   * Starts the replica. One of the first voters looks for a leader; any other waits to be added.
    *
    * @param mayContact whether messages may be sent to a node
    * @param flushMillis how long a majority of the given voters takes to flush
@@ -296,7 +296,7 @@ public final class Replica {
     raft.handle(ownTerm ? followers().received(message) : message);
   }
 
-  /** Whether it no longer belongs to the group. */
+  /** Whether this replica has ended, has failed or was removed from the group. */
   public boolean over() {
     return data.stopped() || RaftNodeStatus.isTerminal(raft.getStatus());
   }
@@ -309,7 +309,7 @@ public final class Replica {
     return over() ? null : (Endpoint) raft.getTerm().getLeaderEndpoint();
   }
 
-  /** Who belongs to the group as far as this replica knows. */
+  /** The group's committed membership, as far as this replica knows. */
   public GroupView view() {
     return view(raft.getCommittedMembers());
   }
@@ -398,7 +398,7 @@ public final class Replica {
     elections.leaderGone(effectiveView().voterNodes());
   }
 
-  /** Stops it, and returns its data including the rest of the log. Call it once. */
+  /** Stops the replica, and returns its data including the rest of the log. Call it once. */
   public @Nullable DataCopy end() {
     ignore(raft.terminate());
     data.end();

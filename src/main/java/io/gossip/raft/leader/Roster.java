@@ -12,7 +12,10 @@ import org.jspecify.annotations.Nullable;
 public final class Roster {
   private record Leave(String run, boolean canWait) {}
 
-  /** How long a refusal of a node with a stalled disk holds. Only a group has reports. */
+  /**
+   * How long a node counts as stalled after it has declined a replica because of its disk. Node
+   * reports also show a stall, but they exist only once there is a group.
+   */
   private static final long STALLED_MILLIS = 3_000;
 
   private final Host host;
@@ -79,7 +82,7 @@ public final class Roster {
   /** Sets the group for which nodes are chosen. */
   public void follow(Group next) {
     if (group != null && !group.related(next)) {
-      // Some refusals concerned the previous data.
+      // A node that declined a replica of the previous data may accept one of the new data.
       unable.keySet().removeIf(node -> !node.equals(host.self()));
     }
     group = next;

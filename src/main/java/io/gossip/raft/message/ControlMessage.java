@@ -89,7 +89,7 @@ public sealed interface ControlMessage {
     void onRemoveVoter(String from, RemoveVoter message);
   }
 
-  /** Encodes it without copying its large values yet. */
+  /** Encodes the message without copying its large values yet. */
   default ByteWriter encode(String sender) {
     ByteWriter out = new ByteWriter().number(type()).text(sender);
     write(out);

@@ -51,7 +51,7 @@ public final class Outbox {
   private final Map<String, NavigableMap<Long, ControlMessage>> delayed = new HashMap<>();
 
   /**
-   * Creates it.
+   * Creates the outbox of one node.
    *
    * @param stalled whether the disk has stopped flushing. Messages that would have to wait for it
    *     are then dropped.

@@ -42,7 +42,7 @@ public final class Operation {
     LOCK,
     GIVE_UP,
     UNLOCK,
-    // What the leader itself adds
+    // Entries that the leader creates
     TIME,
     GONE,
     BATCH,
@@ -282,7 +282,7 @@ public final class Operation {
     return first;
   }
 
-  // What the leader itself adds
+  // Entries that the leader creates
 
   /** A {@code TIME} entry that records how far the time of the log is ahead of the clocks. */
   public static Operation recordClockSkew(long millis) {
@@ -391,7 +391,7 @@ public final class Operation {
         in.number());
   }
 
-  /** Roughly how many bytes it takes. */
+  /** The approximate size in bytes. */
   public int size() {
     return 64 + name.length() + key.length() + value.length() + expected.length();
   }

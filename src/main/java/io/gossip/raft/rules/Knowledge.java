@@ -82,7 +82,7 @@ public record Knowledge(
    */
   public record Voters(
       boolean present, boolean ended, boolean handedOver, boolean overdue, boolean declaredLost) {
-    /** Of a group that has its quorum. */
+    /** The voters of a group that has its quorum. */
     public static final Voters PRESENT = new Voters(true, false, false, false, false);
   }
 }
