@@ -26,7 +26,7 @@ final class KeyedDepartures implements Shareable {
   private final Context context;
   private final List<Departure.Service> services = new CopyOnWriteArrayList<>();
 
-  /** By the future of their leave. */
+  /** The departures in progress, by the future of the peer's leave. */
   private final Map<Future<?>, Departure> leaves = new HashMap<>();
 
   private KeyedDepartures(Vertx vertx) {

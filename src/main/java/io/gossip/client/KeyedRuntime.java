@@ -264,7 +264,7 @@ final class KeyedRuntime {
       member.members(all);
     }
 
-    // The member receives these two as events, which have the evidence.
+    // KeyedMember receives these two changes as member events, which include the evidence.
     @Override
     public void member(Member changed) {}
 

@@ -130,7 +130,7 @@ record KeyedWorker<S>(
     return new ActiveKey(task.key(), task.token());
   }
 
-  @SuppressWarnings({"unchecked", "NullAway"}) // It is what this worker's loader has returned.
+  @SuppressWarnings({"unchecked", "NullAway"}) // The state comes from this worker's loader.
   private S stateOf(Task task) {
     return (S) task.state();
   }

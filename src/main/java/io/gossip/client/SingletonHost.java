@@ -173,12 +173,12 @@ final class SingletonHost extends ContextScheduler implements Host {
 
     @Override
     public void member(Member member) {
-      // The key has received the event.
+      // LiveKey receives this change as a member event.
     }
 
     @Override
     public void forget(String name) {
-      // The key has received the event.
+      // LiveKey receives this change as a member event.
     }
 
     @Override

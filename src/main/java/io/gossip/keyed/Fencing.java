@@ -29,10 +29,12 @@ final class Fencing {
   /** How long after the start of its last successful read a server may run requests. */
   static final long LEASE_MILLIS = 3_000;
 
-  /** How long an application must stay in the roster. */
+  /**
+   * How long an applicant's entry must stay in the roster before it replaces the listed servers.
+   */
   static final long APPLICATION_MILLIS = 5_000;
 
-  /** The pause after an application that was deleted. */
+  /** How long an applicant waits before it applies again after its entry was deleted. */
   static final long REAPPLY_MILLIS = 10_000;
 
   private static final long RENEW_MILLIS = 1_000;
@@ -43,7 +45,7 @@ final class Fencing {
   /** The time that the first server has to remove a departed one, before all others try. */
   private static final long FIRST_TURN_MILLIS = 300;
 
-  /** The time that a listed server has to speak once its member has returned. */
+  /** How long a listed server has to make contact after its member has returned. */
   private static final long RETURN_MILLIS = 2_000;
 
   private static final long NEVER = Long.MAX_VALUE;
@@ -206,7 +208,8 @@ final class Fencing {
     if (roster.quorum() && !removed) {
       return true;
     }
-    // A server that returns adds itself at about the time at which it speaks to this one.
+    // A returning server adds itself to the roster at about the time that it contacts this one, and
+    // must not be removed again in between.
     Peer peer = peers.find(silent.session());
     boolean returning = peer != null && peer.live() && now < peer.returnedAt + RETURN_MILLIS;
     boolean unopposed =
@@ -280,7 +283,8 @@ final class Fencing {
     leaseEnd = lastStart + LEASE_MILLIS;
     leases.removeIf(lease -> now >= lease.end);
     boolean changed = read.token() != roster.token();
-    // Every successor of the known roster has replaced that one or a later one.
+    // Every successor of the known roster has replaced that one or a later one. Any other roster
+    // comes from different shared data.
     if (changed && read.quorum() && read.previous() < roster.token()) {
       foreignToken = Math.max(foreignToken, roster.token());
     }
@@ -295,7 +299,7 @@ final class Fencing {
       unprovenSince = now;
       peers.askAll();
     } else if (interrupted) {
-      peers.askAll(); // The others may be about to remove it, and must know of its new lease.
+      peers.askAll(); // Servers that are about to remove this one must learn of its new lease.
     }
     if (changed || interrupted || cutOff() || appliedSince != NEVER) {
       followApplication(now, interrupted);

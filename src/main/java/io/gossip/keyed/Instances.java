@@ -162,7 +162,8 @@ final class Instances {
     if (!tasks.complete(now, task)) {
       return;
     }
-    // An instance that ends itself must end a request too, which would otherwise load it forever.
+    // An instance that ends itself during its load must still complete or fail a request. That
+    // request would otherwise reload the key forever.
     Slot slot = task.slot;
     if (slot.ending == Ending.DISCARDED) {
       effects.warn("the load of key " + Printable.of(slot.key) + " has discarded its instance");
@@ -256,7 +257,8 @@ final class Instances {
       task.slot.endedInLoad = true;
     } else if (task.instanceAlive()) {
       if (!release && exclusive()) {
-        // A write whose result it does not know may still arrive, and must not pass as the next's.
+        // A write of the discarded instance may still reach the store. The next instance needs a
+        // higher token, so that the store can reject that write.
         fencing.spend(now, task.token());
       }
       evict(release ? Ending.ENDED : Ending.DISCARDED, task.slot);

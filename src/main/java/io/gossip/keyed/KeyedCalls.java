@@ -10,8 +10,9 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Records the calls of one keyed service. A server judges the application's functions, because only
- * it has their exceptions. A sender judges whether its requests reach a function and get an answer.
+ * Records the calls of one keyed service. A server records the outcomes of the application's
+ * functions, because only it sees their exceptions. A sender records whether its requests reach a
+ * function and get a response.
  */
 final class KeyedCalls {
   private final KeyedHost host;
@@ -114,8 +115,9 @@ final class KeyedCalls {
   }
 
   /**
-   * No caller receives the error of a release or a timer. An error that costs the key its instance
-   * must have a code, or a store that refuses every save would not show in health.
+   * Whether an error is a deliberate response, as opposed to a fault. No caller receives the error
+   * of a release or a timer. An error that costs the key its instance must have a code, or a store
+   * that refuses every save would not show in health.
    */
   private static boolean answers(Task task, Failure failure) {
     boolean coded = failure.deliberate() && failure.code() != Failure.INTERNAL;

@@ -229,7 +229,10 @@ public final class KeyedEndpoint {
     return new Ack(Verdict.ACCEPTED, batch.epoch(), now);
   }
 
-  /** Follows an endpoint that had given up on this one, as others may have. */
+  /**
+   * Adopts the epoch of an endpoint that had considered this one failed. Others may have done the
+   * same, and taken over its keys.
+   */
   private void adopt(long now, Peer peer, long epoch) {
     peers.adopt(peer, epoch);
     wait.doubt(now);
@@ -271,7 +274,7 @@ public final class KeyedEndpoint {
       Ending reason = instances.exclusive() ? Ending.MOVED : Ending.SUPERSEDED;
       instances.evictAll(reason, slot -> true);
       if (instances.exclusive()) {
-        fencing.spend(now, fencing.token()); // A load that is already confirmed would reuse it.
+        fencing.spend(now, fencing.token()); // A confirmed load would reuse the token.
       }
     } else if (message instanceof Taken taken) {
       instances.evict(Ending.SUPERSEDED, instances.slot(taken.key()));

@@ -303,8 +303,9 @@ public final class KeyedMember implements Departure.Service {
   public void drain(Runnable done) {
     scheduleFlush();
     if (ownRequests.anyPending() && !session.endpoint.othersServe()) {
-      // After the drain of the only server, nobody could run them. In a minority, they may wait
-      // for another server's keys until the process is killed.
+      // The only server completes its own requests first, because no server could run them after
+      // its drain. A minority does not wait: its requests may be blocked on another server's keys
+      // until the process is killed.
       BooleanSupplier ended = ownRequests.soFar();
       when(() -> ended.getAsBoolean() || conditions.cutOff(), () -> beginDrain(done));
     } else {

@@ -26,7 +26,8 @@ final class Majority {
   private final NavigableSet<String> reachable = new TreeSet<>();
 
   /**
-   * Members that left or crashed during a silence. The silent side still counts them on this side.
+   * The members that left or crashed while others were silent. They still count for this side,
+   * because the silent side has not seen them depart.
    */
   private final Set<String> departed = new HashSet<>();
 
@@ -145,7 +146,8 @@ final class Majority {
   private void silence(String name) {
     reachable.remove(name);
     if (silent.add(name)) {
-      // The newly silent member may have seen the departures. Both sides must count alike.
+      // The newly silent member may have seen the departures, and both sides must use the same
+      // counts to agree on which is the majority.
       forgetDeparted();
     }
   }

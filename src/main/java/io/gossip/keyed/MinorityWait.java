@@ -27,7 +27,10 @@ import java.util.NavigableSet;
  * replaced it. Questions without a time are answered as of the last call with one.
  */
 public final class MinorityWait {
-  /** How long an answer is awaited, and valid. No silent member is declared failed sooner. */
+  /**
+   * How long a server has to answer, and how long its answer stays valid. No silent member is
+   * declared failed sooner.
+   */
   static final long ANSWER_MILLIS = 3_000;
 
   /** The failures of one cut, and the returns after it, are spread over at most this time. */
@@ -40,7 +43,10 @@ public final class MinorityWait {
     CONNECTED,
     /** Takes nothing over from silent members, and saves only while all servers answer. */
     WAITING,
-    /** The same. Otherwise, the first member to return would let this one replace the last. */
+    /**
+     * Like {@link #WAITING}, while members return. Otherwise, the first to return would restore the
+     * majority, and let this member take over from those that return later.
+     */
     RETURNING,
     /** Has given up on the silent members, and on those whose silence it has yet to notice. */
     ALONE
@@ -66,10 +72,14 @@ public final class MinorityWait {
   private long silentSince;
   private long deadline;
 
-  /** Whether the member list has shown a minority in this wait. The majority's takeovers go on. */
+  /**
+   * Whether the member list has shown a minority during this wait. Only then are takeovers delayed.
+   */
   private boolean minority;
 
-  /** Answers to earlier questions do not count. */
+  /**
+   * When this member last had reason to think that it was replaced. Earlier answers do not count.
+   */
   private long doubtedAt = Long.MIN_VALUE;
 
   private long unansweredSince = NEVER;
@@ -140,7 +150,7 @@ public final class MinorityWait {
 
   private void judge(long now, long since) {
     if (silence(now) && (state == State.CONNECTED || state == State.RETURNING)) {
-      // Members that come and go must not renew the wait for one that has failed.
+      // Flapping members must not restart the wait for one that has failed.
       boolean resumed = minority && majority.anyFailed();
       silentSince = resumed ? silentSince : since;
       enter(State.WAITING, Math.max(silentSince + delayMillis, resumed ? deadline : since));
@@ -196,7 +206,7 @@ public final class MinorityWait {
 
   /** Whether this member waits as a minority for a server that it has lost. */
   boolean awaits(Peer server) {
-    // Members return before their servers have spoken.
+    // A member is listed as alive again before its server has reconnected.
     return minority && (server.live() || majority.isSilent(server.status.member()));
   }
 

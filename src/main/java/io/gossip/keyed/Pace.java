@@ -22,7 +22,10 @@ final class Pace {
 
   private static final long MIN_WINDOW_MILLIS = 100;
 
-  /** How often a long call counts if others have not slowed it down. Such calls get few rounds. */
+  /**
+   * The weight of a long call that concurrent calls have not slowed down. Such calls complete
+   * rarely, so the limit would otherwise grow too slowly.
+   */
   private static final int SPARE_CAPACITY_WEIGHT = 3;
 
   private final Workers workers;
@@ -50,8 +53,8 @@ final class Pace {
   /**
    * Creates one of several paces for the same function.
    *
-   * @param anyCrowded whether one of them is {@link #crowded}. Otherwise, each would take the queue
-   *     that the others cause for its usual duration, and double it
+   * @param anyCrowded whether one of them is {@link #crowded}. Without this, each would count the
+   *     queueing that the others cause as part of its usual duration, and double that queue
    */
   Pace(Workers workers, BooleanSupplier anyCrowded) {
     this.workers = workers;
@@ -71,16 +74,19 @@ final class Pace {
     return permits(now, 0);
   }
 
-  /** The same for a call that may exceed the limit by some places. */
+  /** Whether a call may start that is allowed to exceed the limit by {@code extra} calls. */
   boolean permits(long now, int extra) {
     forgetStuck(now - Math.max(patience(), (long) (2 * usualMillis)));
     int excess = queued.size() + 1 - MIN_CALLS - extra;
-    // If nothing moves, a further call tells a few stuck keys from a stuck store.
+    // If no call completes, a trial call distinguishes a few stuck keys from a stuck store.
     boolean trial = now - lastEvent > patience() << Math.min(trials, 4);
     return running < MAX_CALLS + extra && (excess <= 0 || excess <= completions(now) || trial);
   }
 
-  /** A call is in no queue if later calls end, but none before it has for a long time. */
+  /**
+   * Stops counting stuck calls towards the limit. A call is stuck, and not queued in the store, if
+   * a later call has ended but no earlier one has for a long time.
+   */
   private void forgetStuck(long stillSince) {
     for (Iterator<Task> oldest = queued.iterator(); oldest.hasNext(); oldest.remove()) {
       Task task = oldest.next();

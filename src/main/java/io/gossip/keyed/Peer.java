@@ -26,12 +26,15 @@ final class Peer {
   /** Whether its member currently announces this session in shared state. */
   boolean listed;
 
-  /** Whether it has spoken in this epoch. It then knows this endpoint, and reports its changes. */
+  /**
+   * Whether it has made contact in this epoch. It then knows this endpoint, and reports its
+   * changes.
+   */
   boolean connected;
 
   /**
-   * Whether it was removed and has not spoken since. A member that returns has usually restarted,
-   * so its old session gets no keys back until it does.
+   * Whether it was removed and has not made contact since. A member that returns has usually
+   * restarted, so its old session gets no keys back until it does.
    */
   boolean doubtful;
 
@@ -44,10 +47,10 @@ final class Peer {
   /** This endpoint's version for which it had sent {@code Cleared} when it was removed, or -1. */
   long clearedVersion = -1;
 
-  /** Whether its member has left, or its crash was confirmed, and it has not spoken since. */
+  /** Whether its member has left, or its crash was confirmed, and it has not made contact since. */
   boolean exited;
 
-  /** Whether it has ever spoken to this endpoint. */
+  /** Whether it has ever contacted this endpoint. */
   boolean met;
 
   long missingSince;

@@ -59,7 +59,7 @@ final class Peers {
     return live.values();
   }
 
-  /** The departed endpoints, and those that have returned but not spoken yet. */
+  /** The departed endpoints, and those that have returned but not made contact yet. */
   Collection<Peer> missing() {
     return missing;
   }
@@ -252,7 +252,10 @@ final class Peers {
     peer.send(new Hello(self.version()));
   }
 
-  /** Of two servers that join at once, at least one learns of the other from each third one. */
+  /**
+   * Sends a server hints about the other participants. If two servers join concurrently, any third
+   * one thereby tells at least one of them about the other.
+   */
   private void introduceOthers(Peer to) {
     if (to.live() && to.status.phase() != Phase.IDLE && phase() != Phase.IDLE) {
       for (Peer other : live.values()) {

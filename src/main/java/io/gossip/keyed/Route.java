@@ -70,7 +70,10 @@ final class Route {
     reported = false;
   }
 
-  /** Notes a relayed batch, and returns true once for each detour that is more than a delay. */
+  /**
+   * Notes a relayed batch, and returns true once for each detour that has lasted long enough to
+   * report.
+   */
   boolean reportDetour(long now) {
     detourSince = Math.min(detourSince, now);
     boolean due = !reported && now - detourSince >= REPORT_MILLIS;

@@ -152,7 +152,8 @@ final class Takeovers {
         continue;
       }
       if (peer.live()) {
-        // It has been greeted already, and gets its keys back when it answers.
+        // The server has already been sent its list of taken keys, and regains its keys as soon as
+        // it answers, so it must learn of this one now.
         peer.send(peer.modern() ? new Taken(key) : new Superseded());
       }
       peer.taken.add(key);
@@ -165,7 +166,7 @@ final class Takeovers {
   /** A server has drained or is missing, and cannot tell the others which keys it has taken. */
   void serverLost(long now, Peer server) {
     if (wait.delaysTakeovers() || wait.serversSilent(now)) {
-      return; // It was on the other side, or has taken nothing either.
+      return; // The server is on the other side of the partition, or had to wait too.
     }
     long before = server.live() ? now : now - SAME_INCIDENT_MILLIS;
     for (Peer peer : peers.missing()) {
@@ -184,7 +185,7 @@ final class Takeovers {
     if (server.live() || server.stopped()) {
       return true;
     }
-    // The two may have met again since a sender was cut off from both.
+    // A sender that is cut off from both servers cannot know whether they have reconnected since.
     boolean cutOffSender = peers.self.status.phase() == Phase.IDLE && wait.outnumbered();
     return server.acceptedAt >= missing.missingSince && !cutOffSender;
   }

@@ -26,7 +26,7 @@ public final class Task {
   /** The last time at which an earlier task completed, or else its dispatch. */
   long movedAt;
 
-  // The notes of its Pace
+  // Set by Pace when the task starts
   @Nullable Pace pace;
   boolean uncontended;
 

@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
  * @param to where it started again; null while it runs nowhere
  */
 public record Move(long at, String from, @Nullable String to, Reason reason) {
-  /** Why an instance ended. Each reason says more than those before it. */
+  /** Why an instance ended. Each reason is more specific than those before it. */
   public enum Reason {
     /** The member is still a candidate. It lost its mandate, or another instance prevailed. */
     STOPPED,

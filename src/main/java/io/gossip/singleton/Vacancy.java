@@ -41,7 +41,7 @@ final class Vacancy {
     starts.failed(start, host.now(), failure);
   }
 
-  /** Takes whether this member is a candidate that sees no running instance. */
+  /** Sets whether this member is a candidate that sees no running instance. */
   void update(boolean vacant) {
     if (vacant && cancelCheck == null) {
       since = host.now();
