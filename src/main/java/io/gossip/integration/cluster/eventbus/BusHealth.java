@@ -203,7 +203,11 @@ final class BusHealth {
     return nodes.stream().limit(MAX_REPORTED).toList();
   }
 
-  /** Waiting nodes do not count, or a broken one would make the others faulty and then pass. */
+  /**
+   * Whether this node reaches no other node. Nodes that still wait for their readiness check are
+   * ignored: a broken one would otherwise make the healthy nodes appear faulty, and then pass its
+   * own check.
+   */
   private boolean cutOff(Map<String, Diagnosis> unreachable, Map<String, Other> others) {
     return unreachable.keySet().stream().anyMatch(node -> !waiting(other(others, node)))
         && targets.responding().isEmpty();

@@ -282,7 +282,8 @@ public final class BusMonitor implements NodeListener {
       stats.put("notReady", notReady());
       gauges.put("ready", 0);
     }
-    // Until a problem is in the reports, health would word its condition differently.
+    // Only reported problems are added. Health would describe any other with a different text until
+    // its report arrives.
     List<String> reported = ProblemJson.in(stats).stream().map(Problem::code).toList();
     ConditionJson.addProblems(
         stats, current.stream().filter(problem -> reported.contains(problem.code())).toList());

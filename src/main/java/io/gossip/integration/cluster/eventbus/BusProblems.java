@@ -13,7 +13,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 
-/** Words the problems of a node's event bus. Every member shows them, so they name that node. */
+/**
+ * Describes the problems of a node's event bus. Every member shows them, so they name that node.
+ */
 final class BusProblems {
   static final String UNREACHABLE = Condition.EVENT_BUS_UNREACHABLE;
   static final String PORT = Condition.EVENT_BUS_PORT;

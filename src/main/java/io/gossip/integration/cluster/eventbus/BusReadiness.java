@@ -38,7 +38,8 @@ final class BusReadiness {
    * repaired node could never start to replace them.
    *
    * @param others the status of each other node that is not closing
-   * @param ownCertificateRejected if so, this node repairs nothing
+   * @param ownCertificateRejected if true, this node cannot replace the faulty nodes, and waits for
+   *     them too
    */
   void update(Collection<Status> others, boolean ownCertificateRejected) {
     passed |=

@@ -1,7 +1,7 @@
 package io.gossip.integration.cluster.eventbus;
 
 /**
- * What a connection to a node's event bus port revealed. It only words the advice; probes decide
+ * What a connection to a node's event bus port revealed. It only selects the advice; probes decide
  * whether there is a problem.
  *
  * @param error the connection's error; may be empty

@@ -56,7 +56,7 @@ public final class OwnRegistrations {
   }
 
   /**
-   * Creates it without registrations.
+   * Starts without registrations.
    *
    * @param vertx the peer's Vert.x instance
    * @param group writes state keys, and completes when all present members have them

@@ -97,7 +97,7 @@ final class OpenFiles implements AutoCloseable {
     }
     long found = file.toFile().length();
     if (length > 0 && found != length && Files.exists(file) && !keys.isForeign(file)) {
-      // The connection reads the overwritten pages too, so there is nothing to copy.
+      // The open connection also sees the overwritten pages, so it cannot restore the file.
       throw failure(
           file + " was overwritten by another program. Stop this node and replace its directory");
     }

@@ -46,7 +46,9 @@ public final class SharedDataCheck {
   /** The maps are full for this long after a refusal. */
   private static final long REFUSAL_MILLIS = 5_000;
 
-  /** The same if no entry has been removed since. */
+  /**
+   * How long the maps count as full after a refusal if they are nearly full and have not shrunk.
+   */
   private static final long UNRELIEVED_MILLIS = 60_000;
 
   /** Handovers, elections and single slow flushes are shorter. */
@@ -273,7 +275,7 @@ public final class SharedDataCheck {
             "Use a faster disk, or move other load off it. Writes and elections wait for it.");
   }
 
-  /** The count is replicated and survives restarts, so only an increase is news. */
+  /** The count is replicated and survives restarts, so only an increase indicates a new refusal. */
   private void watchRefusals(@Nullable Inventory copy) {
     if (copy != null && refusals >= 0 && copy.refusedWrites() > refusals) {
       refusal = new Refusal(host.now(), host.time(), copy.bytes());
@@ -345,7 +347,7 @@ public final class SharedDataCheck {
     return names.apply(host.self());
   }
 
-  /** Raft words its problems with node IDs, which operators do not know. */
+  /** Replaces the node IDs in Raft's messages with member names, which operators know. */
   private String withNames(String text, @Nullable ConsensusStatus status) {
     GroupView view = status == null ? null : status.effectiveView();
     List<String> longestFirst =

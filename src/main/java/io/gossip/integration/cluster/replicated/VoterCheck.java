@@ -28,7 +28,7 @@ record VoterCheck(Host host, UnaryOperator<String> names) {
       return Optional.empty();
     }
     List<String> absent = idle.stream().filter(node -> !host.nodes().contains(node)).toList();
-    // The name of a durable voter has ended if it runs with another directory, or with none.
+    // A durable voter has ended if its member has restarted with another directory, or with none.
     List<String> returned =
         absent.stream().filter(node -> status.durable() && host.ended(node)).toList();
     List<String> stopped = absent.stream().filter(node -> !returned.contains(node)).toList();

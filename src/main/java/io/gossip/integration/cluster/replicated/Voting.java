@@ -85,7 +85,10 @@ final class Voting {
             .toList());
   }
 
-  /** Leaves out a stopped voter whose name runs again with other data, and so is on both sides. */
+  /**
+   * The members that hold this data. A stopped voter whose member has restarted with other data is
+   * omitted, or it would be listed on both sides of the conflict.
+   */
   private static List<String> holders(DataConflict.Body body, RaftHost host) {
     List<String> running = members(host.nodes(), host);
     return body.nodes().stream()
