@@ -114,7 +114,7 @@ public final class GoExpression {
     }
     out.append(in, from, at);
     if (at < in.length() && in.charAt(at) == '?') {
-      at++; // lazy or not, it matches the same values
+      at++; // A lazy quantifier matches the same values as a greedy one.
     }
     if (at < in.length() && ("*+?".indexOf(in.charAt(at)) >= 0 || looking(REPEAT) != null)) {
       throw refusal("nested repetition operator");
@@ -293,7 +293,7 @@ public final class GoExpression {
     }
     String name = code.group(2) == null ? code.group(4) : code.group(2);
     boolean negated = code.group(1).equals("P") ^ "^".equals(code.group(3));
-    // Longer names are those of scripts.
+    // A name of more than two letters is a Unicode script, which Java prefixes with "Is".
     String known = name.length() > 2 ? "Is" + name : name;
     return emit((negated ? "\\P{" : "\\p{") + known + "}", Shape.CHARACTER);
   }

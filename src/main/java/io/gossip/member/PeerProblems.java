@@ -103,7 +103,7 @@ public final class PeerProblems {
         : problem.text() + ". " + problem.advice().replaceFirst("\\.$", "");
   }
 
-  /** Words a condition as a finding. If its code is unknown, its first clause is the title. */
+  /** Converts a condition to a problem. If its code is unknown, its first clause is the title. */
   public static Problem of(Condition condition) {
     Kind kind = KINDS.get(condition.code());
     String text = condition.text();

@@ -19,7 +19,7 @@ public record Versions(Range protocol, Range delegate) {
 
   /** The lowest and highest version that a member understands, and the one that it speaks. */
   public record Range(int min, int max, int current) {
-    /** Whether it understands what another speaks. */
+    /** Whether this range includes the version that the other member uses. */
     public boolean understands(Range speaker) {
       return min <= speaker.current && speaker.current <= max;
     }
@@ -56,7 +56,7 @@ public record Versions(Range protocol, Range delegate) {
     return Range.at(versions, 1) >= version;
   }
 
-  /** Whether it understands a CRC in front of a packet. */
+  /** Whether a member with these versions accepts a CRC in front of a packet. */
   public static boolean takesChecksum(Bytes versions) {
     return understands(versions, CHECKSUMS);
   }

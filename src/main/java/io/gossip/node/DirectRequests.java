@@ -73,7 +73,10 @@ final class DirectRequests {
         .andThen(result -> pending--);
   }
 
-  /** The receiver judges the errors of its handler, because only it has their exceptions. */
+  /**
+   * Records a request. A handler's error counts as a success here: the receiver records it, because
+   * only the receiver has the exception.
+   */
   private void record(DirectRequest request, long start, @Nullable Throwable failure) {
     CallSeries series = monitoring.calls().series(CallKind.REQUEST, request.name());
     if (failure instanceof NotDeliveredException) {

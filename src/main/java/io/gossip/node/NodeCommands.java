@@ -218,7 +218,10 @@ public final class NodeCommands {
     List.copyOf(pendingKeyOperations).forEach(pending -> pending.tryFail(stopped));
   }
 
-  /** A peer that is alone keeps only its latest broadcasts, which no member is missing. */
+  /**
+   * Refuses a broadcast if its queue is full. A peer that is alone drops older broadcasts instead,
+   * because no member is waiting for them.
+   */
   private static void requireRoom(RunningPeer running, Lane lane, String kind) {
     if (running.peer().full(lane) && running.accompanied()) {
       throw new NotDeliveredException(

@@ -105,7 +105,7 @@ final class ProblemReports implements NodeListener {
 
   private List<Problem> all() {
     Map<String, Problem> merged = new LinkedHashMap<>();
-    // A member words a problem as it sees it itself, if it does.
+    // This member's problems come first, so that its own wording is preferred.
     Stream.concat(own.current().stream(), ofOthers())
         .forEach(problem -> merged.merge(problem.id(), problem, ProblemReports::join));
     return merged.values().stream()
@@ -124,7 +124,9 @@ final class ProblemReports implements NodeListener {
     return merge(first, second).withSince(Math.min(first.since(), second.since()));
   }
 
-  /** Two reports of one problem become one, with the words of the worse or else the first. */
+  /**
+   * Merges two reports of one problem, keeping the text of the more severe, or else of the first.
+   */
   static Problem merge(Problem first, Problem second) {
     return (second.critical() && !first.critical() ? second : first)
         .withMembers(

@@ -77,7 +77,7 @@ final class Confirmations {
 
   private record Change(StateDelta delta, boolean fits) {}
 
-  /** Creates it with a source of tokens for the waiting callers. */
+  /** Creates the tracker with a source of tokens for the waiting callers. */
   Confirmations(LayerDoor door, States states, LongSupplier tokens) {
     this.door = door;
     this.states = states;
@@ -230,8 +230,9 @@ final class Confirmations {
           long streamBackoff = Math.min(silence / 2, MAX_BACKOFF_MILLIS);
           if (now - holder.sentAt >= packetBackoff) {
             holder.sentAt = now;
-            // A member that has missed our join cannot acknowledge, and its own writes would not
-            // wait for us after a comparison has confirmed this one.
+            // A member that has missed this peer's join cannot acknowledge. A comparison would
+            // still confirm this write, but the member's own writes would then not wait for this
+            // peer.
             if (!holder.told) {
               door.introduce(member.address(), out);
             }

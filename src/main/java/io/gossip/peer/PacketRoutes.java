@@ -262,7 +262,10 @@ public final class PacketRoutes {
     }
   }
 
-  /** The sender doubts UDP, so a later response to it must not depend on UDP alone. */
+  /**
+   * Handles a packet that arrived on a link. Its sender suspects that UDP fails, so responses are
+   * copied to a link too.
+   */
   private void copied(long now, MemberAddress from) {
     Route route = routes.get(from.folded());
     if (route == null) {

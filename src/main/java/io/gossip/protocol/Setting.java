@@ -71,7 +71,7 @@ public enum Setting {
   private final long min;
   private final long max;
 
-  @SuppressWarnings("ImmutableEnumChecker") // a method without state
+  @SuppressWarnings("ImmutableEnumChecker") // The functions are stateless.
   private final ToLongFunction<ProtocolConfig> value;
 
   private final boolean toggle;
@@ -137,7 +137,8 @@ public enum Setting {
       Long other = changed.get(setting);
       all.put(setting, other == null ? setting.in(profile) : setting.checked(other));
     }
-    // Both depend on it, so disabling it disables them too, unless they are set explicitly.
+    // Tree broadcasts and feedback depend on immediate gossip, so disabling it disables them too,
+    // unless they are set explicitly.
     if (all.getOrDefault(GOSSIP_AT_ONCE, 1L) == 0) {
       all.put(GOSSIP_TREE, changed.getOrDefault(GOSSIP_TREE, 0L));
       all.put(GOSSIP_FEEDBACK, changed.getOrDefault(GOSSIP_FEEDBACK, 0L));

@@ -33,7 +33,7 @@ public final class AdvertisedAddress {
   /** Listing all addresses takes tens of milliseconds on a container host, so it is done rarely. */
   private static final long LIST_MILLIS = 60_000;
 
-  /** The same while a better address may appear. */
+  /** The shorter interval between listings while a better address may still appear. */
   private static final long PROVISIONAL_LIST_MILLIS = 10_000;
 
   private final Context context;

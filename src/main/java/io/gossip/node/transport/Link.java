@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
  */
 @NullMarked
 final class Link {
-  /** The dialing end closes a link that it has not used for so long. */
+  /** The dialing end closes a link that it has not used for this many ticks. */
   static final int IDLE_TICKS = 600;
 
   /** The receiver can start on one frame while the next is being written. */

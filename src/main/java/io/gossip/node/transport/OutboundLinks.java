@@ -129,7 +129,7 @@ public final class OutboundLinks {
     private long ageTicks;
     private int silentTicks;
 
-    /** Since the latest message, or since the link has ended. */
+    /** The ticks since the latest message, or since the link has ended. */
     private int idleTicks;
 
     Sender(Route route, MemberAddress address, boolean replacesBroken) {
@@ -205,7 +205,8 @@ public final class OutboundLinks {
       if (!link.opened() && replacesBroken) {
         lost.accept(route.member);
       } else if (link.opened() && !route.bulk && ageTicks >= RECONNECT_TICKS) {
-        // Tells a crash from a reset. A young link waits, or one that always breaks would spin.
+        // Reconnecting at once distinguishes a crash from a connection reset. A recently opened
+        // link waits instead, or one that always breaks would reconnect in a busy loop.
         links.put(route, new Sender(route, address, true));
       }
     }

@@ -46,7 +46,7 @@ public final class PacketFallback implements PacketRoutes.Network {
   private boolean reported;
 
   /**
-   * Takes over the packets of a door.
+   * Starts to route the packets of a {@link PacketDoor}.
    *
    * @param self the advertised address
    * @param members returns the name of the live vertx-gossip peer at an address, or null
@@ -176,7 +176,7 @@ public final class PacketFallback implements PacketRoutes.Network {
     return outbound.size() + inbound.ends.size();
   }
 
-  /** Returns whether to look again. */
+  /** Logs when the fallback starts or ends, and returns whether it is still in use. */
   private boolean report() {
     List<String> names = overTcp();
     if (!reported && !names.isEmpty()) {

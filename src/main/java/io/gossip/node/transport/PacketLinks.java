@@ -25,7 +25,7 @@ final class PacketLinks {
   /** An acknowledgement counts modulo 256. */
   static final int MAX_UNACKNOWLEDGED = 255;
 
-  /** So many packets fit TCP's initial window, so a probe behind them does not wait. */
+  /** This many packets fit TCP's initial window, so a probe behind them does not wait. */
   static final int MAX_AHEAD_OF_PROBE = 8;
 
   /** Beyond this number, the least recently used links close as soon as they are idle. */

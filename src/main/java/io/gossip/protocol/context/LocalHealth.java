@@ -200,7 +200,8 @@ public final class LocalHealth {
   /** The time until which an expired suspicion is postponed, for a last call or after a stall. */
   public long postponedUntil(long now, Suspicion suspicion) {
     if (keepsStalling(now)) {
-      // A longer wait would end in the next stall, and delay the verdict by that stall too.
+      // A longer wait would end in the next stall, and delay the failure declaration by that stall
+      // too.
       return now + config.probing().intervalMillis();
     }
     if (!beganInIsolation(suspicion)) {

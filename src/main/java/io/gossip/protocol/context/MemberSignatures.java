@@ -66,7 +66,7 @@ public final class MemberSignatures {
   }
 
   /**
-   * Creates it with this peer's signer.
+   * Uses the given signer for this peer's updates.
    *
    * @param listed the configured public keys by member name; no other key is accepted for these
    *     members

@@ -23,7 +23,10 @@ final class DisputedMembers {
     this.gone = gone;
   }
 
-  /** Not only the first list counts, because it may come from a peer that has just started too. */
+  /**
+   * Notes a member that another peer lists as alive. Later lists count too, because the first may
+   * come from a peer that has also just started.
+   */
   void listedAlive(long now, String name) {
     deadline = Math.min(deadline, now + REFUTATION_MILLIS);
     if (now < deadline && gone.test(name)) {

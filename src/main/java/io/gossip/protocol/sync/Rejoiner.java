@@ -236,7 +236,8 @@ public final class Rejoiner implements NameGuard.Attempts {
     for (MemberAddress address : addresses) {
       Entry member = context.members().at(address);
       if (member != null && foreignNeeded && !member.ours()) {
-        // Known only through other peers, which it may refuse too.
+        // This Serf or memberlist seed is known only through other peers, which it may have
+        // refused. Only a direct join shows whether it admits this peer.
         foreignNeeded = false;
         dial(address, false, out);
       } else if (member == null) {
