@@ -1,7 +1,8 @@
 /**
- * Group membership for Vert.x applications. On the module path {@code requires io.gossip} brings
- * the peer, its store and the dashboard; each integration works where the module that it is for is
- * there. Open, as verticles are made by their names and the store's scripts are found as resources.
+ * Cluster membership for Vert.x applications. On the module path, {@code requires io.gossip}
+ * provides the peer, its store and the dashboard. Each integration also needs the module that it
+ * integrates with. This module is open because Vert.x instantiates verticles by name, and the store
+ * loads its migration scripts as resources.
  */
 open module io.gossip {
   requires transitive io.vertx.core;

@@ -6,7 +6,7 @@ import io.vertx.core.json.JsonObject;
 public final class ScaleCubePeers implements PeerKind {
   /** For the service loader. */
   public ScaleCubePeers() {
-    // It logs each change of each member, and each message to a member that has gone.
+    // ScaleCube logs every membership change, and every message to a departed member.
     System.setProperty("org.slf4j.simpleLogger.log.io.scalecube", "off");
     System.setProperty("org.slf4j.simpleLogger.log.reactor", "off");
   }

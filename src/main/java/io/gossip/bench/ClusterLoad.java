@@ -69,7 +69,7 @@ final class ClusterLoad {
   private int callsAtRate;
 
   /**
-   * Creates it without workloads.
+   * Creates a load generator without workloads.
    *
    * @param pids the processes whose CPU time counts
    */

@@ -118,7 +118,10 @@ public final class JsonText {
     }
   }
 
-  /** Whether it holds a number such as 1e999, which would be written as the text "Infinity". */
+  /**
+   * Whether the value contains a number such as 1e999, which would be written as the text
+   * "Infinity".
+   */
   private static boolean overflows(@Nullable Object value) {
     Iterable<?> parts =
         value instanceof JsonObject object

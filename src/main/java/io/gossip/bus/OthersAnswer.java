@@ -17,7 +17,7 @@ import java.util.Map;
  */
 public record OthersAnswer(String name, Map<String, Testimony> answers, List<String> silent) {
   public OthersAnswer {
-    answers = Collections.unmodifiableMap(new LinkedHashMap<>(answers)); // keeps their order
+    answers = Collections.unmodifiableMap(new LinkedHashMap<>(answers)); // Map.copyOf is unordered.
     silent = List.copyOf(silent);
   }
 

@@ -5,7 +5,7 @@ import io.gossip.member.Problem;
 import java.util.List;
 import java.util.Optional;
 
-/** Words the calls that keep failing as problems. */
+/** Describes the calls that keep failing as problems for the operator. */
 public final class CallProblems {
   private static final String ON_PURPOSE =
       " If the handler returns this error on purpose, fail with a ReplyException instead.";
@@ -42,7 +42,7 @@ public final class CallProblems {
 
   private static Optional<Wording> wording(Failing failing) {
     return switch (failing.kind()) {
-      // The cluster manager adds what it knows about Raft, the port and TLS.
+      // The cluster manager reports these itself, with details about Raft, the port and TLS.
       case READ, WRITE, LOCK, BUS_PROBE -> Optional.empty();
       case REQUEST ->
           wording(

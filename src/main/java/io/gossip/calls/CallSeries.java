@@ -138,7 +138,7 @@ public final class CallSeries {
     return succeededAt;
   }
 
-  /** The same for the latest call, whatever its outcome. */
+  /** The time at which the latest call ended, whatever its outcome. */
   public synchronized long endedAt() {
     return Math.max(succeededAt, failedAt);
   }

@@ -10,10 +10,10 @@ import java.util.Set;
 /** Describes audit entries: who did what to which target, and with what outcome. */
 final class ActionFacts {
   /**
-   * The words for one action.
+   * The wording of one action.
    *
-   * @param object what follows the verb if the entry has no target
-   * @param beforeTarget what stands between the verb and the target
+   * @param object the text after the verb if the entry has no target
+   * @param beforeTarget the text between the verb and the target
    */
   private record Phrase(String past, String infinitive, String object, String beforeTarget) {
     Phrase(String past, String infinitive, String object) {

@@ -14,7 +14,7 @@ import java.util.TreeSet;
  * severity or members, and one when it ends. A new kind of finding needs no code here.
  */
 public final class FindingChanges {
-  /** The history derives these from member events and from notes of their own. */
+  /** The findings that the history already derives from member events or from dedicated notes. */
   private static final Set<String> RECORDED_ELSEWHERE =
       Set.of(
           "failed",
@@ -73,7 +73,7 @@ public final class FindingChanges {
     return notes;
   }
 
-  /** Findings with one code and subject share an entry, which has the words of the worst. */
+  /** Merges findings with the same code and subject, keeping the text of the most severe. */
   private static Finding merge(Finding worst, Finding other) {
     Set<String> members = new TreeSet<>(worst.members());
     members.addAll(other.members());

@@ -8,7 +8,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Words the notes of {@link FindingChanges} for the history. */
+/** Converts the notes of {@link FindingChanges} to sentences for the history. */
 final class FindingFacts {
   private FindingFacts() {}
 

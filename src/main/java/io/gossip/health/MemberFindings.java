@@ -248,7 +248,7 @@ final class MemberFindings {
     return Words.share(members.size(), expected);
   }
 
-  /** Only the first finding about a zone or another tag names it. */
+  /** Describes the zone or tag that the members share, unless an earlier finding names it. */
   private Sentence shared(List<Member> members) {
     Sentence shared = SharedTags.describe(members, seen.members());
     return findings.stream().anyMatch(each -> each.tags().equals(shared.tags()))

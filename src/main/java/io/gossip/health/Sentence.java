@@ -10,8 +10,8 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /**
- * An immutable sentence in which member names and users' text stay separate from our words. Tag
- * values may be secret, so they are never part of its text.
+ * An immutable sentence in which member names and users' text stay separate from the generated
+ * text. Tag values may be secret, so they are never part of its text.
  */
 public final class Sentence {
   static final Sentence EMPTY = new Sentence(List.of());

@@ -70,7 +70,7 @@ final class ShortageFindings {
                 finding.advice()));
   }
 
-  /** The members whose shortage can cause a finding. One without advice blames nothing. */
+  /** The members whose shortage can cause a finding; none if the finding has no advice to amend. */
   private Set<String> concerned(Finding finding, boolean cpu) {
     if (finding.advice().isEmpty()) {
       return Set.of();

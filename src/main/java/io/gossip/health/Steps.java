@@ -9,11 +9,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** Combines similar facts into steps and words them. */
+/** Combines similar facts into steps and writes their sentences. */
 final class Steps {
   private static final long TOGETHER_MILLIS = 10_000;
 
-  /** Kinds whose facts bring their whole sentence. Only identical sentences are combined. */
+  /**
+   * Kinds whose facts already contain a complete sentence. Only identical sentences are combined.
+   */
   private static final Set<Kind> WORDED = EnumSet.range(Kind.PARTITION, Kind.NO_ACTION);
 
   private record Similar(Kind kind, boolean timed, String detail, Map<String, String> tags) {}

@@ -73,7 +73,8 @@ public final class UserJson {
       }
       out.writeEndArray();
     } else {
-      // Only as bytes is half of a surrogate pair escaped; the generator would reject it.
+      // Encoding to bytes escapes an unpaired surrogate, which the generator would otherwise
+      // reject.
       out.writeRawValue(Json.encodeToBuffer(value).toString());
     }
   }

@@ -26,7 +26,10 @@ public final class SqliteLibrary {
   private static final Logger LOG = LoggerFactory.getLogger(StorageVerticle.class);
   private static final String FOLDER = "org.sqlite.tmpdir";
 
-  /** With less space, an attempt could fail for a reason that passes. */
+  /**
+   * The free space needed for an attempt. With less, a temporarily full disk could use up a
+   * directory's only attempt.
+   */
   private static final long NEEDED_BYTES = 2 << 20;
 
   private static final Set<Path> TRIED = new HashSet<>();

@@ -48,7 +48,7 @@ public record DataReport(List<Problem> problems, boolean calling) {
   public static void addTo(JsonObject stats, String self, Map<String, DataReport> reports) {
     Map<String, List<Problem>> byCode = new LinkedHashMap<>();
     DataProblems.CODES.forEach(code -> byCode.put(code, new ArrayList<>()));
-    // A member words a problem as it sees it itself, if it does.
+    // This member's report comes first, so that its own wording of a problem is preferred.
     Map<String, DataReport> ordered =
         new TreeMap<>(
             Comparator.comparing((String name) -> !name.equals(self))

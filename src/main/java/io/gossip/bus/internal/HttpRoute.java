@@ -63,7 +63,7 @@ public record HttpRoute(
         path, access, List.of(), false, MAX_BODY_BYTES, DEFAULT_TIMEOUT_MILLIS, "");
   }
 
-  /** For an action whose released body admits no further field. */
+  /** Adds a query parameter, for an action whose released body schema allows no further field. */
   HttpRoute withQuery(String parameter) {
     return new HttpRoute(
         path, access, List.of(parameter), coalesced, maxBodyBytes, timeoutMillis, auditField);

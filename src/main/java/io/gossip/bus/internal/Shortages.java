@@ -28,7 +28,10 @@ public record Shortages(String self, List<Problem> reports) {
   private static final Set<String> OF_CONNECTIONS =
       Set.of(Condition.TCP_BLOCKED, Condition.EVENT_BUS_UNREACHABLE, Condition.EVENT_BUS_PORT);
 
-  /** These only name a cause. The others say that work fails, which a shortage must not hide. */
+  /**
+   * The problems that only diagnose a cause, so that a shortage may replace them. All others report
+   * failing work, which a shortage must not hide.
+   */
   private static final Set<String> DIAGNOSES =
       Set.of(DataProblems.DISK_SLOW, Condition.UDP_BLOCKED, Condition.TCP_BLOCKED);
 
@@ -52,7 +55,8 @@ public record Shortages(String self, List<Problem> reports) {
   }
 
   private static Problem explain(Problem symptom, Problem shortage) {
-    // A diagnosis that outlasts the shortage is a new problem, and is logged as one.
+    // The subject differs, so that a diagnosis that outlasts the shortage is logged as a new
+    // problem.
     String subject = DIAGNOSES.contains(symptom.code()) ? shortage.code() : symptom.subject();
     return new Problem(
         symptom.code(),
@@ -71,7 +75,8 @@ public record Shortages(String self, List<Problem> reports) {
   }
 
   private Optional<Problem> cause(Problem problem) {
-    // A disk is measured by its own member, and a path between the observer and others.
+    // The observer's own shortage can explain a network problem, but not another member's disk
+    // problem.
     boolean path = !DISKS.contains(problem.code());
     return reports.stream()
         .filter(shortage -> causes(shortage, problem.code()))
@@ -86,7 +91,7 @@ public record Shortages(String self, List<Problem> reports) {
     if (shortage.code().equals(CPU)) {
       return OF_DELAYS.contains(code) || OF_CONNECTIONS.contains(code);
     }
-    // Nothing fails until the last descriptor is gone.
+    // A shortage of file descriptors causes no failure until all are in use.
     return shortage.critical()
         && (OF_CONNECTIONS.contains(code) || code.equals(DataProblems.DISK_FAILED));
   }

@@ -21,7 +21,7 @@ public final class SimulatedHeap {
   }
 
   /**
-   * The same with a given heap.
+   * Rejects a simulation that does not fit into the given heap.
    *
    * @param megabytes the maximum heap size
    */

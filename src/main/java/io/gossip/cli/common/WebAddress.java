@@ -49,7 +49,7 @@ record WebAddress(boolean tls, HostAndPort at, String path) {
     };
   }
 
-  /** As a URL. */
+  /** Formats the address as a URL. */
   @Override
   public String toString() {
     return (tls ? "https://" : "http://") + at + path;

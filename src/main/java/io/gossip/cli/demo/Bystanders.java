@@ -53,7 +53,7 @@ final class Bystanders {
     return peer.start().map(started -> GossipClient.create(shared, address));
   }
 
-  /** All leave at once. */
+  /** Stops all peers concurrently. */
   Future<Void> stop() {
     return Future.join(peers.stream().map(LocalPeer::stop).toList()).mapEmpty();
   }

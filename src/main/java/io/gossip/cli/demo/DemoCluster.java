@@ -370,7 +370,10 @@ public final class DemoCluster {
         .setTags(Map.of("role", kind.role(index), "zone", zone, "version", version));
   }
 
-  /** One running peer is enough. Without one, any other may be the first to return. */
+  /**
+   * Returns one running peer as the seed. If none is running after the demo's start, returns all
+   * others, because any of them may be restarted first.
+   */
   private synchronized List<String> seedsFor(Peer starting) {
     List<Peer> others = peers.stream().filter(peer -> peer != starting && peer.port != 0).toList();
     List<Peer> running = others.stream().filter(peer -> peer.state == State.RUNNING).toList();
@@ -412,7 +415,7 @@ public final class DemoCluster {
         .put("suggestion", suggestion());
   }
 
-  /** Leads through the actions that have not been tried. */
+  /** Suggests the viewer's next action, preferring those that have not been tried. */
   private JsonObject suggestion() {
     Optional<Peer> crashed = find(peer -> peer.state == State.CRASHED);
     Optional<Peer> busiest =

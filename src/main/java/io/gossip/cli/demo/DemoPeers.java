@@ -47,7 +47,8 @@ final class DemoPeers implements PeerKind {
             .compose(stored -> vertx.deployVerticle(peer))
             .onFailure(cause -> vertx.close())
             .await(START_SECONDS, TimeUnit.SECONDS);
-    // The peer leaves while its store still listens. No context outlasts the close.
+    // The peer is undeployed first, so that the store records its leave. The result has no context,
+    // because all contexts end with the Vert.x instance.
     return new Run(
         machine,
         vertx,

@@ -133,7 +133,10 @@ final class Measurements {
     }
   }
 
-  /** False without a witness. A peer that has been told to leave learns nothing more. */
+  /**
+   * Whether all witnesses see the member in a wanted state; false if there is no witness. A peer
+   * that is leaving does not count, because it receives no further updates.
+   */
   private boolean allSee(String member, Predicate<MemberState> wanted) {
     List<MemberState> seen =
         intact.keySet().stream()

@@ -54,7 +54,7 @@ public final class HealthMonitor {
     return peer.stats().compose(this::current);
   }
 
-  /** The same for statistics that the caller has just read. */
+  /** Evaluates health with statistics that the caller has just read. */
   public Future<Health> current(JsonObject stats) {
     Future<JsonObject> drift = peer.drift().otherwise(new JsonObject());
     long seq = stats.getJsonObject("gauges", new JsonObject()).getLong("seq", -1L);

@@ -126,8 +126,8 @@ final class ServiceActivity {
   }
 
   /**
-   * The member that runs the singleton knows best. Another one that was cut off has seen it fail
-   * and return, although it never stopped.
+   * Prefers the report of the member that runs the singleton. A member that was cut off has seen it
+   * fail and return, although it never stopped.
    */
   private Optional<JsonObject> lastMove(Map<String, JsonObject> reports, @Nullable String running) {
     Map<String, JsonObject> moves = new TreeMap<>();

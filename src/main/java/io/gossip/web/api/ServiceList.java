@@ -31,7 +31,7 @@ import org.jspecify.annotations.NullMarked;
  */
 @NullMarked
 final class ServiceList {
-  /** Of each list in the result. */
+  /** The maximum length of each list in the result. */
   static final int MAX_LISTED = 100;
 
   private record Candidate(StateEntry entry, Marker marker) {}
@@ -154,7 +154,10 @@ final class ServiceList {
         .collect(Collectors.groupingBy(Problem::subject, TreeMap::new, Collectors.toList()));
   }
 
-  /** Those with problems come first, so that the limit hides none, and need no member. */
+  /**
+   * Lists the services with problems first, even those without members, so that the limit cuts off
+   * healthy ones first.
+   */
   private static <T> JsonObject list(
       Map<String, List<T>> members,
       Map<String, List<Problem>> problems,

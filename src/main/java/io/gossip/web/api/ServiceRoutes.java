@@ -70,7 +70,8 @@ public final class ServiceRoutes {
   }
 
   private Future<JsonObject> askActivity(ServiceList list) {
-    // Callers announce nothing, so any peer may be one. They outlast the last server.
+    // Callers do not announce themselves, so all peers are asked. That continues after the last
+    // server has gone, for as long as calls are reported.
     List<String> members = list.peers(called || list.hasKeyed());
     return ask(members, LocalServices.activityRequest())
         .compose(
