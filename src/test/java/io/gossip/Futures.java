@@ -4,7 +4,7 @@ import io.vertx.core.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
-/** Waiting in tests, outside of event loops. */
+/** Blocking waits for tests. Do not use them on an event loop. */
 public final class Futures {
   private Futures() {}
 

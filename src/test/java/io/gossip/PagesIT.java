@@ -248,7 +248,7 @@ class PagesIT {
   private Process begin(Path output, List<String> words) throws IOException {
     Path typed = folder.resolve("typed");
     Files.writeString(
-        typed, "correct horse battery staple\n"); // for the one that asks for a password
+        typed, "correct horse battery staple\n"); // for the command that prompts for a password
     ProcessBuilder builder =
         new ProcessBuilder(words)
             .directory(folder.toFile())

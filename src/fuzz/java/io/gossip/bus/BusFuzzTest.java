@@ -2,7 +2,7 @@ package io.gossip.bus;
 
 import com.code_intelligence.jazzer.junit.FuzzTest;
 
-/** Jazzer looks for JSON that is neither read nor refused. */
+/** Fuzzes the JSON readers with Jazzer. Each input must be either parsed or rejected cleanly. */
 class BusFuzzTest {
   @FuzzTest
   void json(byte[] text) {

@@ -3,9 +3,8 @@ package io.gossip.wire;
 import com.code_intelligence.jazzer.junit.FuzzTest;
 
 /**
- * Jazzer looks for bytes that break what {@link HostileInput} says of each decoder. Without {@code
- * JAZZER_FUZZ=1} only the inputs that it found before are run; {@code src/build/fuzz.sh} runs it
- * long.
+ * Fuzzes the decoders with Jazzer, checking the properties in {@link HostileInput}. Without {@code
+ * JAZZER_FUZZ=1}, only saved inputs are replayed. {@code src/build/fuzz.sh} searches for new ones.
  */
 class WireFuzzTest {
   @FuzzTest

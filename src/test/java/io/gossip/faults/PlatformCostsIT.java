@@ -239,7 +239,7 @@ class PlatformCostsIT {
         try {
           descriptors.add(Files.readSymbolicLink(descriptor).toString());
         } catch (IOException closedMeanwhile) {
-          // It no longer counts.
+          // A closed descriptor is not counted.
         }
       }
     }

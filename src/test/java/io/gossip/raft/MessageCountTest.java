@@ -35,7 +35,7 @@ class MessageCountTest {
     cluster.network.delay = 1;
     cluster.network.observer =
         bytes -> {
-          // Pings are no control messages, but they count.
+          // Pings are not control messages, but are counted too.
           ControlMessage.Envelope envelope = ControlMessage.decode(bytes);
           sent.add(envelope == null ? null : envelope.message());
         };

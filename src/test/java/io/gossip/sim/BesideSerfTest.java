@@ -31,7 +31,7 @@ class BesideSerfTest {
   /** On average. A smaller difference is chance, such as the order of the pings. */
   private static final long NO_MATTER_MILLIS = 500;
 
-  /** The same where any host may stall for up to eight seconds. */
+  /** The tolerated difference if any host may stall for up to eight seconds. */
   private static final long BUSY_NO_MATTER_MILLIS = 3_000;
 
   private static final Conditions NO_UDP = Conditions.LAN.withLoss(1);

@@ -137,7 +137,7 @@ class RandomIncidentsTest {
       return names;
     }
 
-    /** A restart is no excuse: the peer remembers whom it is missing. */
+    /** Health must name every unreachable member, even after a restart of the observer. */
     private void checkNoFalseGreen() {
       script.unreachable.forEach(
           (name, since) -> {
@@ -180,7 +180,10 @@ class RandomIncidentsTest {
           OBSERVER, from, script.sim.now(), run, 0, Film.members(last.values()), events, false);
     }
 
-    /** Every statement must match a deed, in order, and every deed must be stated. */
+    /**
+     * Every statement of the history must match a scripted event, in order, and no event may be
+     * missing.
+     */
     private void checkStatements(History history) {
       List<Deed> unstated = new ArrayList<>(script.deeds);
       for (Step step : history.steps()) {

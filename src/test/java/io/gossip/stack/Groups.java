@@ -23,7 +23,7 @@ final class Groups {
 
   private static final long CHECK_MILLIS = 100;
 
-  /** For this long, a member may still act on the word of a group that it has left. */
+  /** For this long, a member may still rely on a lease from a group that it has left. */
   private static final long LEASE_MILLIS = 3_000 + CHECK_MILLIS;
 
   /** The circumstances in which a member has used a token. */

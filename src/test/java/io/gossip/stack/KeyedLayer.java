@@ -42,7 +42,7 @@ final class KeyedLayer implements KeyedHost, NodeListener {
   private static final String SERVICE = "carts";
   private static final String KEY = KeyedAnnouncement.key(SERVICE);
 
-  /** The key whose loads and releases the story tells, as in {@code -Dkey=cart-7}. */
+  /** The key whose loads and releases are logged, as in {@code -Dkey=cart-7}. */
   private static final String FOLLOWED = System.getProperty("key");
 
   private final AppProcess process;

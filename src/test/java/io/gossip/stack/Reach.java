@@ -9,8 +9,8 @@ import java.util.TreeSet;
 import java.util.function.Predicate;
 
 /**
- * Records whom the injected faults have kept from whom, and when. It reads the simulated network,
- * so overlapping faults need no rules of their own.
+ * Records which processes the injected faults have separated, and when. It reads the simulated
+ * network, so overlapping faults need no rules of their own.
  */
 final class Reach {
   private static final long CHECK_MILLIS = 100;
@@ -149,7 +149,10 @@ final class Reach {
             || cluster.hosts.bothWays(process.address(), other.address(), Conditions.CUT);
   }
 
-  /** A server that stops saves its instances, and one that has never joined misses nobody. */
+  /**
+   * Whether a process must wait as a minority. One that is stopping saves its instances, and one
+   * that has never joined knows of no missing member.
+   */
   private boolean waits(AppProcess process) {
     return process.active()
         && !joining(process)

@@ -91,7 +91,7 @@ class ScenarioTest {
     assertThat(failed).as("seeds without exactly one group").isEmpty();
   }
 
-  /** A conflict needs an operator, so this is no {@link Scenario}. */
+  /** A conflict needs an operator, so this is not a {@link Scenario}. */
   @Test
   void aVoterWhoseNameRunsAgainWithOtherDataIsOnOneSideOfTheConflict() {
     Cluster cluster = startWithDefaultOptions(Backend.DISK, 3, 0);

@@ -141,7 +141,7 @@ record Setup(
     return production ? servers / 2 + 1 : 1;
   }
 
-  /** The number of voters that the manual promises for so many nodes. */
+  /** The number of voters that the manual promises for this many nodes. */
   int votersFor(int nodes) {
     int seats = Math.min(voters, nodes);
     return seats % 2 == 0 ? Math.max(0, seats - 1) : seats;

@@ -15,7 +15,7 @@ import java.util.Map;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
-/** Names, tags and languages as groups and browsers have them: all is seen, and copied as it is. */
+/** Unusual names, tags and browser locales are displayed legibly and copied unchanged. */
 class AnyNameIT extends NineOnThePage {
   private static final String LONG = "ip-10-0-4-2.eu-central-1.compute.internal.example.org";
 
@@ -58,7 +58,9 @@ class AnyNameIT extends NineOnThePage {
         });
   }
 
-  /** A matrix is scrolled to each of its columns. */
+  /**
+   * Returns the names whose end is hidden. Each is first scrolled into view, as a matrix requires.
+   */
   private List<?> seenInPart(String names) {
     return (List<?>)
         look.page.evaluate(

@@ -21,7 +21,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
-/** A page that was held still, cut off or looked away from: what it shows afterwards. */
+/** What the dashboard shows after it was paused, disconnected or in a background tab. */
 class BackAgainIT extends NineOnThePage {
   private static final Pattern STREAM = Pattern.compile(".*/api/v1/events\\?run=.*");
   private static final Pattern LIST = Pattern.compile(".*/api/v1/members$");
@@ -92,7 +92,7 @@ class BackAgainIT extends NineOnThePage {
     assertThat(tab).hasTitle("9/9 alive · api-1");
     Member failed = FakePeer.changed(peer.known("api-5"), MemberState.DEAD);
     peer.happens(MemberEventType.FAILED, failed, "no answer");
-    // It looks in every ten seconds.
+    // A background tab polls every ten seconds.
     assertThat(tab)
         .hasTitle(
             "1 failed · 8/9 alive · api-1",

@@ -25,20 +25,20 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Pictures of every page and dialog: four widths, five sizes of the group, healthy and in trouble,
- * the first and the last state also in the dark. No test of the build; run it by its name and look
- * at {@code target/screenshots/all}:
+ * Takes screenshots of every page and dialog at four widths and five cluster sizes, healthy and
+ * with failures. The first and the last state are also taken in dark mode. The build does not run
+ * this class. Run it by name, and inspect {@code target/screenshots/all}:
  *
  * <pre>./mvnw test-compile surefire:test -Dtest=ContactSheets</pre>
  *
- * <p>{@code -Dsheets.members=5,60} takes some sizes only, {@code -Dsheets.pages=map,wall} some
- * pages. It fails if a page scrolls sideways, cuts a text, complains in the console or hinders
- * assistive technology, after all pictures are there.
+ * <p>{@code -Dsheets.members=5,60} selects sizes, and {@code -Dsheets.pages=map,wall} pages. After
+ * all screenshots are taken, it fails if a page scrolls horizontally, clips text, logs a console
+ * error or violates an accessibility rule.
  */
 class ContactSheets extends InTheBrowser {
   private static final Path FOLDER = Path.of("target/screenshots/all");
 
-  /** Up to so many members axe looks at the pages, too: with more it takes a minute for some. */
+  /** The largest cluster that axe checks. With more members, some pages take a minute. */
   private static final int SMALL = 5;
 
   private static final int PATIENCE_MILLIS = 120_000;
@@ -52,7 +52,7 @@ class ContactSheets extends InTheBrowser {
               1280, new int[] {800, 960},
               1920, new int[] {1080, 1080}));
 
-  /** The address of each page, and what is there once it is drawn. */
+  /** The URL of each page, and a selector that matches once it is rendered. */
   private static final Map<String, List<String>> PAGES = new LinkedHashMap<>();
 
   static {
@@ -76,7 +76,7 @@ class ContactSheets extends InTheBrowser {
     PAGES.put("wall", List.of("?page=wall", ".wall .verdict"));
   }
 
-  /** Texts that stick out of their box, or are cut without an ellipsis. */
+  /** Finds text that overflows its box, or is clipped without an ellipsis. */
   private static final String CUT =
       """
       () => {
@@ -151,7 +151,7 @@ class ContactSheets extends InTheBrowser {
     site.close();
   }
 
-  /** Each action up to the moment at which something would happen. */
+  /** Captures the dialog of each action, without confirming it. */
   private void dialogs(Dashboard look) throws IOException {
     List<String> names = new ArrayList<>();
     String actions = ".actions .do:enabled";
@@ -177,7 +177,7 @@ class ContactSheets extends InTheBrowser {
     look.find(shown).first().waitFor();
   }
 
-  /** Whoever has to log in before anything is shown. */
+  /** Captures the login page of a dashboard that requires a login for reading. */
   private void logins() throws Exception {
     Path users = folder.resolve("users");
     Files.writeString(users, "ada:" + PasswordHash.of("lovelace", 10_000));
@@ -204,7 +204,7 @@ class ContactSheets extends InTheBrowser {
             new Page.ScreenshotOptions()
                 .setPath(picture(series, width, scheme, name))
                 .setType(ScreenshotType.JPEG)
-                // On the wall an animation that ends says that there is no news.
+                // Finishing the wall's animation would mark its data as stale.
                 .setAnimations(
                     name.equals("wall")
                         ? ScreenshotAnimations.ALLOW
@@ -223,7 +223,7 @@ class ContactSheets extends InTheBrowser {
     }
   }
 
-  /** The state with the most colours is also taken in the dark. */
+  /** Adds dark mode, except for the two intermediate states. */
   private static List<ColorScheme> schemes(String series) {
     return series.matches(".*(failed|zones)")
         ? List.of(ColorScheme.LIGHT)
@@ -235,7 +235,7 @@ class ContactSheets extends InTheBrowser {
     return FOLDER.resolve(file.toLowerCase(Locale.ROOT) + (name.isEmpty() ? ".png" : ".jpg"));
   }
 
-  /** One for each width and scheme; the browser joins them. */
+  /** Combines the screenshots in the browser, into one sheet for each width and color scheme. */
   private static void sheets(String series, List<String> names) throws IOException {
     try (Page page = chromium.browser().newPage()) {
       page.setDefaultTimeout(PATIENCE_MILLIS);

@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
-/** What people do with their hands is not undone by the page, and what it tells them then is so. */
+/** Page updates preserve the user's focus and input, and the page reports results accurately. */
 class HandsIT extends NineOnThePage {
   private static final Pattern HISTORY = Pattern.compile(".*/api/v1/history(/audited)?\\?.*");
 
@@ -93,11 +93,11 @@ class HandsIT extends NineOnThePage {
   @Test
   void whoTypesTheEndOfASpanKeepsItsBeginning() {
     LocalDateTime noon = LocalDateTime.of(2026, 1, 31, 12, 0);
-    look.expects("Failed to load") // nothing is remembered of that time
+    look.expects("Failed to load") // there is no history for that period
         .at("?page=history&from=" + millis(noon) + "&until=" + millis(noon.plusHours(6)));
     Locator until = look.find(".moment-field input").nth(1);
     until.focus();
-    look.page.keyboard().press("Tab"); // over day and month, in whichever order
+    look.page.keyboard().press("Tab"); // skips day and month, in either order
     look.page.keyboard().press("Tab");
     look.page.keyboard().type("2027");
     assertThat(until).hasValue("2027-01-31T18:00");

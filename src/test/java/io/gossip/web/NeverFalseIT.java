@@ -18,7 +18,7 @@ import java.util.Map;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
-/** Situations in which a page is tempted to show something that is not so. */
+/** Situations in which the dashboard could easily show wrong information. */
 class NeverFalseIT extends NineOnThePage {
   private static final String LONG =
       "ip-10-0-4-20.eu-central-1.compute.internal.example-of-a-long-name";
@@ -38,7 +38,7 @@ class NeverFalseIT extends NineOnThePage {
 
   @Test
   void thePastHasThoseWhoFailedLater() {
-    peer.with(FakePeer.member("old-1", 20, MemberState.ALIVE, 9000)); // without an event of it
+    peer.with(FakePeer.member("old-1", 20, MemberState.ALIVE, 9000)); // without a join event
     Member failed = FakePeer.changed(peer.known("old-1"), MemberState.DEAD);
     peer.happens(MemberEventType.FAILED, failed, "");
     look.at("");
@@ -148,7 +148,7 @@ class NeverFalseIT extends NineOnThePage {
     return ((Number) look.page.evaluate(expression)).doubleValue();
   }
 
-  /** A member as careless people name and tag one. */
+  /** A member with a very long tag value and an empty tag name. */
   private static Member odd(String name, int host) {
     Member usual = FakePeer.member(name, host, MemberState.ALIVE, 60);
     return new Member(

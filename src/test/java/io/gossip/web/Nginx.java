@@ -19,9 +19,9 @@ final class Nginx implements AutoCloseable {
   final int port;
 
   /**
-   * Starts it, and returns when it listens.
+   * Starts nginx, and returns when it listens.
    *
-   * @param server a block {@code server} in which {@code PORT} stands for what to listen on
+   * @param server a {@code server} block with the placeholder {@code PORT} in its listen directive
    */
   Nginx(Path folder, String server) throws Exception {
     port = LoopbackPorts.next();

@@ -111,7 +111,7 @@ class NginxIT extends InTheBrowser {
       assertTrue(session.secure && session.httpOnly, session.name);
       peer.happens(
           MemberEventType.JOIN, FakePeer.member("store-3", 3, MemberState.ALIVE, 0), "news");
-      assertThat(look.find(".picture [data-member]")).hasCount(3); // the live stream passes
+      assertThat(look.find(".picture [data-member]")).hasCount(3); // the live stream is proxied
       look.find(".actions-button").click();
       look.find(".actions .do", "Leave the cluster").click();
       look.find("dialog .go").click();
@@ -124,7 +124,7 @@ class NginxIT extends InTheBrowser {
     }
   }
 
-  /** Nothing but proxy_pass: for the peer all the world is on this machine. */
+  /** With only proxy_pass, every client appears to the peer to be local. */
   @Test
   void aBareProxyLetsNobodyActNorReadAKey() throws Exception {
     Site site = site(new WebOptions());

@@ -22,9 +22,9 @@ import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** The ways through the pages, and those that are more than a view of the list. */
+/** Navigation between the dashboard's pages, and the pages other than the member list. */
 class PagesIT extends NineOnThePage {
-  /** Texts of what is wider than the part of the page that it belongs to. */
+  /** Finds the elements that overflow the main area. */
   private static final String BESIDE =
       """
       () => {
@@ -43,7 +43,7 @@ class PagesIT extends NineOnThePage {
     assertThat(look.find("tr.row")).hasCount(1);
     look.find(".subpages a", "Topology").click();
     assertThat(look.find(".zones li")).hasCount(1);
-    look.find(".subpages a", "Topology").click(); // no step: it is there
+    look.find(".subpages a", "Topology").click(); // already open, so no history entry
     look.page.goBack();
     assertThat(look.page).hasURL(Pattern.compile("\\?q=api-4&page=members$"));
     assertThat(look.find("tr.row")).hasCount(1);
@@ -221,7 +221,7 @@ class PagesIT extends NineOnThePage {
         .hasText(
             Pattern.compile(
                 "^api-4 and api-7 had a different view of the cluster for \\d+ seconds?\\."));
-    peer.stop(); // a store waits for the last word of a peer that still answers
+    peer.stop(); // the store would wait for the last event of a running peer
     vertx.undeploy(store).await(10, TimeUnit.SECONDS);
   }
 
@@ -257,7 +257,7 @@ class PagesIT extends NineOnThePage {
     assertThat(look.find(".wall")).hasClass(Pattern.compile("tone-alive"));
     assertThat(look.find(".wall .many")).hasText("9of 9 alive");
     look.isAccessible();
-    // What the browser does by itself after 20 seconds without a word.
+    // Skips the 20 seconds without an update after which the wall is covered.
     look.page.evaluate("document.querySelector('.cover').getAnimations()[0].finish()");
     assertThat(look.find(".cover")).hasCSS("opacity", "1");
     site.close();
@@ -295,7 +295,7 @@ class PagesIT extends NineOnThePage {
     }
   }
 
-  /** Above 200 members tables are cut into parts, groups are folded and maps show marks alone. */
+  /** Above 200 members, tables are split, groups are collapsed and maps show only markers. */
   @Test
   @Timeout(400)
   void pagesOfALargeGroupAreAccessibleToo() throws Exception {
@@ -409,7 +409,7 @@ class PagesIT extends NineOnThePage {
     assertEquals(0, look.page.evaluate("document.querySelector('.pages').scrollLeft"));
     look.at("?page=charts");
     assertThat(look.find(".pages [aria-current]")).isInViewport();
-    look.at("?page=cluster"); // the longest: the end of the row fades
+    look.at("?page=cluster"); // the longest tab must stay clear of the faded edge
     assertEquals(
         true,
         look.page.evaluate(

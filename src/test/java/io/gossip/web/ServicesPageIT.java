@@ -158,7 +158,8 @@ class ServicesPageIT extends InTheBrowser {
     serve(peers.client("shop-1"), "carts");
     Monitoring monitoring = Monitoring.of(peers.vertx(), "shop-1");
     try (Dashboard dashboard = new Dashboard(chromium, Site.on(peers.vertx(), "shop-1"))) {
-      // The event stream would also refresh the headline, only later. This one seems to be alive.
+      // The event stream would also refresh the headline, only later. This stub only keeps the page
+      // connected.
       dashboard.page.addInitScript(
           """
           window.EventSource = class {

@@ -13,12 +13,12 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** All type and all corners of the page come from one small scale. */
+/** All font sizes and corner radii come from one small scale. */
 class StyleSheetTest {
   private static final Path PAGE = Path.of("src/main/page");
   private static final Pattern SIZE = Pattern.compile("(?:font-size|border-radius): ([^;}]+)");
 
-  /** Steps of the scale, what depends on the text or screen around, and none. */
+  /** The allowed values: steps of the scale, sizes relative to the text or viewport, and zero. */
   private static final Pattern ALLOWED =
       Pattern.compile(
           "(?:(?:var\\(--(?:small|body|large|title|display|near|wide|round)\\)|0|50%) ?)+"

@@ -22,13 +22,13 @@ import java.util.OptionalLong;
 import java.util.stream.IntStream;
 
 /**
- * A group of any size in several zones, as its first member sees it, that comes from one state to
- * the next: healthy, one failed, zones that fell silent, a partition.
+ * A fake cluster of any size in several zones, as its first member sees it. It passes through these
+ * states: healthy, one failed member, silent zones, and a partition.
  */
 final class TroubledGroup {
   private static final List<String> ROLES = List.of("web", "api", "db", "cache", "worker");
   private static final String DIGEST = "9f86d081884c7d65";
-  private static final int SMALL = 20; // members, from which on there are eight zones
+  private static final int SMALL = 20; // clusters of at least this size have eight zones
 
   private final FakePeer peer;
   private final int size;
@@ -72,12 +72,12 @@ final class TroubledGroup {
             : List.of("healthy", "failed", "zones", "partition");
   }
 
-  /** Whose page is worth a look. */
+  /** The member that fails first, or the only member. */
   String concerned() {
     return name(size == 1 ? 0 : 1);
   }
 
-  /** The number of the last event. */
+  /** Enters a state, and returns the sequence number of the last event. */
   long comesTo(String state) {
     switch (state) {
       case "failed" -> fail(List.of(1), 200);
@@ -113,7 +113,10 @@ final class TroubledGroup {
         .toList();
   }
 
-  /** All within some seconds. A few were found by this peer, the others by others. */
+  /**
+   * Fails the members within a few seconds. Every fourth failure has this peer's own probes as
+   * evidence.
+   */
   private void fail(List<Integer> which, long secondsAgo) {
     for (int i : which) {
       changes(i, MemberEventType.SUSPECT, MemberState.SUSPECT, secondsAgo + 5, Evidence.NONE);

@@ -151,7 +151,7 @@ class WatchDialTest implements WatchStreams.Owner {
     }
     onLoop(() -> watches.close(2));
     assertEquals(2, open());
-    onLoop(() -> watches.close(2)); // without effect
+    onLoop(() -> watches.close(2)); // a second close has no effect
     onLoop(watches::close);
     assertEquals(0, open());
     for (int i = 0; i < 3; i++) {

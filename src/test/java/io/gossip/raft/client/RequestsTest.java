@@ -72,7 +72,9 @@ class RequestsTest {
     assertEquals(Long.MAX_VALUE, requests.waitingSince());
   }
 
-  /** The probe after a timeout is no lock call, and the application may never make another one. */
+  /**
+   * The probe after a timeout is not a lock call, and the application may never make another one.
+   */
   @Test
   void anyAnswerEndsTheWaitOfALockCallThatHasTimedOut() {
     Requests requests = new Requests("a", SimulatedNodes.LIMITS);

@@ -50,7 +50,7 @@ class PromtoolTest {
       peers.group("a", "b");
       Path metrics = folder.resolve("metrics.txt");
       Site site = Site.on(peers.vertx(), "b");
-      site.postJson("/api/v1/login", "{}"); // what only the web verticle counts
+      site.postJson("/api/v1/login", "{}"); // adds a metric of the web verticle
       Files.writeString(metrics, site.get("/metrics").body());
       assertEquals("", complaint(metrics.toFile(), "check", "metrics"));
     } finally {
