@@ -115,7 +115,7 @@ class ThrowingHandlersTest {
   }
 
   @Test
-  void aGroupIsFilledAlthoughItsFollowerThrows() throws Exception {
+  void aGroupReceivesItsMembersAlthoughItsFollowerThrows() throws Exception {
     new FakePeer(vertx, Addresses.DEFAULT, "r").change("a", 1);
     GroupFollower broken =
         new GroupFollower() {

@@ -125,7 +125,7 @@ class HeldSavesTest {
   }
 
   @Test
-  void aMemberThatComesAndGoesDoesNotRenewTheWaitForAFailedOne() {
+  void aFlappingMemberDoesNotRenewTheWaitForAFailedOne() {
     List<Node> others = form("a", "b");
     cluster.powerOff(others.get(0));
     for (int i = 0; i < 25; i++) {

@@ -67,7 +67,7 @@ class InstanceLifeTest {
   }
 
   @Test
-  void aTimerIsNoActivityAndEndsWithItsInstance() {
+  void aTimerDoesNotCountAsActivityAndEndsWithItsInstance() {
     Task instance = activate(false);
     a.member.setTimer(instance, 1, 100, true, "save", taking(600));
     cluster.run(5_700);

@@ -68,7 +68,7 @@ class KeyedCallsTest {
   }
 
   @Test
-  void theLateResultOfAFunctionThatTimedOutIsNoSuccess() {
+  void theLateResultOfAFunctionThatTimedOutIsNotASuccess() {
     cluster.application =
         new Application() {
           @Override

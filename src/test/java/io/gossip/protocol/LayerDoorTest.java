@@ -223,7 +223,7 @@ class LayerDoorTest {
   }
 
   @Test
-  void itShowsTheRecordsThatUsersSee() {
+  void listsOnlyVisibleMembers() {
     peer.core.members().show(plain, false);
     assertNull(door.member(peer.now, "plain"));
     assertNull(door.member(peer.now, "nobody"));

@@ -210,7 +210,7 @@ class SharedDataHealthTest {
   }
 
   @Test
-  void waitingInVainForAHeldLockIsNoFailure() {
+  void aTimeoutOnAHeldLockIsNotAFailure() {
     List<Node> nodes = cluster.settled(3, 0);
     cluster.await(nodes.get(0).consensus.lock("l", 1_000));
     Node waiter = nodes.get(1);

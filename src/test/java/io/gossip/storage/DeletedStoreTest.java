@@ -252,7 +252,7 @@ class DeletedStoreTest {
   }
 
   @Test
-  void aVacuumIsNoProblem() throws Exception {
+  void aVacuumIsNotReportedAsAProblem() throws Exception {
     PeerStore store = filled("sqlite", file());
     try (Connection other = DriverManager.getConnection("jdbc:sqlite:" + file());
         Statement sql = other.createStatement()) {

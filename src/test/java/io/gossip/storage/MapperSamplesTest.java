@@ -79,7 +79,7 @@ class MapperSamplesTest {
         "quoted-numbers",
         "unwrapped-arrays"
       })
-  void opensWholeAlsoAmongPlainRecords(String name) throws Exception {
+  void eachSampleIsReadCompletelyEvenAmongPlainRecords(String name) throws Exception {
     assertEquals(contents(sample("plain")), contents(sample(name)));
     assertEquals(
         contents(sample("plain") + records("plain").repeat(2)),

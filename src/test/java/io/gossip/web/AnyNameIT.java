@@ -34,7 +34,7 @@ class AnyNameIT extends NineOnThePage {
       """;
 
   @Test
-  void theEndsByWhichHostsDifferAreAlwaysSeen() {
+  void theDistinguishingEndOfANameIsAlwaysVisible() {
     for (int i = 1; i <= 3; i++) {
       comes(FakePeer.member("web-frontend-eu-west-" + i, 20 + i, MemberState.ALIVE, 60));
     }
@@ -129,7 +129,7 @@ class AnyNameIT extends NineOnThePage {
   }
 
   @Test
-  void numbersAndTimesAreInThePagesOwnLanguage() {
+  void numbersAndTimesIgnoreTheBrowsersLocale() {
     peer.happens(MemberEventType.UPDATE, peer.known("api-5"), "");
     try (Page page = chromium.browser().newPage(new Browser.NewPageOptions().setLocale("ar-EG"))) {
       page.navigate(site.verticle.url() + "/?page=history");

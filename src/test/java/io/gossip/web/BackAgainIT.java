@@ -27,7 +27,7 @@ class BackAgainIT extends NineOnThePage {
   private static final Pattern LIST = Pattern.compile(".*/api/v1/members$");
 
   @Test
-  void aPartitionThatHealedMeanwhileIsOver() {
+  void aPartitionThatHealedDuringAPauseIsNoLongerShown() {
     look.at("");
     Member lost = peer.known("api-2");
     peer.happens(MemberEventType.SUSPECT, FakePeer.changed(lost, MemberState.SUSPECT), "");
@@ -42,7 +42,7 @@ class BackAgainIT extends NineOnThePage {
   }
 
   @Test
-  void whatWasSentWhileTheStreamWasCutIsThere() {
+  void showsEventsSentWhileTheStreamWasDisconnected() {
     AtomicInteger opened = new AtomicInteger();
     look.page.route(
         STREAM,
@@ -63,7 +63,7 @@ class BackAgainIT extends NineOnThePage {
   }
 
   @Test
-  void whatWasSentBeforeTheStreamBeganIsThere() {
+  void showsEventsSentBeforeTheStreamOpened() {
     look.page.route(
         STREAM,
         route -> {
@@ -76,7 +76,7 @@ class BackAgainIT extends NineOnThePage {
   }
 
   @Test
-  void tabsInTheBackgroundLeaveTheBrowsersSixConnectionsToOthers() {
+  void backgroundTabsDoNotExhaustTheBrowsersSixConnections() {
     List<Page> tabs = new ArrayList<>();
     for (int i = 0; i < 7; i++) {
       Page tab = look.page.context().newPage();
@@ -104,7 +104,7 @@ class BackAgainIT extends NineOnThePage {
   }
 
   @Test
-  void whoGoesOnTwiceHearsAllOnce() {
+  void resumingTwiceShowsEachEventOnce() {
     look.at("");
     assertThat(look.find(".picture [data-member]")).hasCount(9);
     List<Route> held = new ArrayList<>();
@@ -126,7 +126,7 @@ class BackAgainIT extends NineOnThePage {
   }
 
   @Test
-  void aRequestThatIsNeverAnsweredIsMadeAgain() {
+  void anUnansweredRequestIsRetried() {
     look.page.clock().install();
     List<Route> held = new ArrayList<>();
     look.page.route(LIST, held::add);
@@ -138,7 +138,7 @@ class BackAgainIT extends NineOnThePage {
   }
 
   @Test
-  void whoLooksAgainSeesAtOnceWhatIsWrong() {
+  void returningToTheTabRefreshesTheStatisticsAtOnce() {
     look.at("");
     assertThat(look.find(".link-button")).hasClass(Pattern.compile("is-live"));
     assertEquals(
@@ -152,7 +152,7 @@ class BackAgainIT extends NineOnThePage {
   }
 
   @Test
-  void aViewThatIsHeldStillAsksNothing() {
+  void aPausedViewSendsNoRequests() {
     look.page.clock().install();
     for (String page : List.of("?member=api-2", "?page=history")) {
       look.at(page);
@@ -169,7 +169,7 @@ class BackAgainIT extends NineOnThePage {
   }
 
   @Test
-  void aRestartStandsWhereItWasByThePeersClock() {
+  void aRestartIsDatedByThePeersClock() {
     look.page
         .clock()
         .install(

@@ -105,7 +105,7 @@ class ContactSheets extends InTheBrowser {
   private final Map<String, String> faults = new LinkedHashMap<>();
 
   @Test
-  void picturesOfEveryPage() throws Exception {
+  void capturesEveryPage() throws Exception {
     Files.createDirectories(FOLDER);
     try {
       for (String size : System.getProperty("sheets.members", "1,5,60,300,1000").split(",", -1)) {

@@ -20,7 +20,7 @@ class HandsIT extends NineOnThePage {
   private static final Pattern HISTORY = Pattern.compile(".*/api/v1/history(/audited)?\\?.*");
 
   @Test
-  void theKeyboardStaysWhereItIsOnAMembersPage() {
+  void aMembersPageKeepsTheKeyboardFocusAcrossUpdates() {
     look.page.clock().install();
     look.at("?member=api-2");
     Locator copy = look.find("[aria-label='Copy tag zone']");
@@ -30,7 +30,7 @@ class HandsIT extends NineOnThePage {
   }
 
   @Test
-  void aClickBesideADialogLosesNothingThatWasTyped() {
+  void aClickOutsideADialogKeepsItsInput() {
     look.asOwner();
     choose("Send an event");
     look.find("dialog #field-name").fill("deploy");
@@ -42,7 +42,7 @@ class HandsIT extends NineOnThePage {
   }
 
   @Test
-  void theNewKeyIsThereUntilItsDialogIsClosedAndWhoKeepsTheOldOneIsTold() {
+  void keyRotationKeepsTheNewKeyVisibleAndCountsMembersWithTheOldOne() {
     keys(9);
     look.asOwner();
     choose("Rotate the cluster key");
@@ -60,7 +60,7 @@ class HandsIT extends NineOnThePage {
   }
 
   @Test
-  void otherSettingsAreToldOnEachPageThatTellsOfHealth() {
+  void configurationDriftAppearsOnEveryPageThatShowsHealth() {
     peer.answers(
         "drift",
         new JsonObject(
@@ -73,7 +73,7 @@ class HandsIT extends NineOnThePage {
   }
 
   @Test
-  void anAnswerThatComesLateDoesNotReplaceTheHistoryThatWasAskedForAfterIt() {
+  void aLateResponseDoesNotReplaceANewerHistory() {
     look.at("?page=history");
     Locator summary = look.find(".history .log");
     assertThat(summary).containsText("store-6");
@@ -91,7 +91,7 @@ class HandsIT extends NineOnThePage {
   }
 
   @Test
-  void whoTypesTheEndOfASpanKeepsItsBeginning() {
+  void typingTheEndOfAPeriodKeepsItsStart() {
     LocalDateTime noon = LocalDateTime.of(2026, 1, 31, 12, 0);
     look.expects("Failed to load") // there is no history for that period
         .at("?page=history&from=" + millis(noon) + "&until=" + millis(noon.plusHours(6)));
@@ -105,7 +105,7 @@ class HandsIT extends NineOnThePage {
   }
 
   @Test
-  void aScreenReaderIsNotToldTheAgeOfTheNewsEachSecond() throws Exception {
+  void theDisconnectionTimerIsHiddenFromScreenReaders() throws Exception {
     look.expects("ERR_").at("?page=wall");
     Locator verdict = look.find(".wall .verdict [role=status]");
     assertThat(verdict).hasText("All 9 members are alive.");
@@ -120,7 +120,7 @@ class HandsIT extends NineOnThePage {
   }
 
   @Test
-  void whoLooksForTheSlowestMemberFindsItFirst() {
+  void sortingByRoundTripTimeListsTheSlowestMemberFirst() {
     look.at("?page=members");
     Locator heading = look.find("th.is-rtt button");
     heading.click();

@@ -26,7 +26,7 @@ class NeverFalseIT extends NineOnThePage {
   private static final String RIGHT_TO_LEFT = "خادم-واحد";
 
   @Test
-  void aServerThatIsGoneIsNamedWithinSeconds() throws Exception {
+  void aLostServerIsReportedWithinSeconds() throws Exception {
     look.expects("ERR_").at("");
     assertThat(look.find(".picture [data-member]")).hasCount(9);
     site.close();
@@ -37,7 +37,7 @@ class NeverFalseIT extends NineOnThePage {
   }
 
   @Test
-  void thePastHasThoseWhoFailedLater() {
+  void aPastViewListsMembersThatFailedLater() {
     peer.with(FakePeer.member("old-1", 20, MemberState.ALIVE, 9000)); // without a join event
     Member failed = FakePeer.changed(peer.known("old-1"), MemberState.DEAD);
     peer.happens(MemberEventType.FAILED, failed, "");
@@ -67,7 +67,7 @@ class NeverFalseIT extends NineOnThePage {
   }
 
   @Test
-  void aStreamThatIsStillOpeningIsNoLostServer() {
+  void anOpeningStreamIsNotReportedAsALostServer() {
     List<Route> held = new ArrayList<>();
     look.page.route(Pattern.compile(".*/api/v1/events\\?run=.*"), held::add);
     look.at("");
@@ -78,7 +78,7 @@ class NeverFalseIT extends NineOnThePage {
   }
 
   @Test
-  void aLinkToAMomentBeforeTheHistorySaysSo() {
+  void aLinkToATimeBeforeTheHistoryShowsANotice() {
     look.at("?at=1000");
     assertThat(look.find(".machine .notice"))
         .containsText(
@@ -87,7 +87,7 @@ class NeverFalseIT extends NineOnThePage {
   }
 
   @Test
-  void whatPeopleSentStaysAfterAReload() {
+  void userEventsSurviveAReload() {
     look.at("");
     assertThat(look.find(".picture [data-member]")).hasCount(9);
     peer.says(new JsonObject("{\"name\":\"deploy\",\"payload\":\"djI=\",\"lamport\":3}"));
@@ -101,7 +101,7 @@ class NeverFalseIT extends NineOnThePage {
   }
 
   @Test
-  void namesOfAnyLengthAndDirectionBreakNothing() {
+  void longAndRightToLeftNamesKeepTheLayoutIntact() {
     for (String name : List.of(LONG, RIGHT_TO_LEFT)) {
       peer.happens(MemberEventType.JOIN, odd(name, name.length()), "");
     }

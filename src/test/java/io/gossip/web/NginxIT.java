@@ -77,7 +77,7 @@ class NginxIT extends InTheBrowser {
   }
 
   @Test
-  void withTlsSubPathAndLoginItWorksByTheManualsOwnLines() throws Exception {
+  void theManualsConfigurationWorksWithTlsASubPathAndLogin() throws Exception {
     Path users = folder.resolve("users");
     Files.writeString(users, "ada:" + PasswordHash.of("lovelace", 10_000) + "\n");
     JsonObject agent = new JsonObject(ofTheManual("\\{\"web\": \"127.0.0.1:8080\""));
@@ -126,7 +126,7 @@ class NginxIT extends InTheBrowser {
 
   /** With only proxy_pass, every client appears to the peer to be local. */
   @Test
-  void aBareProxyLetsNobodyActNorReadAKey() throws Exception {
+  void actionsAndKeysAreRefusedBehindABareProxy() throws Exception {
     Site site = site(new WebOptions());
     String bare = "server { listen PORT; location / { proxy_pass " + site.verticle.url() + "; } }";
     try (Nginx nginx = new Nginx(folder, bare)) {

@@ -36,7 +36,7 @@ class PagesIT extends NineOnThePage {
       """;
 
   @Test
-  void eachPageIsAStepOfTheBrowsersHistory() {
+  void eachPageAddsABrowserHistoryEntry() {
     look.at("");
     look.find(".pages a", "Members").click();
     look.find(".search").fill("api-4");
@@ -55,7 +55,7 @@ class PagesIT extends NineOnThePage {
   }
 
   @Test
-  void whatIsSearchedForHoldsForRoundTripsAndEventsToo() {
+  void theSearchAlsoFiltersLatenciesAndEvents() {
     peer.distances((a, b) -> 2);
     look.at("?page=latency&q=api-4");
     assertThat(look.find(".matrix tbody tr:not(.zone-line)")).hasCount(1);
@@ -71,7 +71,7 @@ class PagesIT extends NineOnThePage {
   }
 
   @Test
-  void linksThatAreCopiedInThePastLeadToThatMoment() {
+  void linksInAPastViewKeepItsTime() {
     look.at("");
     assertThat(look.find(".picture [data-member]")).hasCount(9);
     look.find(".link-button").click();
@@ -85,7 +85,7 @@ class PagesIT extends NineOnThePage {
   }
 
   @Test
-  void aPastThatCannotBeShownIsForgottenOnRequest() {
+  void aPastViewThatFailsToLoadCanBeClosed() {
     look.page.route(
         Pattern.compile(".*/api/v1/film.*"),
         route -> route.fulfill(new Route.FulfillOptions().setStatus(500).setBody("{}")));
@@ -97,14 +97,14 @@ class PagesIT extends NineOnThePage {
   }
 
   @Test
-  void aSpanThatEndsBeforeItBeginsIsToldFromItsBeginning() {
+  void aPeriodThatEndsBeforeItStartsStillShowsASummary() {
     long now = System.currentTimeMillis();
     look.at("?page=history&from=" + (now - 600_000) + "&until=" + (now - 700_000));
     assertThat(look.find(".summary")).isVisible();
   }
 
   @Test
-  void addressesOfOlderVersionsLeadWhereTheyLed() {
+  void urlsOfEarlierReleasesOpenTheSamePages() {
     share(new JsonArray());
     Map<String, String> pages =
         Map.of(
@@ -161,7 +161,7 @@ class PagesIT extends NineOnThePage {
   }
 
   @Test
-  void aSpanOfTimeIsToldInSentencesWithALink() throws Exception {
+  void theHistoryDescribesAPeriodAndLinksToIt() throws Exception {
     look.at("");
     assertThat(look.find(".picture [data-member]")).hasCount(9);
     site.postJson("/api/v1/tags", "{\"tags\":{\"role\":\"web\"}}");
@@ -198,7 +198,7 @@ class PagesIT extends NineOnThePage {
   }
 
   @Test
-  void whatThoseThatWereLostHaveInCommonIsTold() {
+  void theSummaryNamesATagThatAllFailedMembersShare() {
     for (String name : List.of("api-2", "api-5", "api-8")) {
       changes(name, MemberEventType.FAILED, MemberState.DEAD, "no answer", 0);
     }
@@ -210,7 +210,7 @@ class PagesIT extends NineOnThePage {
   }
 
   @Test
-  void forHowLongViewsDifferedIsTold() throws Exception {
+  void theHistoryShowsHowLongViewsDiffered() throws Exception {
     StorageOptions options = new StorageOptions().setAddress("nine").setKind("memory");
     String store = vertx.deployVerticle(new StorageVerticle(options)).await(10, TimeUnit.SECONDS);
     peer.happened(
@@ -236,7 +236,7 @@ class PagesIT extends NineOnThePage {
   }
 
   @Test
-  void aPeerThatIsAloneSeesWhatToDoAndNoEmptyTable() {
+  void aLonePeerShowsJoinInstructionsInsteadOfAnEmptyTable() {
     share(new JsonArray());
     for (String name : peer.names()) {
       if (!name.equals("api-1")) {
@@ -251,7 +251,7 @@ class PagesIT extends NineOnThePage {
   }
 
   @Test
-  void theWallIsNeverGreenWithoutNews() throws Exception {
+  void theWallIsNeverGreenWithStaleData() throws Exception {
     look.page.emulateMedia(new Page.EmulateMediaOptions().setReducedMotion(ReducedMotion.REDUCE));
     look.expects("ERR_").at("?page=wall");
     assertThat(look.find(".wall")).hasClass(Pattern.compile("tone-alive"));
@@ -277,7 +277,7 @@ class PagesIT extends NineOnThePage {
   }
 
   @Test
-  void theWallHasRoomForAThousandOnScreensOfAnyShape() throws Exception {
+  void theWallFitsAThousandMembersOnAnyScreen() throws Exception {
     TroubledGroup group = new TroubledGroup(vertx, 1000);
     Site large = Site.on(vertx, group.prefix()).following();
     try (Dashboard wall = new Dashboard(chromium, large).at("?page=wall")) {
@@ -298,7 +298,7 @@ class PagesIT extends NineOnThePage {
   /** Above 200 members, tables are split, groups are collapsed and maps show only markers. */
   @Test
   @Timeout(400)
-  void pagesOfALargeGroupAreAccessibleToo() throws Exception {
+  void pagesOfALargeClusterAreAccessible() throws Exception {
     TroubledGroup group = new TroubledGroup(vertx, 250);
     Site large = Site.on(vertx, group.prefix()).following();
     large.heard(group.comesTo("zones"));
@@ -327,7 +327,7 @@ class PagesIT extends NineOnThePage {
   }
 
   @Test
-  void whatMembersShareStandsSideBySide() {
+  void sharedStateHasOneColumnPerKey() {
     JsonArray entries = new JsonArray();
     for (String name : List.of("api-2", "api-5", "store-3")) {
       entries.add(key(name, "load", 0.5));
@@ -388,7 +388,7 @@ class PagesIT extends NineOnThePage {
   }
 
   @Test
-  void nothingSticksOutOfThePageAtAnyWidth() {
+  void nothingOverflowsThePageAtAnyWidth() {
     share(new JsonArray());
     for (int width : List.of(360, 768, 1280, 1920)) {
       look.page.setViewportSize(width, 900);
@@ -402,7 +402,7 @@ class PagesIT extends NineOnThePage {
   }
 
   @Test
-  void theChosenPageIsInSightOnAPhoneAndTheOneBeforeItWhole() {
+  void theSelectedTabIsFullyVisibleOnAPhone() {
     look.page.setViewportSize(360, 740);
     look.at("?page=members");
     assertThat(look.find(".pages [aria-current]")).hasText("Members");

@@ -103,7 +103,7 @@ class OwnTimeoutsTest {
   }
 
   @Test
-  void withoutTheOptionItNeverDoubts() {
+  void timeoutsAreAlwaysTrustedIfSelfDoubtIsDisabled() {
     ProtocolConfig lan = ProtocolConfig.lan();
     SelfDoubt sure = new SelfDoubt(lan.with(lan.detection().withSelfDoubt(false)));
     sure.heard(10_000, true);

@@ -40,7 +40,7 @@ class SuspicionTest {
   }
 
   @Test
-  void ofManyAttemptsTheFirstAndTheLastAreKept() {
+  void keepsTheFirstAndTheLastOfManyAttempts() {
     int most = Evidence.MAX_ATTEMPTS;
     IntStream.range(0, most + 5)
         .mapToObj(i -> new Attempt(i, Way.PING, "", Outcome.SILENT, 1))

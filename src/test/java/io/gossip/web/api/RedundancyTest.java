@@ -39,7 +39,7 @@ class RedundancyTest {
   }
 
   @Test
-  void silenceIsNoPermissionButAClusterWithoutAGroupHasNoQuorumToLose() {
+  void aMissingStatusForbidsAStopButAClusterWithoutAGroupAllowsIt() {
     assertEquals("no clustered Vert.x node has responded", Redundancy.problem(new JsonObject()));
     assertEquals(
         "", Redundancy.problem(JsonObject.of("sharedData", JsonObject.of("backend", "raft"))));
