@@ -3,9 +3,9 @@ package io.gossip.raft;
 import io.gossip.member.Bytes;
 import io.gossip.raft.data.DataSummary;
 import io.gossip.raft.engine.Replica;
+import io.gossip.raft.leader.NodeTracker;
 import io.gossip.raft.leader.Quorum;
 import io.gossip.raft.leader.Reports;
-import io.gossip.raft.leader.Roster;
 import io.gossip.raft.message.ControlMessage;
 import io.gossip.raft.message.NodeReport;
 import io.gossip.raft.message.NodeReport.Service;
@@ -45,7 +45,7 @@ final class Announcer {
   private final Outbox outbox;
   private final ViewTracker views;
   private final LocalReplica local;
-  private final Roster roster;
+  private final NodeTracker nodeTracker;
   private final Quorum quorum;
   private final Reports reports;
   private final Availability availability;
@@ -70,7 +70,7 @@ final class Announcer {
       Outbox outbox,
       ViewTracker views,
       LocalReplica local,
-      Roster roster,
+      NodeTracker nodeTracker,
       Quorum quorum,
       Reports reports,
       Availability availability) {
@@ -81,7 +81,7 @@ final class Announcer {
     this.outbox = outbox;
     this.views = views;
     this.local = local;
-    this.roster = roster;
+    this.nodeTracker = nodeTracker;
     this.quorum = quorum;
     this.reports = reports;
   }
@@ -112,9 +112,9 @@ final class Announcer {
     if (view == null || !view.voterNodes().contains(host.self())) {
       return;
     }
-    roster.markClosed(host.self());
-    if (roster.allLeaving()) {
-      view.voterNodes().stream().filter(roster::leaving).forEach(roster::markClosed);
+    nodeTracker.markClosed(host.self());
+    if (nodeTracker.allLeaving()) {
+      view.voterNodes().stream().filter(nodeTracker::leaving).forEach(nodeTracker::markClosed);
     }
     update(false);
     host.nodes().forEach(this::sendView);
@@ -181,7 +181,7 @@ final class Announcer {
             (meeting && !stalled) ? summary() : null,
             verdict,
             Objects.requireNonNull(local.effectiveView()).voterNodes().stream()
-                .filter(roster::closed)
+                .filter(nodeTracker::closed)
                 .toList());
     if (!next.equals(last) || !view.equals(reportedView)) {
       next = next.with(next.version() + 1, next.data());

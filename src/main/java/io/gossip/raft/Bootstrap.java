@@ -2,9 +2,9 @@ package io.gossip.raft;
 
 import io.gossip.raft.data.DataCopy;
 import io.gossip.raft.leader.Membership;
+import io.gossip.raft.leader.NodeTracker;
 import io.gossip.raft.leader.Placement;
 import io.gossip.raft.leader.Quorum;
-import io.gossip.raft.leader.Roster;
 import io.gossip.raft.message.BootstrapPaxos;
 import io.gossip.raft.message.ControlMessage;
 import io.gossip.raft.message.Outbox;
@@ -48,7 +48,7 @@ final class Bootstrap {
   private final Outbox outbox;
   private final ViewTracker views;
   private final LocalReplica local;
-  private final Roster roster;
+  private final NodeTracker nodeTracker;
   private final Quorum quorum;
   private final Announcer announcer;
   private final Situation situation;
@@ -68,7 +68,7 @@ final class Bootstrap {
       Outbox outbox,
       ViewTracker views,
       LocalReplica local,
-      Roster roster,
+      NodeTracker nodeTracker,
       Quorum quorum,
       Announcer announcer,
       Situation situation,
@@ -79,7 +79,7 @@ final class Bootstrap {
     this.outbox = outbox;
     this.views = views;
     this.local = local;
-    this.roster = roster;
+    this.nodeTracker = nodeTracker;
     this.quorum = quorum;
     this.announcer = announcer;
     this.situation = situation;
@@ -160,7 +160,7 @@ final class Bootstrap {
   /** Starts or continues a round, or asks the node whose turn it is. */
   void run() {
     long now = host.now();
-    List<String> nodes = roster.able();
+    List<String> nodes = nodeTracker.able();
     if (!paxos.enough(nodes) || awaitsNodes()) {
       return;
     }
@@ -213,7 +213,7 @@ final class Bootstrap {
 
   /** Moves to the next phase if enough nodes have responded. */
   void proceed() {
-    List<String> nodes = roster.able();
+    List<String> nodes = nodeTracker.able();
     List<String> agreed = paxos.agreed(nodes, host.now());
     if (agreed == null
         || GroupRules.decide(situation.now(), new Event.Tick(true)) != Simple.PROPOSE) {
@@ -242,7 +242,7 @@ final class Bootstrap {
     List<String> current = agreed.stream().filter(node -> host.featureLevel(node) > 0).toList();
     // A base would bar older nodes from voting, so it is introduced only in their absence.
     boolean useBase = base > 0 || current.size() == agreed.size();
-    List<String> eligible = roster.preferDurable(useBase ? current : agreed);
+    List<String> eligible = nodeTracker.preferDurable(useBase ? current : agreed);
     List<String> voters = List.of(best);
     boolean empty = position(best).equals(DataCopy.Position.NONE);
     if (empty) {
@@ -270,7 +270,7 @@ final class Bootstrap {
 
   /** Explains why no group has been created. */
   String describe() {
-    List<String> nodes = roster.able();
+    List<String> nodes = nodeTracker.able();
     if (settings.dataId() != 0
         && copies.values().stream().allMatch(DataCopy.Position.NONE::equals)
         && copies.keySet().containsAll(nodes)) {

@@ -8,9 +8,9 @@ import io.gossip.raft.data.Backup;
 import io.gossip.raft.data.DataCopy;
 import io.gossip.raft.engine.Replica;
 import io.gossip.raft.leader.LeaderTasks;
+import io.gossip.raft.leader.NodeTracker;
 import io.gossip.raft.leader.Quorum;
 import io.gossip.raft.leader.Reports;
-import io.gossip.raft.leader.Roster;
 import io.gossip.raft.message.BootstrapPaxos;
 import io.gossip.raft.message.ControlMessage;
 import io.gossip.raft.message.NodeReport;
@@ -62,7 +62,7 @@ public final class Consensus {
   private final Routes routes;
   private final Outbox outbox;
   private final Reports reports;
-  private final Roster roster;
+  private final NodeTracker nodeTracker;
   private final Quorum quorum;
   private final ViewTracker views;
   private final LeaderTasks leaderTasks;
@@ -104,10 +104,10 @@ public final class Consensus {
             persistence::stalled,
             message -> deliver(host.self(), message));
     reports = new Reports(host);
-    roster = new Roster(host, reports);
-    quorum = new Quorum(host, settings, roster, reports);
+    nodeTracker = new NodeTracker(host, reports);
+    quorum = new Quorum(host, settings, nodeTracker, reports);
     views = new ViewTracker(host, persistence);
-    leaderTasks = new LeaderTasks(host, settings, outbox, routes, roster, this::tickSoon);
+    leaderTasks = new LeaderTasks(host, settings, outbox, routes, nodeTracker, this::tickSoon);
     check = new RestartCheck(host, outbox);
     local =
         new LocalReplica(
@@ -116,7 +116,7 @@ public final class Consensus {
             persistence,
             outbox,
             views,
-            roster,
+            nodeTracker,
             leaderTasks,
             check,
             disks,
@@ -135,7 +135,7 @@ public final class Consensus {
             outbox,
             views,
             local,
-            roster,
+            nodeTracker,
             quorum,
             reports,
             availability);
@@ -150,7 +150,7 @@ public final class Consensus {
             outbox,
             views,
             local,
-            roster,
+            nodeTracker,
             quorum,
             announcer,
             situation,
@@ -161,7 +161,7 @@ public final class Consensus {
             persistence,
             views,
             local,
-            roster,
+            nodeTracker,
             reports,
             announcer,
             situation,
@@ -170,7 +170,7 @@ public final class Consensus {
             merge,
             this::tickSoon);
     transfer =
-        new CopyTransfer(host, local, announcer, outbox, node -> roster.able().contains(node));
+        new CopyTransfer(host, local, announcer, outbox, node -> nodeTracker.able().contains(node));
     status =
         new ConsensusStatus(
             host,
@@ -178,7 +178,7 @@ public final class Consensus {
             persistence,
             views,
             local,
-            roster,
+            nodeTracker,
             quorum,
             situation,
             availability,
@@ -192,12 +192,20 @@ public final class Consensus {
             host,
             local,
             status,
-            roster,
+            nodeTracker,
             leaderTasks,
             persistence,
             () ->
                 new Handover(
-                    host, settings, local, situation, merge, outbox, roster, quorum, transfer));
+                    host,
+                    settings,
+                    local,
+                    situation,
+                    merge,
+                    outbox,
+                    nodeTracker,
+                    quorum,
+                    transfer));
     dispatcher =
         new ControlDispatcher(
             host,
@@ -205,7 +213,7 @@ public final class Consensus {
             views,
             local,
             check,
-            roster,
+            nodeTracker,
             announcer,
             control,
             bootstrap,
@@ -443,7 +451,7 @@ public final class Consensus {
   /** Nodes have joined or gone. */
   public void nodesChanged() {
     transfer.nodesChanged();
-    roster.update();
+    nodeTracker.update();
     tickSoon();
   }
 
@@ -526,11 +534,11 @@ public final class Consensus {
       return;
     }
     keepTicking();
-    roster.update();
+    nodeTracker.update();
     routes.tick();
     disks.tick();
     if (persistence.stalled()) {
-      roster.markStalled(host.self());
+      nodeTracker.markStalled(host.self());
     }
     requests.expire(host.now(), this::timeoutCause);
     Replica replica = local.replica();
@@ -586,7 +594,7 @@ public final class Consensus {
       }
     } else if (leader != null) {
       if (!leader.equals(missedLeader)
-          && (roster.vanished(leader.node()) || !replica.view().has(leader))) {
+          && (nodeTracker.vanished(leader.node()) || !replica.view().has(leader))) {
         missedLeader = leader;
         replica.leaderGone();
       }

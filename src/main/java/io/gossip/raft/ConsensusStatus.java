@@ -6,10 +6,10 @@ import io.gossip.raft.data.DataSummary;
 import io.gossip.raft.data.Inventory;
 import io.gossip.raft.engine.Replica;
 import io.gossip.raft.leader.Membership;
+import io.gossip.raft.leader.NodeTracker;
 import io.gossip.raft.leader.Quorum;
 import io.gossip.raft.leader.ReplicaStatus;
 import io.gossip.raft.leader.ReplicaSurvey;
-import io.gossip.raft.leader.Roster;
 import io.gossip.raft.message.NodeReport.Service;
 import io.gossip.raft.message.Routes;
 import io.gossip.raft.message.TermWitness;
@@ -48,7 +48,7 @@ public final class ConsensusStatus {
   private final Persistence persistence;
   private final ViewTracker views;
   private final LocalReplica local;
-  private final Roster roster;
+  private final NodeTracker nodeTracker;
   private final Quorum quorum;
   private final Situation situation;
   private final Availability availability;
@@ -62,7 +62,7 @@ public final class ConsensusStatus {
       Persistence persistence,
       ViewTracker views,
       LocalReplica local,
-      Roster roster,
+      NodeTracker nodeTracker,
       Quorum quorum,
       Situation situation,
       Availability availability,
@@ -78,7 +78,7 @@ public final class ConsensusStatus {
     this.persistence = persistence;
     this.views = views;
     this.local = local;
-    this.roster = roster;
+    this.nodeTracker = nodeTracker;
     this.quorum = quorum;
     this.situation = situation;
   }
@@ -249,7 +249,7 @@ public final class ConsensusStatus {
     if (!wantsCopy()) {
       return settings.client() || durable();
     }
-    List<String> staying = roster.candidates();
+    List<String> staying = nodeTracker.candidates();
     long voters =
         view.voterNodes().stream()
             .filter(staying::contains)
@@ -265,7 +265,7 @@ public final class ConsensusStatus {
   /** Whether this node is one of those from which the replicas are chosen. */
   boolean wantsCopy() {
     return !settings.client()
-        && (persistence.durable() || roster.candidates().stream().noneMatch(host::durable));
+        && (persistence.durable() || nodeTracker.candidates().stream().noneMatch(host::durable));
   }
 
   /** The node that currently leads as far as this node can tell; empty if there is none. */
@@ -285,7 +285,8 @@ public final class ConsensusStatus {
     GroupView view = effectiveView();
     return view == null
         ? List.of()
-        : new ReplicaSurvey(host, roster, leads() ? local.replica() : null, idleVoters()).of(view);
+        : new ReplicaSurvey(host, nodeTracker, leads() ? local.replica() : null, idleVoters())
+            .of(view);
   }
 
   /** The contents of this node's most advanced copy; {@code null} if it has none. */

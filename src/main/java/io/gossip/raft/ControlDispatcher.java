@@ -5,7 +5,7 @@ import io.gossip.raft.client.RequestRouter;
 import io.gossip.raft.data.DataCopy;
 import io.gossip.raft.engine.Replica;
 import io.gossip.raft.leader.LeaderTasks;
-import io.gossip.raft.leader.Roster;
+import io.gossip.raft.leader.NodeTracker;
 import io.gossip.raft.message.ControlMessage;
 import io.gossip.raft.message.Outbox;
 import io.gossip.raft.model.Endpoint;
@@ -22,7 +22,7 @@ final class ControlDispatcher implements ControlMessage.Receiver {
   private final ViewTracker views;
   private final LocalReplica local;
   private final RestartCheck check;
-  private final Roster roster;
+  private final NodeTracker nodeTracker;
   private final Announcer announcer;
   private final GroupControl control;
   private final Bootstrap bootstrap;
@@ -41,7 +41,7 @@ final class ControlDispatcher implements ControlMessage.Receiver {
       ViewTracker views,
       LocalReplica local,
       RestartCheck check,
-      Roster roster,
+      NodeTracker nodeTracker,
       Announcer announcer,
       GroupControl control,
       Bootstrap bootstrap,
@@ -58,7 +58,7 @@ final class ControlDispatcher implements ControlMessage.Receiver {
     this.views = views;
     this.local = local;
     this.check = check;
-    this.roster = roster;
+    this.nodeTracker = nodeTracker;
     this.announcer = announcer;
     this.control = control;
     this.bootstrap = bootstrap;
@@ -165,7 +165,7 @@ final class ControlDispatcher implements ControlMessage.Receiver {
 
   @Override
   public void onLeaving(String from, ControlMessage.Leaving message) {
-    roster.markLeaving(from, message.canWait());
+    nodeTracker.markLeaving(from, message.canWait());
     if (local.leads()) {
       // MicroRaft does not tell a follower that it has been removed.
       announcer.sendView(from);
@@ -175,7 +175,7 @@ final class ControlDispatcher implements ControlMessage.Receiver {
 
   @Override
   public void onAbandoned(String from) {
-    roster.markAbandoned(from);
+    nodeTracker.markAbandoned(from);
   }
 
   @Override
@@ -186,9 +186,9 @@ final class ControlDispatcher implements ControlMessage.Receiver {
   @Override
   public void onUnable(String from, ControlMessage.Unable message) {
     if (message.stalled()) {
-      roster.markStalled(from);
+      nodeTracker.markStalled(from);
     } else {
-      roster.markUnable(from);
+      nodeTracker.markUnable(from);
     }
     bootstrap.proceed();
   }

@@ -4,7 +4,7 @@ import static io.gossip.raft.model.Later.then;
 
 import io.gossip.raft.engine.Replica;
 import io.gossip.raft.leader.LeaderTasks;
-import io.gossip.raft.leader.Roster;
+import io.gossip.raft.leader.NodeTracker;
 import io.gossip.raft.model.GroupView;
 import io.gossip.raft.model.Host;
 import io.gossip.raft.model.LogCategory;
@@ -21,7 +21,7 @@ record Departure(
     Host host,
     LocalReplica local,
     ConsensusStatus status,
-    Roster roster,
+    NodeTracker nodeTracker,
     LeaderTasks leaderTasks,
     Persistence persistence,
     Supplier<Handover> handovers) {
@@ -58,7 +58,7 @@ record Departure(
     String refusal = persistence.stalled() ? status.storageProblem() : status.problem();
     if (refusal == null
         && local.replica() != null
-        && List.of(host.self()).containsAll(roster.staying())) {
+        && List.of(host.self()).containsAll(nodeTracker.staying())) {
       refusal = "no other node can take over the data";
     }
     return refusal == null

@@ -5,8 +5,8 @@ import io.gossip.raft.data.DataCopy;
 import io.gossip.raft.data.DataStateMachine;
 import io.gossip.raft.data.DataSummary;
 import io.gossip.raft.data.LogClock;
+import io.gossip.raft.leader.NodeTracker;
 import io.gossip.raft.leader.Reports;
-import io.gossip.raft.leader.Roster;
 import io.gossip.raft.message.NodeReport;
 import io.gossip.raft.message.RaftCodec;
 import io.gossip.raft.model.Group;
@@ -44,7 +44,7 @@ final class GroupControl {
   private final Persistence persistence;
   private final ViewTracker views;
   private final LocalReplica local;
-  private final Roster roster;
+  private final NodeTracker nodeTracker;
   private final Reports reports;
   private final Announcer announcer;
   private final Situation situation;
@@ -59,7 +59,7 @@ final class GroupControl {
       Persistence persistence,
       ViewTracker views,
       LocalReplica local,
-      Roster roster,
+      NodeTracker nodeTracker,
       Reports reports,
       Announcer announcer,
       Situation situation,
@@ -71,7 +71,7 @@ final class GroupControl {
     this.persistence = persistence;
     this.views = views;
     this.local = local;
-    this.roster = roster;
+    this.nodeTracker = nodeTracker;
     this.reports = reports;
     this.announcer = announcer;
     this.situation = situation;
@@ -159,7 +159,7 @@ final class GroupControl {
   void heard(GroupView view, @Nullable NodeReport report) {
     if (report != null) {
       reports.add(view, report);
-      report.closed().forEach(roster::markClosed);
+      report.closed().forEach(nodeTracker::markClosed);
     }
     GroupView known = views.known();
     if (known == null) {
@@ -214,7 +214,7 @@ final class GroupControl {
   }
 
   private void enter(GroupView view) {
-    roster.follow(view.group());
+    nodeTracker.follow(view.group());
     router.reset();
     advance(view);
     router.retry(true);

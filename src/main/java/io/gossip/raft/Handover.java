@@ -2,8 +2,8 @@ package io.gossip.raft;
 
 import io.gossip.raft.data.DataCopy;
 import io.gossip.raft.data.DataSummary;
+import io.gossip.raft.leader.NodeTracker;
 import io.gossip.raft.leader.Quorum;
-import io.gossip.raft.leader.Roster;
 import io.gossip.raft.message.ControlMessage;
 import io.gossip.raft.message.Outbox;
 import io.gossip.raft.model.GroupView;
@@ -39,7 +39,7 @@ final class Handover {
   private final Situation situation;
   private final OlderMerge merge;
   private final Outbox outbox;
-  private final Roster roster;
+  private final NodeTracker nodeTracker;
   private final Quorum quorum;
   private final CopyTransfer transfer;
   private final CompletableFuture<Optional<String>> done = new CompletableFuture<>();
@@ -53,7 +53,7 @@ final class Handover {
       Situation situation,
       OlderMerge merge,
       Outbox outbox,
-      Roster roster,
+      NodeTracker nodeTracker,
       Quorum quorum,
       CopyTransfer transfer) {
     this.host = host;
@@ -62,14 +62,14 @@ final class Handover {
     this.situation = situation;
     this.merge = merge;
     this.outbox = outbox;
-    this.roster = roster;
+    this.nodeTracker = nodeTracker;
     this.quorum = quorum;
     this.transfer = transfer;
   }
 
   /** Completes with the reason why the handover has failed, if it has. */
   CompletableFuture<Optional<String>> start(long limitMillis) {
-    roster.markLeaving(host.self(), true);
+    nodeTracker.markLeaving(host.self(), true);
     poll(host.now(), limitMillis);
     return done;
   }
@@ -80,10 +80,11 @@ final class Handover {
     Knowledge known = situation.now();
     // A member that has just joined may be the replacement that should inherit the data.
     boolean lastNode =
-        roster.allLeaving() && (!host.awaitsDescription() || elapsed >= limitMillis / 2);
+        nodeTracker.allLeaving() && (!host.awaitsDescription() || elapsed >= limitMillis / 2);
     boolean stranded =
         quorum.missing()
-            && !(GroupRules.recoverable(known) && roster.able().size() >= settings.expectNodes());
+            && !(GroupRules.recoverable(known)
+                && nodeTracker.able().size() >= settings.expectNodes());
     Action action =
         GroupRules.decide(known, new Event.Closing(merge.offering(), lastNode, stranded));
     if (view == null || action == Simple.CLOSE) {
@@ -91,9 +92,9 @@ final class Handover {
         reportLastCopy();
       }
       finish(Optional.empty());
-    } else if (roster.staying().isEmpty() && !roster.allLeaving()) {
+    } else if (nodeTracker.staying().isEmpty() && !nodeTracker.allLeaving()) {
       giveUp("the remaining nodes run an older version");
-    } else if (action == Simple.PASS_COPY && !roster.allLeaving() && passCopy(view)) {
+    } else if (action == Simple.PASS_COPY && !nodeTracker.allLeaving() && passCopy(view)) {
       finish(Optional.empty());
     } else if (elapsed >= limitMillis) {
       giveUp("it did not finish within handoverMillis (" + limitMillis + ")");
@@ -102,7 +103,8 @@ final class Handover {
         notifyAt = host.now() + NOTIFY_MILLIS;
         // The second half of the limit is reserved for shrinking the group instead.
         var leaving = new ControlMessage.Leaving(elapsed < limitMillis / 2);
-        Stream.concat(view.memberNodes().stream(), roster.candidates().stream().limit(CANDIDATES))
+        Stream.concat(
+                view.memberNodes().stream(), nodeTracker.candidates().stream().limit(CANDIDATES))
             .distinct()
             .filter(host.nodes()::contains)
             .forEach(node -> outbox.send(node, leaving));
@@ -138,7 +140,7 @@ final class Handover {
     DataCopy copy = parting;
     // A member is likely to have the data already.
     List<String> heirs =
-        roster.staying().stream()
+        nodeTracker.staying().stream()
             .filter(node -> host.featureLevel(node) > 0)
             .sorted(Comparator.comparing(node -> !view.memberNodes().contains(node)))
             .toList();

@@ -6,7 +6,7 @@ import io.gossip.raft.data.DataStateMachine;
 import io.gossip.raft.data.DataSummary;
 import io.gossip.raft.engine.Replica;
 import io.gossip.raft.leader.LeaderTasks;
-import io.gossip.raft.leader.Roster;
+import io.gossip.raft.leader.NodeTracker;
 import io.gossip.raft.message.ControlMessage;
 import io.gossip.raft.message.Outbox;
 import io.gossip.raft.message.TermWitness;
@@ -35,7 +35,7 @@ final class LocalReplica implements CallerContext {
   private final Persistence persistence;
   private final Outbox outbox;
   private final ViewTracker views;
-  private final Roster roster;
+  private final NodeTracker nodeTracker;
   private final LeaderTasks leaderTasks;
   private final RestartCheck check;
   private final Disks disks;
@@ -58,7 +58,7 @@ final class LocalReplica implements CallerContext {
       Persistence persistence,
       Outbox outbox,
       ViewTracker views,
-      Roster roster,
+      NodeTracker nodeTracker,
       LeaderTasks leaderTasks,
       RestartCheck check,
       Disks disks,
@@ -69,7 +69,7 @@ final class LocalReplica implements CallerContext {
     this.persistence = persistence;
     this.outbox = outbox;
     this.views = views;
-    this.roster = roster;
+    this.nodeTracker = nodeTracker;
     this.leaderTasks = leaderTasks;
     this.check = check;
     this.changed = changed;
@@ -133,7 +133,7 @@ final class LocalReplica implements CallerContext {
   private void granted(DataStateMachine.Waiting lock) {
     if (leads()) {
       outbox.send(
-          roster.nodeOf(lock.owner().node()),
+          nodeTracker.nodeOf(lock.owner().node()),
           new ControlMessage.Granted(lock.owner().number(), lock.fence()));
     }
   }

@@ -52,7 +52,7 @@ public final class LeaderTasks {
   private final Settings settings;
   private final Outbox outbox;
   private final Routes routes;
-  private final Roster roster;
+  private final NodeTracker nodeTracker;
   private final Runnable changed;
   private final ClockSurvey clocks;
   private final LockLeases leases;
@@ -74,12 +74,17 @@ public final class LeaderTasks {
   private long probedLeaveAt = Long.MIN_VALUE;
 
   public LeaderTasks(
-      Host host, Settings settings, Outbox outbox, Routes routes, Roster roster, Runnable changed) {
+      Host host,
+      Settings settings,
+      Outbox outbox,
+      Routes routes,
+      NodeTracker nodeTracker,
+      Runnable changed) {
     this.routes = routes;
     this.host = host;
     this.settings = settings;
     this.outbox = outbox;
-    this.roster = roster;
+    this.nodeTracker = nodeTracker;
     this.changed = changed;
     this.clocks = new ClockSurvey(host, outbox);
     this.leases = new LockLeases(host);
@@ -158,16 +163,17 @@ public final class LeaderTasks {
     }
     // After a leave is announced, an entry shows at once which replicas still respond.
     if (leader.state().nextEnd() <= leader.time()
-        || probedLeaveAt != roster.lastLeaveAt()
+        || probedLeaveAt != nodeTracker.lastLeaveAt()
         || host.now() >= probeAt) {
-      probedLeaveAt = roster.lastLeaveAt();
+      probedLeaveAt = nodeTracker.lastLeaveAt();
       ignore(leader.write(RaftCodec.newTerm()));
     }
     Map<String, Long> lives = leader.state().callers();
     lives.forEach(
         (node, life) -> {
           boolean absent =
-              roster.runs().vanished(node) || roster.runs().absentFor(node, UNSEEN_MILLIS);
+              nodeTracker.runs().vanished(node)
+                  || nodeTracker.runs().absentFor(node, UNSEEN_MILLIS);
           if (absent && !leases.protects(node)) {
             evict(leader, node, life);
           }
@@ -184,7 +190,7 @@ public final class LeaderTasks {
   }
 
   private void changeMembership(Replica leader, GroupView view) {
-    List<String> candidates = roster.candidates();
+    List<String> candidates = nodeTracker.candidates();
     newcomers.retainAll(Set.copyOf(candidates));
     removals.values().removeIf(until -> until < host.now());
     boolean durable = view.voterNodes().stream().allMatch(host::durable);
@@ -219,7 +225,7 @@ public final class LeaderTasks {
   }
 
   private List<String> runs(GroupView view) {
-    return view.memberNodes().stream().filter(roster.able()::contains).map(host::run).toList();
+    return view.memberNodes().stream().filter(nodeTracker.able()::contains).map(host::run).toList();
   }
 
   /** Gossip keeps a member alive that reaches no voter, as long as some other member reaches it. */
@@ -227,7 +233,7 @@ public final class LeaderTasks {
     leader.state().held().stream()
         .map(lock -> lock.owner().node())
         .distinct()
-        .filter(run -> routes.silentMillis(roster.nodeOf(run)) > SILENT_HOLDER_MILLIS)
+        .filter(run -> routes.silentMillis(nodeTracker.nodeOf(run)) > SILENT_HOLDER_MILLIS)
         .forEach(run -> evict(leader, run, lives.getOrDefault(run, 0L)));
   }
 
@@ -244,7 +250,7 @@ public final class LeaderTasks {
         evict(leader, owner.node(), life);
       } else {
         outbox.send(
-            roster.nodeOf(owner.node()),
+            nodeTracker.nodeOf(owner.node()),
             new ControlMessage.LockCheck(
                 new Held(lock.lock(), owner.life(), owner.number(), lock.fence())));
       }
@@ -256,7 +262,9 @@ public final class LeaderTasks {
     for (Endpoint each : endpoints) {
       boolean self = each.equals(leader.self());
       boolean healthy =
-          self || (present(each) && leader.followers().healthySince(each, roster.lastLeaveAt()));
+          self
+              || (present(each)
+                  && leader.followers().healthySince(each, nodeTracker.lastLeaveAt()));
       members.add(
           new Membership.Member(
               each, status(each), healthy, !self && leader.followers().silent(each)));
@@ -265,30 +273,30 @@ public final class LeaderTasks {
   }
 
   private boolean present(Endpoint member) {
-    return roster.able().contains(member.node()) && !goneReplicas.contains(member);
+    return nodeTracker.able().contains(member.node()) && !goneReplicas.contains(member);
   }
 
   private Status status(Endpoint member) {
     String node = member.node();
     if (present(member)) {
-      if (!roster.leaving(node)) {
+      if (!nodeTracker.leaving(node)) {
         // Writes are durable only if every voter has a disk.
         boolean displaced =
-            !host.durable(node) && roster.staying().stream().anyMatch(host::durable);
+            !host.durable(node) && nodeTracker.staying().stream().anyMatch(host::durable);
         return displaced ? Status.LEAVING : Status.STAYING;
       }
-      return roster.canWait(node) ? Status.LEAVING : Status.LEAVING_NOW;
+      return nodeTracker.canWait(node) ? Status.LEAVING : Status.LEAVING_NOW;
     }
-    boolean removed = roster.leaving(node) || removals.containsKey(member);
+    boolean removed = nodeTracker.leaving(node) || removals.containsKey(member);
     boolean ended = goneReplicas.contains(member) || host.ended(node);
-    boolean overdue = roster.absentFor(node, settings.replaceMillis());
+    boolean overdue = nodeTracker.absentFor(node, settings.replaceMillis());
     if (!host.durable(node)) {
       return removed || ended ? Status.ENDED : overdue ? Status.OVERDUE : Status.ABSENT;
     }
     if (removed) {
       return Status.LEAVING_NOW;
     }
-    if (roster.able().contains(node)) {
+    if (nodeTracker.able().contains(node)) {
       return Status.ENDED;
     }
     // A node that is present but not able has a failed disk, or follows other data.

@@ -23,18 +23,18 @@ public final class Quorum {
 
   private final Host host;
   private final Settings settings;
-  private final Roster roster;
+  private final NodeTracker nodeTracker;
   private final Reports reports;
   private long missingSince = Long.MAX_VALUE;
 
   private boolean missing;
   private boolean seen;
 
-  public Quorum(Host host, Settings settings, Roster roster, Reports reports) {
+  public Quorum(Host host, Settings settings, NodeTracker nodeTracker, Reports reports) {
     this.reports = reports;
     this.host = host;
     this.settings = settings;
-    this.roster = roster;
+    this.nodeTracker = nodeTracker;
   }
 
   /** The voters whose nodes are absent, cannot write, or no longer run their replicas. */
@@ -88,19 +88,19 @@ public final class Quorum {
 
   /** Whether a missing voter has closed in order, and so has probably found a successor. */
   public boolean handedOver(GroupView view) {
-    return absent(view).stream().anyMatch(roster::mayHaveHandedOver);
+    return absent(view).stream().anyMatch(nodeTracker::mayHaveHandedOver);
   }
 
   /** Silent nodes. Even a non-voter may by now belong to a majority that this node cannot see. */
   private List<String> awaited(GroupView view) {
-    if (view.voterNodes().stream().allMatch(roster::closed)) {
+    if (view.voterNodes().stream().allMatch(nodeTracker::closed)) {
       // No voter has passed its seat on, so a node that vanished with them has not inherited one.
       return List.of();
     }
     long since = Math.min(missingSince, host.now()) - UNRELATED_MILLIS;
-    return Stream.concat(absent(view).stream(), roster.vanishedSince(since))
+    return Stream.concat(absent(view).stream(), nodeTracker.vanishedSince(since))
         .distinct()
-        .filter(node -> !host.ended(node) && !roster.closed(node))
+        .filter(node -> !host.ended(node) && !nodeTracker.closed(node))
         .filter(node -> !host.client(node) && !host.nodes().contains(node))
         .toList();
   }

@@ -17,7 +17,8 @@ import org.jspecify.annotations.Nullable;
  * @param leader the local replica if it leads
  * @param idle the nodes of the voters that are known not to acknowledge writes
  */
-public record ReplicaSurvey(Host host, Roster roster, @Nullable Replica leader, List<String> idle) {
+public record ReplicaSurvey(
+    Host host, NodeTracker nodeTracker, @Nullable Replica leader, List<String> idle) {
   public List<ReplicaStatus> of(GroupView view) {
     return Stream.concat(
             view.voters().stream().map(each -> status(each, true)),
@@ -38,7 +39,7 @@ public record ReplicaSurvey(Host host, Roster roster, @Nullable Replica leader, 
     if (followers == null ? idle.contains(member.node()) : followers.silent(member)) {
       return State.UNRESPONSIVE;
     }
-    if (roster.leaving(member.node())) {
+    if (nodeTracker.leaving(member.node())) {
       return State.LEAVING;
     }
     return followers == null || followers.healthySince(member, Long.MIN_VALUE)

@@ -9,7 +9,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Tracks which nodes are absent, leaving or unable to host a replica. */
-public final class Roster {
+public final class NodeTracker {
   private record Leave(String run, boolean canWait) {}
 
   /**
@@ -33,7 +33,7 @@ public final class Roster {
   private @Nullable Group group;
   private long lastLeaveAt = Long.MIN_VALUE;
 
-  public Roster(Host host, Reports reports) {
+  public NodeTracker(Host host, Reports reports) {
     this.reports = reports;
     this.host = host;
     this.nodes = new Presence(host);
