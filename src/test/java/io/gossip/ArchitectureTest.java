@@ -42,7 +42,7 @@ class ArchitectureTest {
             .contains("SqliteStore"));
     // Plain JDBC only checks the file and reads from it.
     assertEquals(
-        Set.of("SqliteFile", "SqliteReader", "WholeCheck"),
+        Set.of("SqliteFile", "SqliteReader", "IntegrityCheck"),
         classesWith("storage", "createStatement\\(|prepareStatement\\("));
     assertEquals(Set.of(), classesWith("storage", "executeUpdate\\(|addBatch\\("));
   }

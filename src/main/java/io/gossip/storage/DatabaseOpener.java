@@ -1,8 +1,8 @@
 package io.gossip.storage;
 
+import io.gossip.storage.sqlite.IntegrityCheck;
 import io.gossip.storage.sqlite.SqliteFile;
 import io.gossip.storage.sqlite.SqliteStore;
-import io.gossip.storage.sqlite.WholeCheck;
 import io.gossip.storage.store.Batch;
 import io.gossip.storage.store.FileGuard;
 import io.gossip.storage.store.FileOwner;
@@ -44,7 +44,7 @@ final class DatabaseOpener implements StoreOpener.Kind {
   @Override
   public StoreOpener.Opened open(FileOwner owner) throws IOException, SQLException {
     String setAside = file.prepare();
-    Optional<WholeCheck> check = file.laterCheck();
+    Optional<IntegrityCheck> check = file.laterCheck();
     FileGuard guard = file.guard(owner);
     check.ifPresent(later -> later.start(vertx));
     return new StoreOpener.Opened(

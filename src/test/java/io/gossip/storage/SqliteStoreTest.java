@@ -13,10 +13,10 @@ import io.gossip.member.MemberEvent;
 import io.gossip.member.MemberEventType;
 import io.gossip.member.MemberState;
 import io.gossip.node.Waiting;
+import io.gossip.storage.sqlite.IntegrityCheck;
 import io.gossip.storage.sqlite.Migrations;
 import io.gossip.storage.sqlite.SqliteFile;
 import io.gossip.storage.sqlite.SqliteStore;
-import io.gossip.storage.sqlite.WholeCheck;
 import io.gossip.storage.store.Batch;
 import io.gossip.storage.store.Identity;
 import io.gossip.storage.store.PeerRow;
@@ -97,7 +97,7 @@ class SqliteStoreTest extends PeerStoreContract {
   void ofALargeFileTheHistoryIsCheckedAfterTheStart() throws Exception {
     SqliteFile file = largeAndDamaged();
     assertEquals("", file.prepare());
-    WholeCheck check = file.laterCheck().orElseThrow();
+    IntegrityCheck check = file.laterCheck().orElseThrow();
     PeerStore used = checked(file, check);
     assertEquals("", used.problem());
     check.start(vertx);
@@ -143,14 +143,14 @@ class SqliteStoreTest extends PeerStoreContract {
   @Test
   void aStoreThatIsClosedChecksNothingMore() throws Exception {
     SqliteFile file = largeAndDamaged();
-    WholeCheck check = file.laterCheck().orElseThrow();
+    IntegrityCheck check = file.laterCheck().orElseThrow();
     await(checked(file, check).close(1));
     assertEquals("", check.check());
     assertEquals(List.of("0"), rows(folder.resolve("sub/gossip.db"), "pragma user_version"));
     store = openStore();
   }
 
-  private SqliteStore checked(SqliteFile file, WholeCheck check) {
+  private SqliteStore checked(SqliteFile file, IntegrityCheck check) {
     return new SqliteStore(
         vertx, file.writer(), file.reader(), Optional.of(check), Optional.empty());
   }

@@ -318,7 +318,7 @@ public final class AgentApi {
     }
     try {
       String file = JsonFormat.object(answer.body()).getString(TOKEN_FILE, "");
-      return OwnerProof.read(file, at);
+      return OwnerTokenReader.read(file, at);
     } catch (DecodeException | ClassCastException e) {
       return Optional.empty();
     }

@@ -46,7 +46,7 @@ public final class SqliteFile {
   /** Databases of before there was an application id have all of these. */
   private static final Set<String> TABLES = Set.of("identity", "peers", "events", HISTORY_TABLE);
 
-  /** {@code user_version} of a file in which {@link WholeCheck} has found damage. */
+  /** {@code user_version} of a file in which {@link IntegrityCheck} has found damage. */
   public static final int DAMAGED = 1;
 
   /** A file that is larger than the default history is checked as a whole only after the start. */
@@ -73,9 +73,9 @@ public final class SqliteFile {
   }
 
   /** The check that {@link #prepare()} has left for later, if it has. */
-  public Optional<WholeCheck> laterCheck() throws IOException {
+  public Optional<IntegrityCheck> laterCheck() throws IOException {
     return Files.size(file) > checkedAtOnce
-        ? Optional.of(new WholeCheck(file, reader(), writer()))
+        ? Optional.of(new IntegrityCheck(file, reader(), writer()))
         : Optional.empty();
   }
 

@@ -88,7 +88,7 @@ public final class SqliteStore implements PeerStore {
   private final Vertx vertx;
   private final SqliteWriter writer;
   private final SqliteReader reader;
-  private final Optional<WholeCheck> check;
+  private final Optional<IntegrityCheck> check;
   private final Optional<FileGuard> guard;
   private Future<Void> writing = Future.succeededFuture();
   private volatile boolean closing;
@@ -101,7 +101,7 @@ public final class SqliteStore implements PeerStore {
       Vertx vertx,
       DataSource writers,
       DataSource readers,
-      Optional<WholeCheck> check,
+      Optional<IntegrityCheck> check,
       Optional<FileGuard> guard) {
     this.vertx = vertx;
     this.writer = new SqliteWriter(vertx, writers);
@@ -115,7 +115,7 @@ public final class SqliteStore implements PeerStore {
     return guard
         .map(FileGuard::problem)
         .filter(problem -> !problem.isEmpty())
-        .or(() -> check.map(WholeCheck::problem))
+        .or(() -> check.map(IntegrityCheck::problem))
         .orElse("");
   }
 
@@ -342,7 +342,7 @@ public final class SqliteStore implements PeerStore {
   /** Closes without writing. The guard's connection goes last, and merges the log into the file. */
   public Future<Void> close() {
     return check
-        .map(WholeCheck::cancel)
+        .map(IntegrityCheck::cancel)
         .orElseGet(Future::succeededFuture)
         .compose(cancelled -> reader.ended())
         .transform((done, failed) -> inTurn(writer::close))

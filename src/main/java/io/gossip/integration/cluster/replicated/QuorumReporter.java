@@ -70,7 +70,7 @@ final class QuorumReporter {
     DataConflict found = consensus.status().conflict();
     QuorumLoss loss = host.check().loss(consensus.status());
     lossReport.observe(loss == null ? null : loss.toJson());
-    conflict = found == null ? null : throttled(Voting.conflict(found, host));
+    conflict = found == null ? null : throttled(RaftStats.conflict(found, host));
     conflictReport.observe(conflict == null ? null : conflict.toJson());
   }
 

@@ -180,7 +180,7 @@ public final class RaftAgreement implements Agreement {
           Consensus started = host.inUse();
           GroupView group = started == null ? null : started.status().group();
           if (started != null && group != null) {
-            Voting.add(stats, started, group, host);
+            RaftStats.add(stats, started, group, host);
           }
           DataDirectory directory = host.directory();
           if (directory != null && stats.containsKey("histograms")) {

@@ -16,11 +16,11 @@ import java.util.regex.Pattern;
  * The agent's response names the file, and the responder may be an impostor. Therefore only a token
  * file for that port is read, and the token is never sent to another machine.
  */
-final class OwnerProof {
+final class OwnerTokenReader {
   private static final Pattern TOKEN = Pattern.compile("[A-Za-z0-9_-]{43}\\R?");
   private static final int MOST_BYTES = 64;
 
-  private OwnerProof() {}
+  private OwnerTokenReader() {}
 
   /** Returns the token, or empty if this user cannot read the file or it holds no token. */
   static Optional<String> read(String file, HostAndPort agent) {

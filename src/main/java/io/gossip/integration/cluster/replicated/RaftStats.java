@@ -14,8 +14,8 @@ import io.vertx.core.json.JsonObject;
 import java.util.List;
 
 /** Adds the Raft group's status to {@code gossip.stats} and the metrics. */
-final class Voting {
-  private Voting() {}
+final class RaftStats {
+  private RaftStats() {}
 
   static void add(JsonObject stats, Consensus consensus, GroupView group, RaftHost host) {
     JsonArray locks = new JsonArray();

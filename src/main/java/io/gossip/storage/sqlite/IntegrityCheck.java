@@ -16,7 +16,7 @@ import org.slf4j.LoggerFactory;
  * Checks the integrity of a large file in the background, because that takes seconds per gigabyte.
  * Damage is marked in the file, so that the next start sets it aside.
  */
-public final class WholeCheck {
+public final class IntegrityCheck {
   private static final Logger LOG = LoggerFactory.getLogger("io.gossip.storage.StorageVerticle");
 
   private final Path file;
@@ -27,7 +27,7 @@ public final class WholeCheck {
   private boolean cancelled;
   private volatile String problem = "";
 
-  WholeCheck(Path file, DataSource reader, DataSource writer) {
+  IntegrityCheck(Path file, DataSource reader, DataSource writer) {
     this.file = file;
     this.reader = reader;
     this.writer = writer;

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Any process that responds on an agent's port can name any file. */
-class OwnerProofTest {
+class OwnerTokenReaderTest {
   private static final String TOKEN = "A_-z".repeat(10) + "xyz";
   private static final HostAndPort AGENT = new HostAndPort("127.0.0.1", 8080);
 
@@ -25,7 +25,8 @@ class OwnerProofTest {
   void readsTheTokenOfAnAgentOnThisMachine() throws Exception {
     String file = file("gossip-web-8080-123.token", TOKEN + "\n");
     for (String host : List.of("127.0.0.1", "localhost", "::1")) {
-      assertEquals(Optional.of(TOKEN), OwnerProof.read(file, new HostAndPort(host, 8080)), host);
+      assertEquals(
+          Optional.of(TOKEN), OwnerTokenReader.read(file, new HostAndPort(host, 8080)), host);
     }
   }
 
@@ -33,21 +34,23 @@ class OwnerProofTest {
   void sendsNoTokenToAnotherMachineOrAgent() throws Exception {
     String file = file("gossip-web-8080-123.token", TOKEN + "\n");
     for (String host : List.of("203.0.113.9", "gossip.example", "localhost.example")) {
-      assertEquals(Optional.empty(), OwnerProof.read(file, new HostAndPort(host, 8080)), host);
+      assertEquals(
+          Optional.empty(), OwnerTokenReader.read(file, new HostAndPort(host, 8080)), host);
     }
-    assertEquals(Optional.empty(), OwnerProof.read(file, new HostAndPort("127.0.0.1", 8081)));
+    assertEquals(Optional.empty(), OwnerTokenReader.read(file, new HostAndPort("127.0.0.1", 8081)));
   }
 
   @Test
   void readsNoOtherFiles() throws Exception {
-    assertEquals(Optional.empty(), OwnerProof.read(file("id_rsa", TOKEN), AGENT));
+    assertEquals(Optional.empty(), OwnerTokenReader.read(file("id_rsa", TOKEN), AGENT));
     String secret = file("gossip-web-8080-1.token", "a secret of another kind");
-    assertEquals(Optional.empty(), OwnerProof.read(secret, AGENT));
+    assertEquals(Optional.empty(), OwnerTokenReader.read(secret, AGENT));
     Path link = folder.resolve("gossip-web-8080-2.token");
     Files.createSymbolicLink(link, Path.of(file("target", TOKEN)));
-    assertEquals(Optional.empty(), OwnerProof.read(link.toString(), AGENT));
-    assertEquals(Optional.empty(), OwnerProof.read(folder.resolve("absent").toString(), AGENT));
-    assertEquals(Optional.empty(), OwnerProof.read("", AGENT));
-    assertEquals(Optional.empty(), OwnerProof.read("\0", AGENT));
+    assertEquals(Optional.empty(), OwnerTokenReader.read(link.toString(), AGENT));
+    assertEquals(
+        Optional.empty(), OwnerTokenReader.read(folder.resolve("absent").toString(), AGENT));
+    assertEquals(Optional.empty(), OwnerTokenReader.read("", AGENT));
+    assertEquals(Optional.empty(), OwnerTokenReader.read("\0", AGENT));
   }
 }
