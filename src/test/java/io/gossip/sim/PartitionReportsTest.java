@@ -18,7 +18,7 @@ import org.junit.jupiter.api.TestFactory;
 
 /** Compares the partition reports with the faults that were injected. */
 @LongSimulation
-class PartitionNewsTest {
+class PartitionReportsTest {
   private static final long SECOND = 1_000;
   private static final int SEEDS = Integer.getInteger("partition.seeds", 12);
   private static final List<String> ALL = List.of("a", "b", "c", "d", "e", "f", "g");

@@ -19,7 +19,7 @@ import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
 /** Situations in which the dashboard could easily show wrong information. */
-class NeverFalseIT extends NineOnThePage {
+class DisplayAccuracyIT extends NineOnThePage {
   private static final String LONG =
       "ip-10-0-4-20.eu-central-1.compute.internal.example-of-a-long-name";
 

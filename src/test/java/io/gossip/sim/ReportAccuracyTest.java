@@ -26,7 +26,7 @@ import org.junit.jupiter.api.TestFactory;
  * peers are compared with the injected faults.
  */
 @LongSimulation
-class TrueWordsTest {
+class ReportAccuracyTest {
   private static final long SECOND = 1_000;
   private static final int PEERS = 7;
   private static final int SEEDS = Integer.getInteger("words.seeds", 3);
@@ -70,7 +70,8 @@ class TrueWordsTest {
   Stream<DynamicTest> allReportsDuringHalfAnHourOfFaultsAreTrue() {
     return LongStream.rangeClosed(1, SEEDS)
         .mapToObj(
-            seed -> DynamicTest.dynamicTest("seed " + seed, () -> new TrueWordsTest().run(seed)));
+            seed ->
+                DynamicTest.dynamicTest("seed " + seed, () -> new ReportAccuracyTest().run(seed)));
   }
 
   private void run(long seed) {

@@ -16,7 +16,7 @@ import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
 /** Unusual names, tags and browser locales are displayed legibly and copied unchanged. */
-class AnyNameIT extends NineOnThePage {
+class NamesAndLocalesIT extends NineOnThePage {
   private static final String LONG = "ip-10-0-4-2.eu-central-1.compute.internal.example.org";
 
   /** Names whose last letter is covered or cut off. */

@@ -22,7 +22,7 @@ import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
 /** What the dashboard shows after it was paused, disconnected or in a background tab. */
-class BackAgainIT extends NineOnThePage {
+class ResumeIT extends NineOnThePage {
   private static final Pattern STREAM = Pattern.compile(".*/api/v1/events\\?run=.*");
   private static final Pattern LIST = Pattern.compile(".*/api/v1/members$");
 

@@ -16,7 +16,7 @@ import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
 /** Page updates preserve the user's focus and input, and the page reports results accurately. */
-class HandsIT extends NineOnThePage {
+class InteractionIT extends NineOnThePage {
   private static final Pattern HISTORY = Pattern.compile(".*/api/v1/history(/audited)?\\?.*");
 
   @Test
