@@ -24,6 +24,11 @@ final class RestPage {
   private static final String ITEMS = "items";
   private static final String FURTHER = "additionalProperties";
   private static final Pattern EPOCH = Pattern.compile("[,;]? in epoch milliseconds");
+  private static final Pattern MILLIS = Pattern.compile(",? in milliseconds");
+  private static final String EMPTY = "<<empty,`empty`>>";
+
+  /** A response description, such as "The member list", that only repeats the summary. */
+  private static final Pattern BARE_NOUN = Pattern.compile("The(?: [\\w'-]+){1,2}");
 
   /** The fields of an excerpt, which the page describes once, at the top. */
   private static final Set<String> EXCERPT_FIELDS =
@@ -55,28 +60,25 @@ final class RestPage {
       $ curl -s -H 'content-type: application/json' -d '{"addresses":["10.0.0.7"]}' http://127.0.0.1:8080/api/v1/join
       ----
 
-      Errors:: Error responses have the content type `application/problem+json` (RFC 9457) and a `problem` body, in
-      which `detail` describes the error and `status` repeats the status code. The API uses the codes of the
+      Errors:: Error responses have the content type `application/problem+json` (RFC 9457) and a <<problem,`problem`>> body.
+      The API uses the codes of the
       xref:contract.adoc[event bus API], and also 401 (authentication required), 403 (permission denied), 405 (method
       not allowed), 415 (the body is not `application/json`), 421 (the Host header is not allowed) and 429 (too many
       failed logins or concurrent history reads; `retry-after` gives the delay). There are two exceptions: `/health` and
       the checks below it return their own body with 503, and an HTTP/2 request with oversized headers is rejected without a body.
 
-      Access control:: Read requests need no authentication unless the `reading` option is `login`. In that case, every path
-      except `/health`, the checks below it and `GET /api/v1/session` requires it. `POST /api/v1/film/explain`
-      is a read request. Changes are `POST` requests with an
-      `application/json` body of at most 64 KiB (8 KiB for a login, 385 KiB for `state/set`).
-      The `actions` option controls who can send them;
-      by default, only local clients can. `GET /api/v1/session` returns the caller's permissions. To authenticate, obtain
-      a session cookie from `POST /api/v1/login`, or send HTTP Basic credentials or `Authorization: Bearer` with a token from
-      `gossip token` in each request. See xref:security.adoc[Security].
+      Access control:: xref:security.adoc#who[Security] describes who can read and act. `GET /api/v1/session` needs no login.
+      To authenticate, obtain a session cookie from `POST /api/v1/login`, or send HTTP Basic credentials or a bearer token
+      in each request. Bodies have a xref:limits.adoc[size limit], which is 8 KiB for a login.
 
-      Monitoring:: `/health/live` and `/health/ready` serve liveness and readiness probes. `/metrics` serves Prometheus
-      metrics if Micrometer is on the class path; see xref:deploy.adoc[Deployment and monitoring]. `/docs` serves this
-      manual if it was included in the build.
+      Operations:: Parameters belong in the query unless noted. In a path, `+{name}+` is a member name. Bodies are
+      `application/json` unless another type is given. Where a `POST` lists no body or no response, it takes or returns
+      <<empty,an empty object>>, with status 200.
 
-      Notation:: Bodies are `application/json` unless another type is given. In a path, `+{name}+` is a member name.
-      Types omit a lower bound of 0 if there is no upper bound. A _timestamp_ is an integer in epoch milliseconds.
+      Types:: Unless it is marked optional, a field is required in requests and always present in responses.
+      Types omit a lower bound of 0 if there is no upper bound. A _timestamp_ is an integer in epoch milliseconds, and
+      fields that end in `Millis` are in milliseconds. An _identifier_ is a string of 1 to 255 characters, and a _map_ is an
+      object with arbitrary field names, shown as `NAME`.
       An _excerpt_ is an object with the first 100 `items` of a list, by name unless noted, and their `total` number, including those
       not listed. A _filtered excerpt_ lists only items that match the filter, and also has their number in `matching`.
 
@@ -133,7 +135,7 @@ final class RestPage {
     RestPage rest = new RestPage(document);
     rest.operations();
     rest.bodies();
-    return rest.page.toString();
+    return rest.page.toString().replace("\n\n\n", "\n\n");
   }
 
   private void operations() {
@@ -164,14 +166,15 @@ final class RestPage {
             .filter(parameter -> !isMemberInPath(parameter))
             .toList();
     if (!parameters.isEmpty()) {
-      page.append(table("2,1,2,5", "|Parameter |In |Type |Description"));
+      page.append(table("2,2,5", "|Parameter |Type |Description"));
       for (JsonObject parameter : parameters) {
         Cells cells =
             Cells.of(parameter.getJsonObject("schema"), parameter.getString("description"));
+        String place = parameter.getString("in");
         page.append(
             row(
-                code(parameter.getString("name")),
-                parameter.getString("in"),
+                code(parameter.getString("name"))
+                    + (place.equals("query") ? "" : " (" + place + ")"),
                 cells.type(),
                 (parameter.getBoolean("required") ? "Required. " : "") + cells.description()));
       }
@@ -203,8 +206,12 @@ final class RestPage {
       types.add((json ? "" : "`" + content.getKey() + "`, ") + type(schema));
       fields(fields, "", schema);
     }
+    if (types.equals(List.of(EMPTY))) {
+      return;
+    }
     String meaning = said.getString("description");
-    page.append(term).append(":: ").append(meaning == null ? "" : meaning + ": ");
+    boolean implied = meaning == null || BARE_NOUN.matcher(meaning).matches();
+    page.append(term).append(":: ").append(implied ? "" : meaning + ": ");
     page.append(String.join("; or ", types)).append("\n");
     if (!fields.isEmpty()) {
       page.append("+\n--").append(rows(fields)).append("--\n");
@@ -212,8 +219,7 @@ final class RestPage {
   }
 
   private void bodies() {
-    page.append(
-        "\n== Bodies\n\nFields marked with * are required in requests and always present in responses.\n");
+    page.append("\n== Bodies\n");
     JsonObject schemas = document.getJsonObject("components").getJsonObject("schemas");
     for (String name : new TreeSet<>(schemas.fieldNames())) {
       JsonObject schema = schemas.getJsonObject(name);
@@ -238,8 +244,12 @@ final class RestPage {
     for (Map.Entry<String, Object> each : schema.getJsonObject(PROPERTIES, new JsonObject())) {
       JsonObject field = (JsonObject) each.getValue();
       String path = prefix + each.getKey();
-      String mark = required.contains(each.getKey()) ? " *" : "";
-      Cells cells = Cells.of(field, field.getString("description", ""));
+      String mark = required.contains(each.getKey()) ? "" : " (optional)";
+      String description = field.getString("description", "");
+      if (path.endsWith("Millis")) {
+        description = MILLIS.matcher(description).replaceAll("");
+      }
+      Cells cells = Cells.of(field, description);
       if (!isExcerpt(schema) || !EXCERPT_FIELDS.contains(cells.description())) {
         rows.add(row(code(path) + mark, cells.type(), cells.description()));
       }
@@ -289,7 +299,8 @@ final class RestPage {
           .map(each -> code(each.toString()))
           .collect(Collectors.joining(", "));
     }
-    return named(schema) + limits(schema);
+    String type = named(schema) + limits(schema);
+    return type.equals("string, not empty, at most 255") ? "identifier" : type;
   }
 
   private static String named(JsonObject schema) {
@@ -303,7 +314,7 @@ final class RestPage {
       return "list" + (most == null ? "" : " (at most " + most + ")") + " of " + type(items);
     }
     if (schema.getValue(FURTHER) instanceof JsonObject values) {
-      return "map of NAME to " + type(values);
+      return "map of " + type(values);
     }
     if (schema.getValue(FURTHER) == Boolean.FALSE && !schema.containsKey(PROPERTIES)) {
       return code("{}");
