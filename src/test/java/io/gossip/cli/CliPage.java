@@ -4,21 +4,17 @@ import static io.gossip.WrittenPage.code;
 import static io.gossip.WrittenPage.table;
 
 import io.gossip.WrittenPage;
-import io.gossip.cli.agent.AgentCommand;
 import io.gossip.cli.agent.AgentSetting;
 import java.lang.reflect.Field;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
+import java.util.Objects;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
-import picocli.CommandLine.Help;
 import picocli.CommandLine.Model.ArgSpec;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
@@ -28,14 +24,26 @@ import picocli.CommandLine.Parameters;
 
 /** Writes the page of the command line, from what the commands say about themselves. */
 final class CliPage {
-  private static final int WIDTH = 100;
-  private static final String OPTIONS = table("3,3,7", "|Option |Default |Description");
+  private static final String OPTIONS = table("1,2", "|Option |Description");
   private static final Pattern VARIABLE = Pattern.compile("\\$\\{env:(\\w+)(?::-([^}]*))?}");
   private static final Pattern SAID_DEFAULT =
       Pattern.compile("\\s*\\((?:default: )?\\$\\{DEFAULT-VALUE}(?:; ([^)]*))?\\)");
+  private static final Pattern VARIABLE_HINT = Pattern.compile("\\. Can also be set with `\\w+`");
   private static final Pattern TYPED =
       Pattern.compile(
           "(?<![\\w-])(--dialect serf|--kill 10@30s|--[a-z][a-z-]*|(?:GOSSIP|SERF)_[A-Z_]+|gossip (?:keygen|password|token)|java -jar|deploy/gossip|conf/scenarios|/bin/sh|-X[\\w:=+-]+)");
+
+  /** The names in a synopsis of the options that several commands share, by declaring class. */
+  private static final Map<String, String> GROUPS =
+      Map.of(
+          "Answer", "--json",
+          "Users", "--users=FILE",
+          "AgentApi", "HTTP-OPTIONS",
+          "GroupFlags", "CLUSTER-OPTIONS",
+          "BenchKind", "LIBRARY-OPTIONS",
+          "BenchCommon", "BENCH-OPTIONS",
+          "BenchSteps", "REPEAT-OPTIONS",
+          "ProtocolFlags", "PROTOCOL-OPTIONS");
 
   private static final String TOP =
       """
@@ -65,7 +73,7 @@ final class CliPage {
 
       . The defaults.
       . The JSON or YAML xref:deploy.adoc#_configuration_files[configuration file] named by `--config` or
-      `GOSSIP_CONFIG`. Unknown and duplicate fields are errors.
+      `GOSSIP_CONFIG`.
       . Environment variables.
       . Command-line options.
 
@@ -73,8 +81,7 @@ final class CliPage {
       xref:deploy.adoc#environment[remains in force] unless the variable names it.
 
       In environment variables, write lists and tags with commas (`a=1,b=2`) or as JSON, and objects as JSON. Surrounding
-      quotes and whitespace are removed, and empty variables are ignored. A variable that resembles a supported name
-      causes a xref:deploy.adoc#environment[warning].
+      quotes and whitespace are removed, and empty variables are ignored.
 
       The `gossip` and `storage` settings accept the fields of `GossipOptions` and `StorageOptions`; see
       xref:options.adoc[Options].
@@ -123,14 +130,11 @@ final class CliPage {
 
   private void shared() {
     page.append("\n[#_options_that_several_commands_take]\n== Common options\n");
+    page.append("\nA synopsis names these groups. `OPTIONS` stands for the command's own.\n");
     users.forEach(
         (owner, commands) -> {
           if (commands.size() > 1) {
-            String names =
-                commands.stream()
-                    .map(each -> code(each.qualifiedName().replaceFirst("gossip ", "")))
-                    .collect(Collectors.joining(", "));
-            page.append("\nOptions of ").append(names).append(":\n").append(OPTIONS);
+            page.append("\n.").append(code(group(owner))).append(OPTIONS);
             this.commands.get(commands.iterator().next()).stream()
                 .filter(option -> owner(option) == owner)
                 .forEach(option -> page.append(row(option)));
@@ -144,9 +148,9 @@ final class CliPage {
     String marks = command.parent().name().equals("gossip") ? "==" : "===";
     page.append('\n').append(marks).append(" `").append(name).append("`\n\n");
     page.append(words(command.usageMessage().description())).append("\n");
-    command.usageMessage().width(WIDTH);
-    String synopsis = new Help(command, Help.defaultColorScheme(Help.Ansi.OFF)).synopsis(0).strip();
-    page.append("\n----\n").append(synopsis).append("\n----\n");
+    if (command.subcommands().isEmpty()) {
+      page.append("\n----\n").append(synopsis(command)).append("\n----\n");
+    }
     List<String> rows = new ArrayList<>();
     command.positionalParameters().forEach(each -> rows.add(row(each)));
     commands.get(command).stream()
@@ -155,6 +159,30 @@ final class CliPage {
     if (!rows.isEmpty()) {
       page.append(OPTIONS).append(String.join("", rows)).append("|===\n");
     }
+  }
+
+  /** Spells out only what the tables do not show: required options, alternatives and arguments. */
+  private String synopsis(CommandSpec command) {
+    Set<String> parts = new LinkedHashSet<>(List.of(command.qualifiedName()));
+    for (OptionSpec option : commands.get(command)) {
+      if (users.get(owner(option)).size() > 1) {
+        parts.add("[" + group(owner(option)) + "]");
+      } else if (option.group() != null) {
+        parts.add(option.group().synopsis());
+      } else {
+        parts.add(
+            option.required() ? option.longestName() + "=" + option.paramLabel() : "[OPTIONS]");
+      }
+    }
+    for (PositionalParamSpec parameter : command.positionalParameters()) {
+      String label = parameter.paramLabel() + (parameter.isMultiValue() ? "..." : "");
+      parts.add(parameter.required() ? label : "[" + label + "]");
+    }
+    return String.join(" ", parts);
+  }
+
+  private static String group(Class<?> owner) {
+    return Objects.requireNonNull(GROUPS.get(owner.getSimpleName()), owner + " is not in GROUPS");
   }
 
   private static String row(OptionSpec option) {
@@ -171,17 +199,22 @@ final class CliPage {
 
   /** Read from the annotations: the model has this machine's environment in its defaults. */
   private static String row(ArgSpec spec, String shape, String otherwise, String[] description) {
-    Optional<AgentSetting> setting =
-        Arrays.stream(AgentSetting.values())
-            .filter(
-                each -> owner(spec) == AgentCommand.class && shape.startsWith(each.flag() + " "))
-            .findFirst();
-    String value =
-        setting
-            .map(each -> code("$" + each.variable()))
-            .orElseGet(
-                () -> spec.required() && spec.group() == null ? "Required" : value(otherwise));
-    return WrittenPage.row(code(shape), value, meaning(spec, words(description)));
+    String text = meaning(spec, words(description)).replace(". Can be repeated", "");
+    String value = value(otherwise);
+    if (value.isEmpty() && SAID_DEFAULT.matcher(words(description)).find()) {
+      value = code(String.valueOf(spec.initialValue()));
+    }
+    boolean variable = VARIABLE.matcher(otherwise).matches();
+    if (variable) {
+      text = VARIABLE_HINT.matcher(text).replaceAll("");
+    }
+    if (!text.contains("(default: ")) {
+      text = value.isEmpty() ? text : text + " Default: " + value + ".";
+    } else if (variable) {
+      text = text.replace("(default: ", "(default: " + value + " or ");
+    }
+    boolean repeatable = spec.isOption() && spec.isMultiValue();
+    return WrittenPage.row(code(shape) + (repeatable ? " (repeatable)" : ""), text);
   }
 
   private static String value(String text) {
