@@ -16,6 +16,7 @@ final class OptionsPage {
       Pattern.compile(
           "/\\*\\*((?:(?!\\*/).)*)\\*/\\s*(?:@\\w+\\s*)*public [\\w<>]+ set(\\w+)\\(",
           Pattern.DOTALL);
+  private static final Pattern DEFAULT = Pattern.compile(" Defaults to (\\S+)\\.$");
   private static final String TOP =
       """
       = Options
@@ -61,9 +62,18 @@ final class OptionsPage {
     for (var setter : SETTER.matcher(source(level)).results().toList()) {
       String property = setter.group(2);
       String name = property.substring(0, 1).toLowerCase(Locale.ROOT) + property.substring(1);
-      page.append("\n|`").append(name).append("`\n|").append(value(defaults, property));
-      page.append("\n|").append(prose(setter.group(1))).append('\n');
+      String value = value(defaults, property);
+      page.append("\n|`").append(name).append("`\n|").append(value);
+      page.append("\n|").append(withoutRepetition(prose(setter.group(1)), value)).append('\n');
     }
+  }
+
+  /** Leaves out a closing sentence that only repeats the Default column. */
+  private static String withoutRepetition(String description, String value) {
+    var sentence = DEFAULT.matcher(description);
+    return sentence.find() && value.equals("`" + sentence.group(1).replaceAll("[`+,]", "") + "`")
+        ? description.substring(0, sentence.start())
+        : description;
   }
 
   private static String source(Class<?> type) throws IOException {
