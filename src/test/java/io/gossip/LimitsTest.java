@@ -3,14 +3,20 @@ package io.gossip;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.fasterxml.jackson.core.StreamReadConstraints;
 import io.gossip.protocol.ProtocolConfig;
+import io.gossip.protocol.Setting;
 import io.gossip.state.StateConfig;
+import io.vertx.core.http.HttpServerOptions;
 import java.io.IOException;
 import java.lang.reflect.Field;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -79,6 +85,13 @@ class LimitsTest {
     "Queued writes,storage.StorageOptions,DEFAULT_QUEUE_LIMIT",
     "Recording sent to `film/explain`,web.Explanation,MAX_DISAGREEMENTS",
     "Retained departed members,storage.store.PeerStore,MAX_PEERS",
+    "Connections for xref:detection.adoc#tcp[packets over TCP],node.transport.PacketLinks,MAX_LINKS",
+    "'User event, name and payload',wire.WireLimits,SERF_TEXT",
+    "Requests in progress at a member,node.transport.Endpoints,CALL_BYTES",
+    "Unanswered keyed requests of a sender,keyed.Settings,MAX_BYTES",
+    "Requests that wait at a server,keyed.Settings,MAX_REQUESTS",
+    "Unsent requests and responses to one member,keyed.Settings,MAX_BYTES",
+    "Recording sent to `film/explain`,bus.HistoryNote,MAX_LISTED",
   })
   void eachLimitMatchesItsConstant(String what, String type, String constant) throws Exception {
     assertListed(what, constant(type, constant), "");
@@ -93,6 +106,8 @@ class LimitsTest {
     "Time to live,bus.StateRequests,MAX_TTL_MILLIS,86400000,days",
     "Map key or value in Raft,integration.cluster.GossipClusterOptions,DEFAULT_MAX_VALUE_BYTES,1048576,MiB",
     "Response time,bus.internal.HttpRoute,DEFAULT_TIMEOUT_MILLIS,1000,s",
+    "Resources for `film/explain`,web.ExplainRoute,MAX_BYTES,1048576,MiB",
+    "Time to open the store,node.Store,TIMEOUT_MILLIS,60000,minutes",
   })
   void eachLimitInALargerUnitMatchesItsConstant(
       String what, String type, String constant, long factor, String unit) throws Exception {
@@ -107,10 +122,72 @@ class LimitsTest {
     assertListed("Total state of all peers", StateConfig.DEFAULT.maxBytes() >> 20, " MiB");
   }
 
+  @Test
+  void theLimitsOfVertxAndJacksonMatch() throws Exception {
+    assertListed("Path and query string", HttpServerOptions.DEFAULT_MAX_INITIAL_LINE_LENGTH, "");
+    assertListed("Request headers", HttpServerOptions.DEFAULT_MAX_HEADER_SIZE, "");
+    StreamReadConstraints json = StreamReadConstraints.builder().build();
+    assertListed("JSON nesting depth, digits per number", json.getMaxNestingDepth(), "");
+    assertListed("JSON nesting depth, digits per number", json.getMaxNumberLength(), "");
+  }
+
+  @Test
+  void theLimitOfInboundPacketLinksMatches() throws Exception {
+    Object kind = staticField("node.transport.LinkKind", "PACKETS");
+    int limit = (int) field(kind.getClass(), "maxAccepted").get(kind);
+    assertListed("Connections for xref:detection.adoc#tcp[packets over TCP]", limit, " inbound");
+  }
+
+  @Test
+  void theLongestServiceNameMatches() throws Exception {
+    Pattern valid = (Pattern) staticField("bus.internal.KeyedAnnouncement", "SERVICE");
+    long longest =
+        IntStream.range(1, 1_000).filter(n -> valid.matcher("a".repeat(n)).matches()).count();
+    assertListed("Service name", longest, " letters");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"MAX_BYTES,1048576,MiB", "MAX_MEMBERS,1,members", "MAX_EVENTS,1,events"})
+  void theLimitsOfTheDashboardMatch(String constant, long factor, String unit) throws Exception {
+    Matcher product =
+        Pattern.compile("const " + constant + " = ([\\d_ *]+);")
+            .matcher(Files.readString(Path.of("src/main/page/film.js")));
+    assertTrue(product.find(), constant);
+    long value = 1;
+    for (String number : product.group(1).split("\\*", -1)) {
+      value *= Long.parseLong(number.replace("_", "").strip());
+    }
+    assertListed("Recording opened in the dashboard", value / factor, " " + unit);
+  }
+
+  @Test
+  void theNumbersOutsideTheLimitColumnMatch() throws Exception {
+    long maxMembers = field(Setting.class, "max").getLong(Setting.MAX_MEMBERS);
+    assertStated("`maxMembers`, up to %,d ", maxMembers);
+    assertStated("queued after %d s", constant("node.tracking.Joins", "BATCH_MILLIS") / 1_000);
+    assertStated("limit of %,d owners", constant("wire.WireLimits", "STATE_OWNERS"));
+    assertStated("leave %d bytes per member", StateConfig.DEFAULT.maxBytes() / 100_000);
+    assertStated("the %,d kept for resending", constant("protocol.queue.Rumours", "MAX_HEARD"));
+    assertStated("more than %d events behind", constant("serf.UserEvents", "SLOTS"));
+  }
+
+  private static void assertStated(String format, long number) throws IOException {
+    String text = String.format(Locale.ROOT, format, number);
+    assertTrue(Files.readString(PAGE).replace('\n', ' ').contains(text), text);
+  }
+
   private static long constant(String type, String name) throws ReflectiveOperationException {
-    Field field = Class.forName("io.gossip." + type).getDeclaredField(name);
+    return ((Number) staticField(type, name)).longValue();
+  }
+
+  private static Object staticField(String type, String name) throws ReflectiveOperationException {
+    return field(Class.forName("io.gossip." + type), name).get(null);
+  }
+
+  private static Field field(Class<?> type, String name) throws NoSuchFieldException {
+    Field field = type.getDeclaredField(name);
     field.setAccessible(true);
-    return ((Number) field.get(null)).longValue();
+    return field;
   }
 
   private static void assertListed(String what, long number, String unit) throws IOException {
