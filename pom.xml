@@ -554,6 +554,15 @@
             </path>
           </annotationProcessorPaths>
         </configuration>
+        <executions>
+          <execution>
+            <id>default-testCompile</id>
+            <configuration>
+              <!-- The tests have no data objects. -->
+              <proc>none</proc>
+            </configuration>
+          </execution>
+        </executions>
       </plugin>
       <!-- The manual, which the web verticle serves under /docs. 2.2.6 is the last that runs on Maven
            3.8.7 too; -Dasciidoctor.skip leaves it out. -->
