@@ -1,4 +1,4 @@
-// Each run has come to its end, and the second was one of modules.
+// Every run completed, and the second used the module path.
 def log = new File(basedir, 'build.log').text
 assert log.contains('packed as classes: all answer, module null')
 assert log.contains('packed as module: all answer, module io.gossip')

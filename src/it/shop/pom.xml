@@ -34,7 +34,7 @@
   </dependencyManagement>
 
   <dependencies>
-    <!-- What the application had before. -->
+    <!-- The application's own dependencies. -->
     <dependency>
       <groupId>io.vertx</groupId>
       <artifactId>vertx-web</artifactId>
@@ -45,7 +45,7 @@
       <scope>test</scope>
     </dependency>
 
-    <!-- What it adds, and all that it adds. -->
+    <!-- The only additional dependency. -->
     <dependency>
       <groupId>io.gossip</groupId>
       <artifactId>vertx-gossip</artifactId>

@@ -1,4 +1,4 @@
-/** The library is all that has to be named. */
+/** An application needs to require only the library. */
 module packed {
   requires io.gossip;
   requires java.sql; // only to write the database of an earlier version

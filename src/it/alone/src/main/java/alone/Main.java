@@ -13,7 +13,7 @@ import io.vertx.core.Vertx;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
-/** Two peers that find each other; ends with an exception if anything is not as it should be. */
+/** Starts two peers that join each other, and throws an exception if a check fails. */
 public final class Main {
   /** Optional or excluded dependencies of the library, which a peer must not need. */
   private static final List<String> ABSENT =

@@ -15,13 +15,13 @@ import java.util.Scanner;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Answers at an address of its own, and does what comes in, line by line: {@code ask ADDRESS},
+ * Replies at its own address, and runs commands from standard input: {@code ask ADDRESS},
  * {@code put KEY VALUE}, {@code get KEY}, {@code count} or {@code lock}. Its argument is its name.
  */
 public final class Main {
   private Main() {}
 
-  /** The one line that has changed: it was {@code new HazelcastClusterManager()}. */
+  /** Migrating from {@code new HazelcastClusterManager()} changes only this line. */
   private static ClusterManager manager() {
     return new GossipClusterManager();
   }

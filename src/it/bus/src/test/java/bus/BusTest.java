@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Two processes ask each other and share a map, a lock and a counter; one is killed. */
+/** Two processes exchange requests and share a map, a lock and a counter. Then one is killed. */
 @Timeout(value = 120, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class BusTest {
   private final List<Node> nodes = new ArrayList<>();
@@ -83,7 +83,7 @@ class BusTest {
   void eachReachesAndSharesWithTheOtherUntilItIsGone() throws Exception {
     int port = freePort();
     Node first = start("first", port, "");
-    // Of two nodes one votes. This makes it the survivor, whichever name sorts first.
+    // Only one of two nodes is a voter. It must be the survivor, whichever name sorts first.
     assertEquals("done", first.does("put apples 6"));
     Node second = start("second", 0, "\"127.0.0.1:" + port + "\"");
     assertEquals("second is here", first.does("ask second"));

@@ -23,12 +23,12 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Peer, store and dashboard; asks each of them and ends, with an exception if one does not answer.
+ * Starts the peer, the store and the dashboard, and throws an exception if one does not respond.
  */
 public final class Main {
   private Main() {}
 
-  /** Argument: how this program was packed, to be told again at the end. */
+  /** The argument names the packaging, and is printed on success. */
   public static void main(String[] arguments) throws Exception {
     Path folder = Files.createTempDirectory("packed");
     run(folder.resolve("new.db"), List.of());
@@ -63,7 +63,7 @@ public final class Main {
         }
       }
       for (String key : storedKeys) {
-        // Fails with NOT_FOUND unless the store has remembered it.
+        // Fails with NOT_FOUND unless the store has recorded it.
         GossipClient.create(vertx).state().get(key).await(20, TimeUnit.SECONDS);
       }
       int members =
@@ -76,7 +76,7 @@ public final class Main {
     }
   }
 
-  /** The store has to find its migrations, however it was packed. */
+  /** The store must find its migrations in every kind of packaging. */
   private static void writeReleased(Path file) throws Exception {
     try (InputStream dump = Main.class.getResourceAsStream("/schema-3.sql");
         Connection database = DriverManager.getConnection("jdbc:sqlite:" + file);

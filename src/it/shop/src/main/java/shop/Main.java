@@ -17,7 +17,7 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 
-/** The shop: its own page at {@code /}, and at {@code /news} what it has heard of its peers. */
+/** Serves the shop at {@code /}, and the membership events that it received at {@code /news}. */
 public final class Main {
   private final Vertx vertx = Vertx.vertx();
   private final Map<String, JsonArray> news = new ConcurrentHashMap<>();

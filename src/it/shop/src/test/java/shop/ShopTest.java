@@ -27,7 +27,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Two shops, each a process of its own, seen from outside. */
+/** Tests two shop processes through HTTP. */
 @Timeout(120)
 class ShopTest {
   private final HttpClient http = HttpClient.newHttpClient();
