@@ -3,23 +3,28 @@
 # also NullAway. This also compiles src/bench and src/fuzz, which the build leaves out.
 # Checks shell scripts with ShellCheck and the dashboard with lint-js.sh.
 # Files listed in lint-older.txt are skipped. Compiles the project if needed.
-# usage: deploy/lint.sh [FILE.java ...]
-#   With arguments, checks only those Java files, even if they are listed in lint-older.txt.
+# usage: deploy/lint.sh [--java | FILE.java ...]
+#   --java: runs only the compiler's checks, without src/build/lint-sources.sh
+#   FILE.java: runs them only on these files, even if they are listed in lint-older.txt
 set -euo pipefail
 cd "$(dirname "$0")/.."
 out=target/lint
 mkdir -p "$out"
+java_only=false
+[ $# = 0 ] || java_only=true
+[ "${1:-}" != --java ] || shift
 
 [ -d target/test-classes ] || ./mvnw -q -B test-compile
 libraries=$(src/build/classpath.sh pom.xml)
 checkers=$(src/build/classpath.sh src/build/lint/pom.xml)
+mapfile -t jvm < <(sed 's/^/-J/' .mvn/jvm.config)
 
 newer() { # newer FOLDER: its Java files that lint-older.txt does not name
   find "$1" -name '*.java' ! -name module-info.java ! -name package-info.java | sort |
     grep -vxFf deploy/lint-older.txt || true
 }
 
-checked() { # checked NAME OPTIONS FILE...: compiles them beside the classes, to throw away
+checked() { # checked NAME OPTIONS FILE...: compiles the files only for the warnings
   local name=$1 options=$2 opened=()
   shift 2
   [ $# -gt 0 ] || return 0
@@ -31,7 +36,7 @@ checked() { # checked NAME OPTIONS FILE...: compiles them beside the classes, to
     opened+=("-J--add-opens=jdk.compiler/com.sun.tools.javac.$part=ALL-UNNAMED")
   done
   mkdir -p "$out/$name"
-  javac "${opened[@]}" -J-XX:TieredStopAtLevel=1 -J-XX:+UseSerialGC -d "$out/$name" \
+  javac "${opened[@]}" "${jvm[@]}" -d "$out/$name" \
     --release 17 -parameters -proc:none -implicit:none -Xmaxerrs 1000 -Xmaxwarns 1000 \
     -Xlint:all,-processing,-serial,-classfile,-options,-path -Werror \
     -XDcompilePolicy=simple --should-stop=ifError=FLOW -XDaddTypeAnnotationsToSymbol=true \
@@ -44,8 +49,6 @@ tool() { # tool NAME FILE...: those of the files that are in src/NAME, with the 
   shift
   mapfile -t files < <(printf '%s\n' "$@" | grep "src/$name/")
   [ ${#files[@]} -gt 0 ] || return 0
-  # The benchmarks' POM depends on the runnable jar.
-  [ -f target/gossip.jar ] || ./mvnw -q -B -DskipTests package || return
   libraries=src/$name/java:$libraries:$(src/build/classpath.sh "src/$name/pom.xml") || return
   checked "$name" -Xep:NullAway:OFF "${files[@]}"
 }
@@ -69,35 +72,22 @@ else
   mapfile -t tests < <(newer src/test/java)
   mapfile -t tools < <(newer src/bench/java && newer src/fuzz/java)
 fi
+# The benchmarks' POM depends on the runnable jar.
+[ ${#tools[@]} = 0 ] || [ -f target/gossip.jar ] || ./mvnw -q -B -DskipTests package
 wrong=0
-# The compiler uses one core, so both run at once.
+# The compiler uses one core, and the tests take as long as all other sources together.
 checked tests -Xep:NullAway:OFF ${tests[@]+"${tests[@]}"} >"$out/tests.log" 2>&1 &
+tests_pid=$!
 checked main "$nulls" ${main[@]+"${main[@]}"} || wrong=1
-wait $! || wrong=1
-cat "$out/tests.log"
 for name in bench fuzz; do
   tool "$name" ${tools[@]+"${tools[@]}"} || wrong=1
 done
-
-[ $# = 0 ] || exit "$wrong"
-
-# Nothing else in CI compiles the older benchmarks.
-grep '^src/bench/' deploy/lint-older.txt | xargs -r javac -d "$out/bench" --release 17 -proc:none \
-  -cp "target/classes:target/test-classes:$(src/build/classpath.sh src/bench/pom.xml)" || wrong=1
-
-./mvnw -q -B spotless:check || wrong=1
-
-if command -v "${SHELLCHECK:-shellcheck}" >/dev/null; then
-  mapfile -t scripts < <(grep -rlE '^#!.*\b(ba|da)?sh\b' .ci deploy src/bench src/build src/it src/test 2>/dev/null | sort)
-  echo "lint: ${#scripts[@]} shell scripts"
-  "${SHELLCHECK:-shellcheck}" "${scripts[@]}" || wrong=1
-else
-  echo "lint: skipping shell scripts: shellcheck is not installed"
+if [ $# = 0 ]; then # Nothing else in CI compiles the older benchmarks.
+  grep '^src/bench/' deploy/lint-older.txt | xargs -r javac "${jvm[@]}" -d "$out/bench" --release 17 -proc:none \
+    -cp "target/classes:target/test-classes:$(src/build/classpath.sh src/bench/pom.xml)" || wrong=1
 fi
+wait "$tests_pid" || wrong=1
+cat "$out/tests.log"
 
-if command -v npm >/dev/null; then
-  src/build/lint-js.sh || wrong=1
-else
-  echo "lint: skipping JavaScript: npm is not installed"
-fi
+$java_only || src/build/lint-sources.sh || wrong=1
 exit "$wrong"

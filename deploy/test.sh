@@ -113,10 +113,25 @@ class_archive() {
       "-XX:SharedArchiveFile=$archive"
 }
 
+# The build uses one core, so the gate uses the other for the checks that need no classes.
+sources_log=$logs/lint-sources.log sources_status=0
+build() {
+  local linter='' status=0
+  if [[ " $suites " == *' gate '* ]]; then
+    maven --version || return # Two wrappers must not download Maven at once.
+    src/build/lint-sources.sh >"$sources_log" 2>&1 &
+    linter=$!
+  fi
+  maven package -DskipTests -Dmaven.test.skip=false -Dspotless.check.skip || status=$?
+  [ -z "$linter" ] || wait "$linter" || sources_status=$?
+  return "$status"
+}
+
 lint() {
   command -v "${SHELLCHECK:-shellcheck}" >/dev/null || record skipped 'Shell lint' 'shellcheck is not installed'
   command -v npm >/dev/null || record skipped 'JavaScript lint' 'npm is not installed'
-  deploy/lint.sh
+  cat "$sources_log"
+  [ "$sources_status" = 0 ] && deploy/lint.sh --java
 }
 
 classes() { # classes SUFFIX PATTERN: the classes of the suite with that suffix whose source matches
@@ -189,7 +204,7 @@ if [ -z "$suites" ]; then
   stage 'Quick tests' quick_tests test -Dspotless.check.skip
   record skipped 'Slow tests, simulations, integration tests and linters' 'needs deploy/test.sh --suite or --full'
 elif [ "$suites" != release ]; then
-  stage Build maven package -DskipTests -Dmaven.test.skip=false -Dspotless.check.skip
+  stage Build build
   stage 'Class archive' class_archive
 fi
 # The release suite replaces the jars that the others test, so the order is always that of suites.txt.

@@ -48,6 +48,7 @@ final class ScriptSandbox {
             "bin/npm",
             "bin/shellcheck",
             "deploy/lint.sh",
+            "src/build/lint-sources.sh",
             "mvnw",
             "src/build/install-test-tools.sh",
             "src/build/newcomer.sh")) {

@@ -2,6 +2,7 @@ package io.gossip.packaging;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.gossip.Slow;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -14,6 +15,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Runs {@code deploy/test.sh} against a mock Maven. */
+@Slow
 class TestScriptTest {
   private ScriptSandbox sandbox;
 
@@ -62,9 +64,11 @@ class TestScriptTest {
                 .toList());
     assertThat(sandbox.calls("install-test-tools.sh"))
         .containsExactly("install-test-tools.sh gate");
-    assertThat(sandbox.calls("lint.sh")).hasSize(1);
+    assertThat(sandbox.calls("lint.sh")).containsExactly("lint.sh --java");
+    assertThat(sandbox.calls("lint-sources.sh")).hasSize(1);
     assertThat(sandbox.calls("mvnw"))
         .satisfiesExactly(
+            call -> assertThat(call).endsWith("--version"),
             call -> assertThat(call).contains("package -DskipTests -Dmaven.test.skip=false"),
             call ->
                 assertThat(call)
@@ -76,12 +80,13 @@ class TestScriptTest {
 
   @ParameterizedTest
   @CsvSource({
-    "mvnw, package, Build, 1",
-    "bin/java, -Xshare:dump, Class archive, 1",
-    "deploy/lint.sh, '', Lint, 1",
-    "mvnw, -DexcludedGroups, Quick tests, 2",
-    "mvnw, @simulations, Simulations, 3",
-    "mvnw, failsafe:verify, Integration tests, 4",
+    "mvnw, package, Build, 2",
+    "bin/java, -Xshare:dump, Class archive, 2",
+    "src/build/lint-sources.sh, '', Lint, 2",
+    "deploy/lint.sh, '', Lint, 2",
+    "mvnw, -DexcludedGroups, Quick tests, 3",
+    "mvnw, @simulations, Simulations, 4",
+    "mvnw, failsafe:verify, Integration tests, 5",
   })
   void theGateStopsAtTheFirstFailure(String program, String argument, String stage, int mavenCalls)
       throws Exception {
