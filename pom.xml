@@ -631,6 +631,8 @@
               <groups>simulation</groups>
               <failIfNoTests>true</failIfNoTests>
               <forkCount>2</forkCount>
+              <!-- Starts StackTest, which takes longest, early enough for the others to overlap it. -->
+              <runOrder>reversealphabetical</runOrder>
               <!-- These run long enough for the optimizing compiler to pay off, and allocate a lot.
                    Only Linux has the option for huge pages. -->
               <argLine>-XX:+UseSerialGC -Xmn512m -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages</argLine>
