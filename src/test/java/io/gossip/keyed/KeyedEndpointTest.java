@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.gossip.LongSimulation;
 import io.gossip.keyed.KeyedMessage.Claim;
 import io.gossip.keyed.KeyedMessage.Hello;
 import io.gossip.keyed.KeyedMessage.Hint;
@@ -293,6 +294,7 @@ class KeyedEndpointTest {
   }
 
   @Test
+  @LongSimulation
   void aSenderRefusesRequestsBeyondItsLimitsAndTheOthersFindNoServer() {
     Bytes large = Bytes.wrap(new byte[Settings.MAX_PAYLOAD_BYTES]);
     for (Bytes payload : List.of(Bytes.EMPTY, large)) {

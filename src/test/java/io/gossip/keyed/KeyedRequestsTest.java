@@ -5,6 +5,7 @@ import static io.gossip.keyed.ScriptedCluster.keysOf;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.gossip.LongSimulation;
 import io.gossip.keyed.ScriptedCluster.Application;
 import io.gossip.keyed.ScriptedCluster.Call;
 import io.gossip.keyed.ScriptedCluster.Node;
@@ -150,6 +151,7 @@ class KeyedRequestsTest {
 
   @ParameterizedTest(name = "{0} characters")
   @ValueSource(ints = {0, 100_000})
+  @LongSimulation
   void aHotKeyLeavesRoomForTheOthersAtItsSendersAndItsServer(int size) {
     cluster.application =
         new Application() {

@@ -4,6 +4,7 @@ import static io.gossip.keyed.ScriptedCluster.PLAIN;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.gossip.LongSimulation;
 import io.gossip.keyed.ScriptedCluster.Application;
 import io.gossip.keyed.ScriptedCluster.Call;
 import io.gossip.keyed.ScriptedCluster.Node;
@@ -60,6 +61,7 @@ class PaceTest {
 
   @ParameterizedTest(name = "{0} services, {1} connections, {2} ms")
   @CsvSource({"1, 4, 200", "1, 1, 50", "1, 1, 4000", "1, 100, 500", "10, 4, 200", "100, 4, 200"})
+  @LongSimulation
   void aDrainSavesEveryKeyAsFastAsTheStoreCan(int services, int connections, long millis) {
     int keys = millis > 1_000 ? 100 : 2_000;
     saveIn(cluster.new Store(connections, millis));

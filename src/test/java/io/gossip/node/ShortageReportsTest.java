@@ -3,6 +3,7 @@ package io.gossip.node;
 import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.gossip.Slow;
 import io.gossip.bus.internal.DataProblems;
 import io.gossip.bus.internal.DataReport;
 import io.gossip.bus.internal.Monitoring;
@@ -17,6 +18,7 @@ import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
+@Slow
 class ShortageReportsTest {
   private final LoopbackPeers peers = new LoopbackPeers();
 

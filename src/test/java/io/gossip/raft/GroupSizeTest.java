@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.gossip.LongSimulation;
 import io.gossip.health.Finding;
 import io.gossip.raft.SimulatedNodes.Node;
 import io.gossip.raft.model.GroupSize;
@@ -23,6 +24,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Only an operator lowers the number of voters of a durable group. */
+@LongSimulation
 class GroupSizeTest {
   private static final long LONG_AFTER_MILLIS = 25_000;
 

@@ -4,6 +4,7 @@ import static io.gossip.Futures.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import io.gossip.Slow;
 import io.gossip.bus.Schemas;
 import io.gossip.cli.Console;
 import io.gossip.node.LoopbackPeers;
@@ -16,6 +17,7 @@ import org.junit.jupiter.api.Timeout;
 
 /** {@code gossip away} predicts what then happens to requests. */
 @Timeout(90)
+@Slow
 class MaintenanceTest {
   private final LoopbackPeers peers = new LoopbackPeers();
 

@@ -4,6 +4,7 @@ import static io.gossip.Futures.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.gossip.Slow;
 import io.gossip.bus.Schemas;
 import io.gossip.bus.internal.Monitoring;
 import io.gossip.cli.Console;
@@ -21,6 +22,7 @@ import org.junit.jupiter.api.Timeout;
 
 /** Every view of a member shows the problems that another member reports, one for each service. */
 @Timeout(120)
+@Slow
 class ServiceProblemsTest {
   private final LoopbackPeers peers = new LoopbackPeers();
 

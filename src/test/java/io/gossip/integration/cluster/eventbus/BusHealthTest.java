@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.gossip.LongSimulation;
 import io.gossip.calls.CallRecorder;
 import io.gossip.integration.cluster.eventbus.BusReadiness.Status;
 import io.gossip.integration.cluster.eventbus.Diagnosis.Cause;
@@ -235,6 +236,7 @@ class BusHealthTest {
 
   /** An attempt fails if two exchanges in a row lose a packet in either direction. */
   @Test
+  @LongSimulation
   void tenPercentPacketLossForADayIsNotReported() {
     started("a").inUse.add(started("b").id);
     loss = 0.19 * 0.19;
