@@ -51,6 +51,8 @@
     <unit.forks>2</unit.forks>
     <!-- For Surefire and Failsafe. The optimizing compiler would take half of the tests' CPU time. -->
     <argLine>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m -XX:+UseSerialGC</argLine>
+    <!-- The optimizing compiler pays off in the simulations of a suite. The gate's are shorter, and use 1. -->
+    <simulation.tier>4</simulation.tier>
     <main.class>io.gossip.cli.Main</main.class>
     <main.classes>${project.build.directory}/classes</main.classes>
     <!-- -DskipTests is for those who only want the jars: it leaves out the tests' compilation, the
@@ -633,9 +635,8 @@
               <forkCount>2</forkCount>
               <!-- Starts StackTest, which takes longest, early enough for the others to overlap it. -->
               <runOrder>reversealphabetical</runOrder>
-              <!-- These run long enough for the optimizing compiler to pay off, and allocate a lot.
-                   Only Linux has the option for huge pages. -->
-              <argLine>-XX:+UseSerialGC -Xmn512m -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages</argLine>
+              <!-- Simulations allocate a lot. Only Linux has the option for huge pages. -->
+              <argLine>-XX:TieredStopAtLevel=${simulation.tier} -XX:ReservedCodeCacheSize=240m -XX:+UseSerialGC -Xmn512m -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages</argLine>
               <tempDir>simulations</tempDir>
               <reportsDirectory>${project.build.directory}/simulation-reports</reportsDirectory>
             </configuration>

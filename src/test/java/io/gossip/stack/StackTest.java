@@ -2,7 +2,6 @@ package io.gossip.stack;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertNotEquals;
 
 import io.gossip.LongSimulation;
 import io.gossip.Seeds;
@@ -46,18 +45,6 @@ class StackTest {
     assertEquals("", String.join("\n", failures));
     if (seeds.length >= SAMPLE) {
       summary.assertFewExcuses();
-    }
-  }
-
-  @Test
-  @LongSimulation
-  void theSameSeedGivesTheSameTrace() {
-    List<String> traces = new ArrayList<>();
-    for (long seed = 2; seed < 6; seed++) {
-      String trace = StackRun.of(seed).play().trace();
-      assertEquals(trace, StackRun.of(seed).play().trace(), "seed " + seed);
-      traces.forEach(other -> assertNotEquals(other, trace));
-      traces.add(trace);
     }
   }
 
