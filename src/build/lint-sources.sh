@@ -20,4 +20,9 @@ if command -v npm >/dev/null; then
 else
   echo "lint: skipping JavaScript: npm is not installed"
 fi
+
+# Caches the class paths for the remaining checks. That of the benchmarks needs the built jar.
+for pom in pom.xml src/build/lint/pom.xml src/fuzz/pom.xml; do
+  src/build/classpath.sh $pom >/dev/null || wrong=1
+done
 exit "$wrong"
