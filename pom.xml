@@ -20,7 +20,7 @@
     <maven.compiler.release>17</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.build.outputTimestamp>2026-11-22T00:00:00Z</project.build.outputTimestamp>
-    <!-- The newest for which all of its modules are there, and the newest of those that listen. -->
+    <!-- The newest version that all modules have. Those that open sockets use vertx.core.version. -->
     <vertx.version>5.0.10</vertx.version>
     <vertx.core.version>5.0.12</vertx.core.version>
     <vertx.discovery.version>5.0.10</vertx.discovery.version>
@@ -55,8 +55,7 @@
     <simulation.tier>4</simulation.tier>
     <main.class>io.gossip.cli.Main</main.class>
     <main.classes>${project.build.directory}/classes</main.classes>
-    <!-- -DskipTests is for those who only want the jars: it leaves out the tests' compilation, the
-         applications of src/it and the check of the format too. -->
+    <!-- With -DskipTests, only the jars are built: no test classes, applications of src/it or format check. -->
     <skipTests>false</skipTests>
     <maven.test.skip>${skipTests}</maven.test.skip>
     <invoker.skip>${skipTests}</invoker.skip>
@@ -129,7 +128,7 @@
   </dependencyManagement>
 
   <dependencies>
-    <!-- All that a peer needs. -->
+    <!-- The dependencies of a peer. -->
     <dependency>
       <groupId>io.vertx</groupId>
       <artifactId>vertx-core</artifactId>
@@ -140,7 +139,7 @@
       <version>${slf4j.version}</version>
     </dependency>
 
-    <!-- @Nullable in signatures: 4 kB, and a compiler of yours sees it too. -->
+    <!-- Not optional, so that an application's compiler sees @Nullable in our signatures. -->
     <dependency>
       <groupId>org.jspecify</groupId>
       <artifactId>jspecify</artifactId>
@@ -200,7 +199,7 @@
       <artifactId>vertx-web</artifactId>
     </dependency>
 
-    <!-- Their files are taken by the build, see below; named here for the list of what we ship. -->
+    <!-- The build unpacks their files. They are listed here for the bill of materials. -->
     <dependency>
       <groupId>org.webjars.npm</groupId>
       <artifactId>vue</artifactId>
@@ -238,13 +237,13 @@
       </exclusions>
     </dependency>
 
-    <!-- Store of vertx-config: a module may offer a service only of a module that is there. -->
+    <!-- Required, because a module can provide a service only if it can read the interface. -->
     <dependency>
       <groupId>io.vertx</groupId>
       <artifactId>vertx-config</artifactId>
     </dependency>
 
-    <!-- Other integrations: each needs only its own. -->
+    <!-- Other integrations. An application adds those that it uses. -->
     <dependency>
       <groupId>io.vertx</groupId>
       <artifactId>vertx-service-discovery</artifactId>
@@ -274,7 +273,7 @@
     </dependency>
 
     <!-- Command line. -->
-    <!-- Raw keys and the size of a terminal, by stty: no native library. -->
+    <!-- Reads keys and the terminal size through stty, without a native library. -->
     <dependency>
       <groupId>org.jline</groupId>
       <artifactId>jline-terminal</artifactId>
@@ -339,7 +338,7 @@
       <type>test-jar</type>
       <scope>test</scope>
     </dependency>
-    <!-- Its tests of a cluster manager, written for JUnit 4. -->
+    <!-- The cluster manager tests of Vert.x, which use JUnit 4. -->
     <dependency>
       <groupId>org.junit.vintage</groupId>
       <artifactId>junit-vintage-engine</artifactId>
@@ -385,8 +384,8 @@
       <artifactId>playwright</artifactId>
       <version>${axe.version}</version>
       <scope>test</scope>
-      <!-- Only its script is used: with Jackson's databind in the tests Vert.x would choose another
-           JSON codec there than in the jar. -->
+      <!-- Only its script is used. With Jackson Databind on the test class path, Vert.x would
+           select a different JSON codec than in the runnable jar. -->
       <exclusions>
         <exclusion>
           <groupId>*</groupId>
@@ -446,7 +445,7 @@
                 <requireJavaVersion>
                   <version>[17,)</version>
                 </requireJavaVersion>
-                <!-- Two versions of one library: name the one that is meant above. -->
+                <!-- Resolve a version conflict explicitly, in dependencyManagement. -->
                 <dependencyConvergence/>
                 <!-- CVE-2026-42577, -42579 and -42584; CVE-2026-6860. -->
                 <bannedDependencies>
@@ -465,8 +464,8 @@
         <artifactId>maven-resources-plugin</artifactId>
         <version>3.3.1</version>
       </plugin>
-      <!-- The few files that the dashboard and the simulator's report take from others, into our own
-           jar: applications need no WebJar, and a module reads them like the rest of its own files. -->
+      <!-- Unpacks the third-party files of the dashboard and the simulator's report into our jar, so
+           that applications need no WebJar, and the module can read them as its own resources. -->
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-dependency-plugin</artifactId>
@@ -586,7 +585,7 @@
               <attributes>
                 <toc>left</toc>
                 <sectanchors>true</sectanchors>
-                <!-- All from the jar: no fonts and no scripts from elsewhere. -->
+                <!-- The manual must work offline. -->
                 <webfonts>false</webfonts>
                 <linkcss>true</linkcss>
                 <source-highlighter>rouge</source-highlighter>
@@ -620,7 +619,7 @@
           <trimStackTrace>false</trimStackTrace>
           <systemPropertyVariables>
             <org.slf4j.simpleLogger.defaultLogLevel>warn</org.slf4j.simpleLogger.defaultLogLevel>
-            <!-- It warns of each change of members. -->
+            <!-- MicroRaft logs each membership change as a warning. -->
             <org.slf4j.simpleLogger.log.io.microraft>error</org.slf4j.simpleLogger.log.io.microraft>
           </systemPropertyVariables>
         </configuration>
@@ -656,7 +655,7 @@
             <gossip.jar>${project.build.directory}/gossip.jar</gossip.jar>
             <library.jar>${project.build.directory}/${project.build.finalName}.jar</library.jar>
             <org.slf4j.simpleLogger.defaultLogLevel>warn</org.slf4j.simpleLogger.defaultLogLevel>
-            <!-- It warns of each change of members. -->
+            <!-- MicroRaft logs each membership change as a warning. -->
             <org.slf4j.simpleLogger.log.io.microraft>error</org.slf4j.simpleLogger.log.io.microraft>
           </systemPropertyVariables>
         </configuration>
@@ -745,7 +744,7 @@
               </artifactSet>
               <transformers>
                 <transformer implementation="org.apache.maven.plugins.shade.resource.ServicesResourceTransformer"/>
-                <!-- What several libraries bring under one name: all of it. -->
+                <!-- Several libraries have files with these names, and all must be kept. -->
                 <transformer implementation="org.apache.maven.plugins.shade.resource.AppendingTransformer">
                   <resource>META-INF/LICENSE</resource>
                 </transformer>
@@ -772,19 +771,19 @@
                     <exclude>META-INF/*.RSA</exclude>
                     <exclude>META-INF/*.DSA</exclude>
                     <exclude>**/module-info.class</exclude>
-                    <!-- Of each library; the one for all is made above. -->
+                    <!-- The transformer above writes the manifest. -->
                     <exclude>META-INF/MANIFEST.MF</exclude>
                     <exclude>META-INF/io.netty.versions.properties</exclude>
                     <!-- Not the whole folder: SQLite's driver has its licences there. -->
                     <exclude>META-INF/maven/**/pom.xml</exclude>
                     <exclude>META-INF/maven/**/pom.properties</exclude>
                     <exclude>META-INF/native-image/**</exclude>
-                    <!-- For libraries that are not here. -->
+                    <!-- Service providers for libraries that the jar does not contain. -->
                     <exclude>META-INF/services/io.micrometer.context.*</exclude>
                     <exclude>META-INF/services/reactor.blockhound.*</exclude>
                   </excludes>
                 </filter>
-                <!-- /metrics is text. -->
+                <!-- /metrics uses only the text format. -->
                 <filter>
                   <artifact>io.prometheus:*</artifact>
                   <excludes>
@@ -896,7 +895,7 @@
           <settingsFile>src/it/settings.xml</settingsFile>
           <mergeUserSettings>true</mergeUserSettings>
           <postBuildHookScript>postbuild</postBuildHookScript>
-          <!-- Short runs: what a compiler would gain comes too late. -->
+          <!-- These builds are too short for the optimizing compiler. -->
           <mavenOpts>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC</mavenOpts>
           <timeoutInSeconds>300</timeoutInSeconds>
         </configuration>
@@ -919,7 +918,7 @@
           <commandlineArgs>demo</commandlineArgs>
         </configuration>
         <executions>
-          <!-- The dashboard's scripts as one, for browsers; see PageBundle. -->
+          <!-- Bundles the dashboard's modules into one script. -->
           <execution>
             <id>page</id>
             <phase>process-classes</phase>
@@ -962,14 +961,14 @@
   </build>
 
   <profiles>
-    <!-- PIT plants mistakes in a package and counts those that its tests notice: src/build/mutation.sh. -->
+    <!-- Mutation tests with PIT, for src/build/mutation.sh. -->
     <profile>
       <id>mutation</id>
       <properties>
         <mutation.package>io.gossip.state</mutation.package>
         <mutation.classes>${mutation.package}.*</mutation.classes>
         <mutation.tests>${mutation.package}.*Test</mutation.tests>
-        <!-- Measures the heap: half a minute, and no rule is looked at. -->
+        <!-- This test is slow, and checks only heap usage. -->
         <mutation.without>io.gossip.protocol.ViewSizeTest</mutation.without>
         <mutation.threshold>0</mutation.threshold>
         <mutation.threads>1</mutation.threads>
@@ -977,7 +976,7 @@
         <mutation.timeout>6000</mutation.timeout>
       </properties>
       <build>
-        <!-- Apart, so that a build meanwhile does not disturb it. -->
+        <!-- A separate directory protects the run from concurrent builds. -->
         <directory>${project.basedir}/target/mutation</directory>
         <plugins>
           <plugin>
@@ -989,7 +988,7 @@
               <targetClasses>${mutation.classes}</targetClasses>
               <targetTests>${mutation.tests}</targetTests>
               <excludedTestClasses>${mutation.without}</excludedTestClasses>
-              <!-- Text for logs and debuggers: no test should hold its every word. -->
+              <!-- Tests should not depend on the wording of logs. -->
               <excludedMethods>toString</excludedMethods>
               <avoidCallsTo>org.slf4j</avoidCallsTo>
               <threads>${mutation.threads}</threads>
@@ -1097,7 +1096,7 @@
                 <option>-sourcepath '../../classes'</option>
                 <option>-classpath '../../classes${path.separator}${javadoc.dependencies}'</option>
               </additionalOptions>
-              <!-- The module's description is compiled apart and lies in no source folder. -->
+              <!-- module-info.java is outside the source directories, and is compiled separately. -->
               <legacyMode>true</legacyMode>
               <failOnWarnings>true</failOnWarnings>
               <quiet>true</quiet>
@@ -1305,7 +1304,7 @@
         </plugins>
       </build>
     </profile>
-    <!-- Classes of its own for src/build/again.sh, so that a build meanwhile does not disturb it. -->
+    <!-- A separate directory protects src/build/again.sh from concurrent builds. -->
     <profile>
       <id>again</id>
       <build>

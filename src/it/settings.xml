@@ -1,6 +1,5 @@
 <?xml version="1.0" encoding="UTF-8"?>
-<!-- What the machine has downloaded already serves as a repository; anything else comes from where
-     the machine's own settings say. -->
+<!-- Uses the local Maven repository as a cache. Other artifacts are resolved with the user's settings. -->
 <settings>
   <profiles>
     <profile>
