@@ -3,6 +3,7 @@ package io.gossip.node.transport;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.gossip.OnNewestVertx;
 import io.gossip.member.Bytes;
 import io.gossip.message.Ack;
 import io.gossip.message.Announcement;
@@ -30,6 +31,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 @Timeout(30)
+@OnNewestVertx
 class InboundStreamsTest {
   private static final StreamCodec CODEC = new StreamCodec(WireOptions.PLAIN);
   private static final byte[] PING =
