@@ -965,12 +965,11 @@
     <profile>
       <id>mutation</id>
       <properties>
-        <mutation.package>io.gossip.state</mutation.package>
-        <mutation.classes>${mutation.package}.*</mutation.classes>
-        <mutation.tests>${mutation.package}.*Test</mutation.tests>
+        <mutation.run>io.gossip.state</mutation.run>
+        <mutation.classes>io.gossip.state.*</mutation.classes>
+        <mutation.tests>io.gossip.state.*Test</mutation.tests>
         <!-- This test is slow, and checks only heap usage. -->
         <mutation.without>io.gossip.protocol.ViewSizeTest</mutation.without>
-        <mutation.threshold>0</mutation.threshold>
         <mutation.threads>1</mutation.threads>
         <mutation.unit>0</mutation.unit>
         <mutation.timeout>6000</mutation.timeout>
@@ -1002,10 +1001,9 @@
                 <jvmArg>-Dseeds=10</jvmArg>
                 <jvmArg>-Dorg.slf4j.simpleLogger.defaultLogLevel=off</jvmArg>
               </jvmArgs>
-              <mutationThreshold>${mutation.threshold}</mutationThreshold>
-              <historyInputFile>${project.build.directory}/${mutation.package}.history</historyInputFile>
-              <historyOutputFile>${project.build.directory}/${mutation.package}.history</historyOutputFile>
-              <reportsDirectory>${project.build.directory}/${mutation.package}</reportsDirectory>
+              <historyInputFile>${project.build.directory}/${mutation.run}.history</historyInputFile>
+              <historyOutputFile>${project.build.directory}/${mutation.run}.history</historyOutputFile>
+              <reportsDirectory>${project.build.directory}/${mutation.run}</reportsDirectory>
               <outputFormats>XML,HTML</outputFormats>
               <timestampedReports>false</timestampedReports>
             </configuration>

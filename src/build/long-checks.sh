@@ -1,12 +1,15 @@
 #!/usr/bin/env bash
-# Runs the checks that are too long for CI, one after the other, and prints a line for each. It takes
-# several hours. The tests need root, iproute2 and nftables. Logs are kept in target/long-checks.
-# usage: src/build/long-checks.sh [tests] [seeds] [soak] [durable-soak] [fuzz] [mutation], by default all
+# Runs the checks that are too long for CI, one after the other, and prints a line for each. On two
+# cores, "tests" takes hours, and every other check at most about 35 minutes. The tests and the soak
+# tests need root, iproute2 and nftables. Logs are kept in target/long-checks.
+# usage: src/build/long-checks.sh [--list | CHECK ...], by default all
+#   CHECK: a name from --list, or its start for all of its parts: seeds-2, seeds, mutation-node
 set -euo pipefail
 cd "$(dirname "$0")/../.."
 release=57812bf8
 out=target/long-checks
-all=(tests seeds soak durable-soak fuzz mutation)
+mapfile -t mutations < <(awk '!/^#/ { for (k = 1; k <= $3; k++) print "mutation-" $1 "-" k }' src/build/mutation.txt)
+all=(tests seeds-{1..4} soak durable-soak fuzz "${mutations[@]}")
 
 soak() { # soak [OPTION...]: starts on nodes of the latest release, so it includes the upgrade
   local tree=$out/$release
@@ -19,31 +22,44 @@ soak() { # soak [OPTION...]: starts on nodes of the latest release, so it includ
 }
 
 check() {
-  local packages
+  local part=${1##*-} package parts
   case $1 in
     tests) ./mvnw -B -ntp verify -Plong,namespaces -Dfull ;;
-    seeds) ./mvnw -B -ntp test -DargLine= -Dtest=StackTest -Dseeds=2000 ;;
+    seeds-*)
+      ./mvnw -B -ntp test-compile surefire:test@simulations -Dtest=StackTest -Dseeds=500 \
+        "-DfirstSeed=$((500 * (part - 1) + 1))"
+      ;;
     soak) soak ;;
     durable-soak) soak --durable ;;
     fuzz) src/build/fuzz.sh ;;
-    mutation)
-      mapfile -t packages < <(awk '!/^#/ && NF { print $1 }' src/build/mutation.txt)
-      src/build/mutation.sh --threads 5 "${packages[@]}"
+    mutation-*)
+      package=$(cut -d - -f 2 <<<"$1")
+      parts=$(awk -v name="$package" '$1 == name { print $3 }' src/build/mutation.txt)
+      src/build/mutation.sh --threads 5 --part "$part/$parts" "$package"
       ;;
   esac
 }
 
+if [ "${1:-}" = --list ]; then
+  printf '%s\n' "${all[@]}"
+  exit
+fi
 [ $# -gt 0 ] || set -- "${all[@]}"
-for name in "$@"; do
-  if [[ " ${all[*]} " != *" $name "* ]]; then
-    echo "Unknown check '$name': it must be one of ${all[*]}" >&2
+selected=()
+for wanted in "$@"; do
+  before=${#selected[@]}
+  for name in "${all[@]}"; do
+    if [[ $name- == "$wanted"-* ]]; then selected+=("$name"); fi
+  done
+  if [ "${#selected[@]}" -eq "$before" ]; then
+    echo "Unknown check '$wanted': it must be one of ${all[*]}" >&2
     exit 2
   fi
 done
 
 mkdir -p "$out"
 failed=0
-for name in "$@"; do
+for name in "${selected[@]}"; do
   start=$SECONDS outcome=passed
   check "$name" </dev/null >"$out/$name.log" 2>&1 || { outcome=FAILED && failed=1; }
   printf '%s  %3d min  %s (%s)\n' "$outcome" $(((SECONDS - start) / 60)) "$name" "$out/$name.log"

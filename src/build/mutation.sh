@@ -2,9 +2,10 @@
 # Runs mutation tests with PIT and prints the surviving mutants and the score of each class. Fails if a
 # package scores below its threshold in src/build/mutation.txt. Runs on one core at low priority, and
 # retests only code that has changed since the previous run.
-# usage: src/build/mutation.sh [--threads N] [--sample N] [--since COMMIT] [PACKAGE ...]
-#   --threads N: test N mutants in parallel, which helps when tests mostly wait. The first run of
-#                node takes 100 minutes with 5 threads on two cores.
+# usage: src/build/mutation.sh [--threads N] [--part K/N] [--sample N] [--since COMMIT] [PACKAGE ...]
+#   --threads N: test N mutants in parallel, which helps when tests mostly wait
+#   --part K/N: test only one of N parts of the classes; the threshold applies to the latest results
+#               of all parts, once each has run
 #   --sample N: test only N mutants per class to estimate a large package; ignores the threshold
 #   PACKAGE: for example state or integration.resolver. The default is every package changed since
 #            COMMIT, which defaults to origin/main
@@ -21,16 +22,22 @@ with_threshold() {
   done
 }
 
-since='' sample='' threads=''
+since='' sample='' threads='' selection=1/1
 while [[ "${1:-}" == --* ]]; do
   case $1 in
     --since) since=${2:?--since requires a commit} ;;
     --threads) threads=${2:?--threads requires a number} ;;
+    --part) selection=${2:?--part requires K/N} ;;
     --sample) sample=${2:?--sample requires a number} ;;
     *) sed -n 's/^# usage: //p' "$0" >&2 && exit 2 ;;
   esac
   shift 2
 done
+part=${selection%/*} parts=${selection#*/}
+if [[ ! $selection =~ ^[1-9][0-9]*/[1-9][0-9]*$ ]] || [ "$part" -gt "$parts" ]; then
+  echo "Invalid --part '$selection': it must be K/N, with K from 1 to N" >&2
+  exit 2
+fi
 if [ $# -gt 0 ]; then
   packages=("$@")
 else
@@ -61,20 +68,54 @@ report() { # report FILE: what PIT found, from its XML with one mutant a line
       }'
 }
 
+# A checksum selects the part, so that a new class does not move others between parts that have run.
+classes_of_part() { # classes_of_part PACKAGE
+  local class sum
+  (cd target/mutation/classes && find "${1//.//}" -name '*.class' ! -name '*$*') | sed 's/\.class$//' | tr / . |
+    while read -r class; do
+      sum=$(cksum <<<"$class")
+      if [ $((${sum%% *} % parts + 1)) -eq "$part" ]; then echo "$class,$class\$*"; fi
+    done | paste -s -d , -
+}
+
+check_threshold() { # check_threshold PACKAGE PERCENT
+  local results
+  # An interrupted part leaves its file without the closing tag.
+  mapfile -t results < <(grep -l '</mutations>' target/mutation/"$1"-*-of-"$parts"/mutations.xml)
+  if [ "${#results[@]}" -lt "$parts" ]; then
+    echo "  ${#results[@]} of $parts parts have run; the threshold applies after the last"
+    return
+  fi
+  awk -v least="$2" -v name="$1" '
+    /<mutation / { total++; if (/detected=.true./) killed++ }
+    END {
+      score = total ? 100 * killed / total : 0
+      printf "  %s: %.1f %% of %d mutants killed, threshold %d %%\n", name, score, total, least
+      exit int(score + 0.5) < least # PIT also rounds the score
+    }' "${results[@]}"
+}
+
+maven() { nice -n 15 ./mvnw -q -B -Pmutation "$@"; }
+
 wrong=0
 for package in ${packages[@]+"${packages[@]}"}; do
   name=io.gossip.$package
-  read -r least tests < <(sed -n "s/^$package  *//p" src/build/mutation.txt; echo 0) || true
+  run=$name-$part-of-$parts${sample:+-sample}
+  out=target/mutation/$run
+  read -r least _ tests < <(sed -n "s/^$package  *//p" src/build/mutation.txt; echo 0) || true
   echo "$name"
-  mkdir -p target/mutation
-  nice -n 15 ./mvnw -q -B -Pmutation test-compile org.pitest:pitest-maven:mutationCoverage \
-    "-Dmutation.package=$name" "-Dmutation.threshold=$([ -n "$sample" ] && echo 0 || echo "$least")" \
+  maven test-compile
+  classes=$(classes_of_part "$name")
+  rm -rf "$out"
+  if maven org.pitest:pitest-maven:mutationCoverage "-Dmutation.run=$run" \
+    "-Dmutation.classes=${classes:?part $selection of $name is empty}" "-Dmutation.tests=${tests:-$name.*Test}" \
     ${threads:+"-Dmutation.threads=$threads" -Dmutation.unit=8 -Dmutation.timeout=12000} \
-    ${sample:+"-Dfeatures=+CLASSLIMIT(limit[$sample])"} \
-    "-Dmutation.tests=${tests:-$name.*Test}" >"target/mutation/$name.log" 2>&1 || {
+    ${sample:+"-Dfeatures=+CLASSLIMIT(limit[$sample])"} >"$out.log" 2>&1; then
+    report "$out/mutations.xml"
+    [ -n "$sample" ] || check_threshold "$name" "$least" || wrong=1
+  else
     wrong=1
-    grep -E '^\[ERROR\]' "target/mutation/$name.log" | head -n 3
-  }
-  [ ! -f "target/mutation/$name/mutations.xml" ] || report "target/mutation/$name/mutations.xml"
+    grep -m 3 '^\[ERROR\]' "$out.log" || echo "  failed, see $out.log"
+  fi
 done
 exit "$wrong"
