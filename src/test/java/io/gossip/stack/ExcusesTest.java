@@ -10,6 +10,8 @@ import io.gossip.stack.Setup.Backend;
 import java.util.List;
 import java.util.function.BiConsumer;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** An excuse covers only the time and the members that its accident affects. */
 @LongSimulation
@@ -80,6 +82,20 @@ class ExcusesTest {
           cluster.time.run(10_000);
           assertEquals(cluster.running().subList(0, 2), unprotectedSince(cluster, start));
           assertEquals(List.of(), unprotectedSince(cluster, start + 17_000));
+        });
+  }
+
+  @ParameterizedTest
+  @CsvSource({"2, true", "3, false"})
+  void aMemberThatStartsDuringACutDoesNotMakeItsSideTheMajority(int servers, boolean excused) {
+    play(
+        Setup.of(Backend.NONE, servers).withCarts(false, true),
+        (accidents, cluster) -> {
+          long start = cluster.time.now();
+          accidents.cut(cluster.machines.stream().limit(1).toList(), 20_000);
+          cluster.start(cluster.add(true));
+          cluster.time.run(19_000);
+          assertEquals(excused, unprotectedSince(cluster, start).contains(process(cluster, 1)));
         });
   }
 

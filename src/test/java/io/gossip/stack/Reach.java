@@ -138,8 +138,10 @@ final class Reach {
     if (lost.stream().allMatch(each -> each.paused() || !(each.machine.server || clientsCount))) {
       return true;
     }
-    return 2 * lost.size() < running.size()
-        && 2 * servers(lost) < servers(running)
+    // The other side cannot count a member that has started since the cut.
+    List<AppProcess> known = running.stream().filter(each -> !joining(each)).toList();
+    return 2 * lost.size() < known.size()
+        && 2 * servers(lost) < servers(known)
         && lost.stream().allMatch(this::waits);
   }
 
