@@ -190,7 +190,11 @@ final class Takeovers {
     return server.acceptedAt >= missing.missingSince && !cutOffSender;
   }
 
-  /** Tells a server that has returned what was taken from it. */
+  /**
+   * Tells a server that has returned what was taken from it. An endpoint that started in its
+   * absence has had no answer from it, and supersedes all keys: it cannot list those that earlier
+   * servers took.
+   */
   static void report(Peer peer) {
     if (peer.superseded || (!peer.taken.isEmpty() && !peer.modern())) {
       peer.send(new Superseded());

@@ -146,8 +146,11 @@ final class ScriptedCluster {
   }
 
   void setLink(Node one, Node other, boolean up) {
-    for (List<String> link :
-        List.of(List.of(one.name, other.name), List.of(other.name, one.name))) {
+    setLink(one.name, other.name, up);
+  }
+
+  void setLink(String one, String other, boolean up) {
+    for (List<String> link : List.of(List.of(one, other), List.of(other, one))) {
       if (up) {
         broken.remove(link);
       } else {
@@ -236,7 +239,7 @@ final class ScriptedCluster {
     private final long clockOffset = 1_000_000L * nodes.size();
     private final Set<String> instances = new HashSet<>();
     private final List<Runnable> backlog = new ArrayList<>();
-    private @Nullable Announcement announcement;
+    @Nullable Announcement announcement;
     private boolean running = true;
     boolean paused;
 

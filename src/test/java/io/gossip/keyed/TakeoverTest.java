@@ -163,6 +163,23 @@ class TakeoverTest {
   }
 
   @Test
+  void aServerThatStartedMeanwhileAlsoSupersedesTheKeysThatItsPredecessorsTook() {
+    form(PLAIN);
+    cluster.cutOff(c);
+    assertServedByTheMajority(ofC.get(0), 50);
+    cluster.powerOff(a, b);
+    cluster.setLink("c", "d", false);
+    Node d = cluster.start("d", PLAIN);
+    d.member.announcement("c", c.announcement); // Shared state keeps that of a failed member.
+    String other = keysOf("c", 10, "a", "b", "c", "d").get(9);
+    assertEquals("d", outcome(d, other, 1_000));
+    cluster.heal(c);
+    cluster.run(30_000); // It holds its releases while it waits for the servers that are gone.
+    assertEquals(
+        1, cluster.count("c release " + ofC.get(0) + " SUPERSEDED"), cluster.events::toString);
+  }
+
+  @Test
   void allInstancesAreSupersededIfTheServerThatMayHaveTakenThemIsGone() {
     form(PLAIN);
     cluster.pause(c);
