@@ -2,6 +2,7 @@ package io.gossip.raft;
 
 import io.gossip.raft.data.DataCopy;
 import io.gossip.raft.data.DataSummary;
+import io.gossip.raft.engine.Replica;
 import io.gossip.raft.leader.NodeTracker;
 import io.gossip.raft.leader.Quorum;
 import io.gossip.raft.message.ControlMessage;
@@ -78,9 +79,7 @@ final class Handover {
     long elapsed = host.now() - startedAt;
     GroupView view = local.effectiveView();
     Knowledge known = situation.now();
-    // A member that has just joined may be the replacement that should inherit the data.
-    boolean lastNode =
-        nodeTracker.allLeaving() && (!host.awaitsDescription() || elapsed >= limitMillis / 2);
+    boolean lastNode = nodeTracker.allLeaving() && (!nodeJoining() || elapsed >= limitMillis / 2);
     boolean stranded =
         quorum.missing()
             && !(GroupRules.recoverable(known)
@@ -111,6 +110,17 @@ final class Handover {
       }
       host.after(POLL_MILLIS, () -> poll(startedAt, limitMillis));
     }
+  }
+
+  /**
+   * A member that has just joined may be the replacement that should inherit the data. It can hold
+   * a lock before this node lists it, and a group without that grant would give the lock out again.
+   */
+  private boolean nodeJoining() {
+    Replica replica = local.replica();
+    return host.awaitsDescription()
+        || (replica != null
+            && replica.state().callers().keySet().stream().anyMatch(nodeTracker::callerJoining));
   }
 
   private void reportLastCopy() {

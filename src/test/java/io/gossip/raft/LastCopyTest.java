@@ -1,11 +1,13 @@
 package io.gossip.raft;
 
 import static io.gossip.raft.SimulatedCluster.INCREMENT;
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gossip.raft.SimulatedNodes.Node;
+import io.gossip.raft.model.Held;
 import io.gossip.raft.model.Later;
 import io.gossip.raft.model.Operation.Kind;
 import io.gossip.raft.store.Disk.Table;
@@ -38,6 +40,32 @@ class LastCopyTest {
     Node operator = cluster.network.up().get(0);
     cluster.await(operator.consensus.recover(10_000));
     assertEquals(40, cluster.size(operator));
+  }
+
+  @Test
+  void theLastVoterHandsOverToACallerThatItDoesNotListYet() {
+    Node voter = cluster.settled(1, 10).get(0);
+    Node caller = startUnseenBy(voter);
+    Held lock = cluster.await(caller.consensus.lock("l", 2_000));
+    cluster.network.after(1_000, () -> voter.unheardOf = List.of());
+
+    cluster.leave(List.of(voter));
+
+    assertEquals(10, cluster.size(caller));
+    assertTrue(cluster.await(caller.consensus.holds(lock, 1_000)));
+  }
+
+  @Test
+  void theLastVoterWaitsAtMostFiveSecondsForACallerThatNeverAppears() {
+    Node voter = cluster.settled(1, 10).get(0);
+    cluster.ask(startUnseenBy(voter), INCREMENT);
+
+    assertThat(cluster.leave(List.of(voter))).isBetween(4_500L, 5_500L);
+  }
+
+  private Node startUnseenBy(Node voter) {
+    voter.unheardOf = List.of("new@1");
+    return cluster.network.start("new");
   }
 
   @Test

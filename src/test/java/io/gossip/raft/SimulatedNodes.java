@@ -259,6 +259,9 @@ public final class SimulatedNodes {
     /** The nodes that it considers failed, although their messages arrive. */
     List<String> falselyFailed = List.of();
 
+    /** The processes whose join has not reached this one. */
+    List<String> unheardOf = List.of();
+
     /** Makes the state machine throw once. */
     boolean failsToApply;
 
@@ -374,7 +377,7 @@ public final class SimulatedNodes {
     }
 
     private boolean sees(Node other) {
-      if (falselyFailed.contains(other.id)) {
+      if (falselyFailed.contains(other.id) || unheardOf.contains(other.id)) {
         return false;
       }
       if (lateNews.contains(other.self())) {

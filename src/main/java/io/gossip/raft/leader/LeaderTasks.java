@@ -34,9 +34,6 @@ import java.util.stream.Stream;
  * The leader's duties: serving requests, expiry, cleanup after failed nodes, membership changes.
  */
 public final class LeaderTasks {
-  /** A caller that the leader has never seen may just have joined. */
-  private static final long UNSEEN_MILLIS = 5_000;
-
   private static final long LOCK_CHECK_MILLIS = 2_000;
 
   /** A lock holder that answers no ping for this long loses its locks. */
@@ -171,10 +168,7 @@ public final class LeaderTasks {
     Map<String, Long> lives = leader.state().callers();
     lives.forEach(
         (node, life) -> {
-          boolean absent =
-              nodeTracker.runs().vanished(node)
-                  || nodeTracker.runs().absentFor(node, UNSEEN_MILLIS);
-          if (absent && !leases.protects(node)) {
+          if (nodeTracker.callerGone(node) && !leases.protects(node)) {
             evict(leader, node, life);
           }
         });

@@ -18,6 +18,9 @@ public final class NodeTracker {
    */
   private static final long STALLED_MILLIS = 3_000;
 
+  /** A caller that this node has never seen may just have joined. */
+  private static final long UNSEEN_MILLIS = 5_000;
+
   private final Host host;
   private final Presence nodes;
   private final Presence runs;
@@ -69,9 +72,14 @@ public final class NodeTracker {
     return nodes.absentFor(node, millis);
   }
 
-  /** The processes of the nodes, which make calls and hold locks. */
-  Presence runs() {
-    return runs;
+  /** Whether a process that has made calls has vanished, or has not appeared in time. */
+  boolean callerGone(String run) {
+    return runs.vanished(run) || runs.absentFor(run, UNSEEN_MILLIS);
+  }
+
+  /** Whether the calls of a process have arrived before the news that it has joined. */
+  public boolean callerJoining(String run) {
+    return !runs.present(run) && !callerGone(run);
   }
 
   /** The node that runs the given process; the process itself if it is absent. */

@@ -36,6 +36,10 @@ final class Presence {
     return true;
   }
 
+  boolean present(String id) {
+    return present.contains(id);
+  }
+
   /** Whether the ID was present once and is absent now. */
   boolean vanished(String id) {
     return vanishedAt.containsKey(id);
