@@ -283,9 +283,7 @@ final class Fencing {
     leaseEnd = lastStart + LEASE_MILLIS;
     leases.removeIf(lease -> now >= lease.end);
     boolean changed = read.token() != roster.token();
-    // Every successor of the known roster has replaced that one or a later one. Any other roster
-    // comes from different shared data.
-    if (changed && read.quorum() && read.previous() < roster.token()) {
+    if (changed && read.quorum() && !read.succeeds(roster)) {
       foreignToken = Math.max(foreignToken, roster.token());
     }
     roster = read;

@@ -449,7 +449,7 @@ final class ScriptedCluster {
         return;
       }
       if (token == roster.token()) {
-        roster = new Roster(token + 1, token, servers, rosterHasQuorum);
+        roster = new Roster(token + 1, token, servers, rosterHasQuorum, roster.group());
         rosterWrites++;
       }
       Roster read = roster;

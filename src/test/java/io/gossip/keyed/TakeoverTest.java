@@ -401,6 +401,18 @@ class TakeoverTest {
     assertEquals(List.of("d", "e"), listed());
   }
 
+  @ParameterizedTest(name = "missed rosters: {0}, group: {1}")
+  @CsvSource({"0, 0, 0", "2, 0, 0", "0, 7, 0", "2, 7, 3", "-1, 0, 3"})
+  void instancesAreReleasedOnlyIfARosterMayComeFromOtherData(int missed, long group, int releases) {
+    cluster.rosterHasQuorum = true;
+    form(EXCLUSIVE);
+    Roster known = cluster.roster;
+    cluster.roster =
+        new Roster(known.token() + 10, known.token() + missed, known.servers(), true, group);
+    cluster.run(2_000);
+    assertEquals(releases, cluster.count("a release") + cluster.count("c release"));
+  }
+
   @Test
   void serversThatDisagreeAboutExclusiveReportEachOther() {
     a = cluster.start("a", PLAIN);

@@ -86,7 +86,7 @@ class PlantedFaultsTest {
 
   @Test
   void instancesThatOutliveAMerge() throws Exception {
-    plant("keyed/Fencing", "read.previous() < roster.token()", "false");
+    plant("keyed/Fencing", "!read.succeeds(roster)", "false");
     assertReports(Scenario.GROUP_WITH_HIGHER_TOKENS_IS_MERGED);
   }
 

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gossip.LongSimulation;
 import io.gossip.bus.SharedDataConflict;
+import io.gossip.bus.internal.KeyedRosters;
 import io.gossip.raft.model.Group;
 import io.gossip.stack.Setup.Backend;
 import io.vertx.core.json.JsonObject;
@@ -89,6 +90,22 @@ class ScenarioTest {
       }
     }
     assertThat(failed).as("seeds without exactly one group").isEmpty();
+  }
+
+  @Test
+  void aRosterNamesTheGroupFromWhichItWasRead() {
+    Cluster cluster = startWithDefaultOptions(Backend.DISK, 2, 0);
+    cluster.time.run(10_000);
+    new Accidents(cluster).addForeignNodes(1);
+    cluster.time.run(9_000);
+
+    List<Long> groups =
+        cluster.running().stream()
+            .map(
+                each -> cluster.await(1_000, each.manager.relay.roster(KeyedRosters.read("carts"))))
+            .map(reply -> KeyedRosters.decode(reply).group())
+            .toList();
+    assertThat(groups.get(0)).isEqualTo(groups.get(1)).isNotEqualTo(groups.get(2));
   }
 
   /** A conflict needs an operator, so this is not a {@link Scenario}. */

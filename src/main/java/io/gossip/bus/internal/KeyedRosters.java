@@ -54,6 +54,11 @@ public final class KeyedRosters {
     return roster.copy().put("quorum", quorum);
   }
 
+  /** Returns a roster as a reply from Raft; see {@link Roster#group}. */
+  public static JsonObject replyOfGroup(JsonObject roster, long group) {
+    return reply(roster, true).put("group", group);
+  }
+
   public static long token(JsonObject roster) {
     return roster.getLong("token");
   }
@@ -71,7 +76,11 @@ public final class KeyedRosters {
                         server.getLong("version")))
             .toList();
     return new Roster(
-        token(roster), roster.getLong("previous"), servers, roster.getBoolean("quorum", false));
+        token(roster),
+        roster.getLong("previous"),
+        servers,
+        roster.getBoolean("quorum", false),
+        roster.getLong("group", 0L));
   }
 
   private static JsonArray encode(List<Status> servers) {

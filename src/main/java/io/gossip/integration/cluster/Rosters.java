@@ -33,7 +33,7 @@ final class Rosters {
     }
     return used.<String, String>map(MAP)
         .compose(map -> serve(used, map, (JsonObject) body))
-        .map(roster -> KeyedRosters.reply(roster, used instanceof RaftAgreement))
+        .compose(roster -> reply(used, roster))
         .recover(cause -> Future.failedFuture(permanentOrTemporary(cause)));
   }
 
@@ -51,6 +51,12 @@ final class Rosters {
                   .map(token -> KeyedRosters.replacement(request, token))
                   .compose(next -> replace(map, service, stored, next));
             });
+  }
+
+  private static Future<JsonObject> reply(Agreement used, JsonObject roster) {
+    return used instanceof RaftAgreement raft
+        ? raft.groupOrigin().map(group -> KeyedRosters.replyOfGroup(roster, group))
+        : Future.succeededFuture(KeyedRosters.reply(roster, false));
   }
 
   /** The lock is not held during the write, so a member that stalls delays no other. */

@@ -134,6 +134,15 @@ public final class RaftAgreement implements Agreement {
     return promises.create();
   }
 
+  /** The origin of the group that this node follows, which a merge or a recovery changes. */
+  public Future<Long> groupOrigin() {
+    return call(
+        consensus -> {
+          GroupView view = consensus.status().group();
+          return CompletableFuture.completedFuture(view == null ? 0 : view.group().origin());
+        });
+  }
+
   /** See {@code GossipClusterManager#ready}. */
   public Future<Boolean> ready() {
     Promise<Boolean> done = promises.create();
