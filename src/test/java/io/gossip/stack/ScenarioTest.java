@@ -129,10 +129,10 @@ class ScenarioTest {
     }
   }
 
-  @Test
-  void fewerReplacementsThanExpectNodesReportItAndRecoverWithOneMore() {
+  /** Scales three nodes down to one, and starts two of which it hears up to 1 s late. */
+  private static Cluster lastNodeWithTwoReplacements(long seed) {
     Cluster cluster =
-        new Cluster(Setup.of(Backend.MEMORY, 5).asPods(1_000), Platform.PLAIN, new Random(0));
+        new Cluster(Setup.of(Backend.MEMORY, 5).asPods(1_000), Platform.PLAIN, new Random(seed));
     Accidents accidents = new Accidents(cluster);
     Stream.generate(() -> cluster.add(true)).limit(3).toList().forEach(cluster::start);
     cluster.time.run(20_000);
@@ -141,7 +141,23 @@ class ScenarioTest {
 
     cluster.start(cluster.add(true));
     cluster.start(cluster.add(true));
-    accidents.retire(cluster.machines.get(0));
+    return cluster;
+  }
+
+  @Test
+  void fewerReplacementsThanExpectNodesInheritTheDataOfANodeThatCloses() {
+    Cluster cluster = lastNodeWithTwoReplacements(0);
+    new Accidents(cluster).retire(cluster.machines.get(0));
+    cluster.time.run(60_000);
+
+    assertThat(cluster.running()).hasSize(2).allMatch(cluster.writers::wasServed);
+  }
+
+  @Test
+  void fewerReplacementsThanExpectNodesReportItAndRecoverWithOneMore() {
+    // With this seed, the node closes without a handover.
+    Cluster cluster = lastNodeWithTwoReplacements(5);
+    new Accidents(cluster).retire(cluster.machines.get(0));
     cluster.time.run(60_000);
 
     assertThat(cluster.running())
