@@ -1,0 +1,30 @@
+package io.gossip.node;
+
+import static java.util.concurrent.TimeUnit.SECONDS;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.vertx.core.Future;
+import io.vertx.core.eventbus.ReplyException;
+import io.vertx.core.json.JsonObject;
+
+/** Sends event bus requests to test peers and checks their outcomes. */
+final class Replies {
+  private Replies() {}
+
+  static Future<JsonObject> request(LoopbackPeers peers, String address, JsonObject body) {
+    return peers.vertx().eventBus().<JsonObject>request(address, body).map(reply -> reply.body());
+  }
+
+  static <T> T await(Future<T> result) throws Exception {
+    return result.await(20, SECONDS);
+  }
+
+  static ReplyException assertFails(int code, String text, Future<?> result) {
+    ReplyException failure = assertThrows(ReplyException.class, () -> await(result));
+    assertEquals(code, failure.failureCode(), failure.getMessage());
+    assertTrue(String.valueOf(failure.getMessage()).contains(text), failure.getMessage());
+    return failure;
+  }
+}
