@@ -1,0 +1,88 @@
+package io.gossip.node;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.gossip.bus.QuorumLoss;
+import io.gossip.bus.VertxNode;
+import io.gossip.bus.internal.Shortages;
+import io.gossip.member.Bytes;
+import io.gossip.member.Member;
+import io.gossip.member.MemberAddress;
+import io.gossip.member.MemberCounts;
+import io.gossip.member.MemberDetails;
+import io.gossip.member.MemberEvent;
+import io.gossip.member.MemberEventType;
+import io.gossip.member.MemberState;
+import io.gossip.member.QuorumStatus;
+import io.gossip.member.StateEntry;
+import io.gossip.member.StateVersion;
+import io.vertx.core.json.JsonObject;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import org.junit.jupiter.api.Test;
+
+class QuorumStatusReportsTest {
+  private final QuorumReports reports = new QuorumReports(() -> 1_000, event -> {});
+
+  @Test
+  void theQuorumIsAvailableWhileAPresentMemberAnnouncesVoters() {
+    see("b", MemberState.ALIVE, false);
+    assertEquals(QuorumStatus.UNKNOWN, reports.status());
+    write("b", VertxNode.VOTERS_KEY, "{}");
+    assertEquals(QuorumStatus.AVAILABLE, reports.status());
+    see("b", MemberState.DEAD, false);
+    assertEquals(QuorumStatus.UNKNOWN, reports.status());
+    see("b", MemberState.ALIVE, false);
+    write("b", VertxNode.VOTERS_KEY, "");
+    assertEquals(QuorumStatus.UNKNOWN, reports.status());
+  }
+
+  @Test
+  void theLocalReportOfALossPrecedesThoseOfOtherMembers() {
+    see("c", MemberState.ALIVE, true);
+    see("b", MemberState.ALIVE, false);
+    lose("b");
+    lose("c");
+    assertEquals(QuorumStatus.LOST, reports.status());
+    assertEquals(Optional.of("c"), reports.recoveryTarget());
+    write("c", QuorumLoss.KEY, "");
+    assertEquals(Optional.of("b"), reports.recoveryTarget());
+    see("b", MemberState.DEAD, false);
+    assertEquals(Optional.empty(), reports.recoveryTarget());
+  }
+
+  @Test
+  void theStatisticsShowTheQuorumOnlyIfItIsKnown() {
+    assertEquals(emptyStats(), stats());
+    see("b", MemberState.ALIVE, false);
+    write("b", VertxNode.VOTERS_KEY, "{}");
+    assertEquals(1, stats().getJsonObject("gauges").getInteger("voting.quorum"));
+    assertEquals(0, stats().getJsonObject("counters").getInteger("recoveries"));
+    lose("b");
+    assertEquals(0, stats().getJsonObject("gauges").getInteger("voting.quorum"));
+  }
+
+  private JsonObject stats() {
+    return reports.addTo(emptyStats(), Shortages.NONE);
+  }
+
+  private static JsonObject emptyStats() {
+    return JsonObject.of("gauges", new JsonObject(), "counters", new JsonObject());
+  }
+
+  private void lose(String reporter) {
+    QuorumLoss loss = new QuorumLoss(reporter, List.of("b", "d"), List.of("d"), "d has failed");
+    write(reporter, QuorumLoss.KEY, loss.toJson().encode());
+  }
+
+  private void write(String owner, String key, String value) {
+    reports.stateChanged(new StateEntry(owner, key, Bytes.ofText(value), new StateVersion(1, 1), 1_000, OptionalLong.empty(), "", false));
+  }
+
+  private void see(String name, MemberState state, boolean self) {
+    Member member = new Member(name, MemberAddress.parse("127.0.0.1:7946"), state, 1, Map.of(), 1_000, self, new GossipOptions().toDialect(), MemberDetails.NONE);
+    reports.changed(new MemberEvent("run", 1, 1_000, MemberEventType.UPDATE, member, MemberCounts.of(List.of(member)), ""));
+  }
+}
