@@ -41,7 +41,12 @@ class ClusterManagerSupportTest {
     assertEquals(List.of(), RoutingRequest.unresponsive(await(request(peers, "a.routing", body))));
 
     // A report expires quickly, so each attempt repeats it.
-    JsonObject stats = Waiting.until(peers.vertx(), 20, () -> request(peers, "a.routing", body).compose(reply -> a.stats()), current -> current.containsKey("avoided"));
+    JsonObject stats =
+        Waiting.until(
+            peers.vertx(),
+            20,
+            () -> request(peers, "a.routing", body).compose(reply -> a.stats()),
+            current -> current.containsKey("avoided"));
 
     assertEquals(JsonArray.of("b"), stats.getJsonArray("avoided"));
   }
@@ -49,8 +54,12 @@ class ClusterManagerSupportTest {
   @Test
   void anAnnouncedNodeIsListedWithItsEventBusPort() throws Exception {
     GossipNode a = peers.start("a").node();
-    await(a.state().setAll(Map.of(VertxNode.KEY, new VertxNode("1", "127.0.0.1", 7000, null).toBytes())));
-    assertEquals(JsonArray.of(JsonObject.of("name", "a", "host", "127.0.0.1", "port", 7000, "addresses", 0)), await(request(peers, "a.consumers", new JsonObject())).getJsonArray("nodes"));
+    await(
+        a.state()
+            .setAll(Map.of(VertxNode.KEY, new VertxNode("1", "127.0.0.1", 7000, null).toBytes())));
+    assertEquals(
+        JsonArray.of(JsonObject.of("name", "a", "host", "127.0.0.1", "port", 7000, "addresses", 0)),
+        await(request(peers, "a.consumers", new JsonObject())).getJsonArray("nodes"));
   }
 
   @Test

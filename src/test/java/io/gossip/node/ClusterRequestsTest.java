@@ -36,7 +36,10 @@ class ClusterRequestsTest {
     b = group.get(1);
     c = group.get(2);
     for (GossipVerticle peer : group) {
-      peers.awaitView(peer.name(), 20, Map.of("a", MemberState.ALIVE, "b", MemberState.ALIVE, "c", MemberState.ALIVE));
+      peers.awaitView(
+          peer.name(),
+          20,
+          Map.of("a", MemberState.ALIVE, "b", MemberState.ALIVE, "c", MemberState.ALIVE));
     }
   }
 
@@ -118,7 +121,8 @@ class ClusterRequestsTest {
   }
 
   private JsonObject sharedData() throws Exception {
-    return await(request(peers, "a.cluster", JsonObject.of("filter", "orders"))).getJsonObject("sharedData");
+    return await(request(peers, "a.cluster", JsonObject.of("filter", "orders")))
+        .getJsonObject("sharedData");
   }
 
   private void serve(GossipVerticle peer, JsonObject status) throws Exception {

@@ -42,14 +42,46 @@ class HostTimesTest {
   }
 
   private static MemberEvent event(long at) {
-    MemberDetails details = new MemberDetails(OptionalLong.of(at + 1), OptionalDouble.of(2), OptionalDouble.of(0.5), Optional.of("1"));
-    Member member = new Member("b", MemberAddress.parse("127.0.0.1:7946"), MemberState.DEAD, 3, Map.of(), at - 1, false, new GossipOptions().toDialect(), details);
-    Evidence evidence = new Evidence("a", Optional.empty(), Optional.of(new Evidence.Accusation("c", List.of("d"), at - 2, 4_000)), List.of(new Evidence.Attempt(at - 3, Evidence.Way.PING, "", Evidence.Outcome.SILENT, 500)), OptionalDouble.of(2), 1);
-    return new MemberEvent("run", 7, at, MemberEventType.REAP, member, new MemberCounts(3, 0, 0, 0, 1), "", evidence);
+    MemberDetails details =
+        new MemberDetails(
+            OptionalLong.of(at + 1),
+            OptionalDouble.of(2),
+            OptionalDouble.of(0.5),
+            Optional.of("1"));
+    Member member =
+        new Member(
+            "b",
+            MemberAddress.parse("127.0.0.1:7946"),
+            MemberState.DEAD,
+            3,
+            Map.of(),
+            at - 1,
+            false,
+            new GossipOptions().toDialect(),
+            details);
+    Evidence evidence =
+        new Evidence(
+            "a",
+            Optional.empty(),
+            Optional.of(new Evidence.Accusation("c", List.of("d"), at - 2, 4_000)),
+            List.of(
+                new Evidence.Attempt(at - 3, Evidence.Way.PING, "", Evidence.Outcome.SILENT, 500)),
+            OptionalDouble.of(2),
+            1);
+    return new MemberEvent(
+        "run", 7, at, MemberEventType.REAP, member, new MemberCounts(3, 0, 0, 0, 1), "", evidence);
   }
 
   private static StateEntry entry(long at) {
-    return new StateEntry("b", "key", Bytes.ofText("1"), new StateVersion(1, 2), at, OptionalLong.of(at + 5), "", false);
+    return new StateEntry(
+        "b",
+        "key",
+        Bytes.ofText("1"),
+        new StateVersion(1, 2),
+        at,
+        OptionalLong.of(at + 5),
+        "",
+        false);
   }
 
   private static PartitionNews partition(long at) {

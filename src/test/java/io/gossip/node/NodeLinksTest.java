@@ -33,7 +33,10 @@ class NodeLinksTest {
   void start() throws Exception {
     GossipOptions options = LoopbackPeers.quick("a");
     a = peers.start(new GossipVerticle(options, List.of(links))).node();
-    b = peers.start(LoopbackPeers.quick("b").setSeeds(List.of("127.0.0.1:" + a.actualPort()))).node();
+    b =
+        peers
+            .start(LoopbackPeers.quick("b").setSeeds(List.of("127.0.0.1:" + a.actualPort())))
+            .node();
     peers.awaitState("a", 20, "b", MemberState.ALIVE);
   }
 

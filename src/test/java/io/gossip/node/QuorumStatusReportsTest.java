@@ -78,11 +78,32 @@ class QuorumStatusReportsTest {
   }
 
   private void write(String owner, String key, String value) {
-    reports.stateChanged(new StateEntry(owner, key, Bytes.ofText(value), new StateVersion(1, 1), 1_000, OptionalLong.empty(), "", false));
+    reports.stateChanged(
+        new StateEntry(
+            owner,
+            key,
+            Bytes.ofText(value),
+            new StateVersion(1, 1),
+            1_000,
+            OptionalLong.empty(),
+            "",
+            false));
   }
 
   private void see(String name, MemberState state, boolean self) {
-    Member member = new Member(name, MemberAddress.parse("127.0.0.1:7946"), state, 1, Map.of(), 1_000, self, new GossipOptions().toDialect(), MemberDetails.NONE);
-    reports.changed(new MemberEvent("run", 1, 1_000, MemberEventType.UPDATE, member, MemberCounts.of(List.of(member)), ""));
+    Member member =
+        new Member(
+            name,
+            MemberAddress.parse("127.0.0.1:7946"),
+            state,
+            1,
+            Map.of(),
+            1_000,
+            self,
+            new GossipOptions().toDialect(),
+            MemberDetails.NONE);
+    reports.changed(
+        new MemberEvent(
+            "run", 1, 1_000, MemberEventType.UPDATE, member, MemberCounts.of(List.of(member)), ""));
   }
 }

@@ -100,7 +100,11 @@ class RecoveryRequestsTest {
     GossipVerticle a = peers.start("a");
     BlockingQueue<String> audit = audit("a");
     Promise<JsonObject> event = Promise.promise();
-    peers.vertx().eventBus().<JsonObject>localConsumer(new Addresses("a").recovery(), message -> event.complete(message.body()));
+    peers
+        .vertx()
+        .eventBus()
+        .<JsonObject>localConsumer(
+            new Addresses("a").recovery(), message -> event.complete(message.body()));
     Recovery recent = new Recovery("b/3", System.currentTimeMillis() + 60_000, "b");
 
     await(a.node().state().setAll(Map.of(Recovery.KEY, Bytes.ofText(recent.toJson().encode()))));
@@ -123,12 +127,22 @@ class RecoveryRequestsTest {
 
   private BlockingQueue<String> audit(String member) {
     BlockingQueue<String> lines = new LinkedBlockingQueue<>();
-    peers.vertx().eventBus().localConsumer(
-        new Addresses(member).audit(),
-        message -> {
-          AuditEntry entry = AuditEntry.of(message.body());
-          lines.add("%s %s [%s] %s %s".formatted(entry.from(), entry.action(), entry.about(), entry.outcome(), entry.status()));
-        });
+    peers
+        .vertx()
+        .eventBus()
+        .localConsumer(
+            new Addresses(member).audit(),
+            message -> {
+              AuditEntry entry = AuditEntry.of(message.body());
+              lines.add(
+                  "%s %s [%s] %s %s"
+                      .formatted(
+                          entry.from(),
+                          entry.action(),
+                          entry.about(),
+                          entry.outcome(),
+                          entry.status()));
+            });
     return lines;
   }
 

@@ -29,7 +29,8 @@ class RelayClaimTest {
   void theClaimedPortIsRefused(String claimed, String host) {
     claim(claimed);
     Future<?> result = takeOver(host, 7000);
-    String message = String.valueOf(assertThrows(IllegalStateException.class, () -> await(result)).getMessage());
+    String message =
+        String.valueOf(assertThrows(IllegalStateException.class, () -> await(result)).getMessage());
     assertTrue(message.contains("port 7000 and publishes a.members"), message);
     assertEquals(0, releases.get());
   }
@@ -44,11 +45,14 @@ class RelayClaimTest {
   }
 
   private void claim(String host) {
-    RelayClaim.register(peers.vertx(), "a", host, 7000, () -> Future.succeededFuture(releases.incrementAndGet()));
+    RelayClaim.register(
+        peers.vertx(), "a", host, 7000, () -> Future.succeededFuture(releases.incrementAndGet()));
   }
 
   /** Only compares the options; no socket is opened. */
   private Future<?> takeOver(String host, int port) {
-    return RelayClaim.takeOver(peers.vertx().getOrCreateContext(), new GossipOptions().setAddress("a").setHost(host).setPort(port));
+    return RelayClaim.takeOver(
+        peers.vertx().getOrCreateContext(),
+        new GossipOptions().setAddress("a").setHost(host).setPort(port));
   }
 }

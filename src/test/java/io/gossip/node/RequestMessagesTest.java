@@ -65,13 +65,16 @@ class RequestMessagesTest {
 
   @Test
   void aFailureOfTheHandlerReachesTheCaller() {
-    peers.client("b").onQuery("job", query -> Future.failedFuture(FailureCode.CONFLICT.failure("busy")));
+    peers
+        .client("b")
+        .onQuery("job", query -> Future.failedFuture(FailureCode.CONFLICT.failure("busy")));
     assertFails(409, "request job to member b failed: busy", send("b", 15_000));
   }
 
   @Test
   void aRequestToAnUnknownMemberIsNotDelivered() {
-    assertEquals(NotDeliveredException.class, assertFails(404, "nobody", send("nobody", 15_000)).getClass());
+    assertEquals(
+        NotDeliveredException.class, assertFails(404, "nobody", send("nobody", 15_000)).getClass());
   }
 
   @Test
@@ -81,6 +84,8 @@ class RequestMessagesTest {
   }
 
   private Future<JsonObject> send(String member, long timeoutMillis) {
-    return a.call(running -> messages.send(new DirectRequest(member, "job", Bytes.ofText("hi"), timeoutMillis)));
+    return a.call(
+        running ->
+            messages.send(new DirectRequest(member, "job", Bytes.ofText("hi"), timeoutMillis)));
   }
 }

@@ -22,8 +22,17 @@ class SharedDataAdminTest {
   @Test
   void aRefusalNamesTheOperationAndTheCause() throws Exception {
     peers.start("a").sharedDataAdmin(SharedDataAdmin.refusing("it is starting"));
-    assertFails(409, "Cannot save a snapshot: it is starting", request(peers, "a.snapshot", new JsonObject()));
-    assertFails(409, "Cannot decommission this node: it is starting", request(peers, "a.decommission", new JsonObject()));
-    assertFails(409, "Cannot decommission b: this node does not use Raft", request(peers, "a.decommission", JsonObject.of("name", "b")));
+    assertFails(
+        409,
+        "Cannot save a snapshot: it is starting",
+        request(peers, "a.snapshot", new JsonObject()));
+    assertFails(
+        409,
+        "Cannot decommission this node: it is starting",
+        request(peers, "a.decommission", new JsonObject()));
+    assertFails(
+        409,
+        "Cannot decommission b: this node does not use Raft",
+        request(peers, "a.decommission", JsonObject.of("name", "b")));
   }
 }

@@ -14,20 +14,37 @@ import org.junit.jupiter.params.provider.ValueSource;
 class CallMessageTest {
   @Test
   void aRequestHasAFixedLayout() throws Exception {
-    CallMessage message = new CallMessage(CallMessage.Type.REQUEST, 258, 1_000, "ab", Bytes.ofText("c"));
+    CallMessage message =
+        new CallMessage(CallMessage.Type.REQUEST, 258, 1_000, "ab", Bytes.ofText("c"));
     Bytes encoded = hex("00 0000000000000102 000003e8 02 6162 63");
     assertEquals(encoded, message.encode());
     assertEquals(message, CallMessage.decode(encoded));
   }
 
   @ParameterizedTest
-  @CsvSource({"RESPONSE, 01", "FAILURE, 02", "NOT_DELIVERED, 03", "PING, 04", "PONG, 05", "CLOSING, 06"})
+  @CsvSource({
+    "RESPONSE, 01",
+    "FAILURE, 02",
+    "NOT_DELIVERED, 03",
+    "PING, 04",
+    "PONG, 05",
+    "CLOSING, 06"
+  })
   void eachTypeHasAFixedCode(CallMessage.Type type, String code) throws Exception {
-    assertEquals(CallMessage.signal(type, 9), CallMessage.decode(hex(code + "0000000000000009 00000000 00")));
+    assertEquals(
+        CallMessage.signal(type, 9),
+        CallMessage.decode(hex(code + "0000000000000009 00000000 00")));
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"", "00 0000000000000001 00000000", "00 0000000000000001 00000000 01", "00 0000000000000001 00000000 ff", "07 0000000000000001 00000000 00"})
+  @ValueSource(
+      strings = {
+        "",
+        "00 0000000000000001 00000000",
+        "00 0000000000000001 00000000 01",
+        "00 0000000000000001 00000000 ff",
+        "07 0000000000000001 00000000 00"
+      })
   void aTruncatedOrUnknownMessageIsRejected(String encoded) {
     assertThrows(DecodeException.class, () -> CallMessage.decode(hex(encoded)));
   }

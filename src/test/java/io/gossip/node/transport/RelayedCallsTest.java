@@ -23,15 +23,22 @@ class RelayedCallsTest {
         handled.add(from + "/" + payload.text() + "/" + timeoutMillis);
         return Future.succeededFuture(Bytes.ofText("done"));
       };
-  private final RelayedCalls calls = new RelayedCalls(new PeerCalls(), Map.of("e", endpoint, "", endpoint, "gossip.relay", endpoint));
+  private final RelayedCalls calls =
+      new RelayedCalls(
+          new PeerCalls(), Map.of("e", endpoint, "", endpoint, "gossip.relay", endpoint));
 
   @Test
   void aForwardedCallHasAFixedLayout() {
-    assertEquals(hex("01 00000001 62 00000001 65 6869"), RelayedCalls.forward("b", "e", Bytes.ofText("hi")));
+    assertEquals(
+        hex("01 00000001 62 00000001 65 6869"), RelayedCalls.forward("b", "e", Bytes.ofText("hi")));
   }
 
   @ParameterizedTest
-  @CsvSource({"02 00000001 61 00000001 65 6869, a/hi/50", "02 00000001 61 00000001 65, a//50", "02 00000001 61 00000000, a//50"})
+  @CsvSource({
+    "02 00000001 61 00000001 65 6869, a/hi/50",
+    "02 00000001 61 00000001 65, a//50",
+    "02 00000001 61 00000000, a//50"
+  })
   void theEndpointSeesTheOriginalCaller(String encoded, String expected) {
     assertEquals(Bytes.ofText("done"), calls.handle("relay", hex(encoded), 50).result());
     assertEquals(List.of(expected), handled);
@@ -46,7 +53,14 @@ class RelayedCallsTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"", "02 000000", "02 ffffffff", "02 00000001 61 00000002 65", "03 00000001 61 00000001 65"})
+  @ValueSource(
+      strings = {
+        "",
+        "02 000000",
+        "02 ffffffff",
+        "02 00000001 61 00000002 65",
+        "03 00000001 61 00000001 65"
+      })
   void aMalformedCallIsRejected(String encoded) {
     assertThrows(IllegalArgumentException.class, () -> calls.handle("relay", hex(encoded), 50));
   }
