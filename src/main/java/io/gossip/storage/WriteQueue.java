@@ -16,6 +16,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
 
 /**
  * Writes that wait for the disk, never more than a limit. A peer has one row, the newest. When the
@@ -65,16 +66,12 @@ final class WriteQueue {
   /** One that lasts is written once, as it is in the end; beyond the limit the oldest goes. */
   void add(Disagreement each) {
     disagreements.put(List.of(each.name(), each.since()), each);
-    if (disagreements.size() > limit) {
-      disagreements.remove(disagreements.keySet().iterator().next());
-    }
+    dropOldest(disagreements);
   }
 
   void add(HistoryNote note) {
     notes.put(note, note);
-    while (notes.size() > limit) {
-      notes.remove(notes.keySet().iterator().next());
-    }
+    dropOldest(notes);
   }
 
   void add(Identity next) {
@@ -128,10 +125,8 @@ final class WriteQueue {
     for (StateEntry older : batch.state()) {
       state.putIfAbsent(List.of(older.peer(), older.key()), older);
     }
-    for (Disagreement older : batch.disagreements()) {
-      disagreements.putIfAbsent(List.of(older.name(), older.since()), older);
-    }
-    batch.notes().forEach(older -> notes.put(older, older));
+    putFirst(batch.disagreements(), disagreements, this::add);
+    putFirst(batch.notes(), notes, this::add);
     for (PeerRow older : batch.peers()) {
       peers.merge(older.member().name(), older, (newer, again) -> newer.after(again));
     }
@@ -140,6 +135,18 @@ final class WriteQueue {
       count(batch.events().get(i), 1);
     }
     trim();
+  }
+
+  private static <V> void putFirst(List<V> older, Map<?, V> waiting, Consumer<V> add) {
+    List<V> newer = first(waiting.size(), waiting);
+    older.forEach(add);
+    newer.forEach(add);
+  }
+
+  private void dropOldest(Map<?, ?> waiting) {
+    if (waiting.size() > limit) {
+      waiting.remove(waiting.keySet().iterator().next());
+    }
   }
 
   int size() {
