@@ -22,7 +22,7 @@ final class AuditKeeper {
 
   private final PeerStore store;
   private final Deque<AuditEntry> waiting = new ArrayDeque<>();
-  private Future<Void> writing = Future.succeededFuture();
+  private final SharedFlush flushes = new SharedFlush(this::write);
 
   AuditKeeper(PeerStore store) {
     this.store = store;
@@ -50,8 +50,7 @@ final class AuditKeeper {
 
   /** Tries to store all waiting entries. */
   Future<Void> flush() {
-    writing = writing.transform((done, refused) -> write());
-    return writing;
+    return flushes.request();
   }
 
   private Future<Void> write() {

@@ -28,7 +28,7 @@ final class BatchWriter {
   private final PeerStore store;
   private final WriteQueue queue;
   private final long batchMillis;
-  private Future<Void> writing = Future.succeededFuture();
+  private final SharedFlush flushes;
   private boolean timed;
   private long pause;
   private String problem = "";
@@ -43,6 +43,7 @@ final class BatchWriter {
     this.queue = new WriteQueue(options.getQueueLimit());
     this.batchMillis = options.getBatchMillis();
     this.pause = batchMillis;
+    this.flushes = new SharedFlush(() -> drain(queue.batches(MAX_ROWS)));
   }
 
   void add(MemberEvent event) {
@@ -74,15 +75,16 @@ final class BatchWriter {
 
   /** Tries to store all that waits now; fails if the disk refuses it, which then waits on. */
   Future<Void> flush() {
-    writing = writing.transform((ended, refused) -> drain(queue.batches(MAX_ROWS)));
-    return writing;
+    return flushes.request();
   }
 
   /** One batch after the other, and no more than waited at first: more may come all the time. */
   private Future<Void> drain(int batches) {
-    return batches == 0 || queue.isEmpty()
-        ? Future.succeededFuture()
-        : write(queue.take(MAX_ROWS)).compose(written -> drain(batches - 1));
+    if (batches > 1) {
+      // Halving keeps a large backlog from overflowing the stack.
+      return drain(batches / 2).compose(written -> drain(batches - batches / 2));
+    }
+    return queue.isEmpty() ? Future.succeededFuture() : write(queue.take(MAX_ROWS));
   }
 
   /** What is wrong with the disk, in one line; empty if nothing is. */

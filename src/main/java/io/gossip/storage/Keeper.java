@@ -17,6 +17,7 @@ import io.gossip.member.MemberEvent;
 import io.gossip.member.StateEntry;
 import io.gossip.storage.store.Identity;
 import io.gossip.storage.store.PeerStore;
+import io.gossip.storage.store.SerialTasks;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonObject;
@@ -50,7 +51,7 @@ final class Keeper {
   private final String setAside;
   private final LongSupplier clock;
   private Optional<Identity> identity;
-  private Future<JsonObject> opening = Future.succeededFuture();
+  private final SerialTasks openings = new SerialTasks();
   private final StoreWatch watch;
   private long unpruned;
   private boolean served;
@@ -93,12 +94,12 @@ final class Keeper {
   Future<JsonObject> open(Object body) {
     Optional<String> wanted = Requests.storageOpen(body);
     Optional<String> key = Requests.signingKey(body);
-    Future<JsonObject> answer =
-        opening
-            .transform((last, failed) -> store.identity().otherwise(Optional.empty()))
-            .compose(stored -> open(stored, wanted, key));
-    opening = answer;
-    return answer;
+    return openings.submit(
+        () ->
+            store
+                .identity()
+                .otherwise(Optional.empty())
+                .compose(stored -> open(stored, wanted, key)));
   }
 
   /**

@@ -14,6 +14,7 @@ import io.gossip.storage.store.FileOwner;
 import io.gossip.storage.store.Identity;
 import io.gossip.storage.store.MemoryStore;
 import io.gossip.storage.store.PeerStore;
+import io.gossip.storage.store.SerialTasks;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.io.IOException;
@@ -21,7 +22,6 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
-import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -40,7 +40,7 @@ public final class FileStore implements PeerStore {
   private final LineFile file;
   private final FileGuard guard;
   private final MemoryStore memory;
-  private Future<Void> writing = Future.succeededFuture();
+  private final SerialTasks writes = new SerialTasks();
 
   /** Rows in the file, also those that later ones have replaced. */
   private long rows;
@@ -74,7 +74,7 @@ public final class FileStore implements PeerStore {
 
   @Override
   public Future<Void> verify() {
-    return inTurn(() -> blocking(guard::restore));
+    return writes.submit(() -> blocking(guard::restore));
   }
 
   @Override
@@ -129,7 +129,7 @@ public final class FileStore implements PeerStore {
 
   @Override
   public Future<Void> write(Batch batch) {
-    return inTurn(
+    return writes.submit(
         () ->
             blocking(() -> append(JsonFormat.text(BatchJson.encode(batch))))
                 .compose(
@@ -141,7 +141,7 @@ public final class FileStore implements PeerStore {
 
   @Override
   public Future<Void> keep(List<AuditEntry> entries) {
-    return inTurn(
+    return writes.submit(
         () ->
             blocking(() -> append(JsonFormat.text(AuditJson.encode(entries))))
                 .compose(
@@ -162,7 +162,7 @@ public final class FileStore implements PeerStore {
    */
   @Override
   public Future<Void> prune(long before, int maxEvents) {
-    return inTurn(
+    return writes.submit(
         () ->
             memory
                 .prune(before, maxEvents)
@@ -176,7 +176,8 @@ public final class FileStore implements PeerStore {
 
   @Override
   public Future<Void> close(long now) {
-    return inTurn(() -> blocking(guard::restore).transform(restored -> blocking(guard::close)));
+    return writes.submit(
+        () -> blocking(guard::restore).transform(restored -> blocking(guard::close)));
   }
 
   /** A restored file lacks the line, because the memory does not have it yet. */
@@ -236,13 +237,6 @@ public final class FileStore implements PeerStore {
         IntStream.iterate(first, at -> at < events.size(), at -> at + EVENTS_OF_LINE)
             .mapToObj(at -> events.subList(at, Math.min(at + EVENTS_OF_LINE, events.size())))
             .map(part -> new Batch(Optional.empty(), List.of(), part)));
-  }
-
-  /** One after the other. */
-  private Future<Void> inTurn(Supplier<Future<Void>> work) {
-    Future<Void> done = writing.transform((last, failed) -> work.get());
-    writing = done;
-    return done;
   }
 
   /** Off the event loop. */

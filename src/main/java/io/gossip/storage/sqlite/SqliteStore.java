@@ -11,6 +11,7 @@ import io.gossip.storage.store.Batch;
 import io.gossip.storage.store.FileGuard;
 import io.gossip.storage.store.Identity;
 import io.gossip.storage.store.PeerStore;
+import io.gossip.storage.store.SerialTasks;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.sqlclient.SqlConnection;
@@ -21,7 +22,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
-import java.util.function.Supplier;
 import javax.sql.DataSource;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -90,7 +90,7 @@ public final class SqliteStore implements PeerStore {
   private final SqliteReader reader;
   private final Optional<IntegrityCheck> check;
   private final Optional<FileGuard> guard;
-  private Future<Void> writing = Future.succeededFuture();
+  private final SerialTasks writes = new SerialTasks();
   private volatile boolean closing;
 
   /**
@@ -126,7 +126,7 @@ public final class SqliteStore implements PeerStore {
 
   @Override
   public Future<Void> verify() {
-    return closing ? Future.succeededFuture() : inTurn(this::restore);
+    return closing ? Future.succeededFuture() : writes.submit(this::restore);
   }
 
   private Future<Void> restore() {
@@ -345,7 +345,7 @@ public final class SqliteStore implements PeerStore {
         .map(IntegrityCheck::cancel)
         .orElseGet(Future::succeededFuture)
         .compose(cancelled -> reader.ended())
-        .transform((done, failed) -> inTurn(writer::close))
+        .transform((done, failed) -> writes.submit(writer::close))
         .transform((done, failed) -> guard.map(this::release).orElseGet(Future::succeededFuture));
   }
 
@@ -363,7 +363,7 @@ public final class SqliteStore implements PeerStore {
    * uncommitted. It counts only if the files are still in place afterwards.
    */
   private Future<Void> transaction(Function<SqlConnection, Future<Void>> work) {
-    return inTurn(
+    return writes.submit(
         () ->
             attempt(work)
                 .recover(
@@ -376,11 +376,6 @@ public final class SqliteStore implements PeerStore {
 
   private Future<Void> attempt(Function<SqlConnection, Future<Void>> work) {
     return restore().compose(ready -> writer.transaction(work).recover(this::renewed));
-  }
-
-  private Future<Void> inTurn(Supplier<Future<Void>> work) {
-    writing = writing.transform((last, failed) -> work.get());
-    return writing;
   }
 
   /**
