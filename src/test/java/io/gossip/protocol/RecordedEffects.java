@@ -105,11 +105,26 @@ public final class RecordedEffects implements Effects {
     delivered.add(payload);
   }
 
-  @Override
-  public void repaired(MemberAddress from, Repair repair) {}
+  public final List<Repair> repairs = new ArrayList<>();
 
   @Override
-  public void noticed(MemberAddress from, Notice notice) {}
+  public void repaired(MemberAddress from, Repair repair) {
+    repairs.add(repair);
+  }
+
+  public final List<Notice> notices = new ArrayList<>();
+
+  @Override
+  public void noticed(MemberAddress from, Notice notice) {
+    notices.add(notice);
+  }
+
+  public final List<Long> greeted = new ArrayList<>();
+
+  @Override
+  public void greeted(long seqNo) {
+    greeted.add(seqNo);
+  }
 
   @Override
   public void layerState(Bytes state) {}
@@ -146,8 +161,12 @@ public final class RecordedEffects implements Effects {
     joinedBy.add(by);
   }
 
+  public final List<MemberAddress> rivals = new ArrayList<>();
+
   @Override
-  public void rivalAnswered(MemberAddress rival) {}
+  public void rivalAnswered(MemberAddress rival) {
+    rivals.add(rival);
+  }
 
   @Override
   public void nameTaken(MemberAddress owner) {
