@@ -10,6 +10,7 @@ import io.gossip.member.MemberState;
 import io.gossip.message.Ack;
 import io.gossip.message.Announcement;
 import io.gossip.message.Ping;
+import io.gossip.protocol.Detection;
 import io.gossip.protocol.Fixture;
 import io.gossip.protocol.ProtocolConfig;
 import io.gossip.protocol.RecordedEffects;
@@ -82,5 +83,23 @@ class ProbeOutcomeTest {
     assertEquals(
         List.of(new Attempt(970_000, Way.PING, "", Outcome.SILENT, 31_000)),
         other.suspicion().attempts());
+  }
+
+  @Test
+  void aRelayThatSentANackIsNotSilent() {
+    Entry quiet = peer.ours("c", 3);
+    Probe probe = new Probe(1, target, 1_000, 0, 2_000);
+    probe.askedOthers(1_500, List.of(peer.ours("b", 2), quiet));
+    probe.nacked(1_900, Fixture.SECOND);
+    assertEquals(List.of(target, quiet), probe.silent());
+  }
+
+  @Test
+  void withoutAdaptiveTimeoutsAPingGetsTheWholeTimeout() {
+    Fixture fixed =
+        new Fixture(ProtocolConfig.lan().with(Detection.ALL.withAdaptiveTimeouts(false)));
+    Entry near = fixed.ours("a", 1);
+    RoundTrips.measured(fixed.core, near, 1);
+    assertEquals(500, RoundTrips.patience(fixed.core, near));
   }
 }
