@@ -1,0 +1,54 @@
+package io.gossip.protocol.membership;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.gossip.member.Bytes;
+import io.gossip.member.MemberState;
+import io.gossip.protocol.Fixture;
+import io.gossip.protocol.MemberRecord;
+import io.gossip.protocol.ProtocolConfig;
+import io.gossip.protocol.RecordedEffects;
+import io.gossip.protocol.RecordedEffects.Delay;
+import io.gossip.protocol.Wakeup;
+import io.gossip.protocol.table.Members;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+class ReaperTest {
+  private static final long DAY = 86_400_000;
+
+  private final Fixture peer = new Fixture(ProtocolConfig.lan());
+  private final RecordedEffects out = peer.out;
+  private final Members members = peer.core.members();
+  private final Reaper reaper = new Reaper(peer.core);
+
+  @Test
+  void aRestoredMemberIsHiddenAfterADayAndForgottenAfterTwo() {
+    reaper.due(peer.now, out);
+    assertEquals(List.of(new Delay(15_000, new Wakeup.ReapDue())), out.wakeups);
+    MemberRecord stored =
+        new MemberRecord(
+            "a",
+            Fixture.FIRST,
+            Bytes.EMPTY,
+            Fixture.PLAIN,
+            3,
+            MemberState.LEFT,
+            peer.now,
+            Double.NaN,
+            0,
+            0,
+            0);
+    members.createGone(stored);
+    assertEquals(stored, members.get("a").record(peer.now));
+    reaper.due(peer.now + DAY, out);
+    assertTrue(members.get("a").shown());
+    reaper.due(peer.now + DAY + 1, out);
+    assertFalse(members.get("a").shown());
+    reaper.due(peer.now + 2 * DAY + 1, out);
+    assertNull(members.get("a"));
+  }
+}
