@@ -968,11 +968,10 @@
         <mutation.run>io.gossip.state</mutation.run>
         <mutation.classes>io.gossip.state.*</mutation.classes>
         <mutation.tests>io.gossip.state.*Test</mutation.tests>
-        <!-- This test is slow, and checks only heap usage. -->
-        <mutation.without>io.gossip.protocol.ViewSizeTest</mutation.without>
+        <!-- These tests are slow, and run much more code than they check. -->
+        <mutation.without>io.gossip.protocol.ViewSizeTest,io.gossip.node.HostilePacketsTest</mutation.without>
         <mutation.threads>1</mutation.threads>
         <mutation.unit>0</mutation.unit>
-        <mutation.timeout>6000</mutation.timeout>
       </properties>
       <build>
         <!-- A separate directory protects the run from concurrent builds. -->
@@ -993,11 +992,14 @@
               <threads>${mutation.threads}</threads>
               <mutationUnitSize>${mutation.unit}</mutationUnitSize>
               <verbosity>NO_SPINNER</verbosity>
-              <timeoutConstant>${mutation.timeout}</timeoutConstant>
+              <!-- Longer than JUnit's timeout below: PIT's timeout replaces the JVM, and a new JVM first
+                   runs every test that covers the class. -->
+              <timeoutConstant>30000</timeoutConstant>
               <skipFailingTests>true</skipFailingTests>
               <jvmArgs>
                 <jvmArg>-XX:+UseSerialGC</jvmArg>
                 <jvmArg>-XX:TieredStopAtLevel=1</jvmArg>
+                <jvmArg>-Djunit.jupiter.execution.timeout.default=20s</jvmArg>
                 <jvmArg>-Dseeds=10</jvmArg>
                 <jvmArg>-Dorg.slf4j.simpleLogger.defaultLogLevel=off</jvmArg>
               </jvmArgs>

@@ -109,7 +109,7 @@ for package in ${packages[@]+"${packages[@]}"}; do
   rm -rf "$out"
   if maven org.pitest:pitest-maven:mutationCoverage "-Dmutation.run=$run" \
     "-Dmutation.classes=${classes:?part $selection of $name is empty}" "-Dmutation.tests=${tests:-$name.*Test}" \
-    ${threads:+"-Dmutation.threads=$threads" -Dmutation.unit=40 -Dmutation.timeout=12000} \
+    ${threads:+"-Dmutation.threads=$threads" -Dmutation.unit=40} \
     ${sample:+"-Dfeatures=+CLASSLIMIT(limit[$sample])"} >"$out.log" 2>&1; then
     report "$out/mutations.xml"
     [ -n "$sample" ] || check_threshold "$name" "$least" || wrong=1
