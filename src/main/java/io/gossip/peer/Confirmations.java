@@ -5,6 +5,7 @@ import io.gossip.member.StateVersion;
 import io.gossip.message.StateDelta;
 import io.gossip.protocol.LayerDoor;
 import io.gossip.protocol.MemberRecord;
+import io.gossip.protocol.Millis;
 import io.gossip.state.States;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -100,7 +101,7 @@ final class Confirmations {
     }
     long since = asked ? now : now - RESEND_MILLIS;
     long token = tokens.getAsLong();
-    awaited.add(new Awaited(token, version, since, TagConfirmations.later(now, millis), missing));
+    awaited.add(new Awaited(token, version, since, Millis.plus(now, millis), missing));
     if (!asked) {
       giveAgain(now, before, out);
     }
@@ -116,7 +117,7 @@ final class Confirmations {
                 wait.token(),
                 wait.version(),
                 wait.since() + by,
-                TagConfirmations.later(wait.until(), by),
+                Millis.plus(wait.until(), by),
                 wait.missing()));
   }
 

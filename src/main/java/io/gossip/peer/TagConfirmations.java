@@ -3,6 +3,7 @@ package io.gossip.peer;
 import io.gossip.member.Newest;
 import io.gossip.protocol.LayerDoor;
 import io.gossip.protocol.MemberRecord;
+import io.gossip.protocol.Millis;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -51,20 +52,16 @@ final class TagConfirmations {
       }
     }
     if (!missing.isEmpty()) {
-      awaited.add(new Awaited(token, later(now, millis), missing));
+      awaited.add(new Awaited(token, Millis.plus(now, millis), missing));
       tell(out);
     }
     return !missing.isEmpty();
   }
 
-  /** Adds a duration to a time, and saturates instead of overflowing. */
-  static long later(long moment, long millis) {
-    return millis > Long.MAX_VALUE - moment ? Long.MAX_VALUE : moment + millis;
-  }
-
   /** The clock was set forward: the remaining waiting times stay as they were. */
   void clockSet(long by) {
-    awaited.replaceAll(wait -> new Awaited(wait.token(), later(wait.until(), by), wait.missing()));
+    awaited.replaceAll(
+        wait -> new Awaited(wait.token(), Millis.plus(wait.until(), by), wait.missing()));
   }
 
   private void tell(Door out) {

@@ -27,6 +27,6 @@ public final class Formulas {
       return intervalMillis;
     }
     double doublings = Math.log(n) / Math.log(2) - Math.log(PUSH_PULL_SCALE_FROM) / Math.log(2);
-    return ((long) Math.ceil(doublings) + 1) * intervalMillis;
+    return Millis.times(intervalMillis, (long) Math.ceil(doublings) + 1);
   }
 }

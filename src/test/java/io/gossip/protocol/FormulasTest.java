@@ -72,4 +72,9 @@ class FormulasTest {
       assertEquals(expected, whole - in.getLong("elapsedMs"), vector.getString("name"));
     }
   }
+
+  @Test
+  void theLongestPushPullIntervalDoesNotOverflowInALargeCluster() {
+    assertEquals(Long.MAX_VALUE, Formulas.pushPullMillis(Long.MAX_VALUE, 33));
+  }
 }

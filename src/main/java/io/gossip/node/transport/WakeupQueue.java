@@ -1,6 +1,7 @@
 package io.gossip.node.transport;
 
 import io.gossip.node.stats.MonotonicClock;
+import io.gossip.protocol.Millis;
 import io.gossip.protocol.Wakeup;
 import io.vertx.core.Vertx;
 import java.util.Comparator;
@@ -74,7 +75,7 @@ public final class WakeupQueue {
       return;
     }
     long now = clock.elapsed();
-    long at = pause > Long.MAX_VALUE - now ? Long.MAX_VALUE : now + pause;
+    long at = Millis.plus(now, pause);
     queue.add(new Due(at, order++, wakeup));
     arm(now);
   }

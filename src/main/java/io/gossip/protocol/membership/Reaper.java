@@ -4,6 +4,7 @@ import io.gossip.member.MemberEventType;
 import io.gossip.member.MemberState;
 import io.gossip.protocol.Effects;
 import io.gossip.protocol.MemberChange;
+import io.gossip.protocol.Millis;
 import io.gossip.protocol.ProtocolConfig;
 import io.gossip.protocol.Wakeup;
 import io.gossip.protocol.context.SwimContext;
@@ -50,17 +51,18 @@ public final class Reaper {
 
   private void reap(long now, Effects out) {
     ProtocolConfig.Memory memory = core.config().memory();
+    long forgetAfter = Millis.plus(memory.reapMillis(), memory.tombstoneMillis());
     nextAt = Long.MAX_VALUE;
     for (Entry entry : new ArrayList<>(core.members().gone())) {
       long age = now - entry.since();
       if (entry.shown() && age > memory.reapMillis()) {
         hide(now, entry, "removed after the retention period", out);
       }
-      long kept = memory.reapMillis() + (entry.shown() ? 0 : memory.tombstoneMillis());
-      if (age > memory.reapMillis() + memory.tombstoneMillis()) {
+      long kept = entry.shown() ? memory.reapMillis() : forgetAfter;
+      if (age > forgetAfter) {
         core.members().forget(entry);
       } else {
-        nextAt = Math.min(nextAt, entry.since() + kept);
+        nextAt = Math.min(nextAt, Millis.plus(entry.since(), kept));
       }
     }
     changesSeen = core.members().changes();

@@ -12,10 +12,14 @@ import io.gossip.protocol.MemberRecord;
 import io.gossip.protocol.ProtocolConfig;
 import io.gossip.protocol.RecordedEffects;
 import io.gossip.protocol.RecordedEffects.Delay;
+import io.gossip.protocol.Setting;
 import io.gossip.protocol.Wakeup;
 import io.gossip.protocol.table.Members;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class ReaperTest {
   private static final long DAY = 86_400_000;
@@ -50,5 +54,17 @@ class ReaperTest {
     assertFalse(members.get("a").shown());
     reaper.due(peer.now + 2 * DAY + 1, out);
     assertNull(members.get("a"));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"REAP_AFTER, true", "TOMBSTONE_AFTER, false"})
+  void theLongestRetentionKeepsAFailedMember(Setting retention, boolean shown) {
+    Fixture keeping =
+        new Fixture(Setting.change(ProtocolConfig.lan(), Map.of(retention, Long.MAX_VALUE)));
+    keeping.add("a", Fixture.FIRST, MemberState.DEAD, 3, Bytes.EMPTY);
+    Reaper keepingReaper = new Reaper(keeping.core);
+    keepingReaper.dropGone(keeping.now + DAY);
+    keepingReaper.due(keeping.now + 365 * DAY, keeping.out);
+    assertEquals(shown, keeping.core.members().get("a").shown());
   }
 }
