@@ -36,7 +36,7 @@ public final class Remarks {
 
   /** Whether nothing is kept any more. */
   boolean empty() {
-    return suspicion == null && awayUntil == 0 && penalty == 0;
+    return suspicion == null && awayUntil == 0 && penalty == 0 && backAt == Long.MIN_VALUE;
   }
 
   /** The member is back after it was declared failed. */

@@ -3,6 +3,12 @@ package io.gossip.protocol.context;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.gossip.member.Bytes;
+import io.gossip.message.Alive;
+import io.gossip.message.Announcement;
+import io.gossip.protocol.Fixture;
+import io.gossip.protocol.ProtocolConfig;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class LocalHealthTest {
@@ -27,5 +33,19 @@ class LocalHealthTest {
     limit.lift(1_000);
     assertTrue(limit.allows(2_999, 30, 9));
     assertFalse(limit.allows(3_000, 30, 9));
+  }
+
+  @Test
+  void aMemberThatRefutedIsDoubtedForFourSecondsEvenIfItSendsAnotherUpdate() {
+    Fixture peer = new Fixture(ProtocolConfig.lan());
+    peer.rules.suspectRule().accuse(peer.now, peer.ours("a", 1), List.of(), peer.out);
+    for (int incarnation : List.of(4, 5)) {
+      Alive update =
+          new Alive(
+              incarnation, "a", Fixture.FIRST, Bytes.EMPTY, Fixture.PLAIN, Announcement.PLAIN);
+      peer.rules.aliveRule().apply(peer.now, update, Fixture.FIRST, peer.out);
+    }
+    assertTrue(peer.core.health().doubtsAccuser(peer.now + 3_999, "a"));
+    assertFalse(peer.core.health().doubtsAccuser(peer.now + 4_000, "a"));
   }
 }
