@@ -1,0 +1,85 @@
+package io.gossip.node;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.gossip.interop.LoopbackPorts;
+import io.gossip.member.HostAndPort;
+import io.gossip.member.MemberAddress;
+import io.gossip.message.GossipMessage;
+import io.gossip.message.UserMessage;
+import io.gossip.message.serf.Query;
+import io.gossip.wire.PacketCodec;
+import io.gossip.wire.SerfCodec;
+import io.gossip.wire.WireOptions;
+import java.io.IOException;
+import java.net.DatagramPacket;
+import java.net.DatagramSocket;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
+import java.net.SocketException;
+import java.util.Arrays;
+
+/** The ports of a member that receives traffic and never responds. */
+final class SilentMember implements AutoCloseable {
+  private static final int TIMEOUT_MILLIS = 10_000;
+
+  final MemberAddress address;
+  private final ServerSocket tcp;
+  private final DatagramSocket udp;
+
+  SilentMember() throws IOException {
+    InetAddress loopback = InetAddress.getLoopbackAddress();
+    address = MemberAddress.of(loopback, LoopbackPorts.next());
+    tcp = new ServerSocket(address.port(), 50, loopback);
+    udp = new DatagramSocket(address.port(), loopback);
+    tcp.setSoTimeout(TIMEOUT_MILLIS);
+    udp.setSoTimeout(TIMEOUT_MILLIS);
+  }
+
+  HostAndPort host() {
+    return new HostAndPort(address.host(), address.port());
+  }
+
+  /** Accepts a connection and waits for its first byte. */
+  Socket accept() throws IOException {
+    Socket socket = tcp.accept();
+    socket.setSoTimeout(TIMEOUT_MILLIS);
+    assertThat(socket.getInputStream().read()).isNotNegative();
+    return socket;
+  }
+
+  Query receiveQuery() throws IOException {
+    return (Query) new SerfCodec().decode(receive(UserMessage.class).payload()).orElseThrow();
+  }
+
+  <M extends GossipMessage> M receive(Class<M> type) throws IOException {
+    for (int i = 0; i < 100; i++) {
+      DatagramPacket packet = new DatagramPacket(new byte[2_000], 2_000);
+      udp.receive(packet);
+      byte[] bytes = Arrays.copyOf(packet.getData(), packet.getLength());
+      for (GossipMessage message : new PacketCodec(WireOptions.PLAIN).open(bytes).messages()) {
+        if (type.isInstance(message)) {
+          return type.cast(message);
+        }
+      }
+    }
+    throw new AssertionError("no " + type.getSimpleName() + " in 100 packets");
+  }
+
+  /** Fails with a timeout unless the other side closes or resets the connection. */
+  static void assertClosed(Socket socket) throws IOException {
+    socket.setSoTimeout(TIMEOUT_MILLIS);
+    try {
+      socket.getInputStream().readAllBytes();
+    } catch (SocketException e) {
+      assertThat(e).hasMessageContaining("reset");
+    }
+  }
+
+  @Override
+  public void close() throws IOException {
+    udp.close();
+    tcp.close();
+  }
+}
