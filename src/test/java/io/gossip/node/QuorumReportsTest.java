@@ -6,6 +6,7 @@ import io.gossip.bus.Recovery;
 import io.gossip.bus.SampleMembers;
 import io.gossip.bus.SharedDataConflict;
 import io.gossip.bus.SharedDataEvent;
+import io.gossip.bus.internal.DataReport;
 import io.gossip.bus.internal.Shortages;
 import io.gossip.member.Bytes;
 import io.gossip.member.MemberEvent;
@@ -142,5 +143,31 @@ class QuorumReportsTest {
   void ignoresInvalidValues() {
     List.of("x", "[]", "null", "7", "{}", "{\"id\":1}").forEach(json -> write("a", json));
     assertEquals(List.of(), events);
+  }
+
+  @Test
+  void countsEventsFromTheMillisecondOfItsStart() {
+    write("a", new Recovery("a/2", STARTED_AT, "b").toJson().encode());
+    discards("a", discard("x", STARTED_AT));
+    assertEquals(JsonObject.of("recoveries", 1, "discards", 1), stats().getJsonObject("counters"));
+  }
+
+  @Test
+  void reportsAConflictAgainAfterItWasWithdrawn() {
+    member("a", MemberState.ALIVE);
+    conflict("a", 1);
+    assertEquals(List.of("data-conflict 1,2"), dataEvents);
+    write("a", SharedDataConflict.KEY, "");
+    conflict("a", 1);
+    assertEquals(List.of("data-conflict 1,2", "data-conflict 1,2"), dataEvents);
+  }
+
+  @Test
+  void ignoresTheDataReportOfAFailedMember() {
+    member("b", MemberState.ALIVE);
+    write("b", DataReport.KEY, "{}");
+    assertEquals(0, stats().getJsonObject("gauges").getInteger("data.problems.disk-slow"));
+    member("b", MemberState.DEAD);
+    assertEquals(new JsonObject(), stats().getJsonObject("gauges"));
   }
 }
