@@ -71,4 +71,24 @@ class CpuShortageTest {
     assertTrue(period(4_000, 100, 0));
     assertFalse(period(4_000, 100, 0));
   }
+
+  @ParameterizedTest
+  @CsvSource({
+    "8000, 5, 0, true",
+    "7999, 5, 0, false",
+    "4000, 100, 2000, true",
+    "4000, 100, 1999, false",
+    "4000, 300, 2700, true",
+    "4000, 300, 2699, false"
+  })
+  void theThresholdsAreInclusive(long elapsed, long running, long waiting, boolean expected) {
+    period(elapsed, running, waiting);
+    period(elapsed, running, waiting);
+    assertEquals(expected, period(elapsed, running, waiting));
+  }
+
+  @Test
+  void theTimesOfAPeriodAreTheDifferenceOfTwoReadings() {
+    assertEquals(new Times(7, 30), new Times(10, 50).minus(new Times(3, 20)));
+  }
 }
