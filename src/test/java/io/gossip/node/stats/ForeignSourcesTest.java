@@ -83,4 +83,13 @@ class ForeignSourcesTest {
             .put("foreign.plaintext", 1L),
         counters.toJson());
   }
+
+  @Test
+  void theLimitHoldsUntilTheSecondEnds() {
+    for (int i = 0; i < 100; i++) {
+      sources.note("label", address(i, 1), "why");
+      millis += 10;
+    }
+    assertEquals(20, told.size());
+  }
 }

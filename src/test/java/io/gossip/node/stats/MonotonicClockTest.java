@@ -4,6 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class MonotonicClockTest {
   private static final long HOUR = 3_600_000;
@@ -66,5 +68,29 @@ class MonotonicClockTest {
     wall += 1;
     assertEquals(1_000, clock.follow(), "a second is one");
     assertEquals(wall, clock.now());
+  }
+
+  @Test
+  void aStepBackOfOneSecondIsFollowed() {
+    wall -= 1_000;
+    assertEquals(0, clock.follow());
+    assertEquals(wall, clock.onHost(clock.now()));
+    wall -= 999;
+    clock.follow();
+    assertEquals(wall + 999, clock.onHost(clock.now()));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"499, 1099", "500, 0"})
+  void aReadingThatTakesHalfASecondIsIgnored(long pause, long step) {
+    MonotonicClock paused =
+        new MonotonicClock(
+            () -> {
+              pass(pause);
+              return wall;
+            },
+            () -> nanos);
+    wall += 600;
+    assertEquals(step, paused.follow());
   }
 }
