@@ -57,16 +57,21 @@ public final class EffectiveSettings {
         new JsonObject()
             .put("version", BuildInfo.version())
             .put("hash", HexFormat.of().toHexDigits(new Hash64().add(all).value()))
-            .put("set", set);
+            .put("set", set)
+            .put("more", true); // The flag also counts towards the limit.
+    boolean complete = true;
     JsonObject given = options.toJson();
     for (Map.Entry<String, Object> option : given) {
       if (!OWN_AFFAIRS.contains(option.getKey()) && matters(given, option.getKey(), all)) {
         set.put(option.getKey(), option.getValue());
         if (bytes(value).length() > MAX_BYTES) {
           set.remove(option.getKey());
-          value.put("more", true);
+          complete = false;
         }
       }
+    }
+    if (complete) {
+      value.remove("more");
     }
     return bytes(value);
   }

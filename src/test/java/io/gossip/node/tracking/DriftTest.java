@@ -81,6 +81,10 @@ class DriftTest {
     assertTrue(told.length() <= EffectiveSettings.MAX_BYTES, told.length() + " bytes");
     assertTrue(told(all).getJsonObject("set").size() > 15);
     assertTrue(told(all).getBoolean("more"), told.text());
+    for (int length = 50; length < 100; length += 9) {
+      int bytes = EffectiveSettings.value(all.setLabel("l".repeat(length))).length();
+      assertTrue(bytes <= 900, bytes + " bytes with a label of " + length);
+    }
   }
 
   @Test
