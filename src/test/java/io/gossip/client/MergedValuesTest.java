@@ -3,6 +3,7 @@ package io.gossip.client;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.gossip.LongSimulation;
 import io.gossip.Seeds;
 import io.gossip.client.Register.Write;
 import io.vertx.core.json.JsonObject;
@@ -149,6 +150,7 @@ class MergedValuesTest {
 
   /** Each pod adds its element and removes that of its predecessor, whose state then expires. */
   @Test
+  @LongSimulation
   void aSetStaysSmallWhenItsWritersNeverReturn() {
     JsonObject idle =
         ObservedRemoveSet.EMPTY.add("idle", "removed", 1).add("idle", "kept", 2).toJson();

@@ -4,6 +4,7 @@ import static io.gossip.keyed.ScriptedCluster.PLAIN;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.gossip.LongSimulation;
 import io.gossip.keyed.ScriptedCluster.Application;
 import io.gossip.keyed.ScriptedCluster.Call;
 import io.gossip.keyed.ScriptedCluster.Node;
@@ -138,6 +139,7 @@ class MixedWorkTest {
     "20, 5, 0",
     "2, 0, 1500"
   })
+  @LongSimulation
   void aBurstOfSavesLeavesRoomForLoads(int stride, long skipMillis, long handlerMillis) {
     activate(PLAIN, 2_001);
     Set<Integer> changed = new HashSet<>();

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gossip.OnNewestVertx;
+import io.gossip.Slow;
 import io.gossip.bus.FailureCode;
 import io.gossip.bus.NotDeliveredException;
 import io.gossip.bus.internal.MemberCalls;
@@ -217,6 +218,7 @@ class PeerCallsTest implements InboundStreams.Answerer {
   }
 
   @Test
+  @Slow
   void aFullQueueRefusesCallsAndAFailedMemberEndsTheRest() throws Exception {
     connect();
     run(() -> accepted.get(0).pause());
