@@ -22,6 +22,9 @@ public interface StateClient {
    * Sets a key of this peer. Fails with TOO_LARGE if the peer's state would exceed 64 KiB of keys
    * and values, or 1,000 keys; the message includes the size and the limit.
    *
+   * <p>Waits up to 10 s for the store, if there is one. Succeeds even if the store cannot write,
+   * which the peer's health reports.
+   *
    * @param ttlMillis the time to live, which restarts with each write; 0 for no expiry
    * @param channel the channel whose members can see the entry; empty for all members
    */

@@ -43,6 +43,7 @@ import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import io.vertx.core.eventbus.MessageConsumer;
+import io.vertx.core.eventbus.ReplyException;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import io.vertx.core.shareddata.LocalMap;
@@ -308,16 +309,26 @@ final class BusService {
     return node.state()
         .set(request.key(), request.value(), request.ttlMillis(), request.channel())
         .map(StateJson::encode)
-        .compose(this::persist);
+        .compose(entry -> onceStored(persist(entry), entry));
+  }
+
+  private Future<?> persist(JsonObject entry) {
+    return bus.request(addresses.storageState(), entry, STORE_WRITE_MILLIS);
   }
 
   /**
-   * Delays the reply until the change is stored, so that an acknowledged change survives a crash.
-   * Succeeds even if the store is absent or failing; a failing store reports that itself.
+   * Delays the reply until the change is stored, so that it survives a crash. A failing store marks
+   * the reply instead of failing it, because the other members already have the change.
    */
-  private Future<JsonObject> persist(JsonObject entry) {
-    return bus.request(addresses.storageState(), entry, STORE_WRITE_MILLIS)
-        .transform((stored, failure) -> Future.succeededFuture(entry));
+  private static Future<JsonObject> onceStored(Future<?> write, JsonObject reply) {
+    return write
+        .map(reply)
+        .otherwise(failure -> noStore(failure) ? reply : reply.put("stored", false));
+  }
+
+  private static boolean noStore(Throwable failure) {
+    return failure instanceof ReplyException reply
+        && reply.failureCode() == FailureCode.NOT_STARTED.code();
   }
 
   private Future<JsonObject> deleteState(Object body) {
@@ -331,8 +342,7 @@ final class BusService {
             found ->
                 found.orElseThrow(
                     () -> FailureCode.NOT_FOUND.failure("this peer has no key " + key)))
-        .compose(entry -> persist(StateJson.encode(entry.deleted())))
-        .map(stored -> new JsonObject());
+        .compose(entry -> onceStored(persist(StateJson.encode(entry.deleted())), new JsonObject()));
   }
 
   private Future<JsonObject> getState(Object body) {

@@ -213,7 +213,18 @@ final class Keeper {
   /** Serves {@code storage.state}: answers when the key is on the disk. */
   Future<JsonObject> keepState(Object body) {
     writer.add(StateJson.decode(Requests.object(body)));
-    return writer.flush().map(stored -> new JsonObject());
+    return onDisk();
+  }
+
+  /** A store that cannot be opened accepts writes too, but keeps them only in memory. */
+  private Future<JsonObject> onDisk() {
+    return writer
+        .flush()
+        .compose(
+            written ->
+                store.problem().isEmpty()
+                    ? Future.succeededFuture(new JsonObject())
+                    : Future.failedFuture(store.problem()));
   }
 
   /** Serves {@code history}: the list as it stood then, as far as the events still reach. */

@@ -19,5 +19,10 @@ public final class Answer {
     PrintWriter out = command.commandLine().getOut();
     out.println(json ? JsonFormat.text(document) : words);
     out.flush();
+    if (Boolean.FALSE.equals(document.getValue("stored"))) {
+      PrintWriter err = command.commandLine().getErr();
+      err.println("Warning: the agent's store cannot write, so a restart may undo this change");
+      err.flush();
+    }
   }
 }

@@ -1,0 +1,69 @@
+package io.gossip.node;
+
+import io.gossip.bus.LocalBus;
+import io.gossip.storage.StorageOptions;
+import io.gossip.storage.StorageVerticle;
+import io.vertx.core.Future;
+import io.vertx.core.json.JsonObject;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+/** Starts and stops peers that each have a real store, named after their event bus address. */
+final class StoredPeers {
+  final LoopbackPeers peers = new LoopbackPeers();
+  private final Path folder;
+  private final StorageOptions storage;
+  private final Map<String, String> stores = new HashMap<>();
+  private final Map<String, GossipVerticle> running = new HashMap<>();
+
+  /** Later changes to the storage options apply to the stores that start afterwards. */
+  StoredPeers(Path folder, StorageOptions storage) {
+    this.folder = folder;
+    this.storage = storage;
+  }
+
+  static GossipOptions options(String name, GossipVerticle... seeds) {
+    return LoopbackPeers.quick(name)
+        .setStorage(true)
+        .setSeeds(Stream.of(seeds).map(seed -> "127.0.0.1:" + seed.actualPort()).toList());
+  }
+
+  Path file(String address) {
+    return folder.resolve(address);
+  }
+
+  void startStore(String address) throws Exception {
+    StorageOptions options =
+        new StorageOptions(storage).setAddress(address).setFile(file(address).toString());
+    stores.put(address, await(peers.vertx().deployVerticle(new StorageVerticle(options))));
+  }
+
+  GossipVerticle start(GossipOptions options) throws Exception {
+    startStore(options.getAddress());
+    GossipVerticle peer = peers.start(options);
+    running.put(options.getAddress(), peer);
+    return peer;
+  }
+
+  void stop(String address) throws Exception {
+    await(peers.vertx().undeploy(running.remove(address).deploymentID()));
+    await(peers.vertx().undeploy(stores.remove(address)));
+  }
+
+  JsonObject request(String address, JsonObject body) throws Exception {
+    return await(new LocalBus(peers.vertx()).request(address, body));
+  }
+
+  <T> T until(Supplier<Future<T>> question, Predicate<T> fits) throws Exception {
+    return Waiting.until(peers.vertx(), 30, question, fits);
+  }
+
+  static <T> T await(Future<T> future) throws Exception {
+    return future.await(30, TimeUnit.SECONDS);
+  }
+}
