@@ -17,6 +17,7 @@ import org.jspecify.annotations.NullMarked;
 @SuppressWarnings("InvalidBlockTag") // Javadoc allows @hidden on classes.
 public final class PeerProblems {
   public static final String STORAGE = "storage";
+  public static final String PREVIOUS_CLUSTER = "previous-cluster";
 
   /** The advice for a peer whose view may be wrong. */
   public static final String UNRELIABLE = "Check another member before acting on this peer's view.";
@@ -42,6 +43,7 @@ public final class PeerProblems {
           entry(Condition.PARTITION, critical("A partition is suspected", "")),
           entry(Condition.SEED, warning("A seed cannot be resolved")),
           entry(Condition.SIGNING_KEY, warning("A member has a new signing key")),
+          entry(PREVIOUS_CLUSTER, warning("This peer has rejoined its previous cluster")),
           entry(STORAGE, warning("Storage problem")),
           entry(Condition.FIREWALL, path("A firewall rejects this peer", "")),
           entry(

@@ -43,7 +43,6 @@ import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import io.vertx.core.eventbus.MessageConsumer;
-import io.vertx.core.eventbus.ReplyException;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import io.vertx.core.shareddata.LocalMap;
@@ -323,12 +322,7 @@ final class BusService {
   private static Future<JsonObject> onceStored(Future<?> write, JsonObject reply) {
     return write
         .map(reply)
-        .otherwise(failure -> noStore(failure) ? reply : reply.put("stored", false));
-  }
-
-  private static boolean noStore(Throwable failure) {
-    return failure instanceof ReplyException reply
-        && reply.failureCode() == FailureCode.NOT_STARTED.code();
+        .otherwise(failure -> Store.absent(failure) ? reply : reply.put("stored", false));
   }
 
   private Future<JsonObject> deleteState(Object body) {

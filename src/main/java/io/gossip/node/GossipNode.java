@@ -86,6 +86,7 @@ public final class GossipNode {
   private String fate = "the peer is not running";
   private DeploymentHook end;
   private NodeStart start;
+  private PeerSetup setup;
   private NodeParts parts;
   private RunningPeer peer;
   private OwnView view;
@@ -199,10 +200,15 @@ public final class GossipNode {
 
   /** The same with a memory that is asked once the ports are bound. */
   Future<Void> start(SavedStateLoader memory) {
+    return start(memory, new PeerSetup(options, null));
+  }
+
+  Future<Void> start(SavedStateLoader memory, PeerSetup stored) {
     if (stage != Stage.NEW) {
       return Future.failedFuture(new IllegalStateException("a node can be started only once"));
     }
     stage = Stage.STARTING;
+    setup = stored;
     context = vertx.getOrCreateContext();
     return onContext(() -> startHere(memory));
   }
@@ -225,6 +231,7 @@ public final class GossipNode {
     start = new NodeStart(vertx, context, options, parts, resources);
     return start
         .steps(memory)
+        .compose(found -> setup.load().map(found))
         .compose(
             found -> {
               needStarting();
@@ -232,12 +239,15 @@ public final class GossipNode {
               parts.packets().attach(found.ports().socket());
               peer =
                   new RunningPeer(
-                      start.config(found, budget),
+                      start.config(found, budget, setup),
                       run,
                       new SplittableRandom(SECURE.nextLong()),
                       NodeStart.tagCodec(options.toDialect()),
                       parts,
-                      peer -> found.signer().ifPresent(signer -> sign(peer, signer)),
+                      peer -> {
+                        found.signer().ifPresent(signer -> sign(peer, signer));
+                        setup.prepare(peer, found.remembered(), parts);
+                      },
                       this::nameLost,
                       this::askedWhy,
                       shortages);

@@ -125,12 +125,13 @@ public final class GossipVerticle extends VerticleBase {
   }
 
   private Future<Void> open(LocalBus bus, Addresses addresses) {
+    PeerSetup setup = new PeerSetup(options, options.isStorage() ? bus : null);
     return service
         .open()
         .onSuccess(served -> lifecycle().joinsWith(context, node::inStep))
         .compose(served -> RelayClaim.takeOver(context, options))
         .compose(served -> publishCalls(addresses))
-        .compose(served -> node.start(memory(bus, addresses)))
+        .compose(served -> node.start(memory(bus, addresses), setup))
         .recover(problem -> close().transform(closed -> Future.<Void>failedFuture(problem)));
   }
 

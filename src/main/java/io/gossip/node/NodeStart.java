@@ -107,7 +107,7 @@ final class NodeStart {
     return dialect == Dialect.SERF ? new SerfTags() : new PlainTags();
   }
 
-  PeerConfig config(Started started, ProtocolConfig protocol) {
+  PeerConfig config(Started started, ProtocolConfig protocol, PeerSetup setup) {
     Remembered remembered = started.remembered();
     return new PeerConfig(
         started.name(),
@@ -119,7 +119,7 @@ final class NodeStart {
         options.getSeeds(),
         remembered.peers(),
         options.toStateConfig(),
-        remembered.state(),
+        setup.state(remembered),
         options.isReplayEvents());
   }
 

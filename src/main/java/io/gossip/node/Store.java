@@ -83,6 +83,12 @@ final class Store implements SavedStateLoader {
         .map(StorageOpened::ofJson);
   }
 
+  /** Whether a request has failed because no store serves it. */
+  static boolean absent(Throwable failure) {
+    return failure instanceof ReplyException reply
+        && reply.failureCode() == FailureCode.NOT_STARTED.code();
+  }
+
   private static Remembered remembered(StorageOpened opened) {
     if (!opened.problem().isEmpty()) {
       LOG.debug("Storage problem: {}", opened.problem()); // The store has logged it.

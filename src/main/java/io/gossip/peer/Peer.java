@@ -31,6 +31,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.SplittableRandom;
+import java.util.function.BiConsumer;
 import java.util.function.ObjLongConsumer;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
@@ -129,6 +130,17 @@ public final class Peer {
    */
   public void signing(Signer signer, Map<String, Bytes> listed) {
     swim.signing(signer, listed);
+  }
+
+  /** See {@link Swim#ignore}. */
+  public void ignore(List<MemberAddress> addresses) {
+    swim.ignore(addresses);
+  }
+
+  /** See {@link Swim#seedsReplaced}. */
+  public void seedsReplaced(BiConsumer<Boolean, List<MemberAddress>> settled) {
+    swim.seedsReplaced(settled);
+    standing.seedsReplaced();
   }
 
   /** What it says of itself at its start. */

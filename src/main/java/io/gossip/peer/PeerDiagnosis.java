@@ -36,7 +36,11 @@ final class PeerDiagnosis {
 
   /** These alone do not put the view in doubt. */
   private static final Set<String> MINOR_CODES =
-      Set.of(Condition.SEED, Condition.SIGNING_KEY, Condition.STATE_FULL);
+      Set.of(
+          Condition.SEED,
+          PeerProblems.PREVIOUS_CLUSTER,
+          Condition.SIGNING_KEY,
+          Condition.STATE_FULL);
 
   /** The number of probe intervals without any response after which isolation is reported. */
   private static final int SILENT_PROBES = 8;
@@ -69,7 +73,7 @@ final class PeerDiagnosis {
    * The members that were present when the previous run ended. They may still run behind a
    * partition.
    */
-  private final List<String> remembered;
+  private List<String> remembered;
 
   private final Map<String, Misses> unresolved = new TreeMap<>();
 
@@ -130,6 +134,11 @@ final class PeerDiagnosis {
   void clockSet(long by) {
     startedAt += by;
     rivalAt += by;
+  }
+
+  /** The stored members may belong to another cluster, so none of them is expected. */
+  void seedsReplaced() {
+    remembered = List.of();
   }
 
   void joined() {
@@ -242,6 +251,15 @@ final class PeerDiagnosis {
                   + seconds(rejoinMillis)));
     } else if (others == 0 && !joined && !seeds.isEmpty() && !swim.settled()) {
       notJoined(now, troubles);
+    }
+    if (swim.inPreviousCluster()) {
+      troubles.add(
+          PeerProblems.of(
+              PeerProblems.PREVIOUS_CLUSTER,
+              "this peer has rejoined its previous cluster, because it could not join the new "
+                  + seeds(seeds)
+                  + ". Check the seeds, and restart this peer to move it to their cluster."
+                  + " To merge both clusters instead, run `gossip join`"));
     }
     swim.notListed().ifPresent(by -> troubles.add(notListed(now, by)));
     List<String> rejecting = swim.rejecting();

@@ -21,6 +21,7 @@ import io.gossip.protocol.detection.ResponsivenessProber;
 import io.gossip.protocol.dispatch.PacketDelivery;
 import io.gossip.protocol.dispatch.Rules;
 import io.gossip.protocol.membership.Plausibility;
+import io.gossip.protocol.sync.PreviousCluster;
 import io.gossip.protocol.table.Entry;
 import io.gossip.protocol.table.Members;
 import io.gossip.protocol.table.Self;
@@ -29,6 +30,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BiConsumer;
 import java.util.function.ObjLongConsumer;
 import java.util.random.RandomGenerator;
 
@@ -90,12 +92,31 @@ public final class Swim {
     core.nanos(nanos);
   }
 
+  /** See {@link PreviousCluster#ignore}; before the start. */
+  public void ignore(List<MemberAddress> addresses) {
+    rules.previous().ignore(addresses);
+  }
+
+  /** See {@link PreviousCluster#seedsReplaced}; before the start. */
+  public void seedsReplaced(BiConsumer<Boolean, List<MemberAddress>> settled) {
+    rules.previous().seedsReplaced(settled);
+  }
+
+  /** Whether this peer has rejoined its stored members because its new seeds were dead. */
+  public boolean inPreviousCluster() {
+    return rules.previous().returned();
+  }
+
   /** Remembers a member of an earlier run: an address to try, or a tombstone. */
   public void remember(MemberRecord record) {
     if (core.self().is(record.name()) || core.members().get(record.name()) != null) {
       return;
     }
-    if (record.state().present()) {
+    if (rules.previous().setsAside(record)) {
+      if (record.state() != MemberState.LEFT) {
+        rules.rejoiner().remember(record.name(), record.address());
+      }
+    } else if (record.state().present()) {
       rules.rejoiner().remember(record.name(), record.address());
       rules.unseen().remember(record);
     } else if (!core.members().full()) {
@@ -171,6 +192,9 @@ public final class Swim {
   }
 
   public void received(long now, Origin origin, GossipMessage message, Effects out) {
+    if (rules.previous().ignores(origin.address())) {
+      return;
+    }
     if (message instanceof Ack ack
         && (responsiveness.acked(now, ack.seqNo()) || rules.paths().acked(ack.seqNo()))) {
       return;
@@ -183,6 +207,10 @@ public final class Swim {
 
   public void streamReceived(
       long now, long token, MemberAddress from, GossipMessage request, Effects out) {
+    if (rules.previous().refuses(from, request)) {
+      out.closeStream(token);
+      return;
+    }
     core.health().messageReceived(now);
     core.health().contactConfirmed(now);
     rules.server().received(now, token, from, request, out);

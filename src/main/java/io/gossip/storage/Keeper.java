@@ -12,6 +12,8 @@ import io.gossip.bus.StateJson;
 import io.gossip.bus.StorageOpened;
 import io.gossip.bus.Why;
 import io.gossip.bus.WhyRequest;
+import io.gossip.bus.internal.SetupAddresses;
+import io.gossip.isolation.JsonFormat;
 import io.gossip.member.Member;
 import io.gossip.member.MemberEvent;
 import io.gossip.member.StateEntry;
@@ -160,6 +162,32 @@ final class Keeper {
     served = true;
     long incarnation = kept.reserved() - options.getIncarnationBlock();
     return new StorageOpened(kept.name(), incarnation, peers, state, problem()).toJson();
+  }
+
+  /** Serves {@link SetupAddresses#load}. */
+  Future<JsonObject> loadSetup(Object body) {
+    String setup = opened().setup();
+    return Future.succeededFuture(
+        JsonObject.of("setup", setup.isEmpty() ? new JsonObject() : JsonFormat.object(setup)));
+  }
+
+  /** Serves {@link SetupAddresses#save}. */
+  Future<JsonObject> saveSetup(Object body) {
+    return replace(opened().withSetup(JsonFormat.text(Requests.object(body))));
+  }
+
+  private Identity opened() {
+    return identity
+        .filter(known -> served)
+        .orElseThrow(() -> FailureCode.NOT_STARTED.failure("no peer has opened this store"));
+  }
+
+  private Future<JsonObject> replace(Identity next) {
+    if (!next.equals(opened())) {
+      identity = Optional.of(next);
+      writer.add(next);
+    }
+    return onDisk();
   }
 
   /** Whether a peer has started with this store. */

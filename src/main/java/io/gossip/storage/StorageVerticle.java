@@ -5,6 +5,7 @@ import io.gossip.bus.FailureCode;
 import io.gossip.bus.HistoryNote;
 import io.gossip.bus.LocalBus;
 import io.gossip.bus.Requests;
+import io.gossip.bus.internal.SetupAddresses;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.VerticleBase;
@@ -147,6 +148,7 @@ public final class StorageVerticle extends VerticleBase {
   private void serve(Keeper ready) {
     keeper = ready;
     Addresses addresses = new Addresses(options.getAddress());
+    SetupAddresses setup = new SetupAddresses(addresses.prefix());
     LocalBus bus = new LocalBus(vertx);
     consumers = new ArrayList<>(HistoryNote.listen(bus, addresses, clock, ready::noted));
     consumers.addAll(
@@ -155,6 +157,8 @@ public final class StorageVerticle extends VerticleBase {
             bus.listen(addresses.state(), ready::stateHeard),
             bus.serve(addresses.storageOpen(), ready::open),
             bus.serve(addresses.storageState(), ready::keepState),
+            bus.serve(setup.load(), ready::loadSetup),
+            bus.serve(setup.save(), ready::saveSetup),
             bus.serve(addresses.why(), ready::why),
             bus.serve(addresses.history(), ready::history),
             bus.serve(

@@ -29,6 +29,7 @@ import io.gossip.protocol.membership.SuspectRule;
 import io.gossip.protocol.sync.Agreement;
 import io.gossip.protocol.sync.CatchUp;
 import io.gossip.protocol.sync.NameGuard;
+import io.gossip.protocol.sync.PreviousCluster;
 import io.gossip.protocol.sync.PushPulls;
 import io.gossip.protocol.sync.Reconnector;
 import io.gossip.protocol.sync.Rejoiner;
@@ -66,6 +67,7 @@ public final class Rules {
   private final Reconnector reconnector;
   private final Watches watches;
   private final Rejoiner rejoiner;
+  private final PreviousCluster previous;
   private final UnseenMembers unseen;
   private final Leaver leaver;
   private final StreamServer server;
@@ -101,15 +103,16 @@ public final class Rules {
     agreement = new Agreement(core, viewRepair);
     catchUp = new CatchUp(core, viewRepair, agreement);
     inquests = new Inquests(core, streams, suspectRule, deadRule, rejectedPorts);
-    NameGuard nameGuard = new NameGuard(core, streams, pushPulls);
-    reconnector = new Reconnector(core, streams, nameGuard);
+    previous = new PreviousCluster(core);
+    NameGuard nameGuard = new NameGuard(core, streams, pushPulls, previous);
+    reconnector = new Reconnector(core, streams, nameGuard, previous);
     paths = new BlockedPaths(core, streams);
     cuts = new CutDetector(core, packer, streams, suspectRule, inquests, agreement);
     prober =
         new Prober(
             core, packer, suspectRule, reaper, streams, agreement, inquests, contacts, paths, cuts);
     watches = new Watches(core, streams, inquests, prober, contacts, paths);
-    rejoiner = new Rejoiner(core, streams, pushPulls, nameGuard, reconnector, seeds);
+    rejoiner = new Rejoiner(core, streams, pushPulls, nameGuard, reconnector, previous, seeds);
     unseen = new UnseenMembers(core, streams);
     leaver = new Leaver(core, deadRule, streams, packer);
     server = new StreamServer(core, pushPulls, viewRepair, watches, contacts);
@@ -302,6 +305,10 @@ public final class Rules {
 
   public Agreement agreement() {
     return agreement;
+  }
+
+  public PreviousCluster previous() {
+    return previous;
   }
 
   public Rejoiner rejoiner() {

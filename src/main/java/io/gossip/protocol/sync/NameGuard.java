@@ -38,6 +38,7 @@ public final class NameGuard {
   private final Streams streams;
   private final PushPulls pushPulls;
   private final JoinVerifier joinVerifier;
+  private final PreviousCluster previous;
   private final Map<Long, Attempt> looks = new HashMap<>();
   private final Map<Long, Rival> rivals = new HashMap<>();
 
@@ -51,10 +52,12 @@ public final class NameGuard {
 
   private record Rival(Attempt attempt, NodeState held) {}
 
-  public NameGuard(SwimContext context, Streams streams, PushPulls pushPulls) {
+  public NameGuard(
+      SwimContext context, Streams streams, PushPulls pushPulls, PreviousCluster previous) {
     this.context = context;
     this.streams = streams;
     this.pushPulls = pushPulls;
+    this.previous = previous;
     this.joinVerifier = pushPulls.joinVerifier();
   }
 
@@ -74,6 +77,9 @@ public final class NameGuard {
   }
 
   private void enter(Attempt attempt, Effects out) {
+    if (attempt.alias() && previous.returned()) {
+      return; // A seed that responds this late would merge its cluster with the previous one.
+    }
     PushPull request = pushPulls.request(true);
     if (attempt.join() == 0) {
       streams.open(Streams.Purpose.REJOIN, attempt.to(), request, out);

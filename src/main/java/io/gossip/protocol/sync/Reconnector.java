@@ -58,6 +58,7 @@ public final class Reconnector {
   private final SwimContext context;
   private final Streams streams;
   private final NameGuard guard;
+  private final PreviousCluster previous;
 
   /** The targets of the open TCP pings, by stream token. */
   private final Map<Long, MemberAddress> tcpPings = new HashMap<>();
@@ -69,10 +70,12 @@ public final class Reconnector {
 
   private long changesSeen = -1;
 
-  public Reconnector(SwimContext context, Streams streams, NameGuard guard) {
+  public Reconnector(
+      SwimContext context, Streams streams, NameGuard guard, PreviousCluster previous) {
     this.context = context;
     this.streams = streams;
     this.guard = guard;
+    this.previous = previous;
   }
 
   /** Called once per probe interval. The whole cluster sends about one ping in each. */
@@ -138,7 +141,9 @@ public final class Reconnector {
     if (context.self().canDial(address)
         && !streams.opening(address)
         && tcpPings.size() < MAX_TCP_PINGS) {
-      Ping ping = new Ping(context.nextSeqNo(), member.name(), Source.NONE, Announcement.PLAIN);
+      // The source lets a member that has moved to another cluster ignore this ping.
+      Source source = new Source(context.self().address(), context.self().name);
+      Ping ping = new Ping(context.nextSeqNo(), member.name(), source, Announcement.PLAIN);
       tcpPings.put(streams.open(Streams.Purpose.RECONNECT, address, ping, out), address);
     }
   }
@@ -169,7 +174,7 @@ public final class Reconnector {
   /** Joins a member that has acknowledged its name. */
   private void join(MemberAddress address, Effects out) {
     cancelTcpPing(address);
-    if (!context.self().leaving() && !streams.exchanging(address)) {
+    if (!context.self().leaving() && !streams.exchanging(address) && !previous.ignores(address)) {
       guard.join(address, 0, false, out);
     }
   }

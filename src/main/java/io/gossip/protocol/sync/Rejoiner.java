@@ -53,6 +53,7 @@ public final class Rejoiner implements NameGuard.Attempts {
   private final JoinVerifier joinVerifier;
   private final NameGuard guard;
   private final Reconnector reconnector;
+  private final PreviousCluster previous;
   private final List<String> seeds;
 
   /** The seeds that resolve only to this peer. */
@@ -91,6 +92,7 @@ public final class Rejoiner implements NameGuard.Attempts {
       PushPulls pushPulls,
       NameGuard guard,
       Reconnector reconnector,
+      PreviousCluster previous,
       List<String> seeds) {
     this.context = context;
     this.streams = streams;
@@ -98,6 +100,7 @@ public final class Rejoiner implements NameGuard.Attempts {
     this.joinVerifier = pushPulls.joinVerifier();
     this.guard = guard;
     this.reconnector = reconnector;
+    this.previous = previous;
     this.seeds = seeds;
   }
 
@@ -131,11 +134,18 @@ public final class Rejoiner implements NameGuard.Attempts {
   public void clockSet(long by) {
     seekingSince += by;
     joinVerifier.clockSet(by);
+    previous.clockSet(by);
   }
 
   /** Resets the backoff when a member has failed or a seed has left. Called after every input. */
   public void noticeLosses(Effects out) {
     joinVerifier.settle(context.now());
+    if (previous.update(this::seedIsMember, out)) {
+      stored.clear();
+    } else if (previous.waitingSince() > seekingSince) {
+      // After a long backoff, the wait for the seeds could pass without an attempt to join them.
+      start(out);
+    }
     dialQueued(out);
     int dead = context.members().count(MemberState.DEAD);
     long min = context.config().repair().rejoinMinMillis();
@@ -154,6 +164,13 @@ public final class Rejoiner implements NameGuard.Attempts {
     }
     failedBefore = dead;
     leftBefore = left;
+  }
+
+  private boolean seedIsMember() {
+    return seedAddresses.values().stream()
+        .flatMap(List::stream)
+        .filter(address -> !address.samePlace(context.self().address()))
+        .anyMatch(address -> context.members().at(address) != null || aliases.containsKey(address));
   }
 
   private boolean seedHasLeft() {

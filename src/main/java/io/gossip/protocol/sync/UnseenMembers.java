@@ -159,7 +159,7 @@ public final class UnseenMembers {
     out.changed(new MemberChange(type, gone, EventReasons.AFTER_RESTART, evidence));
   }
 
-  private static MemberRecord inState(MemberRecord record, MemberState state, long now) {
+  static MemberRecord inState(MemberRecord record, MemberState state, long now) {
     return new MemberRecord(
         record.name(),
         record.address(),

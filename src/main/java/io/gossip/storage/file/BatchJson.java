@@ -33,6 +33,9 @@ public final class BatchJson {
               if (!identity.signingKey().isEmpty()) {
                 known.put("signingKey", identity.signingKey());
               }
+              if (!identity.setup().isEmpty()) {
+                known.put("setup", identity.setup());
+              }
               json.put("identity", known);
             });
     if (!batch.peers().isEmpty()) {
@@ -84,7 +87,8 @@ public final class BatchJson {
                     new Identity(
                         known.getString("name"),
                         known.getLong("reserved"),
-                        known.getString("signingKey", ""))),
+                        known.getString("signingKey", ""),
+                        known.getString("setup", ""))),
         peers,
         events,
         state,

@@ -36,6 +36,7 @@ record BatchRows(
 
   private static Tuple of(Identity known) {
     String key = known.signingKey().isEmpty() ? null : known.signingKey();
-    return Tuple.of(known.name(), known.reserved(), key);
+    return Tuple.of(
+        known.name(), known.reserved(), key, known.setup().isEmpty() ? null : known.setup());
   }
 }

@@ -33,7 +33,8 @@ public final class Migrations implements ResourceProvider {
           "V6__signing_key.sql",
           "V7__disagreements.sql",
           "V8__notes.sql",
-          "V9__baseline.sql");
+          "V9__baseline.sql",
+          "V10__setup.sql");
 
   private final List<LoadableResource> scripts = new ArrayList<>();
 

@@ -37,11 +37,11 @@ public final class SqliteStore implements PeerStore {
   private static final int FIRST_PRUNE_STEP = 1_200;
 
   private static final String SAVE_IDENTITY =
-      "insert into identity (one, name, reserved, signing_key, opened_at)"
-          + " values (1, ?, ?, ?, unixepoch() * 1000)"
+      "insert into identity (one, name, reserved, signing_key, setup, opened_at)"
+          + " values (1, ?, ?, ?, ?, unixepoch() * 1000)"
           + " on conflict (one) do update set reserved = max(reserved, excluded.reserved),"
           + " signing_key = coalesce(signing_key, excluded.signing_key),"
-          + " opened_at = excluded.opened_at";
+          + " setup = excluded.setup, opened_at = excluded.opened_at";
 
   private static final String SAVE_PEER =
       "insert into peers (name, host, port, state, incarnation, tags, since, dialect, away,"
@@ -149,7 +149,12 @@ public final class SqliteStore implements PeerStore {
     return reader
         .read(
             "select * from identity",
-            row -> new Identity(row.text("name"), row.number("reserved"), row.later("signing_key")))
+            row ->
+                new Identity(
+                    row.text("name"),
+                    row.number("reserved"),
+                    row.later("signing_key"),
+                    row.later("setup")))
         .map(found -> found.stream().findFirst());
   }
 

@@ -10,8 +10,9 @@ import java.util.Optional;
  * @param name never changes in one store
  * @param reserved highest incarnation that may be in use; the next start begins above it
  * @param signingKey its key pair in base64, a secret; empty if it signs nothing
+ * @param setup the peer's record of its configuration, as JSON; empty if there is none
  */
-public record Identity(String name, long reserved, String signingKey) {
+public record Identity(String name, long reserved, String signingKey, String setup) {
   /** Half of what others let a member rise at once. */
   private static final int UNSTORED_RANGE = 1 << 19;
 
@@ -23,9 +24,17 @@ public record Identity(String name, long reserved, String signingKey) {
     this(name, reserved, "");
   }
 
+  public Identity(String name, long reserved, String signingKey) {
+    this(name, reserved, signingKey, "");
+  }
+
+  public Identity withSetup(String next) {
+    return new Identity(name, reserved, signingKey, next);
+  }
+
   /** The same with this key pair, unless it has one: whoever has heard of it knows no other. */
   public Identity keeping(String offered) {
-    return signingKey.isEmpty() ? new Identity(name, reserved, offered) : this;
+    return signingKey.isEmpty() ? new Identity(name, reserved, offered, setup) : this;
   }
 
   /**
@@ -63,7 +72,11 @@ public record Identity(String name, long reserved, String signingKey) {
       throw FailureCode.CONFLICT.failure(
           "the incarnations of " + name + " are exhausted; use a new name and a new store");
     }
-    return new Identity(name, next + block, stored.map(Identity::signingKey).orElse(""));
+    return new Identity(
+        name,
+        next + block,
+        stored.map(Identity::signingKey).orElse(""),
+        stored.map(Identity::setup).orElse(""));
   }
 
   /**
@@ -74,13 +87,13 @@ public record Identity(String name, long reserved, String signingKey) {
    */
   public Identity unstored(long nowMillis) {
     long risen = reserved + Math.floorMod(nowMillis / 1000, UNSTORED_RANGE);
-    return new Identity(name, risen, signingKey);
+    return new Identity(name, risen, signingKey, setup);
   }
 
   /** With the next block, if this incarnation has passed the middle of the reserved one. */
   public Identity covering(long incarnation, long block) {
     return incarnation <= reserved - block / 2
         ? this
-        : new Identity(name, Math.max(reserved, incarnation) + block, signingKey);
+        : new Identity(name, Math.max(reserved, incarnation) + block, signingKey, setup);
   }
 }

@@ -1,0 +1,20 @@
+package io.gossip.bus.internal;
+
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * Where a store keeps its peer's record of how it was configured. These requests are separate from
+ * {@code storage.open}, because an application's own store refuses new fields there.
+ */
+@NullMarked
+public record SetupAddresses(String prefix) {
+  /** Takes no fields, and replies with the record in the field {@code setup}. */
+  public String load() {
+    return prefix + ".storage.setup.load";
+  }
+
+  /** Takes the record, and replies when it is on disk. */
+  public String save() {
+    return prefix + ".storage.setup.save";
+  }
+}
