@@ -104,13 +104,14 @@ final class BusService {
    */
   Future<Void> open() {
     LocalMap<String, String> map = vertx.sharedData().getLocalMap(SERVED);
+    String run = node.run();
     DeploymentHook.of(
         vertx.getOrCreateContext(),
         () -> {
-          map.removeIfPresent(addresses.prefix(), node.run());
+          map.removeIfPresent(addresses.prefix(), run);
           return Future.succeededFuture();
         });
-    if (map.putIfAbsent(addresses.prefix(), node.run()) != null) {
+    if (map.putIfAbsent(addresses.prefix(), run) != null) {
       return Future.failedFuture(
           new IllegalStateException(
               "another peer already uses the event bus address "

@@ -5,7 +5,10 @@ import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HexFormat;
 import java.util.Map;
+import java.util.random.RandomGenerator;
+import java.util.regex.Pattern;
 
 /**
  * The default member name, {@code HOST-vertx-PORT}. Serf and Consul agents use the host name, so
@@ -14,6 +17,8 @@ import java.util.Map;
 public final class DefaultName {
   /** Keeps the whole name within 255 bytes, even with multibyte characters. */
   private static final int MOST_OF_HOST = 60;
+
+  private static final Pattern FORM = Pattern.compile(".+-vertx-\\d+");
 
   private DefaultName() {}
 
@@ -56,6 +61,26 @@ public final class DefaultName {
             .collect(StringBuilder::new, StringBuilder::appendCodePoint, StringBuilder::append)
         + "-vertx-"
         + port;
+  }
+
+  /** Whether a name has the form of a default name. */
+  static boolean matches(String name) {
+    return FORM.matcher(name).matches();
+  }
+
+  /**
+   * Returns the default name of this host, with a random part if that is the name that is taken.
+   */
+  static String insteadOf(String taken, String host, int port, RandomGenerator random) {
+    String name = of(host, port);
+    if (!name.equals(taken)) {
+      return name;
+    }
+    String part = "-" + HexFormat.of().toHexDigits(random.nextInt(), 6);
+    int end =
+        host.offsetByCodePoints(
+            0, Math.min(host.codePointCount(0, host.length()), MOST_OF_HOST - part.length()));
+    return of(host.substring(0, end) + part, port);
   }
 
   /** An empty variable counts as unset, because Compose files and shells pass such variables on. */

@@ -4,6 +4,7 @@ import io.gossip.bus.OthersAnswer;
 import io.gossip.bus.TagUpdate;
 import io.gossip.bus.WatchesAnswer;
 import io.gossip.bus.internal.MemberCalls;
+import io.gossip.bus.internal.PeerLifecycle;
 import io.gossip.bus.internal.Shortages;
 import io.gossip.isolation.Workers;
 import io.gossip.member.Bytes;
@@ -73,10 +74,11 @@ public final class GossipNode {
   private final UserState userState;
   private final MonotonicClock clock;
   private final NodeResources resources;
-  private final String run = HexFormat.of().toHexDigits(SECURE.nextLong());
+
   private final NodeCommands commands = new NodeCommands(this);
   private final NodeState state = new NodeState(this);
   private final PeerCalls calls = new PeerCalls();
+  private volatile String run = newRun();
   private volatile Stage stage = Stage.NEW;
   private volatile NodeStart.Started started;
   private volatile Context context;
@@ -87,6 +89,11 @@ public final class GossipNode {
   private DeploymentHook end;
   private NodeStart start;
   private PeerSetup setup;
+  private SavedStateLoader store;
+
+  /** The last restart under a new name, for which calls wait. It never fails. */
+  private Future<Void> renaming = Future.succeededFuture();
+
   private NodeParts parts;
   private RunningPeer peer;
   private OwnView view;
@@ -209,6 +216,7 @@ public final class GossipNode {
     }
     stage = Stage.STARTING;
     setup = stored;
+    store = memory;
     context = vertx.getOrCreateContext();
     return onContext(() -> startHere(memory));
   }
@@ -218,11 +226,12 @@ public final class GossipNode {
     thread = Thread.currentThread();
     end = DeploymentHook.of(context, this::close);
     return KeyringFile.open(vertx, options)
-        .compose(keys -> startHere(memory, keys))
+        .compose(keys -> startHere(memory, keys, Optional.empty()))
         .recover(problem -> closeHere().transform(closed -> Future.<Void>failedFuture(problem)));
   }
 
-  private Future<Void> startHere(SavedStateLoader memory, NodeKeys keys) {
+  private Future<Void> startHere(
+      SavedStateLoader memory, NodeKeys keys, Optional<NameChange> change) {
     needStarting();
     parts =
         NodeParts.of(
@@ -230,27 +239,41 @@ public final class GossipNode {
     ProtocolConfig budget = ProtocolConfigs.without(parts.packets().overhead(), protocol);
     start = new NodeStart(vertx, context, options, parts, resources);
     return start
-        .steps(memory)
+        .steps(memory, change.map(NameChange::port).orElse(options.getPort()))
         .compose(found -> setup.load().map(found))
         .compose(
             found -> {
               needStarting();
+              if (change.isPresent() && !mayRename()) {
+                throw new IllegalStateException("the node ID already contains the name");
+              }
               started = found;
               parts.packets().attach(found.ports().socket());
               peer =
                   new RunningPeer(
-                      start.config(found, budget, setup),
+                      start.config(
+                          found,
+                          budget,
+                          setup,
+                          change.map(NameChange::tags).orElseGet(options::getTags)),
                       run,
                       new SplittableRandom(SECURE.nextLong()),
                       NodeStart.tagCodec(options.toDialect()),
                       parts,
                       peer -> {
                         found.signer().ifPresent(signer -> sign(peer, signer));
+                        peer.yieldsName(this::mayRename);
                         setup.prepare(peer, found.remembered(), parts);
                       },
                       this::nameLost,
                       this::askedWhy,
                       shortages);
+              if (change.isEmpty()) {
+                peer.deleteTransientKeys();
+                calls.serve(
+                    DirectMessages.ENDPOINT,
+                    (from, body, timeout) -> DirectMessages.received(peer, from, body));
+              }
               view =
                   peer.tellView(
                       vertx, options.toViewInterval(), new SplittableRandom(SECURE.nextLong()));
@@ -270,10 +293,11 @@ public final class GossipNode {
             });
   }
 
+  private static String newRun() {
+    return HexFormat.of().toHexDigits(SECURE.nextLong());
+  }
+
   private void startCalls() {
-    calls.serve(
-        DirectMessages.ENDPOINT,
-        (from, body, timeout) -> DirectMessages.received(peer, from, body));
     parts
         .inbound()
         .upgrade(
@@ -305,7 +329,10 @@ public final class GossipNode {
     return started == null ? 0 : started.ports().port();
   }
 
-  /** Returns the name of this peer, or {@code null} before the node has started. */
+  /**
+   * Returns the name of this peer, or {@code null} before the node has started. A generated name
+   * changes if another live member has it.
+   */
   public String name() {
     return started == null ? null : started.name();
   }
@@ -354,7 +381,19 @@ public final class GossipNode {
    *     failure
    */
   public Future<String> join(HostAndPort host) {
-    return call(peer -> peer.join(host));
+    return call(
+        peer ->
+            peer.join(host)
+                .compose(
+                    problem ->
+                        problem.isEmpty()
+                            ? Future.succeededFuture(problem)
+                            : joinIfRenamed(peer, host, problem)));
+  }
+
+  private Future<String> joinIfRenamed(RunningPeer before, HostAndPort host, String problem) {
+    return call(after -> after == before ? Future.succeededFuture(problem) : join(host))
+        .otherwise(problem);
   }
 
   /**
@@ -367,7 +406,10 @@ public final class GossipNode {
    * {@code timeout}.
    */
   public Future<Void> inStep() {
-    return call(peer -> peer.caughtUp(true));
+    return call(
+        peer ->
+            peer.caughtUp(true)
+                .recover(ended -> renaming.isComplete() ? Future.failedFuture(ended) : inStep()));
   }
 
   /**
@@ -392,7 +434,12 @@ public final class GossipNode {
    * @return the names of the members that did not confirm in time; empty if all confirmed
    */
   public Future<List<String>> everywhere(long millis) {
-    return call(peer -> peer.everywhere(millis));
+    return call(
+        peer ->
+            peer.everywhere(millis)
+                .recover(
+                    ended ->
+                        renaming.isComplete() ? Future.failedFuture(ended) : everywhere(millis)));
   }
 
   /**
@@ -484,9 +531,14 @@ public final class GossipNode {
    * closes the node.
    */
   public Future<Void> leave() {
-    return context == null
-        ? close()
-        : onContext(() -> leaveGroup().compose(left -> linger()).transform(lingered -> close()));
+    return context == null ? close() : onContext(this::leaveHere);
+  }
+
+  /** Between two names, the peer is no member, and must not wait for a slow store. */
+  private Future<Void> leaveHere() {
+    return renaming.isComplete()
+        ? leaveGroup().compose(left -> linger()).transform(lingered -> close())
+        : closeHere();
   }
 
   private Future<Void> linger() {
@@ -508,6 +560,13 @@ public final class GossipNode {
 
   private Future<Void> closeHere() {
     stage = Stage.CLOSED;
+    if (end != null) {
+      end.forget();
+    }
+    return endRun();
+  }
+
+  private Future<Void> endRun() {
     if (settings != null) {
       settings.close();
     }
@@ -522,9 +581,6 @@ public final class GossipNode {
       parts.close();
     }
     commands.close();
-    if (end != null) {
-      end.forget();
-    }
     return start == null ? Future.succeededFuture() : start.close();
   }
 
@@ -534,12 +590,14 @@ public final class GossipNode {
       return Future.failedFuture(new IllegalStateException("the peer has not started"));
     }
     return onContext(
-        () -> {
-          if (stage != Stage.RUNNING) {
-            throw new IllegalStateException(fate);
-          }
-          return body.apply(peer);
-        });
+        () ->
+            renaming.compose(
+                renamed -> {
+                  if (stage != Stage.RUNNING) {
+                    throw new IllegalStateException(fate);
+                  }
+                  return body.apply(peer);
+                }));
   }
 
   /** Like {@link #call}, for a result that is available immediately. */
@@ -561,20 +619,67 @@ public final class GossipNode {
    * Only after the input that told of it has ended.
    */
   private void nameLost(MemberAddress rival) {
+    context.runOnContext(
+        later -> {
+          if (stage != Stage.RUNNING) {
+            return;
+          }
+          if (mayRename()) {
+            rename(rival);
+          } else {
+            stopWithoutName(address(), rival);
+          }
+        });
+  }
+
+  private boolean mayRename() {
+    return setup.generated(name())
+        && !parts.leave().begun()
+        && !PeerLifecycle.of(vertx, options.getAddress()).nameFixed();
+  }
+
+  /** Starts a new run under another generated name. */
+  private void rename(MemberAddress rival) {
+    String taken = name();
+    MemberAddress own = address();
+    NameChange change = new NameChange(peer, actualPort());
+    SavedStateLoader renamed = any -> change.open(context, store, setup, SECURE).map(Optional::of);
+    Promise<Void> done = Promise.promise();
+    renaming = done.future();
+    stage = Stage.STARTING;
+    run = newRun();
+    Future.fromCompletionStage(endRun().toCompletionStage(), context)
+        .compose(ended -> startHere(renamed, parts.keys(), Optional.of(change)))
+        .onComplete(
+            (running, failure) -> {
+              if (failure == null) {
+                LOG.warn(
+                    "The generated name {} is already used by the live member at {}, so this peer is now named {}",
+                    Printable.of(taken),
+                    rival,
+                    Printable.of(name()));
+
+              } else if (stage == Stage.STARTING) {
+                LOG.warn("Cannot replace the generated name: {}", failure.getMessage());
+                stopWithoutName(own, rival);
+              }
+              done.complete();
+            });
+  }
+
+  private void stopWithoutName(MemberAddress own, MemberAddress rival) {
     fate =
         "the name "
             + name()
             + " is already used by the live member at "
             + rival
-            + ", so this peer has stopped; restart it with a different name (option name)";
+            + ", so this peer has stopped; restart it "
+            + (setup.generated(name())
+                ? "to generate another name"
+                : "with a different name (option name)");
     LOG.error(Printable.of(fate));
-    context.runOnContext(
-        later -> {
-          if (stage == Stage.RUNNING) {
-            closeHere();
-            parts.listener().nameLost(name(), address(), rival);
-          }
-        });
+    closeHere();
+    parts.listener().nameLost(name(), own, rival);
   }
 
   /** Answered after the input that brought the question has ended. */

@@ -19,6 +19,7 @@ import io.vertx.core.net.NetSocket;
 import java.net.Inet4Address;
 import java.net.InetAddress;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -60,7 +61,7 @@ final class NodeStart {
       Optional<Signer> signer) {}
 
   /** If a step fails, {@link #close} frees the ports. */
-  Future<Started> steps(SavedStateLoader memory) {
+  Future<Started> steps(SavedStateLoader memory, int port) {
     if (options.isSigned()) {
       // Beside the steps, as it takes about as long as they do.
       Workers.COMPUTE.run(context, SigningKey::load);
@@ -69,14 +70,12 @@ final class NodeStart {
         .seeds()
         .lookUp(options.getHost())
         .map(NodeStart::preferred)
-        .compose(host -> bind(host).compose(ports -> describe(ports, host, memory)));
+        .compose(host -> bind(host, port).compose(ports -> describe(ports, host, memory)));
   }
 
-  private Future<PortPair> bind(InetAddress host) {
+  private Future<PortPair> bind(InetAddress host, int port) {
     needOpen();
-    binding =
-        PortPair.bind(
-            vertx, resources, host, options.getPort(), this::accept, parts.packets()::received);
+    binding = PortPair.bind(vertx, resources, host, port, this::accept, parts.packets()::received);
     return binding;
   }
 
@@ -107,13 +106,14 @@ final class NodeStart {
     return dialect == Dialect.SERF ? new SerfTags() : new PlainTags();
   }
 
-  PeerConfig config(Started started, ProtocolConfig protocol, PeerSetup setup) {
+  PeerConfig config(
+      Started started, ProtocolConfig protocol, PeerSetup setup, Map<String, String> tags) {
     Remembered remembered = started.remembered();
     return new PeerConfig(
         started.name(),
         started.address(),
         remembered.incarnation(),
-        options.getTags(),
+        tags,
         options.toDialect(),
         protocol,
         options.getSeeds(),

@@ -35,10 +35,14 @@ final class PeerSetup {
 
   private List<MemberAddress> ignored = List.of();
 
+  /** Whether this run or an earlier one was given its name. */
+  private boolean nameConfigured;
+
   PeerSetup(GossipOptions options, @Nullable LocalBus bus) {
     this.options = options;
     this.addresses = new SetupAddresses(options.getAddress());
     this.bus = bus;
+    this.nameConfigured = options.getName() != null;
   }
 
   /** Reads the record, after the store has been opened. Never fails. */
@@ -69,6 +73,7 @@ final class PeerSetup {
     JsonObject setup = reply.getJsonObject("setup");
     seeds = setup.containsKey("seeds") ? texts(setup, "seeds") : null;
     ignored = texts(setup, "ignored").stream().map(MemberAddress::parse).toList();
+    nameConfigured |= setup.getBoolean("nameConfigured", false);
   }
 
   private static List<String> texts(JsonObject json, String field) {
@@ -91,6 +96,16 @@ final class PeerSetup {
     return stored.state().stream().filter(entry -> !entry.peer().equals(stored.name())).toList();
   }
 
+  /** Whether no user has chosen this name. For a store of 0.5.0 or earlier, only its form tells. */
+  boolean generated(String name) {
+    return !nameConfigured && DefaultName.matches(name);
+  }
+
+  /** Lets the store accept another name. */
+  Future<?> rename(String name) {
+    return request(addresses.rename(), JsonObject.of("name", name));
+  }
+
   /** The stored state to start with, which omits what may belong to another cluster. */
   List<StateEntry> state(Remembered stored) {
     return seedsReplaced(stored)
@@ -100,6 +115,7 @@ final class PeerSetup {
 
   /** Tells a peer that is about to start what has changed, and updates the record. */
   void prepare(Peer peer, Remembered stored, NodeParts parts) {
+
     peer.ignore(ignored);
     if (seedsReplaced(stored)) {
       LOG.info(
@@ -135,6 +151,7 @@ final class PeerSetup {
   private Future<?> save() {
     JsonObject setup =
         new JsonObject()
+            .put("nameConfigured", nameConfigured)
             .put("seeds", new JsonArray(Objects.requireNonNull(seeds)))
             .put("ignored", new JsonArray(ignored.stream().map(MemberAddress::toString).toList()));
     return request(addresses.save(), setup);

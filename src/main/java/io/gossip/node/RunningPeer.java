@@ -93,7 +93,6 @@ final class RunningPeer {
     witnesses = new EvidenceQueries(peer, effects, parts);
     parts.inputs().attach(peer, effects);
     peer.start(now(), effects);
-    deleteTransientKeys();
     parts.advertised().watch(parts.inputs()::moved);
     parts.inbound().serveWaiting();
   }
@@ -273,7 +272,7 @@ final class RunningPeer {
             });
   }
 
-  private void deleteTransientKeys() {
+  void deleteTransientKeys() {
     for (String key : TransientKeys.of(name(), peer.state().list(now()))) {
       peer.state().delete(now(), key, effects);
     }

@@ -32,6 +32,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.function.BiConsumer;
+import java.util.function.BooleanSupplier;
 import java.util.function.ObjLongConsumer;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
@@ -130,6 +131,11 @@ public final class Peer {
    */
   public void signing(Signer signer, Map<String, Bytes> listed) {
     swim.signing(signer, listed);
+  }
+
+  /** See {@link Swim#yieldsName}. */
+  public void yieldsName(BooleanSupplier yields) {
+    swim.yieldsName(yields);
   }
 
   /** See {@link Swim#ignore}. */

@@ -31,6 +31,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiConsumer;
+import java.util.function.BooleanSupplier;
 import java.util.function.ObjLongConsumer;
 import java.util.random.RandomGenerator;
 
@@ -90,6 +91,11 @@ public final class Swim {
   /** Sets the fine clock that round trips are measured with; called before each input. */
   public void at(long nanos) {
     core.nanos(nanos);
+  }
+
+  /** Sets whether this peer restarts under another name if its own is taken; before the start. */
+  public void yieldsName(BooleanSupplier yields) {
+    core.self().yieldsName(yields);
   }
 
   /** See {@link PreviousCluster#ignore}; before the start. */

@@ -175,7 +175,11 @@ final class FallbackStore implements PeerStore {
     return event.run() + ":" + event.seq();
   }
 
-  private static Future<Void> sameName(Optional<Identity> found, Optional<Identity> kept) {
+  private Future<Void> sameName(Optional<Identity> found, Optional<Identity> kept) {
+    if (found.map(Identity::name).equals(there.identity().map(Identity::name))) {
+      return Future
+          .succeededFuture(); // The peer may have replaced the name that it loaded from there.
+    }
     return found.isPresent() && kept.isPresent() && !found.get().name().equals(kept.get().name())
         ? Future.failedFuture(
             new IOException(

@@ -176,6 +176,12 @@ final class Keeper {
     return replace(opened().withSetup(JsonFormat.text(Requests.object(body))));
   }
 
+  /** Serves {@link SetupAddresses#rename}. The next {@link #open} writes the name. */
+  Future<JsonObject> rename(Object body) {
+    identity = Optional.of(opened().renamed(Requests.member(body)));
+    return Future.succeededFuture(new JsonObject());
+  }
+
   private Identity opened() {
     return identity
         .filter(known -> served)

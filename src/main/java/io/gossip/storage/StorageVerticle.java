@@ -159,6 +159,7 @@ public final class StorageVerticle extends VerticleBase {
             bus.serve(addresses.storageState(), ready::keepState),
             bus.serve(setup.load(), ready::loadSetup),
             bus.serve(setup.save(), ready::saveSetup),
+            bus.serve(setup.rename(), ready::rename),
             bus.serve(addresses.why(), ready::why),
             bus.serve(addresses.history(), ready::history),
             bus.serve(

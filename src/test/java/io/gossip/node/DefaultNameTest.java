@@ -1,14 +1,29 @@
 package io.gossip.node;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.net.UnknownHostException;
+import java.util.List;
 import java.util.Map;
+import java.util.Random;
 import org.junit.jupiter.api.Test;
 
 class DefaultNameTest {
+  @Test
+  void aTakenNameGetsARandomPartOnlyIfItIsThatOfThisHost() {
+    Random random = new Random(1);
+    assertEquals("b-vertx-7946", DefaultName.insteadOf("a-vertx-7946", "b", 7946, random));
+    for (String host : List.of("a", "a".repeat(80))) {
+      String name = DefaultName.insteadOf(DefaultName.of(host, 7946), host, 7946, random);
+      assertTrue(name.matches("a+-[0-9a-f]{6}-vertx-7946"), name);
+      assertTrue(DefaultName.matches(name));
+    }
+    assertFalse(DefaultName.matches("ann"));
+  }
+
   @Test
   void startsWithTheHostAndEndsWithThePort() {
     assertEquals("web-7-vertx-7946", DefaultName.of("web-7", 7946));

@@ -121,6 +121,18 @@ class FallbackStoreTest extends PeerStoreContract {
     assertEquals(1, closed.get());
   }
 
+  @Test
+  void aNameThatWasReplacedInMemoryReachesTheRealStore() throws Exception {
+    Identity copied = new Identity("copied", 7, "key");
+    await(file.write(Batch.of(copied)));
+    FallbackStore standIn = standIn(60_000, new MemoryStore(Optional.of(copied), List.of(), 50));
+    await(standIn.write(Batch.of(copied.renamed("own"))));
+    opening.complete(real);
+    disk.complete();
+    await(standIn.close(10));
+    assertEquals(Optional.of(new Identity("own", 7)), await(file.identity()));
+  }
+
   /** It was loaded from the real store, which still has it. */
   @Test
   void dataThatWasDeletedMeanwhileDoesNotReturn() throws Exception {

@@ -35,6 +35,8 @@ public final class PeerLifecycle implements Shareable {
   private final List<LeaveHook> lastHooks = new CopyOnWriteArrayList<>();
   private final AtomicReference<@Nullable Supplier<Future<Void>>> join = new AtomicReference<>();
 
+  private volatile boolean nameFixed;
+
   private PeerLifecycle() {}
 
   /** Returns the lifecycle of the peer with this address prefix, whether or not it is deployed. */
@@ -43,6 +45,15 @@ public final class PeerLifecycle implements Shareable {
         .sharedData()
         .<String, PeerLifecycle>getLocalMap(PeerLifecycle.class.getName())
         .computeIfAbsent(prefix, any -> new PeerLifecycle());
+  }
+
+  /** Keeps the peer from replacing a generated name, because a Vert.x node ID now contains it. */
+  public void fixName() {
+    nameFixed = true;
+  }
+
+  public boolean nameFixed() {
+    return nameFixed;
   }
 
   /** Adds a hook for every later leave, and returns an action that removes it. */

@@ -13,6 +13,11 @@ public record SetupAddresses(String prefix) {
     return prefix + ".storage.setup.load";
   }
 
+  /** Takes the {@code name} that replaces a generated one. Open the store again afterwards. */
+  public String rename() {
+    return prefix + ".storage.setup.rename";
+  }
+
   /** Takes the record, and replies when it is on disk. */
   public String save() {
     return prefix + ".storage.setup.save";

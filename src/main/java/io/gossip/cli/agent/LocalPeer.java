@@ -99,7 +99,7 @@ public final class LocalPeer {
       String address = settings.gossip().getAddress();
       scripts =
           QueryScripts.serve(
-              vertx, address, name(), settings.onQuery(), settings.gossip().getEncrypt());
+              vertx, address, this::name, settings.onQuery(), settings.gossip().getEncrypt());
     }
   }
 

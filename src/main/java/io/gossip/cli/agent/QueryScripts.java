@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -29,12 +30,12 @@ final class QueryScripts {
   /** An encoded answer may take 1,024 bytes; this much is not payload, and the own name. */
   private static final int ANSWER_BYTES = 1024 - 64;
 
-  private final String self;
+  private final Supplier<String> self;
   private final WorkerExecutor workers;
   private final AtomicInteger accepted = new AtomicInteger();
   private final List<QueryScript> scripts = new ArrayList<>();
 
-  private QueryScripts(Vertx vertx, String self) {
+  private QueryScripts(Vertx vertx, Supplier<String> self) {
     this.self = self;
     this.workers = vertx.createSharedWorkerExecutor("on-query", AT_ONCE);
   }
@@ -50,7 +51,7 @@ final class QueryScripts {
   static QueryScripts serve(
       Vertx vertx,
       String address,
-      String self,
+      Supplier<String> self,
       Map<String, String> commands,
       @Nullable String key) {
     QueryScripts scripts = new QueryScripts(vertx, self);
@@ -98,7 +99,7 @@ final class QueryScripts {
       throw FailureCode.NO_ANSWER.failure("the query expired while all handlers were busy");
     }
     try {
-      int limit = ANSWER_BYTES - Bytes.ofText(self).length();
+      int limit = ANSWER_BYTES - Bytes.ofText(self.get()).length();
       return Bytes.wrap(
           script.run(
               query.payload().toArray(),
@@ -115,7 +116,7 @@ final class QueryScripts {
     for (String prefix : List.of("SERF_", "GOSSIP_")) {
       environment.put(prefix + "EVENT", "query");
       environment.put(prefix + "QUERY_NAME", query.name());
-      environment.put(prefix + "SELF_NAME", self);
+      environment.put(prefix + "SELF_NAME", self.get());
     }
     environment.put("GOSSIP_QUERY_FROM", Printable.of(query.from()));
     return environment;

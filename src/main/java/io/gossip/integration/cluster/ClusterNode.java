@@ -2,6 +2,7 @@ package io.gossip.integration.cluster;
 
 import io.gossip.bus.VertxNode;
 import io.gossip.bus.internal.Monitoring;
+import io.gossip.bus.internal.PeerLifecycle;
 import io.gossip.integration.cluster.eventbus.BusAddress;
 import io.gossip.integration.cluster.eventbus.BusMonitor;
 import io.gossip.integration.cluster.eventbus.BusProbe;
@@ -68,6 +69,7 @@ final class ClusterNode {
     this.raft = raft;
     this.peer = peer;
     this.nodes = nodes;
+    PeerLifecycle.of(peer.vertx(), peer.addresses().prefix()).fixName();
     this.run = peer.node().run();
     this.id = VertxNode.id(peer.node().name(), run);
     this.own = new OwnRegistrations(peer.vertx(), id, run, nodes, peer::write);

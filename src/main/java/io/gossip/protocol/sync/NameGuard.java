@@ -64,7 +64,9 @@ public final class NameGuard {
   /** Joins the cluster at an address, unless the name is in use there. */
   void join(MemberAddress to, long join, boolean alias, Effects out) {
     Attempt attempt = new Attempt(to, join, alias);
-    if (context.layer().guardsName() || (alias && join == 0 && inGroup())) {
+    if (context.layer().guardsName()
+        || context.self().yieldsName()
+        || (alias && join == 0 && inGroup())) {
       PushPull question = PushPull.about(context.self().name);
       looks.put(streams.open(Streams.Purpose.NAME_LOOK, to, question, out), attempt);
     } else {
@@ -152,7 +154,9 @@ public final class NameGuard {
   private void taken(Rival rival, Attempts attempts, Effects out) {
     MemberAddress owner = rival.held().address();
     Attempt attempt = rival.attempt();
-    if (attempt.join() != 0) {
+    if (context.self().yieldsName() && !inGroup()) {
+      out.nameTaken(owner);
+    } else if (attempt.join() != 0) {
       end(
           attempt,
           "the name " + context.self().name + " is already used by the live member at " + owner,

@@ -133,12 +133,16 @@ public final class PushPulls {
     NodeState named = joinVerifier.named(exchange);
     boolean rival =
         named != null
-            && core.layer().guardsName()
+            && (core.layer().guardsName() || core.self().yieldsName())
             && !core.self().merged()
             && JoinVerifier.present(named)
             && !named.address().samePlace(core.self().address())
             && core.self().entry().incarnation() <= named.incarnation();
     return rival ? named : null;
+  }
+
+  private String nameUsedBy(NodeState rival) {
+    return "the name " + core.self().name + " is already used by the member at " + rival.address();
   }
 
   /**
@@ -154,10 +158,7 @@ public final class PushPulls {
     if (rival != null) {
       out.refused(Refusal.CONFLICT, from);
       out.conflicted(core.self().name, core.self().address(), rival.address());
-      return "the name "
-          + core.self().name
-          + " is already used by the member at "
-          + rival.address();
+      return nameUsedBy(rival);
     }
     if (!exchange.join()) {
       joinVerifier.told(now, exchange, from, out);
@@ -200,6 +201,11 @@ public final class PushPulls {
   public String mergeAnswer(
       long now, PushPull exchange, MemberAddress from, boolean join, Effects out) {
 
+    NodeState rival = core.self().yieldsName() ? rival(exchange) : null;
+    if (rival != null) {
+      // Copies that start together all find the name free. The next attempt finds it taken.
+      return nameUsedBy(rival);
+    }
     boolean newcomer =
         core.config().spreading().tree() && !core.self().arrived() && fromOneOfOurs(exchange, from);
     core.rumours().silent(newcomer || core.self().refused());

@@ -2,6 +2,7 @@ package io.gossip.protocol.table;
 
 import io.gossip.member.Bytes;
 import io.gossip.member.MemberAddress;
+import java.util.function.BooleanSupplier;
 
 /** Who this peer is, and whether it is on its way out. */
 public final class Self {
@@ -34,6 +35,9 @@ public final class Self {
 
   /** Whether another has told us who is in our group. */
   private boolean arrived;
+
+  /** Whether this peer takes another name if a live member has its own. */
+  private BooleanSupplier yieldsName = () -> false;
 
   public Self(String name, Bytes versions) {
     this.name = name;
@@ -99,6 +103,14 @@ public final class Self {
 
   public void agreed(boolean agreed) {
     this.agreed = agreed;
+  }
+
+  public boolean yieldsName() {
+    return yieldsName.getAsBoolean();
+  }
+
+  public void yieldsName(BooleanSupplier yieldsName) {
+    this.yieldsName = yieldsName;
   }
 
   public boolean ownSeed() {

@@ -40,7 +40,8 @@ public final class SqliteStore implements PeerStore {
       "insert into identity (one, name, reserved, signing_key, setup, opened_at)"
           + " values (1, ?, ?, ?, ?, unixepoch() * 1000)"
           + " on conflict (one) do update set reserved = max(reserved, excluded.reserved),"
-          + " signing_key = coalesce(signing_key, excluded.signing_key),"
+          + " name = excluded.name, signing_key = coalesce("
+          + "case when name = excluded.name then signing_key end, excluded.signing_key),"
           + " setup = excluded.setup, opened_at = excluded.opened_at";
 
   private static final String SAVE_PEER =

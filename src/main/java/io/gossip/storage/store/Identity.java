@@ -7,7 +7,7 @@ import java.util.Optional;
 /**
  * Who this peer is, as the store holds it.
  *
- * @param name never changes in one store
+ * @param name changes only if it was generated and another member has it
  * @param reserved highest incarnation that may be in use; the next start begins above it
  * @param signingKey its key pair in base64, a secret; empty if it signs nothing
  * @param setup the peer's record of its configuration, as JSON; empty if there is none
@@ -26,6 +26,11 @@ public record Identity(String name, long reserved, String signingKey, String set
 
   public Identity(String name, long reserved, String signingKey) {
     this(name, reserved, signingKey, "");
+  }
+
+  /** Drops the key pair, which the member with the old name also has if the store is a copy. */
+  public Identity renamed(String next) {
+    return new Identity(next, reserved, "", setup);
   }
 
   public Identity withSetup(String next) {

@@ -251,7 +251,11 @@ public final class MemoryStore implements PeerStore {
 
   private void raise(Identity next) {
     long reserved = Math.max(next.reserved(), identity.map(Identity::reserved).orElse(0L));
-    String key = identity.map(Identity::signingKey).orElse("");
+    String key =
+        identity
+            .filter(known -> known.name().equals(next.name()))
+            .map(Identity::signingKey)
+            .orElse("");
     identity =
         Optional.of(
             new Identity(next.name(), reserved, key, next.setup()).keeping(next.signingKey()));

@@ -130,12 +130,13 @@ class QueryScriptsTest {
   void aCommandDoesNotInheritTheKeyUnderAnyName() throws Exception {
     // A test cannot set a variable, so an existing one plays the key.
     String key = System.getenv("HOME");
-    scripts = QueryScripts.serve(vertx, "scripts", "me", Map.of("load", "printf [$HOME]"), key);
+    scripts =
+        QueryScripts.serve(vertx, "scripts", () -> "me", Map.of("load", "printf [$HOME]"), key);
     assertEquals("[]", text(ask("", 10_000)));
   }
 
   private void serve(String command) {
-    scripts = QueryScripts.serve(vertx, "scripts", "me", Map.of("load", command), null);
+    scripts = QueryScripts.serve(vertx, "scripts", () -> "me", Map.of("load", command), null);
   }
 
   private Future<JsonObject> ask(String payload, long millis) {
