@@ -219,7 +219,9 @@ public final class Peer {
         now,
         out,
         door -> {
-          if (request instanceof Notice notice) {
+          if (swim.refuses(from, request)) {
+            out.closeStream(token);
+          } else if (request instanceof Notice notice) {
             out.closeStream(token);
             messages.received(notice, from, out);
           } else if (request instanceof StateMessage about) {

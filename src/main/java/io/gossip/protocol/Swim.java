@@ -108,6 +108,11 @@ public final class Swim {
     rules.previous().seedsReplaced(settled);
   }
 
+  /** See {@link PreviousCluster#refuses}. */
+  public boolean refuses(MemberAddress from, GossipMessage request) {
+    return rules.previous().refuses(from, request);
+  }
+
   /** Whether this peer has rejoined its stored members because its new seeds were dead. */
   public boolean inPreviousCluster() {
     return rules.previous().returned();
@@ -213,10 +218,7 @@ public final class Swim {
 
   public void streamReceived(
       long now, long token, MemberAddress from, GossipMessage request, Effects out) {
-    if (rules.previous().refuses(from, request)) {
-      out.closeStream(token);
-      return;
-    }
+
     core.health().messageReceived(now);
     core.health().contactConfirmed(now);
     rules.server().received(now, token, from, request, out);

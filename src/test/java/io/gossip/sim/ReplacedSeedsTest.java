@@ -10,6 +10,7 @@ import io.gossip.peer.Peer;
 import io.gossip.protocol.ProtocolConfig;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Consumer;
@@ -109,6 +110,16 @@ class ReplacedSeedsTest {
     sim.crash("mover");
     restart("mover", peer -> peer.ignore(ignored));
     assertMoved();
+  }
+
+  @Test
+  void aClusterThatHasNotNoticedTheRestartPassesNoStateOn() {
+    seedLeadsTo("prod");
+    sim.crash("mover");
+    restartWithNewSeed("mover");
+    sim.peer("test").state().setAll(Map.of("database", "1".repeat(5_000)), 5_000, missing -> {});
+    assertMoved();
+    assertNull(sim.peer("mover").state().get("test", "database"));
   }
 
   @Test

@@ -136,7 +136,8 @@ public final class PreviousCluster {
           .map(speaker -> ignores(speaker.address()))
           .orElseGet(() -> ignoresHost(from));
     }
-    return false;
+    // The remaining pings and exchanges are joins, or come from commands that only read.
+    return !(request instanceof Ping || request instanceof PushPull) && ignoresHost(from);
   }
 
   /**
