@@ -192,8 +192,9 @@ final class BusService {
     return Joins.joinAll(hosts, Joins.BATCH_MILLIS, node::join).map(JoinResult::toJson);
   }
 
-  private static Future<JsonObject> tagsReply(Future<Map<String, String>> tags) {
-    return tags.map(set -> new JsonObject().put("tags", new JsonObject(Map.copyOf(set))));
+  private Future<JsonObject> tagsReply(Future<Map<String, String>> tags) {
+    return tags.map(set -> new JsonObject().put("tags", new JsonObject(Map.copyOf(set))))
+        .compose(reply -> onceStored(node.tagsStored(), reply));
   }
 
   private Future<Void> leave() {

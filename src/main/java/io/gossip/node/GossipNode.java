@@ -251,11 +251,7 @@ public final class GossipNode {
               parts.packets().attach(found.ports().socket());
               peer =
                   new RunningPeer(
-                      start.config(
-                          found,
-                          budget,
-                          setup,
-                          change.map(NameChange::tags).orElseGet(options::getTags)),
+                      start.config(found, budget, setup),
                       run,
                       new SplittableRandom(SECURE.nextLong()),
                       NodeStart.tagCodec(options.toDialect()),
@@ -417,12 +413,14 @@ public final class GossipNode {
    * if they are too large.
    */
   public Future<Map<String, String>> setTags(Map<String, String> tags) {
-    return get(peer -> peer.setTags(tags));
+    return get(peer -> setup.tagsChanged(peer.setTags(tags)));
   }
 
   /** Changes some of this peer's tags atomically, and returns all. Fails like {@link #setTags}. */
   public Future<Map<String, String>> updateTags(TagUpdate update) {
-    return get(running -> running.setTags(update.applyTo(running.peer().tags(running.now()))));
+    return get(
+        running ->
+            setup.tagsChanged(running.setTags(update.applyTo(running.peer().tags(running.now())))));
   }
 
   /**
@@ -701,6 +699,11 @@ public final class GossipNode {
           }
         });
     return promise.future();
+  }
+
+  /** See {@link PeerSetup#tagsStored}; on the node's context only. */
+  Future<?> tagsStored() {
+    return setup.tagsStored();
   }
 
   MemberCalls calls() {

@@ -6,21 +6,20 @@ import io.gossip.member.StateEntry;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
 /**
- * Carries a peer's port, tags and keys over to its next run, when it gives up a generated name that
+ * Carries a peer's port and keys over to its next run, when it gives up a generated name that
  * another member has. Used on the node's context only.
  */
 @NullMarked
 final class NameChange {
   private final String taken;
   private final int port;
-  private final Map<String, String> tags;
+
   private final List<StateEntry> keys;
   private final List<Member> members;
   private final NodeListener listener;
@@ -29,7 +28,7 @@ final class NameChange {
   NameChange(RunningPeer running, int port) {
     this.taken = running.name();
     this.port = port;
-    this.tags = running.peer().tags(running.now());
+
     this.keys =
         running.peer().state().list(running.now()).stream()
             .filter(entry -> entry.peer().equals(taken))
@@ -41,10 +40,6 @@ final class NameChange {
 
   int port() {
     return port;
-  }
-
-  Map<String, String> tags() {
-    return tags;
   }
 
   /** Chooses the new name, and opens the store under it. */

@@ -19,7 +19,6 @@ import io.vertx.core.net.NetSocket;
 import java.net.Inet4Address;
 import java.net.InetAddress;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -106,14 +105,13 @@ final class NodeStart {
     return dialect == Dialect.SERF ? new SerfTags() : new PlainTags();
   }
 
-  PeerConfig config(
-      Started started, ProtocolConfig protocol, PeerSetup setup, Map<String, String> tags) {
+  PeerConfig config(Started started, ProtocolConfig protocol, PeerSetup setup) {
     Remembered remembered = started.remembered();
     return new PeerConfig(
         started.name(),
         started.address(),
         remembered.incarnation(),
-        tags,
+        setup.tags(),
         options.toDialect(),
         protocol,
         options.getSeeds(),

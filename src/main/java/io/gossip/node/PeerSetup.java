@@ -9,7 +9,9 @@ import io.vertx.core.Future;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
+import java.util.TreeMap;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -38,10 +40,15 @@ final class PeerSetup {
   /** Whether this run or an earlier one was given its name. */
   private boolean nameConfigured;
 
+  private boolean keepTags;
+  private Map<String, String> tags;
+  private Future<?> tagsStored = Future.succeededFuture();
+
   PeerSetup(GossipOptions options, @Nullable LocalBus bus) {
     this.options = options;
     this.addresses = new SetupAddresses(options.getAddress());
     this.bus = bus;
+    this.tags = options.getTags();
     this.nameConfigured = options.getName() != null;
   }
 
@@ -74,6 +81,10 @@ final class PeerSetup {
     seeds = setup.containsKey("seeds") ? texts(setup, "seeds") : null;
     ignored = texts(setup, "ignored").stream().map(MemberAddress::parse).toList();
     nameConfigured |= setup.getBoolean("nameConfigured", false);
+    keepTags = reply.getBoolean("keepTags");
+    if (keepTags && setup.containsKey("tags")) {
+      tags = KeptTags.restore(setup.getJsonObject("tags"), options);
+    }
   }
 
   private static List<String> texts(JsonObject json, String field) {
@@ -104,6 +115,25 @@ final class PeerSetup {
   /** Lets the store accept another name. */
   Future<?> rename(String name) {
     return request(addresses.rename(), JsonObject.of("name", name));
+  }
+
+  /** The tags to start with. */
+  Map<String, String> tags() {
+    return tags;
+  }
+
+  /** Records tags that were set at run time, and returns them. */
+  Map<String, String> tagsChanged(Map<String, String> current) {
+    tags = new TreeMap<>(current);
+    if (keepTags) {
+      tagsStored = save();
+    }
+    return current;
+  }
+
+  /** Completes when the last change of the tags is on disk, or at once if tags are not kept. */
+  Future<?> tagsStored() {
+    return tagsStored;
   }
 
   /** The stored state to start with, which omits what may belong to another cluster. */
@@ -154,6 +184,9 @@ final class PeerSetup {
             .put("nameConfigured", nameConfigured)
             .put("seeds", new JsonArray(Objects.requireNonNull(seeds)))
             .put("ignored", new JsonArray(ignored.stream().map(MemberAddress::toString).toList()));
+    if (keepTags) {
+      setup.put("tags", KeptTags.encode(tags, options));
+    }
     return request(addresses.save(), setup);
   }
 

@@ -168,7 +168,8 @@ final class Keeper {
   Future<JsonObject> loadSetup(Object body) {
     String setup = opened().setup();
     return Future.succeededFuture(
-        JsonObject.of("setup", setup.isEmpty() ? new JsonObject() : JsonFormat.object(setup)));
+        JsonObject.of("setup", setup.isEmpty() ? new JsonObject() : JsonFormat.object(setup))
+            .put("keepTags", options.isKeepTags()));
   }
 
   /** Serves {@link SetupAddresses#save}. */

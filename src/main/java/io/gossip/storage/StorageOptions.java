@@ -42,6 +42,7 @@ public final class StorageOptions {
   private int batchMillis = DEFAULT_BATCH_MILLIS;
   private int queueLimit = DEFAULT_QUEUE_LIMIT;
   private int incarnationBlock = DEFAULT_INCARNATION_BLOCK;
+  private boolean keepTags;
 
   /** Creates the default options. */
   public StorageOptions() {}
@@ -56,6 +57,7 @@ public final class StorageOptions {
     batchMillis = other.batchMillis;
     queueLimit = other.queueLimit;
     incarnationBlock = other.incarnationBlock;
+    keepTags = other.keepTags;
   }
 
   /**
@@ -174,6 +176,20 @@ public final class StorageOptions {
    */
   public StorageOptions setIncarnationBlock(int incarnationBlock) {
     this.incarnationBlock = OptionRule.range("incarnationBlock", incarnationBlock, 2, 1_000_000);
+    return this;
+  }
+
+  public boolean isKeepTags() {
+    return keepTags;
+  }
+
+  /**
+   * Whether tags that were set or removed at run time stay so after a restart. A tag whose
+   * configured value has changed since the last start follows the configuration. Defaults to {@code
+   * false}, so that the peer starts with its configured tags.
+   */
+  public StorageOptions setKeepTags(boolean keepTags) {
+    this.keepTags = keepTags;
     return this;
   }
 }

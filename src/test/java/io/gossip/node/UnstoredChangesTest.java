@@ -56,11 +56,15 @@ class UnstoredChangesTest {
   @Test
   void aStoreThatCouldNotBeOpenedMarksEveryChange() throws Exception {
     Files.writeString(folder.resolve("data"), "a file in place of the directory");
+    storage.setKeepTags(true);
     rig.start(StoredPeers.options("a"));
     assertEquals(false, rig.request("a.state.set", SET).getValue("stored"));
     JsonObject deleted = rig.request("a.state.delete", JsonObject.of("key", "k"));
     Schemas.assertValid("state-delete-answer", deleted);
     assertEquals(false, deleted.getValue("stored"));
+    JsonObject tags = rig.request("a.tags", JsonObject.of("tags", JsonObject.of("weight", "0")));
+    Schemas.assertValid("tags-answer", tags);
+    assertEquals(false, tags.getValue("stored"));
   }
 
   @Test

@@ -12,7 +12,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 class StorageOptionsTest {
   private static final String ALL =
       "{\"address\":\"a\",\"kind\":\"memory\",\"file\":\"f.db\",\"historyDays\":1,"
-          + "\"historyMaxEvents\":0,\"batchMillis\":2,\"queueLimit\":10,\"incarnationBlock\":3}";
+          + "\"historyMaxEvents\":0,\"batchMillis\":2,\"queueLimit\":10,\"incarnationBlock\":3,"
+          + "\"keepTags\":true}";
 
   @Test
   void jsonAndCopyKeepEveryValue() {
@@ -34,7 +35,8 @@ class StorageOptionsTest {
             .setHistoryMaxEvents(0)
             .setBatchMillis(2)
             .setQueueLimit(10)
-            .setIncarnationBlock(3);
+            .setIncarnationBlock(3)
+            .setKeepTags(true);
     assertEquals(new JsonObject(ALL), options.toJson());
   }
 

@@ -8,7 +8,9 @@ import org.jspecify.annotations.NullMarked;
  */
 @NullMarked
 public record SetupAddresses(String prefix) {
-  /** Takes no fields, and replies with the record in the field {@code setup}. */
+  /**
+   * Takes no fields, and replies with the record as {@code setup}, and the option {@code keepTags}.
+   */
   public String load() {
     return prefix + ".storage.setup.load";
   }
