@@ -142,13 +142,20 @@ public final class GossipVerticle extends VerticleBase {
 
   private Future<Void> close() {
     withdrawCalls.run();
+    Monitoring.of(vertx, options.getAddress()).storeMissed(false);
     return service.close();
   }
 
   private SavedStateLoader memory(LocalBus bus, Addresses addresses) {
-    return options.isStorage()
-        ? new Store(vertx, bus, addresses, options.isSigned() && options.getSigningKey() == null)
-        : name -> Future.succeededFuture(Optional.of(Remembered.NOTHING));
+    Optional<Remembered> nothing = Optional.of(Remembered.NOTHING);
+    if (!options.isStorage()) {
+      return name -> Future.succeededFuture(nothing);
+    }
+    Store store =
+        new Store(vertx, bus, addresses, options.isSigned() && options.getSigningKey() == null);
+    Monitoring monitoring = Monitoring.of(vertx, addresses.prefix());
+    return name ->
+        store.open(name).onSuccess(found -> monitoring.storeMissed(found.equals(nothing)));
   }
 
   /**
@@ -157,6 +164,7 @@ public final class GossipVerticle extends VerticleBase {
    */
   @Override
   public Future<?> stop() {
+
     return lifecycle().leave(node::leave).eventually(this::close);
   }
 

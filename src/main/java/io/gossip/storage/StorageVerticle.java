@@ -5,6 +5,7 @@ import io.gossip.bus.FailureCode;
 import io.gossip.bus.HistoryNote;
 import io.gossip.bus.LocalBus;
 import io.gossip.bus.Requests;
+import io.gossip.bus.internal.Monitoring;
 import io.gossip.bus.internal.SetupAddresses;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
@@ -150,6 +151,7 @@ public final class StorageVerticle extends VerticleBase {
     Addresses addresses = new Addresses(options.getAddress());
     SetupAddresses setup = new SetupAddresses(addresses.prefix());
     LocalBus bus = new LocalBus(vertx);
+    DeploymentOrder order = new DeploymentOrder(Monitoring.of(vertx, addresses.prefix()));
     consumers = new ArrayList<>(HistoryNote.listen(bus, addresses, clock, ready::noted));
     consumers.addAll(
         List.of(
@@ -175,10 +177,16 @@ public final class StorageVerticle extends VerticleBase {
                 addresses.storageStats(),
                 body -> {
                   Requests.empty(body);
-                  return Future.succeededFuture(ready.stats());
+                  return Future.succeededFuture(order.addTo(ready.stats()));
                 })));
     vertx.setPeriodic(PRUNE_MILLIS, due -> ready.prune());
-    vertx.setPeriodic(StoreWatch.TICK_MILLIS, due -> ready.verify());
+    order.check();
+    vertx.setPeriodic(
+        StoreWatch.TICK_MILLIS,
+        due -> {
+          ready.verify();
+          order.check();
+        });
     vertx.setPeriodic(LOOK_MILLIS, due -> ready.lookAtViews());
   }
 }

@@ -25,6 +25,7 @@ public final class Monitoring implements Shareable {
   private final LongSupplier clock;
   private final LocalServices services;
   private volatile Shortages shortages = Shortages.NONE;
+  private volatile boolean storeMissed;
 
   public Monitoring() {
     this(() -> TimeUnit.NANOSECONDS.toMillis(System.nanoTime()));
@@ -81,6 +82,15 @@ public final class Monitoring implements Shareable {
 
   public void shortages(Shortages current) {
     shortages = current;
+  }
+
+  /** Whether the running peer looked for a store when it started, and found none. */
+  public boolean storeMissed() {
+    return storeMissed;
+  }
+
+  public void storeMissed(boolean missed) {
+    storeMissed = missed;
   }
 
   /** The current problems of this member. Those of the sources come first, as likely causes. */
