@@ -253,13 +253,19 @@ public final class Peer {
 
   /** A stream that we opened came to nothing. */
   public void streamFailed(long now, long token, StreamFailure why, PeerEffects out) {
+    streamFailed(now, token, why, "", out);
+  }
+
+  /** The same with an explanation for operators, which may be empty. */
+  public void streamFailed(
+      long now, long token, StreamFailure why, String detail, PeerEffects out) {
     inputs.run(
         now,
         out,
         door -> {
           if (!reachability.failed(now, token, why, out)
               && !state.streamFailed(now, token, why, door)) {
-            swim.streamFailed(now, token, why, door);
+            swim.streamFailed(now, token, why, detail, door);
           }
         });
   }

@@ -206,9 +206,16 @@ final class PeerDiagnosis {
     if (!awaited.isEmpty()) {
       return "waiting for " + seeds(awaited) + " to list this peer as a member";
     }
-    return seeds.isEmpty() || swim.settled()
-        ? ""
-        : "this peer has not caught up with the cluster yet: no seed has responded, or the views still differ";
+    if (seeds.isEmpty() || swim.settled()) {
+      return "";
+    }
+    return door.seeking()
+        ? "this peer is trying to join through " + seedOutcomes()
+        : "this peer has not caught up with the cluster yet: the views still differ";
+  }
+
+  private String seedOutcomes() {
+    return seeds(seeds.stream().map(swim::describeSeed).toList());
   }
 
   /** The current problems, worst first. */
@@ -395,9 +402,9 @@ final class PeerDiagnosis {
       troubles.add(
           PeerProblems.of(
               Condition.NOT_JOINED,
-              "cannot join the cluster through "
-                  + seeds(seeds)
-                  + ". Check the addresses, encryption key and label. Retrying at least every "
+              "this peer cannot join the cluster through "
+                  + seedOutcomes()
+                  + ". Retrying at least every "
                   + seconds(rejoinMillis)));
     }
   }

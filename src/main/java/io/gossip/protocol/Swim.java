@@ -233,7 +233,12 @@ public final class Swim {
   }
 
   public void streamFailed(long now, long token, StreamFailure why, Effects out) {
-    rules.client().failed(now, token, why, out);
+    streamFailed(now, token, why, "", out);
+  }
+
+  /** The same with an explanation for operators, which may be empty. */
+  public void streamFailed(long now, long token, StreamFailure why, String detail, Effects out) {
+    rules.client().failed(now, token, why, detail, out);
     after(now, out);
   }
 
@@ -458,6 +463,11 @@ public final class Swim {
   /** Who answers us and does not list us as present; empty if nobody, or if we are too young. */
   public Optional<NotListed> notListed() {
     return rules.pushPulls().joinVerifier().notListed();
+  }
+
+  /** A seed with the result of the last attempt to join it. */
+  public String describeSeed(String seed) {
+    return rules.rejoiner().outcomes().describe(seed);
   }
 
   /** The seeds that have responded to the initial join but have not listed this peer yet. */

@@ -56,7 +56,7 @@ class OwnTroubleTest {
     GossipOptions options = LoopbackPeers.quick("lost").setSeeds(List.of("nowhere.invalid:7946"));
     GossipVerticle peer = peers.start(options);
     JsonObject stats = stats(peer, all -> all.getJsonArray("problems", new JsonArray()).size() > 1);
-    assertTrue(firstProblem(stats).startsWith("cannot join the cluster through seed"));
+    assertTrue(firstProblem(stats).startsWith("this peer cannot join the cluster through seed"));
     assertTrue(
         stats
             .getJsonArray("problems")

@@ -68,7 +68,7 @@ class LayerPeersTest {
     assertFalse(door.awaitsSeeds());
     long token = peer.rules.rejoiner().join(FIRST, out);
     assertTrue(door.awaitsSeeds());
-    peer.rules.client().failed(peer.now, token, StreamFailure.REFUSED, out);
+    peer.rules.client().failed(peer.now, token, StreamFailure.REFUSED, "", out);
     assertFalse(door.awaitsSeeds());
   }
 }

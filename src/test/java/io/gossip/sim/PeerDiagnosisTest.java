@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gossip.LongSimulation;
+import io.gossip.member.MemberAddress;
 import io.gossip.message.Announcement.Digest;
 import io.gossip.peer.ViewAgreement;
 import io.gossip.protocol.ProtocolConfig;
@@ -174,12 +175,29 @@ class PeerDiagnosisTest {
   }
 
   @Test
+  void aFailedJoinSaysWhatEachAddressOfASeedDid() {
+    Simulation sim = new Simulation(1, ProtocolConfig.lan(), Conditions.LAN);
+    MemberAddress refusing = sim.start("refusing").address();
+    MemberAddress silent = sim.start("silent").address();
+    sim.crash("refusing");
+    sim.partition(List.of("silent"));
+    sim.name("seeds.example:7946", List.of(refusing, silent));
+    SimPeer peer = sim.start("lost", "seeds.example:7946");
+    sim.runFor(30 * SECOND);
+    assertEquals(
+        List.of(
+            "this peer cannot join the cluster through seed seeds.example:7946 (%s: connection refused; %s: no response). Retrying at least every 30 s"
+                .formatted(refusing, silent)),
+        problems(peer));
+  }
+
+  @Test
   void anUnresolvableOrSilentSeedIsNamed() {
     Simulation sim = new Simulation(1, ProtocolConfig.lan(), Conditions.LAN);
     SimPeer peer = sim.start("lost", "nowhere.example:7946");
     sim.runFor(60 * SECOND);
     assertEquals(2, problems(peer).size(), problems(peer).toString());
-    assertTrue(problems(peer).get(0).startsWith("cannot join the cluster through seed"));
+    assertTrue(problems(peer).get(0).contains("nowhere.example:7946 (name not resolved)"));
     assertTrue(problems(peer).get(1).startsWith("cannot resolve seed nowhere.example:7946"));
     SimPeer found = sim.start("found");
     sim.name("nowhere.example:7946", List.of(found.address()));

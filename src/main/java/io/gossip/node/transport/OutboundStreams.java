@@ -92,7 +92,8 @@ public final class OutboundStreams {
       messagesOut.add(request);
       client
           .connect(to.port(), to.host())
-          .onComplete(this::connected, cause -> fail(why(to, cause)));
+          .onComplete(
+              this::connected, cause -> fail(why(to, cause), StreamFailureText.ofConnect(cause)));
     }
 
     void connected(NetSocket connected) {
@@ -135,7 +136,7 @@ public final class OutboundStreams {
       } catch (DecodeException e) {
         counters.add("drops", e.reason().text());
         foreign.dropped(e.reason(), to);
-        fail(StreamFailure.RESET);
+        fail(StreamFailure.RESET, StreamFailureText.ofResponse(e.reason()));
       }
     }
 
@@ -149,13 +150,17 @@ public final class OutboundStreams {
     }
 
     void fail(StreamFailure why) {
+      fail(why, "");
+    }
+
+    void fail(StreamFailure why, String detail) {
       if (forget()) {
         counters.add("streams.failed", why.text());
         if (socket != null) {
           HardClose.of(socket);
         }
         if (!unanswered()) {
-          inputs.streamFailed(token, why);
+          inputs.streamFailed(token, why, detail);
         }
       }
     }
@@ -208,7 +213,7 @@ public final class OutboundStreams {
   /** Fails a stream without connecting, after the current input has ended. */
   public void decline(long token, MemberAddress to, GossipMessage request) {
     Stream stream = register(token, to, request);
-    vertx.runOnContext(later -> stream.fail(StreamFailure.RESET));
+    vertx.runOnContext(later -> stream.fail(StreamFailure.RESET, StreamFailureText.DECLINED));
   }
 
   /** Closes all; none of them reports its end. */

@@ -63,8 +63,8 @@ public final class PeerInputs implements InboundStreams.Answerer, WatchStreams.O
     step("streamAnswered", now -> peer.streamAnswered(now, token, answer, effects));
   }
 
-  void streamFailed(long token, StreamFailure why) {
-    step("streamFailed", now -> peer.streamFailed(now, token, why, effects));
+  void streamFailed(long token, StreamFailure why, String detail) {
+    step("streamFailed", now -> peer.streamFailed(now, token, why, detail, effects));
   }
 
   @Override

@@ -129,6 +129,9 @@ public final class StreamClient {
     } else {
       problem = "unexpected response type";
     }
+    if (stream.purpose().joins()) {
+      rejoiner.outcomes().responded(stream.to(), problem);
+    }
     if (problem.isEmpty() && stream.purpose().joins()) {
       if (outside) {
         out.joined(stream.to());
@@ -151,12 +154,16 @@ public final class StreamClient {
     }
   }
 
-  public void failed(long now, long token, StreamFailure why, Effects out) {
+  public void failed(long now, long token, StreamFailure why, String detail, Effects out) {
     Streams.Open stream = streams.close(token);
     if (stream != null) {
       paths.failed(stream.to(), Transport.TCP);
+      String problem = detail.isEmpty() ? why.text() : detail;
+      if (stream.purpose().joins() || stream.purpose() == Streams.Purpose.NAME_LOOK) {
+        rejoiner.outcomes().failed(stream.to(), why, detail);
+      }
       if (stream.purpose().guards()) {
-        rejoiner.failed(now, token, why, out);
+        rejoiner.failed(now, token, problem, out);
       } else if (stream.purpose() == Streams.Purpose.RECONNECT) {
         reconnector.failed(token);
       } else if (stream.purpose() == Streams.Purpose.OWN_WORD) {
@@ -176,7 +183,7 @@ public final class StreamClient {
         // Whoever compares nothing with us may hold us for gone: only a full exchange helps.
         streams.open(Streams.Purpose.PUSH_PULL, stream.to(), pushPulls.request(false), out);
       }
-      end(token, stream, why.text(), out);
+      end(token, stream, problem, out);
     }
   }
 

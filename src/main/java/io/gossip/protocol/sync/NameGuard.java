@@ -8,7 +8,6 @@ import io.gossip.message.Ping;
 import io.gossip.message.PushPull;
 import io.gossip.message.Source;
 import io.gossip.protocol.Effects;
-import io.gossip.protocol.StreamFailure;
 import io.gossip.protocol.Wakeup;
 import io.gossip.protocol.context.Streams;
 import io.gossip.protocol.context.SwimContext;
@@ -31,7 +30,7 @@ public final class NameGuard {
     void alreadyIn(MemberAddress to);
 
     /** The member that has this peer's name may have failed, so an early retry is worthwhile. */
-    void waiting(Effects out);
+    void waiting(MemberAddress to, String problem, Effects out);
   }
 
   private final SwimContext context;
@@ -123,14 +122,14 @@ public final class NameGuard {
   }
 
   /** Handles a query or ping that got no response. */
-  void failed(long token, StreamFailure why, Attempts attempts, Effects out) {
+  void failed(long token, String why, Attempts attempts, Effects out) {
     Rival rival = rivals.remove(token);
     if (rival != null) {
       silent(rival, attempts, out);
     }
     Attempt attempt = looks.remove(token);
     if (attempt != null) {
-      end(attempt, why.text(), out);
+      end(attempt, why, out);
     }
   }
 
@@ -196,7 +195,7 @@ public final class NameGuard {
             + held.address()
             + ", which does not respond but has not been declared failed yet. Retry later";
     end(attempt, problem, out);
-    attempts.waiting(out);
+    attempts.waiting(attempt.to(), problem, out);
   }
 
   private static void end(Attempt attempt, String problem, Effects out) {

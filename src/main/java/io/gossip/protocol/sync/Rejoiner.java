@@ -6,7 +6,6 @@ import io.gossip.message.GossipMessage;
 import io.gossip.message.PushPull;
 import io.gossip.protocol.Effects;
 import io.gossip.protocol.ProtocolConfig;
-import io.gossip.protocol.StreamFailure;
 import io.gossip.protocol.Wakeup;
 import io.gossip.protocol.context.Streams;
 import io.gossip.protocol.context.SwimContext;
@@ -83,8 +82,7 @@ public final class Rejoiner implements NameGuard.Attempts {
   private int leftBefore;
   private long seedRestartUntil = Long.MIN_VALUE;
 
-  /** What each seed has last resolved to. */
-  private final Map<String, List<MemberAddress>> seedAddresses = new HashMap<>();
+  private final SeedOutcomes outcomes = new SeedOutcomes();
 
   public Rejoiner(
       SwimContext context,
@@ -102,6 +100,10 @@ public final class Rejoiner implements NameGuard.Attempts {
     this.reconnector = reconnector;
     this.previous = previous;
     this.seeds = seeds;
+  }
+
+  public SeedOutcomes outcomes() {
+    return outcomes;
   }
 
   /** Adds a member of the previous run, which is tried until its state is known. */
@@ -167,8 +169,8 @@ public final class Rejoiner implements NameGuard.Attempts {
   }
 
   private boolean seedIsMember() {
-    return seedAddresses.values().stream()
-        .flatMap(List::stream)
+    return outcomes
+        .addresses()
         .filter(address -> !address.samePlace(context.self().address()))
         .anyMatch(address -> context.members().at(address) != null || aliases.containsKey(address));
   }
@@ -180,11 +182,7 @@ public final class Rejoiner implements NameGuard.Attempts {
         .filter(
             entry ->
                 entry.state() == MemberState.LEFT && context.members().at(entry.address()) == null)
-        .anyMatch(
-            entry ->
-                seedAddresses.values().stream()
-                    .flatMap(List::stream)
-                    .anyMatch(entry.address()::samePlace));
+        .anyMatch(entry -> outcomes.addresses().anyMatch(entry.address()::samePlace));
   }
 
   private long longestPause() {
@@ -247,7 +245,7 @@ public final class Rejoiner implements NameGuard.Attempts {
       ownSeeds.remove(seed);
     }
     context.self().ownSeed(ownSeeds.containsAll(seeds));
-    seedAddresses.put(seed, addresses);
+    outcomes.resolved(seed, addresses, context.self().address());
     joinVerifier.resolved(seed, addresses);
     boolean foreignNeeded = joinVerifier.needsForeignSeed();
     for (MemberAddress address : addresses) {
@@ -287,7 +285,7 @@ public final class Rejoiner implements NameGuard.Attempts {
   }
 
   /** Handles such a request that got no response. */
-  public void failed(long now, long token, StreamFailure why, Effects out) {
+  public void failed(long now, long token, String why, Effects out) {
     MemberAddress other = asked.remove(token);
     if (other != null) {
       joinVerifier.failed(now, other, out);
@@ -310,7 +308,8 @@ public final class Rejoiner implements NameGuard.Attempts {
   }
 
   @Override
-  public void waiting(Effects out) {
+  public void waiting(MemberAddress to, String problem, Effects out) {
+    outcomes.responded(to, problem);
     long min = context.config().repair().rejoinMinMillis();
     if (pauseMillis > min) {
       pauseMillis = min;

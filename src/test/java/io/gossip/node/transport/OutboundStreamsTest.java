@@ -49,7 +49,8 @@ class OutboundStreamsTest {
 
   @Test
   void anUnreadableAnswerIsABrokenConnection() throws Exception {
-    assertEquals("connection broken", joinAt(answering(new byte[] {6, (byte) 0xc1, 0})));
+    assertEquals(
+        "unreadable response: malformed", joinAt(answering(new byte[] {6, (byte) 0xc1, 0})));
   }
 
   @Test
@@ -71,7 +72,7 @@ class OutboundStreamsTest {
       joins.add(node.join(silent));
     }
     List<String> problems = await(Future.all(joins)).list();
-    assertEquals(10, problems.stream().filter("connection broken"::equals).count());
+    assertEquals(10, problems.stream().filter(StreamFailureText.DECLINED::equals).count());
     assertEquals(OutboundStreams.MOST, problems.stream().filter("timed out"::equals).count());
     assertEquals(0, await(node.stats()).getJsonObject("gauges").getInteger("streams.out"));
   }

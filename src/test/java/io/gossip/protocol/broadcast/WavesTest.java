@@ -127,7 +127,7 @@ class WavesTest {
     receive("m69", wave("m60", NEWS));
     peer.rules.eagerPush().settle(peer.now, out);
     assertEquals(List.of(), out.packets);
-    peer.rules.client().failed(peer.now, joining, StreamFailure.TIMEOUT, out);
+    peer.rules.client().failed(peer.now, joining, StreamFailure.TIMEOUT, "", out);
     peer.rules.eagerPush().settle(peer.now, out);
     assertEquals(new TreeSet<>(names.subList(0, 50)), reached());
   }

@@ -376,7 +376,7 @@ class MemberSignaturesTest {
       hear(by(forged, OTHER_TAGS, 4));
       for (RecordedEffects.Stream stream : out.streams) {
         asked++;
-        peer.rules.client().failed(peer.now, stream.token(), StreamFailure.TIMEOUT, out);
+        peer.rules.client().failed(peer.now, stream.token(), StreamFailure.TIMEOUT, "", out);
       }
       out.clear();
       peer.now += 250;

@@ -71,7 +71,7 @@ class CrashConfirmationTest {
       for (int end = out.streams.size(); handledStreams < end; handledStreams++) {
         RecordedEffects.Stream stream = out.streams.get(handledStreams);
         if (crashed.contains(stream.to())) {
-          peer.rules.client().failed(peer.now, stream.token(), failure, out);
+          peer.rules.client().failed(peer.now, stream.token(), failure, "", out);
         }
       }
       for (Timer timer : timers) {

@@ -180,7 +180,9 @@ class CutDetectorTest {
     sweepWithout("n5", "n7");
     nack("n5", 2);
     nack("n7", 1);
-    peer.rules.client().failed(peer.now + 7, out.streams.get(0).token(), StreamFailure.RESET, out);
+    peer.rules
+        .client()
+        .failed(peer.now + 7, out.streams.get(0).token(), StreamFailure.RESET, "", out);
     step(1_000);
     assertEquals(List.of("n5"), accused());
     List<Attempt> attempts = out.changes.get(0).evidence().attempts();
@@ -219,7 +221,9 @@ class CutDetectorTest {
   @Test
   void aRefusedConnectionStartsACrashConfirmation() {
     sweepWithout("n5", "n7");
-    peer.rules.client().failed(peer.now, out.streams.get(0).token(), StreamFailure.REFUSED, out);
+    peer.rules
+        .client()
+        .failed(peer.now, out.streams.get(0).token(), StreamFailure.REFUSED, "", out);
     assertEquals(new Wakeup.InquestDue("n5", 1), out.wakeup(Wakeup.InquestDue.class));
   }
 

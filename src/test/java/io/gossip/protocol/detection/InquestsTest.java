@@ -48,7 +48,7 @@ class InquestsTest {
 
   private void refuse() {
     long token = out.streams.get(out.streams.size() - 1).token();
-    peer.rules.client().failed(peer.now, token, StreamFailure.REFUSED, out);
+    peer.rules.client().failed(peer.now, token, StreamFailure.REFUSED, "", out);
   }
 
   private void wait(int millis) {
@@ -310,7 +310,7 @@ class InquestsTest {
     for (int connect = 0; connect < 2; connect++) {
       peer.now += 30;
       for (RecordedEffects.Stream stream : List.copyOf(out.streams)) {
-        peer.rules.client().failed(peer.now, stream.token(), StreamFailure.REFUSED, out);
+        peer.rules.client().failed(peer.now, stream.token(), StreamFailure.REFUSED, "", out);
       }
       peer.now += 20;
       inquests().due(peer.now, new Wakeup.InquestDue("silent", 1), out);

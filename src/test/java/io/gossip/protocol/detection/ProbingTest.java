@@ -322,13 +322,13 @@ class ProbingTest {
   void aPortThatRefusesIsLookedIntoAndOneThatIsSilentIsNot() {
     fixture.rules.prober().pingLate(fixture.now, ping.seqNo(), out);
     long tcp = out.streams.get(0).token();
-    fixture.rules.client().failed(fixture.now, tcp, StreamFailure.TIMEOUT, out);
+    fixture.rules.client().failed(fixture.now, tcp, StreamFailure.TIMEOUT, "", out);
     assertEquals(1, out.streams.size());
     probeAgain();
     fixture.rules.prober().pingLate(fixture.now, ping.seqNo(), out);
     tcp = out.streams.get(0).token();
     fixture.now += 3;
-    fixture.rules.client().failed(fixture.now, tcp, StreamFailure.REFUSED, out);
+    fixture.rules.client().failed(fixture.now, tcp, StreamFailure.REFUSED, "", out);
     assertEquals(2, out.streams.size(), "it is tried once more");
     fixture.now += 997;
     assertEquals(SUSPECT, over());

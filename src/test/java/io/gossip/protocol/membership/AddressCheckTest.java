@@ -120,7 +120,9 @@ class AddressCheckTest {
   void anAckWithoutAResponseOverTcpIsAConflict() {
     claim(ELSEWHERE, 4);
     peer.rules.addressCheck().acked(asked().seqNo(), out);
-    peer.rules.client().failed(peer.now, out.streams.get(0).token(), StreamFailure.TIMEOUT, out);
+    peer.rules
+        .client()
+        .failed(peer.now, out.streams.get(0).token(), StreamFailure.TIMEOUT, "", out);
     assertEquals(old, member.address());
     assertEquals(List.of("n"), out.conflicts);
   }

@@ -54,7 +54,7 @@ class AgreementTest {
 
   private void failRepair() {
     long token = out.streams.get(out.streams.size() - 1).token();
-    peer.rules.client().failed(peer.now, token, StreamFailure.TIMEOUT, out);
+    peer.rules.client().failed(peer.now, token, StreamFailure.TIMEOUT, "", out);
   }
 
   @Test

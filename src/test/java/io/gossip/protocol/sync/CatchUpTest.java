@@ -80,7 +80,7 @@ class CatchUpTest {
     fixture
         .rules
         .client()
-        .failed(fixture.now, out.streams.get(0).token(), StreamFailure.TIMEOUT, out);
+        .failed(fixture.now, out.streams.get(0).token(), StreamFailure.TIMEOUT, "", out);
     look(1);
     assertEquals(2, out.streams.size());
   }

@@ -135,7 +135,7 @@ class JoiningTest {
       out.clear();
       for (RecordedEffects.Stream stream : open) {
         dialled.add(stream.to());
-        fixture.rules.client().failed(fixture.now, stream.token(), StreamFailure.TIMEOUT, out);
+        fixture.rules.client().failed(fixture.now, stream.token(), StreamFailure.TIMEOUT, "", out);
       }
       rejoiner.noticeLosses(out);
     }
@@ -165,7 +165,7 @@ class JoiningTest {
       resolved(BALANCER);
       answer(self(ELSEWHERE, gone, 9));
       assertTrue(joins());
-      fixture.rules.client().failed(fixture.now, last(), StreamFailure.RESET, out);
+      fixture.rules.client().failed(fixture.now, last(), StreamFailure.RESET, "", out);
     }
   }
 
@@ -222,7 +222,7 @@ class JoiningTest {
     fixture.core.layer(Fixture.GUARDED);
     resolved(BALANCER);
     answer(self(ELSEWHERE, NodeState.ALIVE, 4));
-    fixture.rules.client().failed(fixture.now, last(), StreamFailure.REFUSED, out);
+    fixture.rules.client().failed(fixture.now, last(), StreamFailure.REFUSED, "", out);
     assertFalse(joins());
     resolved(BALANCER);
     answer(self(ELSEWHERE, NodeState.DEAD, 4));
@@ -421,7 +421,7 @@ class JoiningTest {
       for (RecordedEffects.Stream stream : List.copyOf(out.streams)) {
         assertEquals(Fixture.SECOND, stream.to());
         tried++;
-        fixture.rules.client().failed(fixture.now, stream.token(), StreamFailure.TIMEOUT, out);
+        fixture.rules.client().failed(fixture.now, stream.token(), StreamFailure.TIMEOUT, "", out);
       }
     }
     assertTrue(tried > 20 && tried < 70, "a tenth of 400 times, not " + tried);
@@ -447,7 +447,7 @@ class JoiningTest {
     nextRound(fixture.rules);
     assertEquals(Fixture.FIRST, out.streams.get(0).to());
     assertTrue(joins());
-    fixture.rules.client().failed(fixture.now, last(), StreamFailure.RESET, out);
+    fixture.rules.client().failed(fixture.now, last(), StreamFailure.RESET, "", out);
     nextRound(fixture.rules);
     assertEquals(List.of(), out.streams);
   }
@@ -456,7 +456,7 @@ class JoiningTest {
   void aFailedJoinReportsItsReasons() {
     fixture.core.layer(Fixture.GUARDED);
     fixture.rules.rejoiner().join(BALANCER, out);
-    fixture.rules.client().failed(fixture.now, last(), StreamFailure.REFUSED, out);
+    fixture.rules.client().failed(fixture.now, last(), StreamFailure.REFUSED, "", out);
     assertEquals(List.of(StreamFailure.REFUSED.text()), out.joinProblems);
   }
 
@@ -483,7 +483,7 @@ class JoiningTest {
     answer(self(ELSEWHERE, NodeState.ALIVE, 4));
     final long ping = last();
     out.clear();
-    fixture.rules.client().failed(fixture.now, ping, StreamFailure.TIMEOUT, out);
+    fixture.rules.client().failed(fixture.now, ping, StreamFailure.TIMEOUT, "", out);
     assertAbout(1_000, nextRound(fixture.rules));
   }
 

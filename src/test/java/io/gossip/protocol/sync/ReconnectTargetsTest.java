@@ -73,7 +73,9 @@ class ReconnectTargetsTest {
       reconnector.pingOverTcp(Map.of("m" + i, address(i)), out);
     }
     assertEquals(32, out.streams.size());
-    peer.rules.client().failed(peer.now, out.streams.get(0).token(), StreamFailure.TIMEOUT, out);
+    peer.rules
+        .client()
+        .failed(peer.now, out.streams.get(0).token(), StreamFailure.TIMEOUT, "", out);
     reconnector.pingOverTcp(Map.of("m33", address(33)), out);
     assertEquals(33, out.streams.size());
   }

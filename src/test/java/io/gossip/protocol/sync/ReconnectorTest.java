@@ -98,7 +98,7 @@ class ReconnectorTest {
     Runnable ack = ping(transport);
     ack.run();
     long join = assertJoins();
-    fixture.rules.client().failed(fixture.now, join, StreamFailure.RESET, out);
+    fixture.rules.client().failed(fixture.now, join, StreamFailure.RESET, "", out);
     ack.run();
     assertEquals(List.of(), out.streams);
   }

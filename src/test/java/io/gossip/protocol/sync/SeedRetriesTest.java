@@ -119,7 +119,7 @@ class SeedRetriesTest {
     out.clear();
     peer.add("failed", SECOND, DEAD, 1, Bytes.EMPTY);
     rejoiner.noticeLosses(out);
-    rejoiner.waiting(out);
+    rejoiner.waiting(SECOND, "the name is in use", out);
     assertEquals(List.of(), out.wakeups);
   }
 }

@@ -1,0 +1,36 @@
+package io.gossip.node.transport;
+
+import io.gossip.protocol.StreamFailure;
+import io.gossip.wire.DropReason;
+import io.netty.channel.ConnectTimeoutException;
+import java.net.ConnectException;
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * Explains why a stream failed, in more detail than the protocol needs. Empty if there is nothing
+ * to add.
+ */
+@NullMarked
+final class StreamFailureText {
+  static final String DECLINED = "not attempted: unusable address, or too many open connections";
+
+  private StreamFailureText() {}
+
+  static String ofConnect(Throwable cause) {
+    if (cause instanceof ConnectTimeoutException) {
+      return "";
+    }
+    return cause instanceof ConnectException
+        ? StreamFailure.REFUSED.text()
+        : "unreachable: " + cause.getMessage();
+  }
+
+  static String ofResponse(DropReason reason) {
+    return switch (reason) {
+      case WRONG_KEY -> "wrong encryption key";
+      case NO_KEY -> "it uses an encryption key, but this peer has none";
+      case NOT_ENCRYPTED -> "it has no encryption key, but this peer requires one";
+      default -> "unreadable response: " + reason.text();
+    };
+  }
+}

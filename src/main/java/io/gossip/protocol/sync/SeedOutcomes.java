@@ -1,0 +1,83 @@
+package io.gossip.protocol.sync;
+
+import io.gossip.member.MemberAddress;
+import io.gossip.member.SomeNames;
+import io.gossip.protocol.StreamFailure;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.NullMarked;
+
+/** What each seed resolved to, and how the last attempt to join each address ended. */
+@NullMarked
+public final class SeedOutcomes {
+  private static final String SILENT = "no response";
+
+  /** A name can have thousands of addresses, and each can fail with its own text. */
+  private static final int MAX_NAMED = 5;
+
+  /** By seed and address. An attempt that has not ended yet counts as silence. */
+  private final Map<String, Map<MemberAddress, String>> outcomes = new HashMap<>();
+
+  void resolved(String seed, List<MemberAddress> addresses, MemberAddress self) {
+    Map<MemberAddress, String> before = outcomes.getOrDefault(seed, Map.of());
+    Map<MemberAddress, String> next = new LinkedHashMap<>();
+    for (MemberAddress address : addresses) {
+      next.put(
+          address,
+          address.samePlace(self) ? "this peer itself" : before.getOrDefault(address, SILENT));
+    }
+    outcomes.put(seed, next);
+  }
+
+  /** The addresses of all seeds. */
+  Stream<MemberAddress> addresses() {
+    return outcomes.values().stream().flatMap(byAddress -> byAddress.keySet().stream());
+  }
+
+  /** Records a response, with the reason why it did not lead to a join, or an empty string. */
+  public void responded(MemberAddress address, String problem) {
+    record(address, problem.isEmpty() ? "responded" : problem);
+  }
+
+  /** Records a failed stream, with the transport's explanation or an empty string. */
+  public void failed(MemberAddress address, StreamFailure why, String detail) {
+    String plain =
+        switch (why) {
+          case REFUSED -> why.text();
+          case TIMEOUT -> SILENT;
+          case RESET -> "closed the connection; check the port and the label";
+        };
+    record(address, detail.isEmpty() ? plain : detail);
+  }
+
+  private void record(MemberAddress address, String outcome) {
+    outcomes.values().forEach(byAddress -> byAddress.replace(address, outcome));
+  }
+
+  /** For example {@code a.example:7946 (connection refused)}. */
+  public String describe(String seed) {
+    Map<String, List<String>> addresses = new LinkedHashMap<>();
+    outcomes
+        .getOrDefault(seed, Map.of())
+        .forEach(
+            (address, outcome) ->
+                addresses
+                    .computeIfAbsent(outcome, first -> new ArrayList<>())
+                    .add(address.toString()));
+    String text =
+        addresses.entrySet().stream()
+            .limit(MAX_NAMED)
+            .map(
+                each ->
+                    addresses.size() == 1
+                        ? each.getKey()
+                        : SomeNames.of(each.getValue(), MAX_NAMED) + ": " + each.getKey())
+            .collect(Collectors.joining("; "));
+    return seed + " (" + (text.isEmpty() ? "name not resolved" : text) + ")";
+  }
+}
