@@ -2,7 +2,6 @@ package io.gossip.web.metrics;
 
 import io.gossip.bus.MetricValue;
 import io.micrometer.core.instrument.Counter;
-import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.Tag;
 import io.micrometer.prometheusmetrics.PrometheusConfig;
@@ -35,16 +34,18 @@ final class PrometheusText {
     return text(List.of(MetricValue.up(false)), List.of(), counts);
   }
 
-  private static String text(
+  static String text(
       List<MetricValue> values, List<HistogramSnapshot> histograms, ActionCounts counts) {
     PrometheusMeterRegistry registry = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
     for (MetricValue value : values) {
       String name = value.metric().name();
       if (value.counter()) {
-        FunctionCounter.builder(name, value, MetricValue::value)
+        // A FunctionCounter holds its value weakly, and would read 0 after a garbage collection.
+        Counter.builder(name)
             .description(value.metric().help())
             .tags(tags(value))
-            .register(registry);
+            .register(registry)
+            .increment(value.value());
       } else {
         Gauge.builder(name, value, MetricValue::value)
             .strongReference(true)
