@@ -4,6 +4,7 @@ import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertTha
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import com.microsoft.playwright.Browser;
+import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
 import io.gossip.member.Member;
 import io.gossip.member.MemberEventType;
@@ -70,6 +71,45 @@ class NamesAndLocalesIT extends NineOnThePage {
                 + " name.scrollIntoView({ block: 'center', inline: 'center' });"
                 + " name.id = `name-${i}`; return test(`#name-${i}`); }); }",
             names);
+  }
+
+  @Test
+  void podsWithDefaultNamesShowTheirRandomPart() {
+    for (int i = 0; i < 4; i++) {
+      String pod = List.of("x2x9k", "x2tqp", "b7wzn", "r5hdc").get(i);
+      comes(
+          FakePeer.member(
+              "checkout-service-7d9f8b6c54-" + pod + "-vertx-7946", 20 + i, MemberState.ALIVE, 60));
+    }
+    peer.distances((a, b) -> 2);
+    String showsPod =
+        """
+        name => {
+          const part = [...name.children].find(each => each.textContent.includes("-v"));
+          const end = part.textContent.indexOf("-v");
+          const pod = document.createRange();
+          pod.setStart(part.firstChild, end - 5);
+          pod.setEnd(part.firstChild, end);
+          const inner = pod.getBoundingClientRect();
+          return [part, name, name.closest("li, th") ?? name].map(each => each.getBoundingClientRect())
+            .every(box => inner.right <= box.right + 3 && inner.top >= box.top - 3);
+        }
+        """;
+    for (String page : List.of("overview", "members", "members&view=tiles", "latency", "events")) {
+      Locator names = look.at("?page=" + page).find("main .id[title^=checkout]");
+      assertThat(names.nth(3)).isAttached();
+      look.shots("pods-" + page.replaceAll(".*=", ""));
+      for (int width : List.of(360, 1280)) {
+        look.page.setViewportSize(width, 1600);
+        assertEquals(true, names.evaluateAll("all => all.every(" + showsPod + ")"), page + width);
+      }
+      assertEquals(
+          names.first().getAttribute("title"),
+          names
+              .first()
+              .evaluate(
+                  "name => { getSelection().selectAllChildren(name); return `${getSelection()}`; }"));
+    }
   }
 
   @Test

@@ -150,14 +150,15 @@ final class TopFrame {
     int names = picked.stream().mapToInt(m -> m.getString("name").length()).max().orElse(4);
     int widest = Math.max(Math.min(WIDEST_NAME, width / 3), width / 4);
     int nameWidth = Math.max(4, Math.min(names, widest));
-    line(row("STATE", "NAME", nameWidth, "RTT", "CHANGED", "ADDRESS", "TAGS"));
+    NameColumn column =
+        new NameColumn(shot.members().stream().map(m -> m.getString("name")).toList(), nameWidth);
+    line(row("STATE", column.cell("NAME"), "RTT", "CHANGED", "ADDRESS", "TAGS"));
     for (JsonObject member : picked.subList(0, Math.max(0, shown))) {
       String state = member.getString("state");
       String text =
           row(
               state + (member.containsKey("away") ? "*" : ""),
-              member.getString("name"),
-              nameWidth,
+              column.cell(member.getString("name")),
               rtt(member),
               ago(shot.at() - member.getLong("since")),
               MemberTable.address(member),
@@ -173,23 +174,8 @@ final class TopFrame {
   }
 
   private static String row(
-      String state,
-      String name,
-      int nameWidth,
-      String rtt,
-      String changed,
-      String address,
-      String tags) {
-    return String.format(
-        "%-8s  %s  %8s  %7s  %-21s  %s",
-        state, padded(name, nameWidth), rtt, changed, address, tags);
-  }
-
-  private static String padded(String name, int width) {
-    String printable = Printable.of(name);
-    return printable.length() > width
-        ? printable.substring(0, width - 1) + "~"
-        : printable + " ".repeat(width - printable.length());
+      String state, String name, String rtt, String changed, String address, String tags) {
+    return String.format("%-8s  %s  %8s  %7s  %-21s  %s", state, name, rtt, changed, address, tags);
   }
 
   private static String rtt(JsonObject member) {
