@@ -94,7 +94,8 @@ class OpenApiTest {
         if (path != null && path.startsWith(prefix)) {
           assertFalse(route.methods() == null, path + " takes any method");
           for (HttpMethod method : route.methods()) {
-            if (method.equals(HttpMethod.HEAD)) {
+            if (method.equals(HttpMethod.HEAD)
+                || (method.equals(HttpMethod.OPTIONS) && path.startsWith("/health"))) {
               assertTrue(route.methods().contains(HttpMethod.GET), path);
               continue;
             }

@@ -4,8 +4,10 @@ import io.gossip.bus.internal.Operation;
 import io.gossip.health.Health;
 import io.gossip.web.http.JsonResponse;
 import io.gossip.web.http.Problem;
+import io.vertx.core.http.HttpMethod;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
+import io.vertx.ext.web.Route;
 import io.vertx.ext.web.Router;
 import io.vertx.ext.web.RoutingContext;
 
@@ -34,10 +36,11 @@ public final class HealthRoutes {
   }
 
   public void mount(Router router) {
-    router.get("/health").handler(this::cluster);
-    router.get("/health/live").handler(HealthRoutes::up);
-    router.get("/health/ready").handler(this::ready);
-    router.get("/health/redundancy").handler(this::redundancy);
+    check(router, "/health").handler(this::cluster);
+    check(router, "/health/live").handler(HealthRoutes::up);
+    check(router, "/health/ready").handler(this::ready);
+    check(router, "/health/redundancy").handler(this::redundancy);
+    router.options("/").handler(HealthRoutes::up); // HAProxy's check if no path is configured
   }
 
   /** Adds the same result to the API, where readers are authenticated if that is required. */
@@ -45,6 +48,11 @@ public final class HealthRoutes {
     router
         .get(api + "/health")
         .handler(rc -> PeerRoutes.answer(rc, monitor.current().map(Health::toJson)));
+  }
+
+  /** OPTIONS is the default method of HAProxy's checks. */
+  private static Route check(Router router, String path) {
+    return router.get(path).method(HttpMethod.OPTIONS);
   }
 
   private void cluster(RoutingContext rc) {

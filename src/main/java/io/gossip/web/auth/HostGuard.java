@@ -30,7 +30,8 @@ public final class HostGuard implements SecurityPolicyHandler {
   public void handle(RoutingContext rc) {
     String host = Source.host(rc.request());
     String forwarded = rc.request().getHeader("x-forwarded-host");
-    if (!answersTo(withoutPort(host))) {
+    // Browsers always send a Host. The health checks of HAProxy do not.
+    if (!host.isEmpty() && !answersTo(withoutPort(host))) {
       refuse(rc, "Host", host);
     } else if (!allowed.isEmpty() && forwarded != null && !answersTo(withoutPort(forwarded))) {
       refuse(rc, "X-Forwarded-Host", forwarded);

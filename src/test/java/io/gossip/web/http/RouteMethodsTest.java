@@ -55,7 +55,8 @@ class RouteMethodsTest {
     assertProblem(405, "POST /api/v1/members/a is not allowed.", post);
     assertEquals("GET, HEAD", post.headers().get("allow"));
     assertEquals("POST", site.get("/api/v1/leave").headers().get("allow"));
-    assertEquals("GET, HEAD", site.ask(HttpMethod.DELETE, "/", null).headers().get("allow"));
+    assertEquals(
+        "GET, HEAD, OPTIONS", site.ask(HttpMethod.DELETE, "/", null).headers().get("allow"));
   }
 
   @Test
