@@ -4,14 +4,14 @@ import { h, nextTick, onMounted, onUnmounted, reactive, ref, shallowReactive, wa
 import { linkState } from "./feed.js";
 import { Login, Unlock } from "./login.js";
 import { Mark } from "./marks.js";
-import { askSession, session } from "./session.js";
+import { askSession, locked, session } from "./session.js";
 
 /** `step`: form, confirm, busy, done or failed. */
 const open = shallowReactive({ action: null, values: null, step: "", answer: null, problem: "", wrong: "" });
 
 /** Opens an action; `given` are the values that are known, such as the member. */
 export function act(action, given = {}) {
-  if (action.forOwner && !session.owner && !session.role) {
+  if (action !== Unlock && (locked() || action.forOwner && !session.owner && !session.role)) {
     act(Unlock, { next: () => act(action, given) });
     return;
   }
@@ -103,6 +103,9 @@ function Buttons({ action, values, step }) {
     case "done":
       return Button("Close", closeDialog, { class: "go" });
     default: // logged out meanwhile, perhaps in another tab
+      if (locked()) { // the token changes when the peer restarts
+        return [Button("Close", closeDialog), Button("Enter the token", () => act(action, values), { class: "go" })];
+      }
       return session.login && !session.allowed
         ? [Button("Close", closeDialog), Button("Log in", () => act(Login, { next: () => act(action, values) }), { class: "go" })]
         : [back, Button("Close", closeDialog, { class: "go" })];

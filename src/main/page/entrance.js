@@ -1,12 +1,16 @@
-// The login form, shown in place of the dashboard when reading requires a login.
+// The form that replaces the dashboard when reading requires a login or the owner token.
 import { h, onMounted, reactive, ref } from "./lib/vue.js";
-import { Login } from "./login.js";
-import { askSession, session } from "./session.js";
+import { Login, Unlock } from "./login.js";
+import { askSession, locked, session } from "./session.js";
 
-const LoginForm = {
+/**
+ * @template {object} V
+ * @param {{ start: () => V, check: (values: V) => string, run: (values: V) => Promise<void>, fields: (values: V) => Vue.Node[], verb: string, waiting: string }} method
+ */
+const formOf = (method) => ({
   setup() {
     const form = ref(/** @type {HTMLFormElement | null} */ (null));
-    const values = reactive(Login.start());
+    const values = /** @type {V} */ (reactive(method.start()));
     const state = reactive({ busy: false, problem: "" });
     onMounted(() => form.value?.querySelector("input")?.focus());
 
@@ -16,13 +20,13 @@ const LoginForm = {
       if (state.busy) {
         return;
       }
-      state.problem = Login.check(values);
+      state.problem = method.check(values);
       if (state.problem) {
         return;
       }
       state.busy = true;
       try {
-        await Login.run(values);
+        await method.run(values);
         state.problem = session.mayRead ? "" : session.reason;
       } catch (failure) {
         state.problem = /** @type {Error} */ (failure).message;
@@ -34,17 +38,20 @@ const LoginForm = {
     }
 
     return () => h("form", { ref: form, novalidate: true, onSubmit: submit }, [
-      Login.fields(values),
+      method.fields(values),
       h("p", { class: "wrong", role: "alert" }, state.problem),
-      h("div", { class: "buttons" }, h("button", { type: "submit", class: "go" }, state.busy ? Login.waiting : Login.verb)),
+      h("div", { class: "buttons" }, h("button", { type: "submit", class: "go" }, state.busy ? method.waiting : method.verb)),
     ]);
   },
-};
+});
+
+const LoginForm = formOf(Login);
+const TokenForm = formOf(Unlock);
 
 /** Without a users file, a proxy authenticates the user, so there is nothing to enter. */
 const Denied = () => h("p", { role: "status" }, [session.reason, " ", h("button", { type: "button", class: "button", onClick: askSession }, "Retry")]);
 
 export const Entrance = () => h("main", h("section", { class: "entrance act", "aria-labelledby": "entrance-title" }, [
-  h("h2", { id: "entrance-title" }, session.login ? "Log in" : "Authentication required"),
-  session.login ? h(LoginForm) : Denied(),
+  h("h2", { id: "entrance-title" }, session.login ? "Log in" : locked() ? Unlock.label : "Authentication required"),
+  session.login ? h(LoginForm) : locked() ? [h("p", Unlock.about), h(TokenForm)] : Denied(),
 ]));

@@ -286,7 +286,7 @@ async function refresh() {
   }
 }
 
-export async function get(path) {
+export async function get(path, retry = true) {
   // A network that is gone without a word would hold the few connections that browsers open.
   const patience = new AbortController();
   const timer = setTimeout(() => patience.abort(), PATIENCE_MILLIS);
@@ -297,6 +297,9 @@ export async function get(path) {
     const problem = await response.json().catch(() => ({}));
     if (response.status === 401) {
       await askSession(); // it may be over while the stream goes on
+      if (retry && session.mayRead) {
+        return get(path, false); // the owner token was just exchanged for a cookie
+      }
     }
     throw new Refused(response.status, problem.detail ?? `The server returned status ${response.status}.`);
   }

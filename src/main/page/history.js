@@ -10,7 +10,7 @@ import { About, Names } from "./links.js";
 import { elsewhere, machine, recording } from "./machine.js";
 import { Mark } from "./marks.js";
 import { tagsText, visible } from "./names.js";
-import { askSession, session } from "./session.js";
+import { askSession, getAsOperator, session } from "./session.js";
 import { clock, dayOf, exact, longTime, peerNow } from "./time.js";
 
 /** @type {[string, number][]} */
@@ -110,7 +110,7 @@ async function historyOf(from, until) {
   const period = `from=${Math.floor(from)}&until=${Math.ceil(until)}`;
   session.known || await askSession();
   const audited = session.allowed || ["operator", "admin"].includes(session.role);
-  return audited ? get(`history/audited?${period}`).catch((failure) => [401, 403].includes(failure.status) ? get(`history?${period}`) : Promise.reject(failure))
+  return audited ? getAsOperator(`history/audited?${period}`).catch((failure) => [401, 403].includes(failure.status) ? get(`history?${period}`) : Promise.reject(failure))
     : get(`history?${period}`);
 }
 

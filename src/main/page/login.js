@@ -27,7 +27,7 @@ export const Login = {
 export const Unlock = {
   id: "unlock",
   label: "Owner token required",
-  about: "Managing keys, recovering from quorum loss and removing members require the owner token. Open the link that the peer printed at startup, or run this command on its host:",
+  about: "The owner token proves that you run this peer. To display it, run this command on the peer's host:",
   start: () => ({ token: "", next: null }),
   fields: (values) => [
     h("pre", { class: "command", key: "command" }, h("code", `cat ${session.tokenFile}`)),
@@ -40,7 +40,7 @@ export const Unlock = {
   async run({ token }) {
     prove(token.trim());
     await askSession();
-    if (!session.owner) {
+    if (!session.allowed || !session.owner) {
       throw new Error("Invalid token. The token changes each time the peer starts.");
     }
   },

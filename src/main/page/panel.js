@@ -4,12 +4,12 @@ import { h } from "./lib/vue.js";
 import { Away, ForceLeave, Join, Keys, Leave, Prune, Recover, Rejoin, Tags, UserEvent } from "./actions.js";
 import { self } from "./cluster.js";
 import { act } from "./dialog.js";
-import { Login, logout } from "./login.js";
+import { Login, logout, Unlock } from "./login.js";
 import { Menu } from "./menu.js";
 import { lostTogether } from "./outage.js";
 import { Query } from "./query.js";
 import { SetKey } from "./shared.js";
-import { askSession, refusalOf, session } from "./session.js";
+import { askSession, locked, refusalOf, session } from "./session.js";
 import { recoverable } from "./voting.js";
 
 function Do(action, close) {
@@ -38,6 +38,10 @@ function Permit(close) {
   if (session.user) {
     return h("p", { class: "permit", role: "status" }, ["Logged in as ", h("strong", session.user), ". ", session.allowed ? "" : `${session.reason} `,
       session.login ? h("button", { type: "button", class: "plain", onClick: logout }, "Log out") : null]);
+  }
+  if (locked()) {
+    return h("p", { class: "permit", role: "status" }, ["Actions require the owner token. ",
+      h("button", { type: "button", class: "plain", onClick: () => { close(); act(Unlock); } }, "Enter the token")]);
   }
   return session.allowed ? null : h("p", { class: "permit is-refused", role: "status" }, [
     session.reason, " ", session.login ? h("button", { type: "button", class: "plain", onClick: () => { close(); act(Login); } }, "Log in") : null]);

@@ -8,12 +8,15 @@ const NOBODY = { user: "", role: "", reason: "", allowed: false, login: false, o
 
 export const session = reactive({ ...NOBODY, known: false, actions: "", reading: "open" });
 
+/** Whether the owner token is the only way to gain access. */
+export const locked = () => !session.allowed && !session.login && session.tokenFile !== "";
+
 /**
  * Why the one who looks may not do this; empty if they may, or can still prove that they may.
  *
  * @param {{ forOwner?: boolean }} action
  */
-export const refusalOf = ({ forOwner }) => !session.allowed ? session.reason || "Checking permissions…"
+export const refusalOf = ({ forOwner }) => locked() ? "" : !session.allowed ? session.reason || "Checking permissions…"
   : forOwner && session.role && !session.owner ? `This action requires the admin role; ${session.user} has the ${session.role} role.` : "";
 
 const KEPT = "gossip-token";
@@ -94,7 +97,7 @@ export const post = (path, body = {}) =>
 
 /** Posts and hears what comes as it comes: `heard(event, body)` for each; resolves with the body of `done`. */
 export async function postAndHear(path, body, heard) {
-  const headers = { "content-type": "application/json", accept: "text/event-stream" };
+  const headers = withToken({ "content-type": "application/json", accept: "text/event-stream" });
   const response = await fetch(`${API}/${path}`, { method: "POST", headers, body: JSON.stringify(body) })
     .catch(() => { throw new Refused(0, "The server is not responding."); });
   if (!response.ok) {

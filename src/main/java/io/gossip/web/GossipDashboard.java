@@ -20,10 +20,13 @@ import org.jspecify.annotations.Nullable;
  * The dashboard and HTTP API, served under a path of an application's own {@link Router}. It has
  * the routes and access rules of {@link WebVerticle} but opens no port. Thread-safe.
  *
- * <p>With the default {@link WebOptions#setHost host}, only clients that connect directly from this
- * machine are served, wherever the application listens. Set it to {@code 0.0.0.0} to serve other
- * clients too. The {@code port} option is ignored, and TLS is configured on the application's
- * server.
+ * <p>Set {@link WebOptions#setActions actions} to {@code token}, so that all data and actions
+ * except health checks require the {@link #ownerToken owner token} or a login. The default trusts
+ * local clients and logs a warning, because a proxy can make every client appear local.
+ *
+ * <p>With the default {@link WebOptions#setHost host}, clients that are recognizably remote are
+ * rejected, wherever the application listens. Set it to {@code 0.0.0.0} to serve other clients too.
+ * The {@code port} option is ignored, and TLS is configured on the application's server.
  */
 public final class GossipDashboard {
   private static final String SHARED = "gossip.web.dashboards";
@@ -89,7 +92,7 @@ public final class GossipDashboard {
   }
 
   /**
-   * The secret required to manage keys and remove members; empty unless {@code actions} is {@code
+   * The secret that grants full access; empty unless {@code actions} is {@code token} or {@code
    * loopback}. Send it as a bearer token, or append {@code #token=TOKEN} to the dashboard's URL.
    */
   public Optional<String> ownerToken() {

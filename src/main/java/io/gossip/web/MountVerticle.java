@@ -48,6 +48,12 @@ final class MountVerticle extends VerticleBase {
   @Override
   public Future<?> start() {
     checkOptions();
+    if (options.trustsAddressesByDefault()) {
+      LoggerFactory.getLogger(GossipDashboard.class)
+          .warn(
+              "The mounted dashboard trusts clients that appear to be local, which behind a proxy can be"
+                  + " anyone. Set actions to token, to require the owner token or a login");
+    }
     return WebRoutes.open(
             vertx, options, true, Login.Lifetime.USUAL, LoggerFactory.getLogger(Audit.LOGGER)::info)
         .map(

@@ -71,7 +71,7 @@ final class WebRoutes {
     this.options = options;
     this.login = login;
     this.owner =
-        options.getActions().equals("loopback")
+        List.of("loopback", "token").contains(options.getActions())
             ? new OwnerToken(System::getenv, Path.of(System.getProperty("java.io.tmpdir")))
             : null;
     this.log = new EventLog(options.getEventsKept());
@@ -169,7 +169,7 @@ final class WebRoutes {
     Source source = new Source(new TrustedProxies(options.getTrustedProxies()));
     ActionCounts counts = new ActionCounts();
     AuditTrail trail = new AuditTrail(peer, counts, audit);
-    boolean closed = Login.forReading(options);
+    boolean closed = Login.guardsReading(options, mounted);
     HealthMonitor monitor = new HealthMonitor(vertx, peer, watch, notes);
     monitor.include(problems::current);
     new FindingRecorder(monitor, peer, notes).start(vertx);
@@ -183,7 +183,7 @@ final class WebRoutes {
     }
     all.handler(new HostGuard(options)).handler(new PathGuard());
     for (String api : List.of("/api/v1", "/api")) {
-      new SessionRoutes(options, guard, login).mount(router, api);
+      new SessionRoutes(options, closed, guard, login).mount(router, api);
       if (closed) {
         guard.guardLooking(router.route(api + "/*"));
       }

@@ -126,9 +126,9 @@ public final class WebVerticle extends VerticleBase {
   }
 
   /**
-   * Returns the dashboard URL with the owner token, which allows a browser to read and change keys
-   * and to remove members. Share it only with the user who runs this JVM. Returns {@link #url}
-   * unless {@code actions} is {@code loopback}.
+   * Returns the dashboard URL with the owner token, which gives a browser full access. Share it
+   * only with the user who runs this JVM. Returns {@link #url} unless {@code actions} is {@code
+   * token} or {@code loopback}.
    *
    * @throws IllegalStateException if the verticle has not been deployed
    */
@@ -221,8 +221,10 @@ public final class WebVerticle extends VerticleBase {
       LOG.info(
           "Dashboard {} grants write access to all local clients, including remote"
               + " clients of a local proxy that does not forward their address. Behind a"
-              + " proxy, set actions to on or off",
+              + " proxy, set actions to token",
           url);
+    } else {
+      LOG.info("Dashboard is listening on {}, with actions set to {}", url, options.getActions());
     }
   }
 }

@@ -37,7 +37,9 @@ class AgentApiTest {
         exchange -> {
           String body =
               new String(exchange.getRequestBody().readAllBytes(), StandardCharsets.UTF_8);
-          requests.add(exchange.getRequestURI() + " " + body);
+          if (!exchange.getRequestURI().getPath().endsWith("/session")) {
+            requests.add(exchange.getRequestURI() + " " + body);
+          }
           byte[] bytes = answer.getBytes(StandardCharsets.UTF_8);
           exchange.sendResponseHeaders(status, bytes.length);
           exchange.getResponseBody().write(bytes);

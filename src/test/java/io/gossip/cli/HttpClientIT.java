@@ -39,6 +39,10 @@ class HttpClientIT {
     HttpServer server = vertx.createHttpServer();
     server.requestHandler(
         request -> {
+          if (request.path().endsWith("/session")) {
+            request.response().end("{}");
+            return;
+          }
           requests.incrementAndGet();
           request.body().onComplete(body -> request.connection().close());
         });

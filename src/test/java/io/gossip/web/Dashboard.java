@@ -15,6 +15,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -128,6 +129,13 @@ final class Dashboard implements AutoCloseable {
   /** By the link that the peer's start prints for the user who runs it. */
   Dashboard asOwner() {
     return open(ownerUrl);
+  }
+
+  /** Answers the prompt with the content of the file that it names. */
+  void entersOwnerToken() throws IOException {
+    Path file = Path.of(find("form .command").textContent().substring("cat ".length()));
+    find("#field-token").fill(Files.readString(file).strip());
+    page.keyboard().press("Enter");
   }
 
   /** The browser notes each answer that is a failure; this text is no complaint. */

@@ -37,7 +37,12 @@ class GossipDashboardIT extends InTheBrowser {
   void manualExampleServesTheDashboardAndManual() throws Exception {
     int port = MountedDashboard.start(vertx, "127.0.0.1", 0).await(30, SECONDS).actualPort();
     try (Dashboard browser = new Dashboard(chromium, "http://127.0.0.1:" + port)) {
-      browser.at("gossip");
+      browser.expects("status of 401").at("gossip");
+      browser.find("#field-token").fill("x".repeat(43));
+      browser.page.keyboard().press("Enter");
+      assertThat(browser.find(".wrong")).containsText("Invalid token.");
+      browser.shots("mounted-token");
+      browser.entersOwnerToken();
       showsAJoin(browser);
       browser.shots("mounted");
       leaves(browser);

@@ -185,6 +185,16 @@ class GossipDashboardTest {
     assertEquals(403, raw(get, "Host: localhost", "X-Forwarded-For: 192.0.2.7"));
     assertEquals(403, raw(get, "Host: localhost", "X-Forwarded-Proto: http"));
     assertEquals(403, raw("GET /gossip/ HTTP/1.0", "Host: localhost", "Connection: close"));
+    assertEquals(421, raw(get, "Host: other.example"));
+  }
+
+  @Test
+  void aForwardedHostDoesNotReplaceTheHostHeader() throws Exception {
+    application.start(
+        new WebOptions().setHost("0.0.0.0").setAllowedHosts(List.of("localhost")),
+        HTTP_1_1,
+        router -> router.allowForward(AllowForwardHeaders.ALL));
+    String get = "GET " + API + "members HTTP/1.1";
     assertEquals(421, raw(get, "Host: other.example", "X-Forwarded-Host: localhost"));
   }
 

@@ -9,6 +9,7 @@ import io.gossip.WrittenPage;
 import io.gossip.member.MemberEventType;
 import io.gossip.member.MemberState;
 import io.vertx.core.Vertx;
+import io.vertx.core.http.HttpVersion;
 import io.vertx.core.json.JsonObject;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -131,11 +132,62 @@ class NginxIT extends InTheBrowser {
     String bare = "server { listen PORT; location / { proxy_pass " + site.verticle.url() + "; } }";
     try (Nginx nginx = new Nginx(folder, bare)) {
       String refused =
-          "This request appears to come through a proxy. Behind a proxy, set actions to on or off.";
+          "This request appears to come through a proxy. Behind a proxy, set actions to token.";
       assertEquals(refused, detail(nginx, "keys", null));
       assertEquals(refused, detail(nginx, "tags", "{\"tags\":{\"by\":\"stranger\"}}"));
       assertEquals(refused, detail(nginx, "audit", null));
       assertEquals(List.of(), peer.commands());
+    }
+  }
+
+  /** These settings are the default since nginx 1.29.7. */
+  @Test
+  void aMountedDashboardAdmitsOnlyTheOwnerBehindAnUnrecognizableProxy() throws Exception {
+    HostApplication application = new HostApplication(vertx);
+    application.start(
+        new WebOptions().setActions("token"), HttpVersion.HTTP_1_1, application::commonHandlers);
+    String server =
+        "server { listen PORT; proxy_http_version 1.1; proxy_set_header Connection '';"
+            + (" location / { proxy_pass http://127.0.0.1:" + application.port() + "; } }");
+    try (Nginx nginx = new Nginx(folder, server);
+        Dashboard look = new Dashboard(chromium, "http://127.0.0.1:" + nginx.port)) {
+      look.expects("status of 401").at("gossip/");
+      assertThat(look.find(".entrance h2")).hasText("Owner token required");
+      assertEquals(
+          401, look.page.evaluate("fetch('api/v1/leave', {method: 'POST'}).then(r => r.status)"));
+      look.at("gossip#token=" + application.dashboard().ownerToken().orElseThrow());
+      assertThat(look.find(".picture [data-member]")).hasCount(2);
+      peer.happens(MemberEventType.JOIN, FakePeer.member("db", 3, MemberState.ALIVE, 0), "news");
+      assertThat(look.find(".picture [data-member]")).hasCount(3);
+      look.find(".actions-button").click();
+      look.find(".actions .do", "Leave the cluster").click();
+      look.find("dialog .go").click();
+      assertThat(look.find(".result")).containsText("api-1 has left the cluster.");
+      assertEquals(List.of("leave"), peer.commands());
+      look.at("gossip/?page=history");
+      assertThat(look.find(".history")).containsText("made this peer leave the cluster");
+    }
+  }
+
+  @Test
+  void aStrippedPrefixNeedsNoSlashAndAnActionAsksForTheToken() throws Exception {
+    Site site = site(new WebOptions().setActions("token"));
+    String server =
+        "server { listen PORT; location /ingress { rewrite ^/ingress(/|$)(.*) /$2 break;"
+            + " proxy_set_header X-Forwarded-Prefix /ingress;"
+            + (" proxy_pass " + site.verticle.url() + "; } }");
+    try (Nginx nginx = new Nginx(folder, server);
+        Dashboard look = new Dashboard(chromium, "http://127.0.0.1:" + nginx.port)) {
+      for (String path : List.of("ingress/", "ingress")) {
+        assertThat(look.at(path + "?page=members").find("tr.row")).hasCount(2);
+      }
+      look.find(".actions-button").click();
+      assertThat(look.find(".permit")).containsText("Actions require the owner token.");
+      look.find(".actions .do", "Leave the cluster").click();
+      look.entersOwnerToken();
+      look.find("dialog .go", "Leave").click();
+      assertThat(look.find(".result")).containsText("api-1 has left the cluster.");
+      assertTrue(audit.take().startsWith("user=owner from=127.0.0.1 action=leave"));
     }
   }
 

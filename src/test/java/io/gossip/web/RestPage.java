@@ -57,7 +57,7 @@ final class RestPage {
 
       ----
       $ curl -s http://127.0.0.1:8080/api/v1/members
-      $ curl -s -H 'content-type: application/json' -d '{"addresses":["10.0.0.7"]}' http://127.0.0.1:8080/api/v1/join
+      $ curl -s -H "Authorization: Bearer $TOKEN" -H 'content-type: application/json' -d '{"addresses":["10.0.0.7"]}' http://127.0.0.1:8080/api/v1/join
       ----
 
       Errors:: Error responses have the content type `application/problem+json` (RFC 9457) and a <<problem,`problem`>> body.
@@ -69,7 +69,7 @@ final class RestPage {
 
       Access control:: xref:security.adoc#who[Security] describes who can read and act. `GET /api/v1/session` needs no login.
       To authenticate, obtain a session cookie from `POST /api/v1/login`, or send HTTP Basic credentials or a bearer token
-      in each request. Bodies have a xref:limits.adoc[size limit], which is 8 KiB for a login.
+      in each request, such as the xref:security.adoc#owner[owner token] for `$TOKEN` above. Bodies have a xref:limits.adoc[size limit], which is 8 KiB for a login.
 
       Operations:: Parameters belong in the query unless noted. In a path, `+{name}+` is a member name. Bodies are
       `application/json` unless another type is given. Where a `POST` lists no body or no response, it takes or returns

@@ -43,7 +43,8 @@ class WebOptionsTest {
   @Test
   void aWrongValueIsNamedWithItsRule() {
     assertRefused("port must be between 0 and 65535, was 70000", "{\"port\":70000}");
-    assertRefused("actions must be one of loopback, on, off, was all", "{\"actions\":\"all\"}");
+    assertRefused(
+        "actions must be one of loopback, token, on, off, was all", "{\"actions\":\"all\"}");
     assertRefused("host must not be empty, was ", "{\"host\":\"\"}");
     assertRefused("users must not be empty, was ", "{\"users\":\"\"}");
     assertRefused("reading must be one of open, login, was no", "{\"reading\":\"no\"}");

@@ -134,8 +134,9 @@ public final class AgentCommand implements Callable<Integer> {
       names = "--web-actions",
       paramLabel = "MODE",
       description =
-          "Write access over HTTP: loopback for local clients, on for authenticated"
-              + " users, or off (default: loopback).")
+          "Write access over HTTP: token for the agent's owner and authenticated users, on for"
+              + " those users only, off, or loopback for all local clients, which is unsafe"
+              + " behind a proxy (default: loopback).")
   private String webActions;
 
   @Option(

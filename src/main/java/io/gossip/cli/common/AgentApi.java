@@ -2,8 +2,6 @@ package io.gossip.cli.common;
 
 import io.gossip.bus.FailureCode;
 import io.gossip.bus.TextFile;
-import io.gossip.bus.internal.HttpRoute;
-import io.gossip.bus.internal.Operation;
 import io.gossip.config.SettingText;
 import io.gossip.isolation.JsonFormat;
 import io.gossip.member.HostAndPort;
@@ -136,7 +134,7 @@ public final class AgentApi {
     WebAddress agent = WebAddress.parse("--web", web).reachable();
     try {
       AgentHttp.Response response =
-          AgentHttp.send(agent.at(), tls(agent), agent.path() + path, headers(), "", ANSWER);
+          AgentHttp.send(agent.at(), tls(agent), agent.path() + path, headers(agent), "", ANSWER);
       if (response.status() / 100 != 2 && response.status() != UNAVAILABLE) {
         read(response); // Throws with the agent's explanation.
       }
@@ -146,10 +144,10 @@ public final class AgentApi {
     }
   }
 
-  private Map<String, String> headers() {
+  private Map<String, String> headers(WebAddress agent) throws IOException {
     Map<String, String> headers = new TreeMap<>();
     headers.put("Content-Type", "application/json");
-    credentials().ifPresent(proof -> headers.put("Authorization", proof));
+    authorization(agent).ifPresent(proof -> headers.put("Authorization", proof));
     return headers;
   }
 
@@ -204,7 +202,7 @@ public final class AgentApi {
   public EventFeed events(String place) throws IOException {
     WebAddress at = WebAddress.parse("--web", web).reachable();
     return EventFeed.open(
-        URI.create(at + ROOT + "events"), tls(at), credentials().orElse(""), place);
+        URI.create(at + ROOT + "events"), tls(at), authorization(at).orElse(""), place);
   }
 
   private @Nullable WebTls tls(WebAddress at) {
@@ -288,27 +286,33 @@ public final class AgentApi {
   private AgentHttp.Response exchange(
       String path, String body, Duration patience, AgentHttp.Reader reader) throws CommandFailed {
     WebAddress agent = WebAddress.parse("--web", web).reachable();
-    HostAndPort at = agent.at();
-    WebTls secured = tls(agent);
-    String resource = agent.path() + ROOT + path;
-    Map<String, String> headers = headers();
     try {
-      if (needsAdmin(path) && !headers.containsKey("Authorization")) {
-        // Asked before: without the proof the agent would refuse it, and put that on record.
-        String session = agent.path() + ROOT + "session";
-        proof(AgentHttp.send(at, secured, session, headers, "", ANSWER), at)
-            .ifPresent(token -> headers.put("Authorization", "Bearer " + token));
-      }
-      return AgentHttp.send(at, secured, resource, headers, body, patience, reader);
+      return AgentHttp.send(
+          agent.at(),
+          tls(agent),
+          agent.path() + ROOT + path,
+          headers(agent),
+          body,
+          patience,
+          reader);
     } catch (IOException e) {
       throw nobody(e);
     }
   }
 
-  /** Without logins, an agent accepts these actions only from the user who runs it. */
-  private static boolean needsAdmin(String path) {
-    Optional<Operation> action = Operation.ofAction(path);
-    return action.isPresent() && action.get().route().access() == HttpRoute.Access.ADMIN;
+  /**
+   * The user's credentials, or else the owner token of a local agent. The token is looked up before
+   * each request, because it changes with a restart, and an action without it would be audited as
+   * refused.
+   */
+  private Optional<String> authorization(WebAddress agent) throws IOException {
+    Optional<String> given = credentials();
+    if (given.isPresent() || !OwnerTokenReader.onThisMachine(agent.at())) {
+      return given;
+    }
+    String path = agent.path() + ROOT + "session";
+    AgentHttp.Response session = AgentHttp.send(agent.at(), tls(agent), path, Map.of(), "", ANSWER);
+    return proof(session, agent.at()).map(token -> "Bearer " + token);
   }
 
   /** What proves that this user runs the agent, if it wants to know that. */

@@ -43,7 +43,7 @@ final class OwnerTokenReader {
   }
 
   /** Host names are not resolved, because the next lookup could return another address. */
-  private static boolean onThisMachine(HostAndPort agent) throws UnknownHostException {
+  static boolean onThisMachine(HostAndPort agent) throws UnknownHostException {
     return agent.host().equalsIgnoreCase("localhost")
         || (agent.literal() && InetAddress.getByName(agent.host()).isLoopbackAddress());
   }

@@ -25,25 +25,34 @@ import org.jspecify.annotations.Nullable;
  * Lets an action through as the option {@code actions} says. With {@code loopback} only if it comes
  * from this machine; a proxy on it makes strangers look local, so what it marks is refused, and
  * what matters most is only for who has the {@link OwnerToken}. With {@code on} only if somebody
- * has logged in whose {@link Role} covers it. Never from another site's page in a browser.
+ * has logged in whose {@link Role} covers it. With {@code token}, either the owner token or such a
+ * login is required. Never from another site's page in a browser.
  */
 public final class ActionGuard {
   private static final int FORBIDDEN = 403;
   private static final int UNSUPPORTED_TYPE = 415;
   private static final String OFF = "Actions are disabled (option actions).";
   private static final List<String> PROXY_MARKS =
-      List.of("forwarded", "x-forwarded-for", "x-forwarded-proto", "via");
+      List.of(
+          "forwarded",
+          "x-forwarded-for",
+          "x-forwarded-host",
+          "x-forwarded-proto",
+          "x-real-ip",
+          "via");
 
   private final String actions;
   private final Login login;
   private final OwnerToken owner;
+  private final ReaderCookie reader = new ReaderCookie();
 
   /**
    * Makes a guard.
    *
    * @param actions the option of that name
-   * @param login who acts; {@code null} unless it is {@code on}
-   * @param owner the user who runs the peer; {@code null} unless it is {@code loopback}
+   * @param login who acts; {@code null} if there are no logins
+   * @param owner the user who runs the peer; {@code null} unless it is {@code loopback} or {@code
+   *     token}
    */
   public ActionGuard(String actions, @Nullable Login login, @Nullable OwnerToken owner) {
     this.actions = actions;
@@ -104,8 +113,24 @@ public final class ActionGuard {
 
   /** What is no action: anybody who is known may look, if that is asked at all. */
   public void guardLooking(Route route) {
-    SecurityPolicyHandler looking = rc -> whoever(rc, caller -> rc.next());
+    SecurityPolicyHandler looking =
+        rc -> {
+          if (reader.isIn(rc.request())) {
+            rc.next();
+          } else {
+            whoever(rc, caller -> rc.next());
+          }
+        };
     withSession(route).handler(looking);
+  }
+
+  /** Issues the {@link ReaderCookie} to the owner, and returns whether the client now has it. */
+  boolean admitReader(RoutingContext rc) {
+    if (proven(rc)) {
+      reader.issue(rc.request());
+      return true;
+    }
+    return reader.isIn(rc.request());
   }
 
   /** Asks again whether whoever has been let in to look may do so; yes if all may. */
@@ -125,6 +150,8 @@ public final class ActionGuard {
         switch (actions) {
           case "off" -> OFF;
           case "on" -> anotherSite(request, ownOrigins(request));
+          // Another site cannot send the token, and a proxy may hide the page's own origin.
+          case "token" -> proven(rc) ? null : anotherSite(request, ownOrigins(request));
           default -> notFromHere(request);
         });
   }
@@ -139,7 +166,7 @@ public final class ActionGuard {
 
   /** Whether the request comes from the user who runs the peer; true if that is not asked. */
   boolean owner(RoutingContext rc) {
-    return owner == null || owner.fits(rc.request().getHeader("authorization"));
+    return !actions.equals("loopback") || proven(rc);
   }
 
   /** What proves to be that user, if that is asked. */
@@ -150,7 +177,7 @@ public final class ActionGuard {
   }
 
   private boolean proven(RoutingContext rc) {
-    return owner != null && owner(rc);
+    return owner != null && owner.fits(rc.request().getHeader("authorization"));
   }
 
   private SecurityPolicyHandler ownerOnly() {
@@ -169,11 +196,17 @@ public final class ActionGuard {
     };
   }
 
-  /** Who asks: empty if nobody has to say; fails with a {@link LoginFailure}. */
+  /** Who asks: empty for the owner, or if nobody has to say; fails with a {@link LoginFailure}. */
   Future<Optional<Caller>> who(RoutingContext rc) {
-    return login == null
-        ? Future.succeededFuture(Optional.empty())
-        : login.who(rc).map(Optional::of);
+    if (proven(rc)) {
+      return Future.succeededFuture(Optional.empty());
+    }
+    if (login != null) {
+      return login.who(rc).map(Optional::of);
+    }
+    return actions.equals("token")
+        ? tokenFile(rc).compose(file -> Future.failedFuture(LoginFailure.notTheOwner(file)))
+        : Future.succeededFuture(Optional.empty());
   }
 
   private static void unlessRefused(RoutingContext rc, Optional<String> refusal, Runnable then) {
@@ -235,9 +268,9 @@ public final class ActionGuard {
       return "Actions are allowed only from the local machine (option actions).";
     }
     if (looksLikeNginx(request)) {
-      // So asks nginx unless told otherwise, which then gives no other sign of itself. A client
+      // This is the default of nginx before 1.29.7, which gives no other sign of itself. A client
       // that speaks HTTP/1.0, as our command line, need not say that it closes.
-      return "This request appears to come through a proxy. Behind a proxy, set actions to on or off.";
+      return "This request appears to come through a proxy. Behind a proxy, set actions to token.";
     }
     if (!Loopback.is(HostGuard.withoutPort(host))) {
       return "Actions require a loopback Host header, was " + host + ".";

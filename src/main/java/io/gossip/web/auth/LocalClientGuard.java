@@ -22,7 +22,7 @@ public final class LocalClientGuard implements SecurityPolicyHandler {
           rc,
           FORBIDDEN,
           "This dashboard accepts only direct connections from its own machine. To serve other"
-              + " clients, set the option host to 0.0.0.0 and require a login.");
+              + " clients, set the option host to 0.0.0.0 and actions to token.");
     }
   }
 }

@@ -80,7 +80,7 @@ public final class Login {
     this.source = new Source(proxies);
     this.userHeader = options.getUserHeader();
     this.passwords = options.getUsers() != null;
-    this.needed = forReading(options) ? "Login required." : "Actions require a login.";
+    this.needed = guardsReading(options, mounted) ? "Login required." : "Actions require a login.";
     this.lifetime = lifetime;
     this.cookie = COOKIE + (port == 0 ? UUID.randomUUID() : port);
     this.store = LocalSessionStore.create(vertx, "gossip-sessions-" + UUID.randomUUID());
@@ -93,8 +93,15 @@ public final class Login {
     }
   }
 
+  /**
+   * Whether reading needs credentials. A mounted dashboard has no port that a firewall could close.
+   */
+  public static boolean guardsReading(WebOptions options, boolean mounted) {
+    return forReading(options) || (mounted && options.getActions().equals("token"));
+  }
+
   /** Whether looking needs a login, too. */
-  public static boolean forReading(WebOptions options) {
+  private static boolean forReading(WebOptions options) {
     return options.getReading().equals("login");
   }
 
@@ -107,7 +114,7 @@ public final class Login {
     boolean acting = options.getActions().equals("on");
     if (forReading(options) && options.getActions().equals("loopback")) {
       throw new IllegalArgumentException(
-          "actions must be on or off when reading is login, was loopback");
+          "actions must be token, on or off when reading is login, was loopback");
     }
     if (options.getUserHeader() != null && options.getTrustedProxies().isEmpty()) {
       throw new IllegalArgumentException(
@@ -128,7 +135,9 @@ public final class Login {
    */
   public static Future<Optional<Login>> open(
       Vertx vertx, WebOptions options, Lifetime lifetime, boolean mounted) {
-    if (!options.getActions().equals("on") && !forReading(options)) {
+    boolean hasUsers = options.getUsers() != null || options.getUserHeader() != null;
+    boolean forActions = hasUsers && List.of("token", "on").contains(options.getActions());
+    if (!forActions && !forReading(options)) {
       return Future.succeededFuture(Optional.empty());
     }
     if (!mounted && !Loopback.is(options.getHost()) && !TlsFiles.wanted(options)) {
@@ -377,7 +386,7 @@ public final class Login {
     return TimeUnit.NANOSECONDS.toMillis(System.nanoTime());
   }
 
-  private static boolean overTls(HttpServerRequest request) {
+  static boolean overTls(HttpServerRequest request) {
     return request.isSSL() || "https".equalsIgnoreCase(request.getHeader("x-forwarded-proto"));
   }
 }

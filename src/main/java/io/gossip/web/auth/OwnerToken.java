@@ -78,7 +78,7 @@ public final class OwnerToken {
   public synchronized void listening(int port) {
     if (file(port).isEmpty()) {
       LOG.warn(
-          "Cannot write the owner token: no writable directory. To manage keys and remove members, set actions to on");
+          "Cannot write the owner token: no writable directory. Make java.io.tmpdir writable, or set actions to on");
     }
   }
 

@@ -22,18 +22,22 @@ public final class SessionRoutes {
 
   private final String actions;
   private final String reading;
+  private final boolean closed;
   private final ActionGuard guard;
   private final Login login;
 
   /**
    * Makes the routes.
    *
+   * @param closed whether reading needs credentials
    * @param guard what actions have to pass
    * @param login {@code null} if nothing needs one
    */
-  public SessionRoutes(WebOptions options, ActionGuard guard, @Nullable Login login) {
+  public SessionRoutes(
+      WebOptions options, boolean closed, ActionGuard guard, @Nullable Login login) {
     this.actions = options.getActions();
     this.reading = options.getReading();
+    this.closed = closed;
     this.guard = guard;
     this.login = login;
   }
@@ -54,7 +58,7 @@ public final class SessionRoutes {
   }
 
   private Future<JsonObject> tell(RoutingContext rc) {
-    boolean open = reading.equals("open");
+    boolean open = !closed || guard.admitReader(rc);
     String refusal = guard.refusal(rc).orElse(null);
     boolean helps = login != null && login.withPasswords() && (refusal == null || !open);
     JsonObject session =
@@ -74,12 +78,14 @@ public final class SessionRoutes {
               return guard.owner(rc) ? Future.succeededFuture(session) : withFile(rc, session);
             })
         .map(told -> refusal == null ? told : told.put("reason", refusal))
-        .otherwise(
+        .recover(
             problem ->
-                session
-                    .put("mayRead", open)
-                    .put("allowed", false)
-                    .put("reason", Problem.text(problem)));
+                withFile(
+                    rc,
+                    session
+                        .put("mayRead", open)
+                        .put("allowed", false)
+                        .put("reason", Problem.text(problem))));
   }
 
   private static boolean covers(Optional<Caller> who, Role needed) {

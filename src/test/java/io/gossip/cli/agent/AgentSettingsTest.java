@@ -331,7 +331,7 @@ class AgentSettingsTest {
         "{\"gossip\":{\"x\":1}} | \"gossip\" in | x is not a known option",
         "{\"gossip\":{\"gossipNodes\":0}} | \"gossip\" in | gossipNodes must be between 1 and 64",
         "{\"web\":\"localhost\"} | \"web\" in | port",
-        "{\"webActions\":\"all\"} | \"webActions\" in | one of loopback, on, off, was all",
+        "{\"webActions\":\"all\"} | \"webActions\" in | one of loopback, token, on, off, was all",
         "[] | --config | must be a JSON object, was an array",
       })
   void namesTheWrongFieldAndItsRule(String json, String source, String rule) throws IOException {
