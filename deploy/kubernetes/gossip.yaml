@@ -15,7 +15,7 @@ data:
         "Used by deploy/kubernetes, which sets GOSSIP_NAME, GOSSIP_ADVERTISE and ZONE from the pod and the key from a Secret.",
         "join: the headless Service, which resolves to all pods, including those that are not ready.",
         "db: stored on the pod's volume, so that a restarted pod keeps its identity.",
-        "web: listens on all interfaces for kubelet probes and Prometheus. Write access is limited to loopback."
+        "web: listens on all interfaces for kubelet probes and Prometheus. Write access requires the owner token."
       ],
       "profile": "lan",
       "bind": "0.0.0.0:7946",
@@ -23,6 +23,7 @@ data:
       "tags": {"role": "gossip", "zone": "${ZONE:-}"},
       "db": "/data/gossip.db",
       "web": "0.0.0.0:8080",
+      "webActions": "token",
       "storage": {"historyDays": 7}
     }
 ---

@@ -14,7 +14,7 @@ public class App {
     int port = Integer.parseInt(args[0]);
     var storage = new StorageOptions().setFile("gossip-" + port + ".db");
     var gossip = new GossipOptions().setPort(port).setSeeds(List.of("127.0.0.1:7946"));
-    var web = new WebOptions().setPort(port + 1000);
+    var web = new WebOptions().setActions("token").setPort(port + 1000);
 
     Vertx vertx = Vertx.vertx();
     vertx.eventBus().localConsumer("gossip.members", event -> System.out.println(event.body()));

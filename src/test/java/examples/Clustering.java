@@ -25,7 +25,9 @@ final class Clustering {
 
   static Future<Vertx> withDashboard(GossipClusterOptions options, String file, int port) {
     // tag::relay[]
-    options.setStorage(new StorageOptions().setFile(file)).setWeb(new WebOptions().setPort(port));
+    options
+        .setStorage(new StorageOptions().setFile(file))
+        .setWeb(new WebOptions().setActions("token").setPort(port));
     return Vertx.builder()
         .withClusterManager(new GossipClusterManager(options))
         .buildClustered()

@@ -216,11 +216,11 @@ class ClusteringTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"vertx.yaml", "statefulset.yaml"})
-  void commandsAreAcceptedOnlyFromInsideThePod(String file) throws Exception {
+  void actionsRequireTheOwnerToken(String file) throws Exception {
     String config = manifest(file).get(0).getJsonObject("data").getString("cluster.json");
     WebOptions web = new WebOptions(new JsonObject(config).getJsonObject("web"));
     assertEquals(8081, web.getPort());
-    assertEquals("loopback", web.toJson().getString("actions"));
+    assertEquals("token", web.toJson().getString("actions"));
   }
 
   @ParameterizedTest

@@ -27,7 +27,10 @@ public final class ExistingApplication {
     return vertx
         .deployVerticle(new StorageVerticle(new StorageOptions().setFile("gossip.db")))
         .compose(id -> vertx.deployVerticle(new GossipVerticle(gossip)))
-        .compose(id -> vertx.deployVerticle(new WebVerticle(new WebOptions().setPort(8081))));
+        .compose(
+            id ->
+                vertx.deployVerticle(
+                    new WebVerticle(new WebOptions().setActions("token").setPort(8081))));
     // end::start[]
   }
 

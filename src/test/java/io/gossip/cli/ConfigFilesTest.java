@@ -62,6 +62,9 @@ class ConfigFilesTest {
       assertEquals(config.getString("profile"), settings.gossip().getProfile());
     }
     assertEquals(config.getString("web"), settings.web().map(Object::toString).orElse(null));
+    if (settings.web().isPresent()) {
+      assertEquals("token", settings.access().getActions(), "safe behind a proxy");
+    }
   }
 
   @Test

@@ -6,6 +6,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.gossip.cli.common.AgentApi;
 import io.gossip.integration.cluster.GossipClusterManager;
 import io.gossip.node.LoopbackDns;
 import io.gossip.node.Waiting;
@@ -28,6 +29,7 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import org.slf4j.LoggerFactory;
+import picocli.CommandLine;
 
 /**
  * One pod of a clustered manifest, the DNS records of its Services, and Prometheus with the shipped
@@ -76,10 +78,13 @@ final class MonitoredPod {
       await("gossip_up == 1", "instance", Set.of(IPV4 + ":" + port, "[" + IPV6 + "]:" + port));
       await("ALERTS{alertname='GossipCallsFail', alertstate='firing'}", "job", Set.of(job));
 
-      assertEquals(403, action(IPV4, IPV4, port));
-      assertEquals(403, action(IPV6, IPV6, port));
-      assertEquals(403, action("127.0.0.6", IPV4, port), "through a sidecar");
-      assertEquals(200, action("127.0.0.1", "127.0.0.1", port), "through kubectl exec");
+      assertEquals(401, action(IPV4, IPV4, port));
+      assertEquals(401, action(IPV6, IPV6, port));
+      assertEquals(401, action("127.0.0.6", IPV4, port), "through a sidecar");
+      assertEquals(401, action("127.0.0.1", "127.0.0.1", port), "through a local proxy");
+      // As with kubectl exec, the command line finds the owner token. It throws if it is refused.
+      CommandLine.populateCommand(new AgentApi(), "--web", "127.0.0.1:" + port)
+          .post("away", JsonObject.of("durationMillis", 0));
     } finally {
       prometheus.destroyForcibly().waitFor();
     }

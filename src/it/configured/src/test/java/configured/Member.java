@@ -4,6 +4,7 @@ import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.lang.ProcessBuilder.Redirect;
 import java.net.InetAddress;
@@ -83,8 +84,10 @@ final class Member implements AutoCloseable {
   }
 
   void post(String path, String json) throws IOException, InterruptedException {
+    Path token = Path.of(new JsonObject(get("/api/v1/session")).getString("tokenFile"));
     send(
         request(path)
+            .header("authorization", "Bearer " + Files.readString(token).strip())
             .header("content-type", "application/json")
             .POST(BodyPublishers.ofString(json)));
   }

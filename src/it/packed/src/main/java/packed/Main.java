@@ -44,7 +44,8 @@ public final class Main {
     Path yaml = file.resolveSibling("peer.yaml");
     Files.writeString(yaml, "name: ann\nhost: 127.0.0.1\nport: 0\n");
     GossipOptions gossip = new GossipOptions(ConfigReader.of(GossipOptions.class).read(yaml));
-    WebVerticle web = new WebVerticle(new WebOptions().setHost("127.0.0.1").setPort(0));
+    WebVerticle web =
+        new WebVerticle(new WebOptions().setActions("token").setHost("127.0.0.1").setPort(0));
     try {
       vertx
           .deployVerticle(new StorageVerticle(new StorageOptions().setFile(file.toString())))

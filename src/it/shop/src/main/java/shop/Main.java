@@ -66,10 +66,11 @@ public final class Main {
     router.get("/news").handler(rc -> rc.json(new JsonObject(Map.copyOf(news))));
     GossipVerticle peer = new GossipVerticle(gossip);
     router.get("/port").handler(rc -> rc.end(String.valueOf(peer.actualPort())));
+    WebOptions web = new WebOptions().setActions("token").setPort(dashboard);
     return vertx
         .deployVerticle(new StorageVerticle(new StorageOptions().setFile(file)))
         .compose(id -> vertx.deployVerticle(peer))
-        .compose(id -> vertx.deployVerticle(new WebVerticle(new WebOptions().setPort(dashboard))))
+        .compose(id -> vertx.deployVerticle(new WebVerticle(web)))
         .compose(id -> vertx.createHttpServer().requestHandler(router).listen(0, "127.0.0.1"));
   }
 

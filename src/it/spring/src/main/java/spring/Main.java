@@ -39,10 +39,11 @@ public class Main {
     GossipOptions gossip = new GossipOptions().setName("spring").setHost("127.0.0.1").setPort(0);
     Vertx vertx = Vertx.vertx();
     try {
+      WebOptions web = new WebOptions().setActions("token").setPort(0);
       vertx
           .deployVerticle(new StorageVerticle(new StorageOptions().setFile(file.toString())))
           .compose(id -> vertx.deployVerticle(new GossipVerticle(gossip)))
-          .compose(id -> vertx.deployVerticle(new WebVerticle(new WebOptions().setPort(0))))
+          .compose(id -> vertx.deployVerticle(new WebVerticle(web)))
           .await(120, TimeUnit.SECONDS);
     } finally {
       vertx.close().await(30, TimeUnit.SECONDS);
