@@ -69,6 +69,8 @@ class VertxInternalsTest {
                   + " deployment"),
           new Use("PortPair", "VertxInternal", "the acceptor's event loop has no public accessor"),
           new Use("PostgresThread", "ContextInternal", CONTEXT_PROMISE),
+          new Use("PrivateVertx", "VertxBootstrap", "VertxBuilder always loads service providers"),
+          new Use("PrivateVertx", "VertxThread", "the return type of VertxThreadFactory"),
           new Use("ProcessWatch", "VertxInternal", "the event loops have no public accessor"),
           new Use("RaftAgreement", "VertxInternal", CONTEXT_PROMISE),
           new Use("StorageVerticle", "ContextInternal", FAILED_START),

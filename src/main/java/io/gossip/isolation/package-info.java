@@ -1,6 +1,6 @@
 /**
- * The library's own JSON codec and worker pools. Those of Vert.x belong to the application, which
- * may configure or exhaust them. All classes are thread-safe.
+ * The library's own JSON codec, worker pools and Vert.x instances. The application may configure or
+ * exhaust its own. All classes are thread-safe.
  *
  * <p>This package is internal and may change in any release.
  */

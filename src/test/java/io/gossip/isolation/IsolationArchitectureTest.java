@@ -59,6 +59,13 @@ class IsolationArchitectureTest {
   }
 
   @Test
+  void theLibraryCreatesOnlyPrivateVertxInstances() {
+    assertThat(usersOf("\\.Vertx\\.(vertx|clusteredVertx|builder)\\(|VertxBootstrap\\.create"))
+        .filteredOn(user -> !user.startsWith("cli.") && !user.startsWith("bench."))
+        .containsExactly("isolation.PrivateVertx");
+  }
+
+  @Test
   void onlyCommandsChangeGlobalSettings() {
     assertThat(
             usersOf(

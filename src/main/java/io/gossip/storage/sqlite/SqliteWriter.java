@@ -1,12 +1,12 @@
 package io.gossip.storage.sqlite;
 
 import io.gossip.bus.internal.Contexts;
+import io.gossip.isolation.PrivateVertx;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import io.vertx.core.VertxOptions;
-import io.vertx.core.file.FileSystemOptions;
 import io.vertx.jdbcclient.JDBCPool;
 import io.vertx.sqlclient.Pool;
 import io.vertx.sqlclient.PoolOptions;
@@ -83,13 +83,8 @@ final class SqliteWriter {
             .setWorkerPoolSize(1)
             .setInternalBlockingPoolSize(1)
             .setUseDaemonThread(true)
-            .setBlockedThreadCheckInterval(BLOCKED_CHECK_MILLIS)
-            // The file cache would add a directory and a shutdown hook.
-            .setFileSystemOptions(
-                new FileSystemOptions()
-                    .setFileCachingEnabled(false)
-                    .setClassPathResolvingEnabled(false));
-    own = Contexts.detached(Vertx.vertx(options));
+            .setBlockedThreadCheckInterval(BLOCKED_CHECK_MILLIS);
+    own = Contexts.detached(PrivateVertx.create("sqlite", options, null));
   }
 
   /** A pool of one connection, because SQLite allows only one writer at a time. */

@@ -5,6 +5,7 @@ import io.gossip.bus.RecoverRequest;
 import io.gossip.bus.Recovery;
 import io.gossip.bus.VertxNode;
 import io.gossip.integration.cluster.GossipClusterOptions;
+import io.gossip.isolation.PrivateVertx;
 import io.gossip.member.Bytes;
 import io.gossip.member.Member;
 import io.gossip.member.MemberState;
@@ -23,7 +24,6 @@ import io.vertx.core.Promise;
 import io.vertx.core.ThreadingModel;
 import io.vertx.core.Vertx;
 import io.vertx.core.VertxOptions;
-import io.vertx.core.file.FileSystemOptions;
 import io.vertx.core.json.JsonObject;
 import io.vertx.core.transport.Transport;
 import java.util.List;
@@ -60,20 +60,12 @@ public final class InnerPeer {
   public InnerPeer(
       GossipClusterOptions options, List<NodeListener> listeners, @Nullable Transport transport) {
     this.options = options;
-    this.vertx =
-        Vertx.builder()
-            .withTransport(transport)
-            .with(
-                new VertxOptions()
-                    .setEventLoopPoolSize(1)
-                    .setWorkerPoolSize(WORKERS)
-                    .setInternalBlockingPoolSize(WORKERS)
-                    // Nothing is served from files, so no cache folder is needed.
-                    .setFileSystemOptions(
-                        new FileSystemOptions()
-                            .setFileCachingEnabled(false)
-                            .setClassPathResolvingEnabled(false)))
-            .build();
+    VertxOptions pools =
+        new VertxOptions()
+            .setEventLoopPoolSize(1)
+            .setWorkerPoolSize(WORKERS)
+            .setInternalBlockingPoolSize(WORKERS);
+    this.vertx = PrivateVertx.create("peer", pools, transport);
     this.context = vertx.getOrCreateContext();
     GossipOptions gossip = new GossipOptions(options.getGossip());
     if (gossip.getRejoinMinMillis() == null) {
