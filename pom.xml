@@ -49,6 +49,8 @@
     <snakeyaml.engine.version>3.2</snakeyaml.engine.version>
     <jspecify.version>1.0.1</jspecify.version>
     <unit.forks>2</unit.forks>
+    <!-- The JDK that runs the tests in the profiles namespaces and jackson3. -->
+    <test.java.home>${java.home}</test.java.home>
     <!-- For Surefire and Failsafe. The optimizing compiler would take half of the tests' CPU time. -->
     <argLine>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m -XX:+UseSerialGC</argLine>
     <!-- The optimizing compiler pays off in the simulations of a suite. The gate's are shorter, and use 1. -->
@@ -529,6 +531,18 @@
                     </org.codehaus.plexus.components.io.filemappers.RegExpFileMapper>
                   </fileMappers>
                 </artifactItem>
+                <!-- The licenses of the relocated Jackson, whose file names collide with ours. -->
+                <artifactItem>
+                  <groupId>com.fasterxml.jackson.core</groupId>
+                  <artifactId>jackson-core</artifactId>
+                  <includes>META-INF/*LICENSE,META-INF/*NOTICE</includes>
+                  <fileMappers>
+                    <org.codehaus.plexus.components.io.filemappers.RegExpFileMapper>
+                      <pattern>^META-INF/</pattern>
+                      <replacement>META-INF/licenses/jackson-core/</replacement>
+                    </org.codehaus.plexus.components.io.filemappers.RegExpFileMapper>
+                  </fileMappers>
+                </artifactItem>
               </artifactItems>
             </configuration>
           </execution>
@@ -677,7 +691,9 @@
         </configuration>
         <executions>
           <!-- Spring Boot runs Flyway on the application's database if it finds Flyway's classes, and
-               an application may depend on an incompatible version of the YAML parser. -->
+               an application may depend on an incompatible version of the YAML parser. Jackson 2 comes
+               from vertx-core. Applications must not inherit it from us: Vert.x uses their Jackson 3
+               only if Jackson 2 is absent. -->
           <execution>
             <id>private-libraries</id>
             <goals>
@@ -686,11 +702,16 @@
             <configuration>
               <artifactSet>
                 <includes>
+                  <include>com.fasterxml.jackson.core:jackson-core</include>
                   <include>org.flywaydb:flyway-core</include>
                   <include>org.snakeyaml:snakeyaml-engine</include>
                 </includes>
               </artifactSet>
               <relocations>
+                <relocation>
+                  <pattern>com.fasterxml.jackson.core</pattern>
+                  <shadedPattern>vertxgossip.shaded.jackson</shadedPattern>
+                </relocation>
                 <relocation>
                   <pattern>org.flywaydb</pattern>
                   <shadedPattern>vertxgossip.shaded.flyway</shadedPattern>
@@ -709,6 +730,12 @@
                 <transformer implementation="org.apache.maven.plugins.shade.resource.ServicesResourceTransformer"/>
               </transformers>
               <filters>
+                <filter>
+                  <artifact>com.fasterxml.jackson.core:*</artifact>
+                  <excludes>
+                    <exclude>META-INF/**</exclude>
+                  </excludes>
+                </filter>
                 <filter>
                   <artifact>org.flywaydb:*</artifact>
                   <excludes>
@@ -1201,6 +1228,46 @@
         </plugins>
       </build>
     </profile>
+    <!-- With newest-vertx: runs tests on the library jar, in an application that has only Jackson 3.
+         Vert.x needs Java 21 or later for that; set test.java.home. -->
+    <profile>
+      <id>jackson3</id>
+      <properties>
+        <jackson3.version>3.3.0</jackson3.version>
+        <jvm>${test.java.home}/bin/java</jvm>
+      </properties>
+      <build>
+        <plugins>
+          <plugin>
+            <artifactId>maven-surefire-plugin</artifactId>
+            <configuration>
+              <classesDirectory>${project.build.directory}/${project.build.finalName}.jar</classesDirectory>
+              <useModulePath>false</useModulePath>
+              <classpathDependencyExcludes>com.fasterxml.jackson.core:jackson-core</classpathDependencyExcludes>
+              <additionalClasspathDependencies>
+                <dependency>
+                  <groupId>tools.jackson.core</groupId>
+                  <artifactId>jackson-databind</artifactId>
+                  <version>${jackson3.version}</version>
+                </dependency>
+              </additionalClasspathDependencies>
+              <includes>
+                <include>%regex[io/gossip/(client|node|storage|web)/.*Test.class]</include>
+                <include>**/Jackson3Test.java</include>
+              </includes>
+              <excludes>
+                <!-- Their validator, vertx-openapi, needs Jackson 2. -->
+                <exclude>**/OpenApi*Test.java</exclude>
+              </excludes>
+              <groups>!io.gossip.Slow &amp; !simulation</groups>
+              <systemPropertyVariables>
+                <jackson3>true</jackson3>
+              </systemPropertyVariables>
+            </configuration>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
     <!-- The session and discovery suites of Vert.x (src/suites/java). They are built separately because
          their test jars would replace the logging and the discovery backend of every other test.
          They use the main classes of the normal build, which must have run. -->
@@ -1287,7 +1354,7 @@
               <runOrder>alphabetical</runOrder>
               <jvm>${project.basedir}/src/build/namespace/bin/java</jvm>
               <environmentVariables>
-                <JAVA_HOME>${java.home}</JAVA_HOME>
+                <JAVA_HOME>${test.java.home}</JAVA_HOME>
               </environmentVariables>
             </configuration>
           </plugin>
@@ -1297,7 +1364,7 @@
             <configuration>
               <jvm>${project.basedir}/src/build/namespace/bin/java</jvm>
               <environmentVariables>
-                <JAVA_HOME>${java.home}</JAVA_HOME>
+                <JAVA_HOME>${test.java.home}</JAVA_HOME>
               </environmentVariables>
             </configuration>
           </plugin>

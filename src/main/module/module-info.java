@@ -8,7 +8,6 @@ open module io.gossip {
   requires transitive io.vertx.core;
   requires transitive org.slf4j;
   requires transitive static org.jspecify;
-  requires com.fasterxml.jackson.core;
   requires io.netty.buffer;
   requires io.netty.codec.http;
   requires io.netty.common;

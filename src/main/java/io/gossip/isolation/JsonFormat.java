@@ -4,15 +4,12 @@ import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonFactoryBuilder;
 import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.core.JsonParser;
-import com.fasterxml.jackson.core.StreamReadConstraints;
-import com.fasterxml.jackson.core.StreamWriteConstraints;
 import com.fasterxml.jackson.core.json.JsonReadFeature;
 import io.gossip.member.Bytes;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.json.DecodeException;
 import io.vertx.core.json.EncodeException;
 import io.vertx.core.json.JsonObject;
-import io.vertx.core.json.jackson.JacksonCodec;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.StringWriter;
@@ -25,15 +22,13 @@ import org.jspecify.annotations.Nullable;
  * <p>{@code JsonObject.encode()}, {@code toString()} and the parsing constructors use the
  * application's mapper, which may indent, omit or convert values. For values that come from the
  * application, see {@link UserJson}.
+ *
+ * <p>The build relocates Jackson, so the application's version and global limits do not apply.
+ * Never pass a Jackson object to Vert.x.
  */
 public final class JsonFormat {
-  /** The limits are set explicitly, because an application can replace Jackson's defaults. */
   private static final JsonFactory FACTORY =
-      new JsonFactoryBuilder()
-          .enable(JsonReadFeature.ALLOW_JAVA_COMMENTS)
-          .streamReadConstraints(StreamReadConstraints.builder().build())
-          .streamWriteConstraints(StreamWriteConstraints.builder().build())
-          .build();
+      new JsonFactoryBuilder().enable(JsonReadFeature.ALLOW_JAVA_COMMENTS).build();
 
   /** Writes one value. */
   interface Content {
@@ -44,19 +39,19 @@ public final class JsonFormat {
 
   /** Encodes a value on one line. */
   public static String text(@Nullable Object value) {
-    return writeText(out -> JacksonCodec.encodeJson(value, out));
+    return writeText(out -> JsonValues.write(value, out));
   }
 
   public static String indented(Object value) {
-    return writeText(out -> JacksonCodec.encodeJson(value, out.useDefaultPrettyPrinter()));
+    return writeText(out -> JsonValues.write(value, out.useDefaultPrettyPrinter()));
   }
 
   public static Bytes bytes(@Nullable Object value) {
-    return Bytes.wrap(writeBytes(out -> JacksonCodec.encodeJson(value, out)));
+    return Bytes.wrap(writeBytes(out -> JsonValues.write(value, out)));
   }
 
   public static Buffer buffer(Object value) {
-    return Buffer.buffer(writeBytes(out -> JacksonCodec.encodeJson(value, out)));
+    return Buffer.buffer(writeBytes(out -> JsonValues.write(value, out)));
   }
 
   static String writeText(Content content) {
@@ -93,7 +88,15 @@ public final class JsonFormat {
 
   /** Reads the parser's only value, and closes the parser. */
   public static @Nullable Object value(JsonParser parser) {
-    return JacksonCodec.fromParser(parser, Object.class);
+    try (parser) {
+      Object value = JsonValues.read(parser);
+      if (parser.nextToken() != null) {
+        throw new DecodeException("unexpected content after the JSON value");
+      }
+      return value;
+    } catch (IOException e) {
+      throw new DecodeException(e.getMessage(), e);
+    }
   }
 
   public static JsonParser parser(String text) {

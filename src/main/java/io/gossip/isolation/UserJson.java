@@ -10,12 +10,8 @@ import io.vertx.core.json.DecodeException;
 import io.vertx.core.json.Json;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
-import io.vertx.core.json.jackson.JacksonCodec;
 import java.io.IOException;
 import java.math.BigDecimal;
-import java.util.List;
-import java.util.Map;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -24,17 +20,6 @@ import org.jspecify.annotations.Nullable;
  * are read.
  */
 public final class UserJson {
-  private static final Set<Class<?>> SCALARS =
-      Set.of(
-          String.class,
-          Boolean.class,
-          Byte.class,
-          Short.class,
-          Integer.class,
-          Long.class,
-          Float.class,
-          Double.class);
-
   private UserJson() {}
 
   public static Bytes bytes(@Nullable Object value) {
@@ -53,39 +38,12 @@ public final class UserJson {
   }
 
   private static void write(@Nullable Object value, JsonGenerator out) throws IOException {
-    if (value == null || SCALARS.contains(value.getClass())) {
-      JacksonCodec.encodeJson(value, out);
-    } else if (value instanceof JsonObject object) {
-      write(object.getMap(), out);
-    } else if (value instanceof JsonArray array) {
-      write(array.getList(), out);
-    } else if (value instanceof Map<?, ?> map && hasStringKeys(map)) {
-      out.writeStartObject();
-      for (Map.Entry<?, ?> field : map.entrySet()) {
-        out.writeFieldName((String) field.getKey());
-        write(field.getValue(), out);
-      }
-      out.writeEndObject();
-    } else if (value instanceof List<?> list) {
-      out.writeStartArray();
-      for (Object item : list) {
-        write(item, out);
-      }
-      out.writeEndArray();
-    } else {
-      // Encoding to bytes escapes an unpaired surrogate, which the generator would otherwise
-      // reject.
-      out.writeRawValue(Json.encodeToBuffer(value).toString());
-    }
+    JsonValues.write(value, out, UserJson::writeWithMapper);
   }
 
-  private static boolean hasStringKeys(Map<?, ?> map) {
-    for (Object key : map.keySet()) {
-      if (!(key instanceof String)) {
-        return false;
-      }
-    }
-    return true;
+  /** Encoding to bytes escapes an unpaired surrogate, which the generator would reject. */
+  private static void writeWithMapper(Object value, JsonGenerator out) throws IOException {
+    out.writeRawValue(Json.encodeToBuffer(value).toString());
   }
 
   public static JsonObject object(String text) {

@@ -39,7 +39,7 @@ class IsolationArchitectureTest {
                 "Json(Object|Array)\\.<init>\\([\\w.]+(String|Buffer)\\)",
                 "vertx.*\\.(toJson(Object|Array|Value)|asJson\\w+|asPojo)\\(",
                 "Buffer\\.fromJson|RoutingContext\\.json|Route\\.respond|parsetools\\.JsonParser",
-                "JacksonCodec\\.(?!encodeJson|fromParser)|DatabindCodec|jackson\\.databind"))
+                "^io\\.vertx\\..*jackson|jackson\\.databind"))
         .as("use JsonFormat or UserJson")
         .isEmpty();
     assertThat(usersOf("json\\.Json\\.")).containsExactly("isolation.UserJson");

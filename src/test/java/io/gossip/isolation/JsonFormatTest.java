@@ -11,10 +11,12 @@ import io.vertx.core.json.EncodeException;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.math.BigDecimal;
+import java.math.BigInteger;
 import java.time.DayOfWeek;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -27,6 +29,9 @@ class JsonFormatTest {
           .put("text", "é\n\"\ud83d\ude00\ud83d")
           .put("empty", JsonArray.of("", List.of(), Map.of(), null))
           .put("numbers", JsonArray.of(1, Long.MAX_VALUE, 0.1f, 1e21, new BigDecimal("1.10")))
+          .put("small", JsonArray.of((byte) -1, (short) 2, -0.0, Double.NaN, new AtomicLong(3)))
+          .put("large", BigInteger.TEN.pow(30))
+          .put("nested", Map.of("a", List.of(JsonObject.of("b", false, "c", null))))
           .put("binary", JsonArray.of(new byte[] {-1, -2}, Buffer.buffer("a")))
           .put("others", JsonArray.of(true, Instant.EPOCH, DayOfWeek.MONDAY));
 
@@ -49,10 +54,16 @@ class JsonFormatTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"", "null", "1", "[]", "{", "{} {}"})
+  @ValueSource(strings = {"", "null", "1", "[]", "{", "{} {}", "{\"a\":[1", "{\"a\":}"})
   void rejectsAnythingButOneObject(String text) {
     assertThrows(DecodeException.class, () -> JsonFormat.object(text));
     assertThrows(DecodeException.class, () -> UserJson.object(Buffer.buffer(text)));
+  }
+
+  @Test
+  void rejectsDeepNestingAndUnknownTypes() {
+    assertThrows(DecodeException.class, () -> JsonFormat.value("[".repeat(100_000)));
+    assertThrows(EncodeException.class, () -> JsonFormat.text(List.of(new Object())));
   }
 
   @Test

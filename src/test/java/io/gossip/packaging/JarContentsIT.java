@@ -76,6 +76,21 @@ class JarContentsIT {
     }
   }
 
+  /** An application on Jackson 3 has no Jackson 2. */
+  @Test
+  void theLibraryJarUsesOnlyItsOwnJackson() throws IOException {
+    Pattern shared = Pattern.compile("com.fasterxml.jackson.core|io/vertx/core/json/jackson");
+    try (JarFile jar = new JarFile(library().toFile())) {
+      assertTrue(names(jar).contains("META-INF/licenses/jackson-core/NOTICE"));
+      for (String name : names(jar)) {
+        if (name.matches("(io/gossip/.*|module-info)\\.class")) {
+          byte[] code = jar.getInputStream(jar.getEntry(name)).readAllBytes();
+          assertFalse(shared.matcher(new String(code, StandardCharsets.ISO_8859_1)).find(), name);
+        }
+      }
+    }
+  }
+
   @Test
   void theModuleProvidesWhatTheServiceFilesList() throws IOException {
     try (JarFile jar = new JarFile(library().toFile())) {

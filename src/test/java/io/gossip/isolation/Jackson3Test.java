@@ -1,0 +1,108 @@
+package io.gossip.isolation;
+
+import static java.util.concurrent.TimeUnit.SECONDS;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+
+import io.gossip.LocalHttp;
+import io.gossip.client.GossipClient;
+import io.gossip.integration.cluster.GossipClusterManager;
+import io.gossip.integration.cluster.GossipClusterOptions;
+import io.gossip.node.GossipVerticle;
+import io.gossip.node.LoopbackPeers;
+import io.gossip.storage.StorageOptions;
+import io.gossip.storage.StorageVerticle;
+import io.gossip.web.WebOptions;
+import io.gossip.web.WebVerticle;
+import io.vertx.core.Future;
+import io.vertx.core.Vertx;
+import io.vertx.core.json.Json;
+import io.vertx.core.json.JsonObject;
+import java.nio.file.Path;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.List;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The library jar in an application that has replaced Jackson 2 with Jackson 3. */
+@EnabledIfSystemProperty(
+    named = "jackson3",
+    matches = "true",
+    disabledReason = "needs the Jackson 3 class path of the platforms suite")
+class Jackson3Test {
+  /** Only a mapper can write it. */
+  public record Order(int items) {}
+
+  private static final JsonObject VALUE = JsonObject.of("order", new Order(2), "price", 0.5);
+  private static final String ENCODED = "{\"order\":{\"items\":2},\"price\":0.5}";
+
+  private final Deque<Vertx> running = new ArrayDeque<>();
+
+  @TempDir private Path directory;
+
+  @AfterEach
+  void stop() throws Exception {
+    while (!running.isEmpty()) {
+      await(running.pop().close());
+    }
+  }
+
+  @Test
+  void jackson2IsAbsentAndTheApplicationKeepsItsMapper() throws Exception {
+    assertThrows(
+        ClassNotFoundException.class,
+        () -> Class.forName("com.fasterxml.jackson.core.JsonFactory"));
+    assertThat(Json.CODEC.getClass().getMethod("mapper").getReturnType().getName())
+        .startsWith("tools.jackson.databind.");
+    assertThat(Json.decodeValue("{\"items\":2}", Order.class)).isEqualTo(new Order(2));
+  }
+
+  @Test
+  void theThreeVerticlesServeAndStoreState() throws Exception {
+    WebVerticle web = new WebVerticle(new WebOptions().setPort(0));
+    Vertx vertx = deploy(web);
+    await(GossipClient.create(vertx).state().set("k", new JsonObject(ENCODED)));
+    assertThat(await(GossipClient.create(vertx).event("e", VALUE)).payload().text())
+        .isEqualTo(ENCODED);
+    assertThat(await(LocalHttp.body(vertx, web.actualPort(), "/api/v1/members")).toString())
+        .contains("\"name\":\"a\"");
+    stop();
+
+    Vertx restarted = deploy(new WebVerticle(new WebOptions().setPort(0)));
+    assertThat(await(GossipClient.create(restarted).state().get("k")).value().text())
+        .isEqualTo(ENCODED);
+  }
+
+  @Test
+  void aClusteredNodeKeepsJsonInAMap() throws Exception {
+    GossipClusterOptions options =
+        new GossipClusterOptions()
+            .setGossip(LoopbackPeers.options("a"))
+            .setDataDirectory(directory.toString());
+    Vertx node =
+        await(
+            Vertx.builder().withClusterManager(new GossipClusterManager(options)).buildClustered());
+    running.push(node);
+    var map = await(node.sharedData().<String, JsonObject>getClusterWideMap("m"));
+    await(map.put("k", VALUE));
+    assertThat(await(map.get("k")).encode()).isEqualTo(ENCODED);
+  }
+
+  private Vertx deploy(WebVerticle web) throws Exception {
+    Vertx vertx = Vertx.vertx();
+    running.push(vertx);
+    StorageOptions storage = new StorageOptions().setFile(directory.resolve("a.db").toString());
+    GossipVerticle peer = new GossipVerticle(LoopbackPeers.options("a").setStorage(true));
+    for (var verticle : List.of(new StorageVerticle(storage), peer, web)) {
+      await(vertx.deployVerticle(verticle));
+    }
+    return vertx;
+  }
+
+  private static <T> T await(Future<T> result) throws Exception {
+    return result.await(60, SECONDS);
+  }
+}
