@@ -158,13 +158,12 @@ gate_stages() {
   area_stages
 }
 
-newer_jdks() { # Prints "VERSION HOME" once for each installed version above the default.
-  local home version default
-  default=$(java -XshowSettings:properties -version 2>&1 | sed -n 's/.*java.specification.version = //p')
+jdks_above() { # jdks_above VERSION: prints "VERSION HOME" once for each later version that is installed
+  local home version
   for home in /usr/lib/jvm/*/; do
     if [ ! -x "$home/bin/java" ] || [ ! -f "$home/release" ]; then continue; fi
     version=$(sed -n 's/^JAVA_VERSION="\([0-9]*\).*/\1/p' "$home/release")
-    [ "${version:-0}" -le "${default%%.*}" ] || echo "$version ${home%/}"
+    [ "${version:-0}" -le "$1" ] || echo "$version ${home%/}"
   done | sort -n -u -k1,1
 }
 
@@ -174,7 +173,8 @@ platform_stages() {
     build-helper:add-test-source@vertx-suites resources:testResources compiler:testCompile surefire:test
   stage 'Compilation with the newest Vert.x' maven compiler:compile@newest-vertx -Pnewest-vertx
   stage 'Newest Vert.x' tests test '' surefire:test -Pnewest-vertx -Dfull $namespaces
-  jdks=$(newer_jdks)
+  version=$(java -XshowSettings:properties -version 2>&1 | sed -n 's/.*java.specification.version = //p')
+  jdks=$(jdks_above "${version%%.*}")
   [ -n "$jdks" ] || record skipped 'Newer JDKs' 'needs a newer JDK in /usr/lib/jvm'
   while read -r version home; do
     [ -n "$version" ] || continue
@@ -182,6 +182,12 @@ platform_stages() {
       'io.gossip.bus.*Test,GossipVerticleTest,SharedStateTest,NativeTransportTest,BusyThreadsTest' surefire:test "-Djvm=$home/bin/java"
     stage "Integration tests on Java $version" integration_tests DemoIT,LauncherIT,HttpClientIT "-Djvm=$home/bin/java"
   done <<<"$jdks"
+  read -r version home < <(jdks_above 20 | tail -n 1) || true
+  if [ -n "$home" ]; then
+    stage 'Jackson 3' tests test '' surefire:test -Pnewest-vertx,jackson3 "-Dtest.java.home=$home" $namespaces
+  else
+    record skipped 'Jackson 3' 'needs JDK 21 or later in /usr/lib/jvm'
+  fi
 }
 
 release_stages() {
