@@ -1,5 +1,6 @@
 package io.gossip.cli.common;
 
+import io.gossip.bus.ConfigReader;
 import io.gossip.bus.DidYouMean;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
@@ -9,7 +10,11 @@ import java.util.Set;
 import java.util.TreeSet;
 import picocli.CommandLine.TypeConversionException;
 
-/** Reads an object that people have written: what is wrong is named, and so is what is unknown. */
+/**
+ * Reads an object that people have written: what is wrong is named, and so is what is unknown.
+ * Quoted numbers and booleans, and choices, are normalized in the object, because reports include
+ * it.
+ */
 public final class StrictJson {
   private static final DurationText DURATION = new DurationText();
 
@@ -40,10 +45,29 @@ public final class StrictJson {
     return value(key, String.class, "a string");
   }
 
+  /** One of at least two choices, in any letter case. */
+  public String choice(String key, List<String> choices) {
+    String text = text(key).strip();
+    for (String choice : choices) {
+      if (choice.equalsIgnoreCase(text)) {
+        object.put(key, choice);
+        return choice;
+      }
+    }
+    int last = choices.size() - 1;
+    throw wrong(
+        key, "must be " + String.join(", ", choices.subList(0, last)) + " or " + choices.get(last));
+  }
+
+  public String choice(String key, List<String> choices, String ifAbsent) {
+    return has(key) ? choice(key, choices) : ifAbsent;
+  }
+
   public double number(String key, double min, double max, double ifAbsent) {
     if (!has(key)) {
       return ifAbsent;
     }
+    unquote(key, Double.class);
     double number = value(key, Number.class, "a number").doubleValue();
     if (!(number >= min && number <= max)) {
       throw wrong(key, "must be between " + plain(min) + " and " + plain(max));
@@ -72,6 +96,7 @@ public final class StrictJson {
   /** A whole number, or a switch that is 1 when it is on. */
   public long wholeOrSwitch(String key) {
     require(key);
+    unquote(key, Boolean.class);
     if (object.getValue(key) instanceof Boolean on) {
       return on ? 1 : 0;
     }
@@ -100,6 +125,7 @@ public final class StrictJson {
   /** So many of a group, as a number or a share such as {@code "5%"}; at least one stays out. */
   public int some(String key, int peers) {
     require(key);
+    unquote(key, Integer.class);
     if (object.getValue(key) instanceof String text) {
       double share = Numbers.percent(text).orElseThrow(() -> wrong(key, Numbers.COUNT_RULE));
       return (int) Math.min(peers - 1, Math.max(1, Math.round(share * peers)));
@@ -156,6 +182,12 @@ public final class StrictJson {
   /** For a rule that is checked elsewhere and concerns the object as a whole. */
   public WrongUsage wrong(IllegalArgumentException broken) {
     return new WrongUsage(source.replaceAll("\\.$", ": ") + broken.getMessage());
+  }
+
+  private void unquote(String key, Class<?> type) {
+    if (object.getValue(key) instanceof String text) {
+      object.put(key, ConfigReader.typed(text, type));
+    }
   }
 
   private void require(String key) {

@@ -82,10 +82,7 @@ final class FaultJson {
   private static Fault.Zone zone(StrictJson json, long at, int peers) {
     int zones = (int) json.whole("zones", 2, peers);
     long millis = json.millis("for", 1);
-    String by = json.text("by", "partition");
-    if (!by.equals("partition") && !by.equals("kill")) {
-      throw json.wrong("by", "must be partition or kill");
-    }
+    String by = json.choice("by", List.of("partition", "kill"), "partition");
     return new Fault.Zone(at, zones, millis, by.equals("kill"));
   }
 
@@ -93,29 +90,20 @@ final class FaultJson {
     int pods = (int) json.whole("pods", 1, MAX_PODS);
     long every = json.millis("every", 1);
     long life = json.millis("for", 1);
-    String address = json.text("address", "gone");
-    if (!address.equals("gone") && !address.equals("refuses")) {
-      throw json.wrong("address", "must be gone or refuses");
-    }
+    String address = json.choice("address", List.of("gone", "refuses"), "gone");
     return new Fault.Churn(at, pods, every, life, address.equals("gone"));
   }
 
   private static Fault firewall(StrictJson json, long at, int hit, int peers) {
     int senders = json.some("rejects", peers);
     long millis = json.millis("for", 1);
-    String with = json.text("with", "reset");
-    if (!with.equals("reset") && !with.equals("icmp")) {
-      throw json.wrong("with", "must be reset or icmp");
-    }
+    String with = json.choice("with", List.of("reset", "icmp"), "reset");
     Rejection rejection = with.equals("reset") ? Rejection.RESET : Rejection.ICMP;
     return new Fault.Firewall(at, hit, senders, millis, rejection);
   }
 
   private static Fault badLine(StrictJson json, long at, int hit) {
-    String direction = json.text("direction");
-    if (!direction.equals("in") && !direction.equals("out")) {
-      throw json.wrong("direction", "must be in or out");
-    }
+    String direction = json.choice("direction", List.of("in", "out"));
     double loss = json.number("loss", 0, 1);
     long on = json.millis("on", 1, 0);
     return new Fault.BadLine(at, hit, direction.equals("in"), loss, on, json.millis("off", 1, 0));
@@ -136,10 +124,7 @@ final class FaultJson {
   }
 
   private static boolean remembering(StrictJson json) {
-    String memory = json.text("memory", "kept");
-    if (!memory.equals("kept") && !memory.equals("lost")) {
-      throw json.wrong("memory", "must be kept or lost");
-    }
+    String memory = json.choice("memory", List.of("kept", "lost"), "kept");
     return memory.equals("kept");
   }
 }

@@ -105,12 +105,7 @@ public final class ScenarioJson {
   }
 
   private static Conditions.Tcp tcp(StrictJson json) {
-    String text = json.text("tcp", "works");
-    for (Conditions.Tcp tcp : Conditions.Tcp.values()) {
-      if (tcp.name().toLowerCase(Locale.ROOT).equals(text)) {
-        return tcp;
-      }
-    }
-    throw json.wrong("tcp", "must be works, refused, hangs or silent");
+    String tcp = json.choice("tcp", List.of("works", "refused", "hangs", "silent"), "works");
+    return Conditions.Tcp.valueOf(tcp.toUpperCase(Locale.ROOT));
   }
 }

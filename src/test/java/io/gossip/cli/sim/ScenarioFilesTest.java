@@ -16,6 +16,8 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Locale;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -70,7 +72,8 @@ class ScenarioFilesTest {
         "'network':{'tcp':'slow'} | x: network.tcp must be works, refused, hangs or silent",
         "'network':7 | x: network must be an object, was 7",
         "'profile':7 | x: profile must be a string, was 7",
-        "'protocol':{'gossipNodes':'3'} | x: protocol.gossipNodes must be a number, was \"3\"",
+        "'protocol':{'gossipNodes':'3x'} | x: protocol.gossipNodes must be a number, was \"3x\"",
+        "'protocol':{'gossipNodes':'65'} | x: gossipNodes must be between 1 and 64, was 65",
         "'protocol':{'gossipNodes':65} | x: gossipNodes must be between 1 and 64, was 65",
         "'faults':{} | x: faults must be an array",
         "'faults':[7] | x: faults[0] must be an object, was 7",
@@ -92,6 +95,28 @@ class ScenarioFilesTest {
     JsonObject document = json(field);
     WrongUsage wrong = assertThrows(WrongUsage.class, () -> ScenarioJson.decode(document, "x: "));
     assertTrue(wrong.getMessage().startsWith(words), wrong.getMessage());
+  }
+
+  @Test
+  void quotedValuesAndCapitalsGiveTheSameScenarioAndReport() {
+    String plain =
+        """
+        'about':'12','signed':true,'protocol':{'gossipNodes':4,'digests':false},
+        'network':{'loss':0.1,'bytesPerSecond':9000,'tcp':'hangs'},
+        'faults':[{'fault':'bad-line','peers':1,'direction':'in','loss':0.5},
+          {'fault':'restart','peers':1,'for':'1s','memory':'kept'},
+          {'fault':'firewall','peers':1,'rejects':2,'for':'1s','with':'reset'},
+          {'fault':'churn','pods':2,'every':'1s','for':'1s','address':'gone'},
+          {'fault':'zone','zones':4,'for':'1s','by':'kill'}]
+        """;
+    JsonObject templated =
+        json(
+            Pattern.compile("'(hangs|in|kept|reset|gone|kill)'")
+                .matcher(plain.replaceAll(":([\\w.]+)", ":'$1'"))
+                .replaceAll(choice -> choice.group().toUpperCase(Locale.ROOT)));
+    templated.put("peers", "8");
+    assertEquals(ScenarioJson.decode(json(plain), ""), ScenarioJson.decode(templated, ""));
+    assertEquals(json(plain), templated);
   }
 
   @Test
