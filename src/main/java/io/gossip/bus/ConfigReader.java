@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 
 /**
  * Internal: reads the configuration files of the agent and the cluster manager, in JSON or YAML.
@@ -21,6 +22,11 @@ import java.util.Map;
 public final class ConfigReader {
   private static final String COMMENT = "//";
   private static final String SCHEMA = "$schema";
+
+  private static final Set<Class<?>> NUMBERS =
+      Set.of(int.class, Integer.class, long.class, Long.class, double.class, Double.class);
+  private static final Map<String, Boolean> BOOLEANS =
+      Map.of("true", true, "yes", true, "on", true, "false", false, "no", false, "off", false);
 
   private final Map<String, Class<?>> types;
 
@@ -84,9 +90,19 @@ public final class ConfigReader {
     return types;
   }
 
-  /** Converts text as an unquoted YAML value of a field with the given type. */
+  /**
+   * Converts the text of a number or boolean field. Other text is returned unchanged, including a
+   * value that does not match its type, which the caller then rejects.
+   */
   public static Object typed(String text, Class<?> type) {
-    return YamlText.typed(text, type);
+    Object typed = null;
+    if (type == boolean.class || type == Boolean.class) {
+      typed = BOOLEANS.get(text.strip().toLowerCase(Locale.ROOT));
+    } else if (NUMBERS.contains(type)) {
+      // JSON's grammar excludes 0123, which YAML versions read as different numbers.
+      typed = JsonText.valueOrText(text) instanceof Number number ? number : null;
+    }
+    return typed == null ? text : typed;
   }
 
   private JsonObject parse(String name, String text) {

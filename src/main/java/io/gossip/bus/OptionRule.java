@@ -6,6 +6,7 @@ import io.vertx.core.json.JsonObject;
 import java.lang.reflect.Method;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.Type;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -31,10 +32,10 @@ public final class OptionRule {
    * @throws IllegalArgumentException if a key is no option or its value of another type
    */
   public static void allKnown(JsonObject given, Class<?> options) {
-    if (given.isEmpty()) {
-      return;
-    }
-    Map<String, Type> known = types(options);
+    checkFields(given, types(options));
+  }
+
+  private static void checkFields(JsonObject given, Map<String, Type> known) {
     for (String key : given.fieldNames()) {
       Object value = given.getValue(key);
       if (!known.containsKey(key)) {
@@ -49,6 +50,25 @@ public final class OptionRule {
         throw broken(key, "be " + type, JsonText.described(value) + element);
       }
     }
+  }
+
+  /**
+   * Prepares JSON for the generated reader of an options class. Templates quote every value, so a
+   * string is converted if its option is a number or a boolean.
+   *
+   * @return a copy that has passed {@link #allKnown}
+   * @throws IllegalArgumentException if a field is unknown or its value has the wrong type
+   */
+  public static JsonObject typed(JsonObject given, Class<?> options) {
+    JsonObject typed = new JsonObject(new LinkedHashMap<>(given.getMap()));
+    Map<String, Type> known = given.isEmpty() ? Map.of() : types(options);
+    for (String key : given.fieldNames()) {
+      if (given.getValue(key) instanceof String text && known.get(key) instanceof Class<?> type) {
+        typed.put(key, ConfigReader.typed(text, type));
+      }
+    }
+    checkFields(typed, known);
+    return typed;
   }
 
   /** The options that a class has, by its setters. */

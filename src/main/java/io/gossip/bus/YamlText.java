@@ -8,7 +8,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
-import org.jspecify.annotations.Nullable;
 import org.snakeyaml.engine.v2.api.LoadSettings;
 import org.snakeyaml.engine.v2.api.lowlevel.Compose;
 import org.snakeyaml.engine.v2.api.lowlevel.Parse;
@@ -45,11 +44,6 @@ final class YamlText {
   private static final int MAX_DEPTH = 20;
   private static final int MAX_ALIASES = 50;
   private static final int MAX_VALUES = JsonText.MAX_VALUES;
-
-  private static final Set<Class<?>> NUMBERS =
-      Set.of(int.class, Integer.class, long.class, Long.class, double.class, Double.class);
-  private static final Map<String, Boolean> BOOLEANS =
-      Map.of("true", true, "yes", true, "on", true, "false", false, "no", false, "off", false);
 
   /** A name that ran into its value, as in <code>{encrypt:KEY}</code>. */
   private static final Pattern NAME_AND_VALUE = Pattern.compile("[:=\\s]");
@@ -230,19 +224,7 @@ final class YamlText {
     if (endsWithLineBreak(node) && text.lines().count() == 1) {
       return text.substring(0, text.length() - 1);
     }
-    return node.isPlain() ? typed(text, type) : text;
-  }
-
-  /** A value that does not match its type stays a string, which the options then reject. */
-  static Object typed(String text, Class<?> type) {
-    @Nullable Object typed = null;
-    if (type == boolean.class || type == Boolean.class) {
-      typed = BOOLEANS.get(text.toLowerCase(Locale.ROOT));
-    } else if (NUMBERS.contains(type)) {
-      // JSON's grammar excludes 0123, which YAML versions read as different numbers.
-      typed = JsonText.valueOrText(text) instanceof Number number ? number : null;
-    }
-    return typed == null ? text : typed;
+    return node.isPlain() ? ConfigReader.typed(text, type) : text;
   }
 
   /** Whether it is a block scalar, to which YAML adds a final line break. */

@@ -141,10 +141,7 @@ public final class Expansion {
     if (type == List.class && !text.isBlank()) {
       return SettingText.list(text);
     }
-    if (!changed) {
-      return text;
-    }
-    return type == Map.class ? SettingText.tags(text) : ConfigReader.typed(text, type);
+    return changed && type == Map.class ? SettingText.tags(text) : text;
   }
 
   private String text(String field, String written, Use use) {

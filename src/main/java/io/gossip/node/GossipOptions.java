@@ -108,8 +108,7 @@ public final class GossipOptions extends ProtocolOptions<GossipOptions> {
    *     value
    */
   public GossipOptions(JsonObject json) {
-    OptionRule.allKnown(json, GossipOptions.class);
-    GossipOptionsConverter.fromJson(json, this);
+    GossipOptionsConverter.fromJson(OptionRule.typed(json, GossipOptions.class), this);
   }
 
   public JsonObject toJson() {

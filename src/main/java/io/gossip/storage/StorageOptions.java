@@ -66,8 +66,7 @@ public final class StorageOptions {
    * @throws IllegalArgumentException if a field is unknown, has the wrong type or is out of range
    */
   public StorageOptions(JsonObject json) {
-    OptionRule.allKnown(json, StorageOptions.class);
-    StorageOptionsConverter.fromJson(json, this);
+    StorageOptionsConverter.fromJson(OptionRule.typed(json, StorageOptions.class), this);
   }
 
   public JsonObject toJson() {

@@ -69,8 +69,7 @@ public final class WebOptions {
    *     value
    */
   public WebOptions(JsonObject json) {
-    OptionRule.allKnown(json, WebOptions.class);
-    WebOptionsConverter.fromJson(json, this);
+    WebOptionsConverter.fromJson(OptionRule.typed(json, WebOptions.class), this);
   }
 
   public JsonObject toJson() {

@@ -91,7 +91,7 @@ class ConfigFilesTest {
         "{\"tags\":{\"a\":1}}",
         "{\"gossip\":{\"indirectChecks\":17}}",
         "{\"gossip\":{\"probeIntervalMillis\":0}}",
-        "{\"gossip\":{\"digests\":\"no\"}}",
+        "{\"gossip\":{\"digests\":\"maybe\"}}",
         "{\"gossip\":{\"stateMaxBytes\":65535}}",
         "{\"storage\":{\"kind\":\"tape\"}}",
         "{\"storage\":{\"historyDays\":0}}"

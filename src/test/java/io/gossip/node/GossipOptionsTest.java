@@ -147,7 +147,7 @@ class GossipOptionsTest {
         broken("leaveTimeoutMillis", 60_001, "between 1 and 60000", "60001"),
         broken("gossipPacketsPerSecond", 0, "between 1 and 1000000", "0"),
         broken("maxMembers", 0, "between 1 and 1000000", "0"),
-        broken("port", "7946", "a whole number", "the string \"7946\""),
+        broken("port", "7946x", "a whole number", "the string \"7946x\""),
         broken("port", 1.5, "a whole number", "1.5"),
         broken("port", 4_294_975_242L, "a whole number up to 2147483647", "4294975242"),
         broken("maxMembers", 3_000_000_000L, "a whole number up to 2147483647", "3000000000"),

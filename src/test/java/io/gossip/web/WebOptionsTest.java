@@ -62,7 +62,7 @@ class WebOptionsTest {
         "{\"allowedHosts\":[\"https://a.example\"]}");
     assertRefused("prot is not a known option; did you mean port?", "{\"prot\":1}");
     assertRefused(
-        "port must be a whole number up to 2147483647, was the string \"1\"", "{\"port\":\"1\"}");
+        "port must be a whole number up to 2147483647, was the string \"x\"", "{\"port\":\"x\"}");
     assertRefused("eventsKept must be between 1 and 100000, was 0", "{\"eventsKept\":0}");
   }
 

@@ -89,14 +89,14 @@ public final class GossipClusterOptions {
    * @throws IllegalArgumentException if a field is unknown or has an invalid value
    */
   public GossipClusterOptions(JsonObject json) {
-    OptionRule.allKnown(json, GossipClusterOptions.class);
     for (String name : List.of("gossip", "storage", "web")) {
       Object section = json.getValue(name);
       if (section != null && !(section instanceof JsonObject)) {
         throw OptionRule.broken(name, "be an object", JsonText.described(section));
       }
     }
-    GossipClusterOptionsConverter.fromJson(json, this);
+    GossipClusterOptionsConverter.fromJson(
+        OptionRule.typed(json, GossipClusterOptions.class), this);
   }
 
   public JsonObject toJson() {

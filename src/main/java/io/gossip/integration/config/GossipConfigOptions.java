@@ -34,8 +34,7 @@ public final class GossipConfigOptions {
    *     value
    */
   public GossipConfigOptions(JsonObject json) {
-    OptionRule.allKnown(json, GossipConfigOptions.class);
-    GossipConfigOptionsConverter.fromJson(json, this);
+    GossipConfigOptionsConverter.fromJson(OptionRule.typed(json, GossipConfigOptions.class), this);
   }
 
   public JsonObject toJson() {

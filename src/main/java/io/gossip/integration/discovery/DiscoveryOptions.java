@@ -34,8 +34,7 @@ public final class DiscoveryOptions {
    *     value
    */
   public DiscoveryOptions(JsonObject json) {
-    OptionRule.allKnown(json, DiscoveryOptions.class);
-    DiscoveryOptionsConverter.fromJson(json, this);
+    DiscoveryOptionsConverter.fromJson(OptionRule.typed(json, DiscoveryOptions.class), this);
   }
 
   public JsonObject toJson() {

@@ -50,8 +50,7 @@ public final class ResolverOptions {
    *     value
    */
   public ResolverOptions(JsonObject json) {
-    OptionRule.allKnown(json, ResolverOptions.class);
-    ResolverOptionsConverter.fromJson(json, this);
+    ResolverOptionsConverter.fromJson(OptionRule.typed(json, ResolverOptions.class), this);
   }
 
   public JsonObject toJson() {

@@ -60,6 +60,28 @@ class AgentFileTest {
   }
 
   @Test
+  void acceptsQuotedValuesAndAnyLetterCase() {
+    environment.put("GOSSIP_STORAGE", "{\"historyDays\": \"2\", \"kind\": \"FILE\"}");
+    AgentSettings settings =
+        read(
+            """
+            name: "12"
+            profile: "WAN"
+            db: "False"
+            gossip: {indirectChecks: "5", compression: 'false'}
+            webOptions: {maxStreams: "7"}
+            """);
+    assertThat(settings.gossip().getName()).isEqualTo("12");
+    assertThat(settings.gossip().getProfile()).isEqualTo("wan");
+    assertThat(settings.gossip().getIndirectChecks()).isEqualTo(5);
+    assertThat(settings.gossip().isCompression()).isFalse();
+    assertThat(settings.db()).isEmpty();
+    assertThat(settings.storage().getHistoryDays()).isEqualTo(2);
+    assertThat(settings.storage().getKind()).isEqualTo("file");
+    assertThat(settings.access().getMaxStreams()).isEqualTo(7);
+  }
+
+  @Test
   void expandsVariablesInJson() {
     environment.putAll(Map.of("N", "5", "TAGS", "zone=a,role=\"web\"", "SEED", "a:1"));
     GossipOptions gossip =

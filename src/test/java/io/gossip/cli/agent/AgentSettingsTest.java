@@ -315,8 +315,8 @@ class AgentSettingsTest {
         "{\"tags\":{\"a\":\"b\"},\"tags\":{}} | --config | duplicate field \"tags\"",
         "{\"name\":\"a\" \"db\":\"none\"} | agent.json | line 1, column 13",
         "{\"gossip\":{\"probeInterval\":1000}} | \"gossip\" in | mean probeIntervalMillis?",
-        "{\"gossip\":{\"suspicionMult\":\"5\"}} | \"gossip\" in | number up to 2147483647, was the"
-            + " string \"5\"",
+        "{\"gossip\":{\"suspicionMult\":\"5x\"}} | \"gossip\" in | number up to 2147483647, was the"
+            + " string \"5x\"",
         "{\"gossip\":\"MDEyMzQ1Njc4OWFiY2RlZg==\"} | \"gossip\" in | was the string \"(a string of",
         "{\"join\":[\"http://a:1\"]} | \"join\" in | remove http://",
         "{\"advertise\":\"7946\"} | \"advertise\" in | an IPv4 address must have four numbers",

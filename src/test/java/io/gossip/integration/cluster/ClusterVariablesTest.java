@@ -77,6 +77,17 @@ class ClusterVariablesTest {
   }
 
   @Test
+  void theFileAndVariablesAcceptQuotedValues() {
+    environment.put("GOSSIP_GOSSIP", "{\"watchers\": \"1\"}");
+    GossipClusterOptions options =
+        read("{expectNodes: '2', startAlone: 'False', gossip: {port: '81'}}");
+    assertThat(options.getExpectNodes()).isEqualTo(2);
+    assertThat(options.isStartAlone()).isFalse();
+    assertThat(options.getGossip().getPort()).isEqualTo(81);
+    assertThat(options.getGossip().getWatchers()).isEqualTo(1);
+  }
+
+  @Test
   void variablesDisableTheStoreAndTheDashboard() {
     environment.putAll(Map.of("GOSSIP_DB", "none", "GOSSIP_WEB", "off", "GOSSIP_WEB_USERS", "u"));
     GossipClusterOptions options = read("storage: {file: a.db}\nweb: {port: 81}");

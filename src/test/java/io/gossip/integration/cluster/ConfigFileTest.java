@@ -116,7 +116,7 @@ class ConfigFileTest {
           voters: 3;voters: 5 | line 2, column 1: duplicate field "voters"
           gossip:; tags: {1: a, '1': b} | line 2, column 15: duplicate field "1"
           voters: 03 | voters must be
-          voters: '3' | voters must be
+          voters: '3x' | voters must be
           startAlone: maybe | startAlone must be true or false
           voters: 3;---;voters: 5 | line 2, column 1: found a second YAML document
           gossip: !!java.io.File [a] | line 1, column 9: YAML tags other than !!str
