@@ -9,6 +9,7 @@ import io.gossip.isolation.PrivateVertx;
 import io.gossip.member.Bytes;
 import io.gossip.member.Member;
 import io.gossip.member.MemberState;
+import io.gossip.member.Printable;
 import io.gossip.node.GossipNode;
 import io.gossip.node.GossipOptions;
 import io.gossip.node.GossipVerticle;
@@ -138,10 +139,15 @@ public final class InnerPeer {
   }
 
   private Future<Void> alone() {
-    return startAnyway(
-        "No seed responded within %d ms: %s"
-            .formatted(options.getJoinMillis(), options.getGossip().getSeeds()),
-        "Starting as a single-node cluster and retrying the seeds in the background");
+    return peer.node()
+        .stats()
+        .map(stats -> stats.getString("notReady", options.getGossip().getSeeds().toString()))
+        .compose(
+            reason ->
+                startAnyway(
+                    "No seed responded within %d ms: %s"
+                        .formatted(options.getJoinMillis(), Printable.of(reason)),
+                    "Starting as a single-node cluster and retrying the seeds in the background"));
   }
 
   private Future<Void> startAnyway(String problem, String consequence) {
