@@ -28,7 +28,8 @@ import picocli.CommandLine.Parameters;
     description = {
       "Replace or change the tags of an agent.",
       "Without arguments, removes all tags. With --set or --delete, keeps the remaining tags and"
-          + " adds or updates the given ones."
+          + " adds or updates the given ones.",
+      "A restart undoes the change, unless the storage option keepTags is set."
     },
     mixinStandardHelpOptions = true)
 final class TagsCommand implements Callable<Integer> {

@@ -193,7 +193,8 @@ public interface GossipClient {
 
   /**
    * Replaces this peer's tags and returns the new tags. Fails with TOO_LARGE if they exceed the
-   * size limit.
+   * size limit. A restart undoes every change of tags, unless the storage option {@code keepTags}
+   * is set.
    */
   Future<Map<String, String>> tags(Map<String, String> tags);
 

@@ -120,7 +120,7 @@ public final class GossipOptions extends ProtocolOptions<GossipOptions> {
   /**
    * Name of this peer: 1 to 255 bytes of UTF-8, unique in the cluster. Defaults to the stored name
    * or, if there is none, to {@code HOST-vertx-PORT}, which does not clash with the default names
-   * of other programs.
+   * of other programs. Such a generated name is replaced if another live member has it.
    */
   public GossipOptions setName(String value) {
     name = Rule.text("name", value, 255);
