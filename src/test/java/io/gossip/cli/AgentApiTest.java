@@ -75,6 +75,15 @@ class AgentApiTest {
   }
 
   @Test
+  void aChangeThatWasNotStoredSucceedsWithAWarning() {
+    answer = "{\"stored\":false}";
+    Console done = Console.run("state", "delete", "--web", web, "k");
+    assertEquals(0, done.exit());
+    assertEquals(
+        "Warning: the agent's store cannot write, so a restart may undo this change\n", done.err());
+  }
+
+  @Test
   void joinFailsWhenNobodyAnswered() {
     answer = "{\"joined\":0,\"results\":[{\"address\":\"a:1\",\"ok\":false,\"error\":\"x\"}]}";
     Console done = Console.run("join", "--web", web, "--json", "a:1");
