@@ -28,6 +28,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.Statement;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
@@ -265,7 +266,12 @@ class SqliteStoreTest extends PeerStoreContract {
     Path folder = Path.of("src/main/resources/io/gossip/storage/migration");
     try (Stream<Path> migrations = Files.list(folder)) {
       assertEquals(
-          migrations.map(file -> file.getFileName().toString()).sorted().toList(),
+          migrations
+              .map(file -> file.getFileName().toString())
+              .sorted(
+                  Comparator.comparingInt(
+                      name -> Integer.parseInt(name.substring(1, name.indexOf("__")))))
+              .toList(),
           Migrations.SCRIPTS);
     }
     Path theirs = this.folder.resolve("flyway.db");
