@@ -338,7 +338,9 @@ public final class GossipNode {
    * selected address changes when the host's addresses do.
    */
   public MemberAddress address() {
-    return started == null ? null : parts.advertised().current();
+    return started == null
+        ? null
+        : Objects.requireNonNullElse(parts.advertised().current(), started.address());
   }
 
   /** Returns whether the host has lost the advertised address, so that no member can reach it. */
@@ -656,7 +658,6 @@ public final class GossipNode {
                     Printable.of(taken),
                     rival,
                     Printable.of(name()));
-
               } else if (stage == Stage.STARTING) {
                 LOG.warn("Cannot replace the generated name: {}", failure.getMessage());
                 stopWithoutName(own, rival);
