@@ -19,6 +19,7 @@ import io.gossip.keyed.KeyedHost;
 import io.gossip.keyed.KeyedMember;
 import io.gossip.keyed.Result;
 import io.gossip.keyed.Roster;
+import io.gossip.keyed.SeedSearch;
 import io.gossip.keyed.Settings;
 import io.gossip.keyed.Status;
 import io.gossip.keyed.Task;
@@ -290,6 +291,8 @@ final class KeyedRuntime {
   }
 
   private final class Host extends ContextScheduler implements KeyedHost {
+    private final Monitoring monitoring = Monitoring.of(vertx, prefix);
+
     private @Nullable MemberCalls calls;
     private Runnable stopReceiving = () -> {};
     private long deployments;
@@ -389,8 +392,13 @@ final class KeyedRuntime {
     }
 
     @Override
-    public void awaitJoined(long timeoutMillis, Runnable done) {
-      report(PeerLifecycle.of(vertx, prefix).joined(timeoutMillis), any -> done.run());
+    public SeedSearch seedSearch() {
+      return monitoring.seedSearch();
+    }
+
+    @Override
+    public void catchUp(Consumer<Boolean> done) {
+      report(PeerLifecycle.of(vertx, prefix).joined(), failure -> done.accept(failure == null));
     }
 
     @Override
@@ -469,7 +477,7 @@ final class KeyedRuntime {
 
     @Override
     public CallRecorder calls() {
-      return Monitoring.of(vertx, prefix).calls();
+      return monitoring.calls();
     }
 
     @Override

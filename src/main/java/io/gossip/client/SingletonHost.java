@@ -10,6 +10,7 @@ import io.gossip.bus.internal.Monitoring;
 import io.gossip.bus.internal.PeerLifecycle;
 import io.gossip.bus.internal.SingletonMarker;
 import io.gossip.calls.CallRecorder;
+import io.gossip.keyed.SeedSearch;
 import io.gossip.member.Bytes;
 import io.gossip.member.Member;
 import io.gossip.member.Printable;
@@ -120,9 +121,14 @@ final class SingletonHost extends ContextScheduler implements Host {
   }
 
   @Override
-  public void joined(long timeoutMillis, Consumer<Boolean> done) {
+  public SeedSearch seedSearch() {
+    return Monitoring.of(context.owner(), prefix()).seedSearch();
+  }
+
+  @Override
+  public void catchUp(Consumer<Boolean> done) {
     PeerLifecycle.of(context.owner(), prefix())
-        .joined(timeoutMillis)
+        .joined()
         .onComplete(result -> later(() -> done.accept(result.succeeded())));
   }
 

@@ -82,7 +82,7 @@ public final class KeyedEndpoint {
     this.effects = effects;
     this.wait = wait;
     peers = new Peers(member, session, new PeerChanges());
-    router = new Router(peers, counts);
+    router = new Router(peers, wait, counts);
     takeovers = new Takeovers(peers, wait);
     fencing = new Fencing(peers, wait, effects);
     instances = new Instances(peers, fencing, takeovers, effects, counts);

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  * application. Each operation ends with exactly one callback, on the member's thread and never
  * before the method has returned. A callback that takes a nullable failure gets null on success.
  */
-public interface KeyedHost extends Scheduler {
+public interface KeyedHost extends Arrival.Host {
   /** The time in epoch milliseconds. */
   long wallTime();
 
@@ -50,9 +50,6 @@ public interface KeyedHost extends Scheduler {
 
   /** Deletes this member's announcement, and ends within the timeout even if that fails. */
   void withdraw(long timeoutMillis, Runnable done);
-
-  /** Waits until the peer has joined its seeds and has their state, or until the timeout. */
-  void awaitJoined(long timeoutMillis, Runnable done);
 
   /** Waits until the live members have this member's shared state, or have had the time to. */
   void awaitEverywhere(Consumer<@Nullable Failure> done);

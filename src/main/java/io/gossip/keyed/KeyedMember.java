@@ -31,7 +31,6 @@ public final class KeyedMember implements Departure.Service {
       new Failure(Failure.UNAVAILABLE, "this peer has stopped or left the cluster");
 
   private static final long ROSTER_MILLIS = 3_000;
-  private static final long JOIN_MILLIS = 5_000;
   private static final long RETRY_MILLIS = 1_000;
   private static final long REFRESH_MILLIS = 5_000;
 
@@ -48,7 +47,8 @@ public final class KeyedMember implements Departure.Service {
 
   private final String service;
   private final KeyedHost host;
-  private final MinorityWait wait = new MinorityWait(Settings.DEFAULT_TAKEOVER_DELAY_MILLIS);
+  private final MinorityWait wait;
+  private final Arrival arrival;
   private final KeyedMembership membership;
   private final Warnings warnings;
   private final KeyedCalls calls;
@@ -81,6 +81,8 @@ public final class KeyedMember implements Departure.Service {
     this.service = service;
     this.host = host;
     this.settings = defaults;
+    this.wait = new MinorityWait(Settings.DEFAULT_TAKEOVER_DELAY_MILLIS, host::seedSearch);
+    this.arrival = new Arrival(host, wait, text -> host.warn(text, null));
     this.membership = new KeyedMembership(host, wait, this::membersChanged);
     this.warnings = new Warnings(host);
     this.calls = new KeyedCalls(service, host);
@@ -307,7 +309,12 @@ public final class KeyedMember implements Departure.Service {
       // its drain. A minority does not wait: its requests may be blocked on another server's keys
       // until the process is killed.
       BooleanSupplier ended = ownRequests.soFar();
-      when(() -> ended.getAsBoolean() || conditions.cutOff(), () -> beginDrain(done));
+      when(
+          () ->
+              ended.getAsBoolean()
+                  || conditions.cutOff()
+                  || wait.standing(host.now()) == Standing.SEEKING,
+          () -> beginDrain(done));
     } else {
       beginDrain(done);
     }
@@ -526,7 +533,7 @@ public final class KeyedMember implements Departure.Service {
           new Announcement(status, settings.exclusive(), announcedKeys),
           failure -> {
             if (failure == null && status.phase() == Phase.JOINING) {
-              host.awaitJoined(JOIN_MILLIS, () -> exchange(status));
+              arrival.await(caughtUp -> exchange(status));
             } else {
               announced(status, failure);
             }

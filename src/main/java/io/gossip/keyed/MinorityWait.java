@@ -5,15 +5,18 @@ import io.gossip.member.Member;
 import io.gossip.member.MemberEvent;
 import java.util.Collection;
 import java.util.NavigableSet;
+import java.util.function.Supplier;
 
 /**
- * The wait of a member that may be on the smaller side of a partition. All times are monotonic
+ * Decides the {@link Standing} of a member, for keyed services, singletons and the first Raft
+ * group. Each has an instance, because each has its own delay and thread. All times are monotonic
  * milliseconds, and there is one deadline at a time.
  *
  * <pre>
- *      +------------------- the rest answers --------------------+
- *      v                                                         |
- *  CONNECTED ------- silence ------&gt; WAITING ---- deadline ---&gt; ALONE
+ *  SEEKING ----------------------- deadline ----------------------+
+ *    |  +------------------- the rest answers ------------------+ |
+ *    v  v                                                       | v
+ *   JOINED --------- silence ------&gt; CUT_OFF ---- deadline ---&gt; ALONE
  *    |   ^                            |   ^
  *  pause | all answer,    most answer |   | silence
  *    |   | or deadline                v   |
@@ -38,20 +41,6 @@ public final class MinorityWait {
 
   private static final long NEVER = Long.MAX_VALUE;
 
-  private enum State {
-    /** Takes over at once, and saves while most servers answer. */
-    CONNECTED,
-    /** Takes nothing over from silent members, and saves only while all servers answer. */
-    WAITING,
-    /**
-     * Like {@link #WAITING}, while members return. Otherwise, the first to return would restore the
-     * majority, and let this member take over from those that return later.
-     */
-    RETURNING,
-    /** Has given up on the silent members, and on those whose silence it has yet to notice. */
-    ALONE
-  }
-
   /** How many of the live servers have answered. */
   enum Answers {
     FEW,
@@ -66,9 +55,10 @@ public final class MinorityWait {
   }
 
   private final Majority majority = new Majority();
+  private final Supplier<SeedSearch> search;
   private Servers servers = (now, since) -> Answers.ALL;
   private long delayMillis;
-  private State state = State.CONNECTED;
+  private Standing state = Standing.JOINED;
   private long silentSince;
   private long deadline;
 
@@ -89,8 +79,24 @@ public final class MinorityWait {
    *
    * @param delayMillis how long a minority waits; 0 for not at all
    */
-  public MinorityWait(long delayMillis) {
+  public MinorityWait(long delayMillis, Supplier<SeedSearch> search) {
     this.delayMillis = delayMillis;
+    this.search = search;
+  }
+
+  /** Creates the wait of a member that has no seeds to wait for. */
+  MinorityWait(long delayMillis) {
+    this(delayMillis, () -> SeedSearch.NONE);
+  }
+
+  /** Where this member stands. Asking has no effect on the wait. */
+  public Standing standing(long now) {
+    SeedSearch current = search.get();
+    if (current.open()) {
+      // Its member list shows no minority, because the members behind a silent seed are not in it.
+      return current.remainingMillis(now, delayMillis) > 0 ? Standing.SEEKING : Standing.ALONE;
+    }
+    return state;
   }
 
   void setDelay(long millis) {
@@ -128,47 +134,47 @@ public final class MinorityWait {
   void doubt(long now) {
     advance(now);
     doubtedAt = now;
-    if (state == State.CONNECTED) {
-      enter(State.RETURNING, now + INCIDENT_MILLIS);
+    if (state == Standing.JOINED) {
+      enter(Standing.RETURNING, now + INCIDENT_MILLIS);
     }
   }
 
   /** Applies the answers and the deadline. */
   void advance(long now) {
-    boolean asking = state != State.CONNECTED || unansweredSince != NEVER;
+    boolean asking = state != Standing.JOINED || unansweredSince != NEVER;
     boolean allAnswer = asking && poll(now) == Answers.ALL;
-    if (state == State.RETURNING
+    if (state == Standing.RETURNING
         && (now >= deadline || (allAnswer && !(minority && majority.anySilent())))) {
-      enter(State.CONNECTED, NEVER);
+      enter(Standing.JOINED, NEVER);
     }
     judge(now, now);
-    if (state != State.WAITING && !minority) {
+    if (state != Standing.CUT_OFF && !minority) {
       // Otherwise, names that never return would add up to a majority.
       majority.forgetFailures(now - INCIDENT_MILLIS);
     }
   }
 
   private void judge(long now, long since) {
-    if (silence(now) && (state == State.CONNECTED || state == State.RETURNING)) {
+    if (silence(now) && (state == Standing.JOINED || state == Standing.RETURNING)) {
       // Flapping members must not restart the wait for one that has failed.
       boolean resumed = minority && majority.anyFailed();
       silentSince = resumed ? silentSince : since;
-      enter(State.WAITING, Math.max(silentSince + delayMillis, resumed ? deadline : since));
+      enter(Standing.CUT_OFF, Math.max(silentSince + delayMillis, resumed ? deadline : since));
     }
-    if (state == State.WAITING) {
+    if (state == Standing.CUT_OFF) {
       minority |= majority.minority();
       if (now >= deadline) {
-        enter(State.ALONE, NEVER);
+        enter(Standing.ALONE, NEVER);
       } else if (!silence(now)) {
         doubtedAt = now;
         long from = Math.min(now, silentSince + delayMillis);
-        enter(State.RETURNING, from + Math.min(INCIDENT_MILLIS, delayMillis));
+        enter(Standing.RETURNING, from + Math.min(INCIDENT_MILLIS, delayMillis));
       }
     }
-    if (state == State.ALONE) {
+    if (state == Standing.ALONE) {
       majority.abandonSilent();
       if (unansweredSince == NEVER) {
-        enter(State.CONNECTED, NEVER);
+        enter(Standing.JOINED, NEVER);
       }
     }
   }
@@ -177,10 +183,10 @@ public final class MinorityWait {
     return majority.minority() || unansweredSince <= now - ANSWER_MILLIS;
   }
 
-  private void enter(State next, long end) {
+  private void enter(Standing next, long end) {
     state = next;
     deadline = end;
-    minority &= next == State.WAITING || next == State.RETURNING;
+    minority &= next == Standing.CUT_OFF || next == Standing.RETURNING;
   }
 
   private Answers poll(long now) {
@@ -196,7 +202,7 @@ public final class MinorityWait {
    */
   public long waitMillis(long now) {
     advance(now);
-    return delaysTakeovers() ? deadline - now : 0;
+    return delaysTakeovers() ? deadline - now : search.get().remainingMillis(now, delayMillis);
   }
 
   boolean delaysTakeovers() {
@@ -213,20 +219,20 @@ public final class MinorityWait {
   /** Whether this member must wait until most of the live servers have answered. It asks them. */
   boolean lacksMostAnswers(long now) {
     poll(now);
-    return state != State.ALONE && unansweredSince != NEVER;
+    return state != Standing.ALONE && unansweredSince != NEVER;
   }
 
   /** Whether it must wait for the answer of any live server before it saves. It asks them. */
   boolean lacksAnswers(long now) {
     advance(now);
-    return (state == State.WAITING || state == State.RETURNING)
+    return (state == Standing.CUT_OFF || state == Standing.RETURNING)
         ? poll(now) != Answers.ALL
         : lacksMostAnswers(now);
   }
 
   /** Whether it waits, and most servers have been silent for longer than an answer takes. */
   boolean serversSilent(long now) {
-    return state == State.WAITING && unansweredSince <= now - ANSWER_MILLIS;
+    return state == Standing.CUT_OFF && unansweredSince <= now - ANSWER_MILLIS;
   }
 
   /** See {@link Majority#formedBy}. */
@@ -236,11 +242,15 @@ public final class MinorityWait {
 
   /** Whether another side may be the majority, even if this member has stopped waiting for it. */
   public boolean outnumbered() {
-    return majority.outnumbered();
+    return search.get().open() || majority.outnumbered();
   }
 
   /** Describes the sides for a log message, such as "3 of 5 members do not respond". */
   public String describe() {
+    SeedSearch current = search.get();
+    if (current.open()) {
+      return current.reason();
+    }
     return minority ? majority.describe() : "most servers do not respond";
   }
 }

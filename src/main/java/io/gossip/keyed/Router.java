@@ -90,6 +90,7 @@ final class Router {
   }
 
   private final Peers peers;
+  private final MinorityWait wait;
   private final Counts counts;
   private final Map<String, Flow> flows = new HashMap<>();
   private final Map<Long, Call> attempts = new HashMap<>();
@@ -105,8 +106,10 @@ final class Router {
   private long pendingBytes;
   private long nextDeadline = Long.MAX_VALUE;
   private long lastSeenServer = Long.MIN_VALUE;
+  private boolean seeking;
 
-  Router(Peers peers, Counts counts) {
+  Router(Peers peers, MinorityWait wait, Counts counts) {
+    this.wait = wait;
     this.peers = peers;
     this.counts = counts;
   }
@@ -207,7 +210,9 @@ final class Router {
   }
 
   void tick(long now) {
-    if (!peers.ranking().servers().isEmpty()) {
+    // A member that is seeking cannot know that there is no server.
+    seeking = wait.standing(now) == Standing.SEEKING;
+    if (seeking || !peers.ranking().servers().isEmpty()) {
       lastSeenServer = now;
     } else if (lastSeenServer <= now - NO_SERVER_MILLIS) {
       endAll(call -> call.attempt == 0 && call.started <= now - NO_SERVER_MILLIS, null);
@@ -290,7 +295,7 @@ final class Router {
   private String delayOf(Call call, boolean exposed) {
     Peer server = call.attempt == 0 ? peers.owner(call.flow.key) : call.flow.target;
     if (server == null) {
-      return "no member serves this service";
+      return "no member serves this service" + (seeking ? " yet: " + wait.describe() : "");
     }
     return "member %s did not %s within %d ms"
         .formatted(server.status.member(), exposed ? "respond" : "accept it", call.timeoutMillis);

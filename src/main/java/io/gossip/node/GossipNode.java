@@ -4,8 +4,8 @@ import io.gossip.bus.OthersAnswer;
 import io.gossip.bus.TagUpdate;
 import io.gossip.bus.WatchesAnswer;
 import io.gossip.bus.internal.MemberCalls;
+import io.gossip.bus.internal.Monitoring;
 import io.gossip.bus.internal.PeerLifecycle;
-import io.gossip.bus.internal.Shortages;
 import io.gossip.isolation.Workers;
 import io.gossip.member.Bytes;
 import io.gossip.member.Dialect;
@@ -84,7 +84,7 @@ public final class GossipNode {
   private volatile Context context;
   private volatile Thread thread;
   private volatile Executor callbacks = Runnable::run;
-  private Supplier<Shortages> shortages = () -> Shortages.NONE;
+  private Monitoring monitoring = new Monitoring();
   private String fate = "the peer is not running";
   private DeploymentHook end;
   private NodeStart start;
@@ -182,9 +182,9 @@ public final class GossipNode {
     return this;
   }
 
-  /** Sets the source of the members' shortages, before the node is started. */
-  void shortages(Supplier<Shortages> source) {
-    shortages = source;
+  /** Connects this node to the other layers of its member, before it is started. */
+  void monitoring(Monitoring shared) {
+    monitoring = shared;
   }
 
   /** Returns the executor for the callbacks of a call that the current thread makes. */
@@ -263,7 +263,7 @@ public final class GossipNode {
                       },
                       this::nameLost,
                       this::askedWhy,
-                      shortages);
+                      monitoring);
               if (change.isEmpty()) {
                 peer.deleteTransientKeys();
                 calls.serve(

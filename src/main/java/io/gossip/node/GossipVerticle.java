@@ -106,7 +106,7 @@ public final class GossipVerticle extends VerticleBase {
     ProblemReports reports = new ProblemReports(monitoring, this::publishProblems);
     node.listen(reports);
     node.calls().serve(LocalServices.ENDPOINT, monitoring.services());
-    node.shortages(monitoring::shortages);
+    node.monitoring(monitoring);
     vertx.setPeriodic(
         ProblemReports.CHECK_MILLIS, due -> reports.check(System.currentTimeMillis()));
     service = new BusService(vertx, bus, addresses, node, recovery, cluster, direct, reports);

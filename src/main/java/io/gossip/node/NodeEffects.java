@@ -1,8 +1,8 @@
 package io.gossip.node;
 
 import io.gossip.bus.MessageHeard;
+import io.gossip.bus.internal.Monitoring;
 import io.gossip.bus.internal.ProblemLog;
-import io.gossip.bus.internal.Shortages;
 import io.gossip.member.Bytes;
 import io.gossip.member.MemberAddress;
 import io.gossip.member.MemberEvent;
@@ -23,7 +23,6 @@ import io.gossip.serf.IncomingQuery;
 import io.gossip.serf.InternalQueries;
 import java.util.List;
 import java.util.function.Consumer;
-import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -42,7 +41,8 @@ final class NodeEffects implements PeerEffects {
   private final NodeParts parts;
   private final Consumer<MemberAddress> nameLost;
   private final Consumer<IncomingQuery> askedWhy;
-  private final Supplier<Shortages> shortages;
+  private final Monitoring monitoring;
+  private final Consumer<String> seedSearch;
   private final Sparing conflictLog = new Sparing(CONFLICT_LOG_PAUSE_MILLIS);
   private final ProblemLog problemLog = new ProblemLog(LOG);
   private Runnable follower = () -> {};
@@ -58,8 +58,9 @@ final class NodeEffects implements PeerEffects {
       NodeParts parts,
       Consumer<MemberAddress> nameLost,
       Consumer<IncomingQuery> askedWhy,
-      Supplier<Shortages> shortages) {
-    this.shortages = shortages;
+      Monitoring monitoring) {
+    this.monitoring = monitoring;
+    this.seedSearch = monitoring.beginSeedSearch();
     this.askedWhy = askedWhy;
     this.parts = parts;
     this.nameLost = nameLost;
@@ -230,8 +231,13 @@ final class NodeEffects implements PeerEffects {
   }
 
   @Override
+  public void seeking(String reason) {
+    seedSearch.accept(reason);
+  }
+
+  @Override
   public void problems(List<Problem> current) {
-    problemLog.update(shortages.get().explain(current));
+    problemLog.update(monitoring.shortages().explain(current));
   }
 
   @Override

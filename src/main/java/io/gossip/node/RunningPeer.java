@@ -3,7 +3,7 @@ package io.gossip.node;
 import io.gossip.bus.ConditionJson;
 import io.gossip.bus.OthersAnswer;
 import io.gossip.bus.WatchesAnswer;
-import io.gossip.bus.internal.Shortages;
+import io.gossip.bus.internal.Monitoring;
 import io.gossip.bus.internal.TransientKeys;
 import io.gossip.member.Bytes;
 import io.gossip.member.Condition;
@@ -60,7 +60,7 @@ final class RunningPeer {
   private final EvidenceQueries witnesses;
   private final String name;
   private final AvoidedMembers avoided;
-  private final Supplier<Shortages> shortages;
+  private final Monitoring monitoring;
   private boolean rejoined;
 
   RunningPeer(
@@ -72,13 +72,13 @@ final class RunningPeer {
       Consumer<Peer> prepared,
       Consumer<MemberAddress> nameLost,
       Consumer<IncomingQuery> askedWhy,
-      Supplier<Shortages> shortages) {
-    this.shortages = shortages;
+      Monitoring monitoring) {
+    this.monitoring = monitoring;
     this.run = run;
     this.parts = parts;
     this.name = config.name();
     this.avoided = new AvoidedMembers(parts.counters());
-    this.effects = new NodeEffects(parts, nameLost, askedWhy, shortages);
+    this.effects = new NodeEffects(parts, nameLost, askedWhy, monitoring);
     this.peer =
         new Peer(
             config,
@@ -295,7 +295,8 @@ final class RunningPeer {
     MemberCounts counts = peer.counts();
     List<String> avoiding = avoided.names(now());
     List<String> overTcp = parts.fallback().overTcp();
-    List<Problem> problems = new ArrayList<>(shortages.get().applyTo(peer.currentProblems(now())));
+    List<Problem> problems =
+        new ArrayList<>(monitoring.shortages().applyTo(peer.currentProblems(now())));
     JsonObject gauges =
         new JsonObject()
             .put("health.score", peer.healthScore())
@@ -325,6 +326,7 @@ final class RunningPeer {
     MemberAddress advertised = parts.advertised().current();
     String unreachable = peer.leaving() ? "" : parts.advertised().problem();
     String notReady = unreachable.isEmpty() ? peer.notReady() : unreachable;
+    notReady = notReady.isEmpty() ? monitoring.seeking() : notReady;
     gauges.put("ready", notReady.isEmpty() ? 1 : 0);
     JsonObject stats =
         notReady.isEmpty() ? new JsonObject() : new JsonObject().put("notReady", notReady);
@@ -352,12 +354,12 @@ final class RunningPeer {
         .put("histograms", parts.timings().toJson())
         .put("agreement", agreement())
         .put("foreign", parts.foreign().toJson());
-    return parts.quorum().addTo(stats, shortages.get());
+    return parts.quorum().addTo(stats, monitoring.shortages());
   }
 
   private int blocked(Transport transport, String code) {
     Problem problem = PeerProblems.of(code, "", "", "", peer.blocked(transport));
-    return shortages.get().replace(problem) ? 0 : problem.members().size();
+    return monitoring.shortages().replace(problem) ? 0 : problem.members().size();
   }
 
   boolean extended(String member) {

@@ -17,11 +17,13 @@ final class InputProcessor {
 
   private final Swim swim;
   private final SharedState state;
+  private final FirstJoin firstJoin;
   private final EffectsFactory effects;
 
-  InputProcessor(Swim swim, SharedState state, EffectsFactory effects) {
+  InputProcessor(Swim swim, SharedState state, FirstJoin firstJoin, EffectsFactory effects) {
     this.swim = swim;
     this.state = state;
+    this.firstJoin = firstJoin;
     this.effects = effects;
   }
 
@@ -29,19 +31,20 @@ final class InputProcessor {
   void run(long now, PeerEffects out, Consumer<Door> handler) {
     Door door = effects.create(now, out);
     handler.accept(door);
-    finish(now, door);
+    finish(now, door, out);
   }
 
   /** Processes an input and returns the handler's result. */
   <T> T call(long now, PeerEffects out, Function<Door, T> handler) {
     Door door = effects.create(now, out);
     T result = handler.apply(door);
-    finish(now, door);
+    finish(now, door, out);
     return result;
   }
 
-  private void finish(long now, Door door) {
+  private void finish(long now, Door door, PeerEffects out) {
     state.after(now, door);
     swim.settle(now, door);
+    firstJoin.update(now, out);
   }
 }

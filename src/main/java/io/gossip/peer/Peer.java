@@ -45,6 +45,7 @@ public final class Peer {
   private final PeerConfig config;
   private final Swim swim;
   private final InputProcessor inputs;
+  private final FirstJoin firstJoin;
   private final Publisher publisher;
   private final Roster roster;
   private final Messages messages;
@@ -82,7 +83,8 @@ public final class Peer {
     this.partitions = new Partitions(swim.door(), reachability, responders, percent, this::suspect);
     reachability.onCrash(partitions::crashed);
     this.publisher = new Publisher(run, swim, tags, partitions);
-    this.inputs = new InputProcessor(swim, state, this::door);
+    this.firstJoin = new FirstJoin(swim, state);
+    this.inputs = new InputProcessor(swim, state, firstJoin, this::door);
     this.watches = new WatchInputs(swim, inputs);
     this.tagConfirmations = new TagConfirmations(swim.door());
     this.messages = new Messages(swim.door(), config.dialect(), random, state.states()::channels);
@@ -493,6 +495,14 @@ public final class Peer {
    */
   public String notReady() {
     return standing.notReady();
+  }
+
+  /**
+   * What this peer waits for before it knows whether it has a cluster. Empty once it has joined and
+   * has the cluster's state, or every seed has refused the connection or is this peer itself.
+   */
+  public String seeking() {
+    return firstJoin.reason();
   }
 
   /** What is wrong between this peer and its group, a line each with what comes next. */

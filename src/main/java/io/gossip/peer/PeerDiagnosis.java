@@ -256,7 +256,9 @@ final class PeerDiagnosis {
                           : "all " + counts.failed() + " other members")
                   + " failed. It tries to reconnect at least every "
                   + seconds(rejoinMillis)));
-    } else if (others == 0 && !joined && !seeds.isEmpty() && !swim.settled()) {
+    } else if (others == 0
+        && ((!joined && !seeds.isEmpty() && !swim.settled())
+            || !swim.unansweredSeeds().isEmpty())) {
       notJoined(now, troubles);
     }
     if (swim.inPreviousCluster()) {

@@ -35,6 +35,9 @@ public interface PeerEffects extends World, ApplicationEffects {
    */
   default void confirmed(long token, List<String> missing) {}
 
+  /** {@link Peer#seeking} has changed. */
+  default void seeking(String reason) {}
+
   /** A direct ping was answered. */
   default void probed(double rttMillis) {}
 

@@ -177,6 +177,11 @@ final class SharedState {
     return token;
   }
 
+  /** Whether this peer has joined, and its first comparison of state has yet to end. */
+  boolean catchingUp() {
+    return catchUp.firstPending();
+  }
+
   /** Whether a key is one that peers write by themselves, and that comparing spreads too. */
   private boolean word(String key) {
     return config.repairMillis() > 0 && key.startsWith(StateEntry.RESERVED);

@@ -69,6 +69,7 @@ final class StateCatchUp {
   private long since;
   private long nextAt;
   private int refusals;
+  private boolean firstEnded;
 
   /** Whether the current input is a request, whose caller has not received its token yet. */
   private boolean requesting;
@@ -107,6 +108,11 @@ final class StateCatchUp {
   void clockSet(long by) {
     since += by;
     nextAt += by;
+  }
+
+  /** Whether a comparison is due or under way, and none with another member has ended yet. */
+  boolean firstPending() {
+    return !firstEnded && !door.seeking() && !(waiting.isEmpty() && served.isEmpty());
   }
 
   /** Whether any other member may have shared state. */
@@ -234,6 +240,7 @@ final class StateCatchUp {
 
   /** Completes the comparison, and ignores the responses that are still outstanding. */
   private void end(Door out) {
+    firstEnded |= door.present() > 1;
     List<Long> ended = served;
     served = new ArrayList<>();
     asked.clear();

@@ -470,6 +470,11 @@ public final class Swim {
     return rules.rejoiner().outcomes().describe(seed);
   }
 
+  /** The seeds that have neither admitted this peer nor refused it; none once it has joined. */
+  public List<String> unansweredSeeds() {
+    return rules.rejoiner().unanswered();
+  }
+
   /** The seeds that have responded to the initial join but have not listed this peer yet. */
   public List<String> awaitedSeeds() {
     return rules.pushPulls().joinVerifier().awaited();

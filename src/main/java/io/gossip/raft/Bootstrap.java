@@ -21,6 +21,7 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
@@ -161,7 +162,7 @@ final class Bootstrap {
   void run() {
     long now = host.now();
     List<String> nodes = nodeTracker.able();
-    if (!paxos.enough(nodes) || awaitsNodes()) {
+    if (!paxos.enough(nodes) || minority().isPresent() || awaitsNodes()) {
       return;
     }
     waitingSince = Math.min(waitingSince, now);
@@ -179,6 +180,11 @@ final class Bootstrap {
       (impatient ? nodes : nodes.subList(0, 1))
           .forEach(node -> outbox.send(node, new ControlMessage.GroupWanted()));
     }
+  }
+
+  /** A first group beside one that this node cannot see would repeat its counters and locks. */
+  private Optional<String> minority() {
+    return views.known() != null || commanded ? Optional.empty() : host.minority();
   }
 
   /**
@@ -270,6 +276,10 @@ final class Bootstrap {
 
   /** Explains why no group has been created. */
   String describe() {
+    Optional<String> minority = minority();
+    if (minority.isPresent()) {
+      return "this node creates no Raft group yet, because " + minority.get();
+    }
     List<String> nodes = nodeTracker.able();
     if (settings.dataId() != 0
         && copies.values().stream().allMatch(DataCopy.Position.NONE::equals)

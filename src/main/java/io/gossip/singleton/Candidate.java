@@ -2,6 +2,7 @@ package io.gossip.singleton;
 
 import io.gossip.calls.CallKind;
 import io.gossip.keyed.MinorityWait;
+import io.gossip.keyed.Standing;
 import io.gossip.singleton.Marker.Phase;
 import java.lang.System.Logger.Level;
 import java.util.ArrayList;
@@ -101,7 +102,7 @@ public final class Candidate {
     this.name = name;
     this.retryMillis = retryMillis;
     this.service = service;
-    this.minorityWait = new MinorityWait(takeoverDelayMillis);
+    this.minorityWait = new MinorityWait(takeoverDelayMillis, host::seedSearch);
     this.markers = new Markers(host, name, minorityWait, this::update);
     this.vacancy =
         new Vacancy(
@@ -237,7 +238,7 @@ public final class Candidate {
         return;
       }
       if (claim == null) {
-        claim = new Claim(host, name, markers, this::update);
+        claim = new Claim(host, name, markers, minorityWait, this::update);
       }
       if (!claim.granted()) {
         return;
@@ -252,7 +253,9 @@ public final class Candidate {
   /** Without this wait, a short partition would start a second instance on its smaller side. */
   private boolean waitsForMajority() {
     cancelWait.run();
-    long millis = minorityWait.waitMillis(host.now());
+    // The claim waits for the seeds, while it catches up with them.
+    long now = host.now();
+    long millis = minorityWait.standing(now) == Standing.SEEKING ? 0 : minorityWait.waitMillis(now);
     if (millis == 0) {
       waitLogged = false;
       return false;

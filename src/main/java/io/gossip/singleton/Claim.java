@@ -1,5 +1,7 @@
 package io.gossip.singleton;
 
+import io.gossip.keyed.Arrival;
+import io.gossip.keyed.MinorityWait;
 import io.gossip.member.Member;
 import io.gossip.member.Printable;
 import io.gossip.member.StateEntry;
@@ -12,14 +14,13 @@ import java.util.List;
  * members that do so concurrently, at least one therefore sees the other.
  */
 final class Claim {
-  /** A peer whose seeds do not respond in this time counts as one side of a partition. */
-  private static final long JOIN_MILLIS = 10_000;
 
   private static final long RETRY_MILLIS = 200;
 
   private final Host host;
   private final String name;
   private final Markers markers;
+  private final Arrival arrival;
   private final Runnable changed;
   private boolean busy;
   private boolean announced;
@@ -30,10 +31,13 @@ final class Claim {
    *
    * @param changed called when {@link #granted} should be asked again
    */
-  Claim(Host host, String name, Markers markers, Runnable changed) {
+  Claim(Host host, String name, Markers markers, MinorityWait wait, Runnable changed) {
     this.host = host;
     this.name = name;
     this.markers = markers;
+    this.arrival =
+        new Arrival(
+            host, wait, text -> host.log(Level.WARNING, "Singleton " + name + " " + text, null));
     this.changed = changed;
   }
 
@@ -65,14 +69,13 @@ final class Claim {
   /** A new peer starts alone. It learns of the members first, and of their state last. */
   private void announce() {
     busy = true;
-    host.joined(
-        JOIN_MILLIS, joined -> host.everywhere(missing -> spread(joined, missing), this::retry));
+    arrival.await(joined -> host.everywhere(missing -> spread(joined, missing), this::retry));
   }
 
   private void spread(boolean joined, List<String> missing) {
     warn(joined, missing);
     if (joined) {
-      host.joined(JOIN_MILLIS, again -> announced());
+      host.catchUp(again -> announced());
     } else {
       announced();
     }
@@ -87,9 +90,7 @@ final class Claim {
     if (!joined) {
       host.log(
           Level.WARNING,
-          "This member has not received the state of a seed within "
-              + JOIN_MILLIS
-              + " ms. Singleton "
+          "This member has not received the state of a seed. Singleton "
               + name
               + " may run twice until it has",
           null);

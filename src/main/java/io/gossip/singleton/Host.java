@@ -1,7 +1,7 @@
 package io.gossip.singleton;
 
 import io.gossip.calls.CallRecorder;
-import io.gossip.keyed.Scheduler;
+import io.gossip.keyed.Arrival;
 import io.gossip.member.Bytes;
 import io.gossip.member.Member;
 import io.gossip.member.StateEntry;
@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  * One event loop of a member, and its access to the member's peer. Each call ends with exactly one
  * of its callbacks, which runs on this event loop after the call has returned.
  */
-public interface Host extends Scheduler {
+public interface Host extends Arrival.Host {
   /** Runs a task on this event loop after those given earlier. May be called from any thread. */
   void later(Runnable task);
 
@@ -48,12 +48,6 @@ public interface Host extends Scheduler {
 
   /** Reads the peer's current members. */
   void members(Consumer<List<Member>> done, Runnable failed);
-
-  /**
-   * Waits until the peer has joined its seeds and holds the state that another member had after
-   * this call. Reports false after the timeout, and true at once if there are no seeds to wait for.
-   */
-  void joined(long timeoutMillis, Consumer<Boolean> done);
 
   /** Waits until all members have this member's state, and reports those that did not confirm. */
   void everywhere(Consumer<List<String>> missing, Runnable failed);

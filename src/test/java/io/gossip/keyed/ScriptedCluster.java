@@ -418,8 +418,13 @@ final class ScriptedCluster {
     }
 
     @Override
-    public void awaitJoined(long timeoutMillis, Runnable done) {
-      later(done);
+    public SeedSearch seedSearch() {
+      return SeedSearch.NONE;
+    }
+
+    @Override
+    public void catchUp(Consumer<Boolean> done) {
+      later(() -> done.accept(true));
     }
 
     @Override

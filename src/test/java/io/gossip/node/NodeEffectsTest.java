@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import io.gossip.bus.EventHeard;
 import io.gossip.bus.ForeignTraffic;
 import io.gossip.bus.MessageHeard;
-import io.gossip.bus.internal.Shortages;
+import io.gossip.bus.internal.Monitoring;
 import io.gossip.member.Bytes;
 import io.gossip.member.MemberAddress;
 import io.gossip.member.MemberEvent;
@@ -46,7 +46,7 @@ class NodeEffectsTest {
           parts,
           rival -> told.add("lost to " + rival),
           query -> told.add("why " + query.token()),
-          () -> Shortages.NONE);
+          new Monitoring());
 
   @AfterEach
   void close() throws Exception {

@@ -4,7 +4,9 @@ import io.gossip.bus.internal.Monitoring;
 import io.gossip.bus.internal.ServiceStats;
 import io.gossip.health.Health;
 import io.gossip.health.Observation;
+import io.gossip.keyed.Arrival;
 import io.gossip.keyed.Scheduler;
+import io.gossip.keyed.SeedSearch;
 import io.gossip.member.MemberAddress;
 import io.gossip.node.SimulatedStats;
 import io.gossip.sim.SimPeer;
@@ -87,8 +89,12 @@ final class AppProcess implements Scheduler {
   }
 
   /** Returns whether the peer has joined in time. A cluster manager has already waited. */
-  Future<Boolean> joined(long millis) {
-    return manager == null ? gossip.joined(millis) : timer(0).map(true);
+  Future<Boolean> catchUp() {
+    return manager == null ? gossip.joined(Arrival.CATCH_UP_MILLIS) : timer(0).map(true);
+  }
+
+  SeedSearch seedSearch() {
+    return new SeedSearch(clockOrigin, gossip.peer().seeking());
   }
 
   /** Does what {@code vertx.close()} does, in its order. */

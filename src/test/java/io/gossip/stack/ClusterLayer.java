@@ -15,6 +15,8 @@ import io.gossip.integration.cluster.replicated.ProblemReporter;
 import io.gossip.integration.cluster.replicated.RaftAgreement;
 import io.gossip.integration.cluster.replicated.RaftHost;
 import io.gossip.integration.cluster.replicated.RaftPeer;
+import io.gossip.keyed.MinorityWait;
+import io.gossip.keyed.Standing;
 import io.gossip.member.Bytes;
 import io.gossip.node.stats.Histogram;
 import io.gossip.raft.SimulatedDisk;
@@ -55,6 +57,7 @@ final class ClusterLayer implements RaftPeer, SimulatedDisk.User {
   private final Network network;
   private final ClusterNodes nodes = new ClusterNodes(new RegistrationListener() {}, Runnable::run);
   private final ObservedCalls calls;
+  private final MinorityWait wait;
   private BiConsumer<String, Bytes> receiver = (from, message) -> {};
   private Consumer<String> linkLost = member -> {};
   private Function<RecoverRequest, Future<Recovery>> recovery =
@@ -73,13 +76,16 @@ final class ClusterLayer implements RaftPeer, SimulatedDisk.User {
             .setMaxDataBytes(DataAccidents.MAX_DATA_BYTES)
             .setMaxQueuedBytes(MAX_BYTES);
     if (!machine.foreign) {
+      if (cluster.setup.expectNodes() != GossipClusterOptions.DEFAULT_EXPECT_NODES) {
+        options.setExpectNodes(cluster.setup.expectNodes());
+      }
       options
-          .setExpectNodes(cluster.setup.expectNodes())
           .setVoters(cluster.voters)
           .setClient(!cluster.holdsData(machine))
           .setDataId(cluster.dataId);
     }
-    raft = new RaftHost(this, nodes, SimulatedRelay.settings(options));
+    wait = new MinorityWait(options.getTakeoverDelayMillis(), process::seedSearch);
+    raft = new RaftHost(this, nodes, SimulatedRelay.settings(options), wait);
     disk = machine.usesDisk() ? machine.disk : null;
     startedEmpty = disk == null || disk.bytes() == 0;
     if (disk != null) {
@@ -120,6 +126,9 @@ final class ClusterLayer implements RaftPeer, SimulatedDisk.User {
   }
 
   Future<Boolean> ready() {
+    if (wait.standing(now()) == Standing.SEEKING) {
+      return Future.succeededFuture(false);
+    }
     return agreement instanceof RaftAgreement own ? own.ready() : Future.succeededFuture(true);
   }
 

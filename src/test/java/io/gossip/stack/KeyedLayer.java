@@ -16,6 +16,7 @@ import io.gossip.keyed.KeyedHost;
 import io.gossip.keyed.KeyedMember;
 import io.gossip.keyed.Result;
 import io.gossip.keyed.Roster;
+import io.gossip.keyed.SeedSearch;
 import io.gossip.keyed.Status;
 import io.gossip.keyed.Task;
 import io.gossip.keyed.Transfer;
@@ -283,8 +284,13 @@ final class KeyedLayer implements KeyedHost, NodeListener {
   }
 
   @Override
-  public void awaitJoined(long timeoutMillis, Runnable done) {
-    report(process.joined(timeoutMillis), any -> done.run());
+  public SeedSearch seedSearch() {
+    return process.seedSearch();
+  }
+
+  @Override
+  public void catchUp(Consumer<Boolean> done) {
+    process.catchUp().onSuccess(done::accept);
   }
 
   @Override

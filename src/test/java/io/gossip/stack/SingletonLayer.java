@@ -4,6 +4,7 @@ import io.gossip.bus.LeadRequest;
 import io.gossip.bus.internal.SingletonMarker;
 import io.gossip.calls.CallRecorder;
 import io.gossip.client.SingletonOptions;
+import io.gossip.keyed.SeedSearch;
 import io.gossip.member.Bytes;
 import io.gossip.member.Member;
 import io.gossip.member.MemberEvent;
@@ -127,8 +128,13 @@ final class SingletonLayer implements Host {
   }
 
   @Override
-  public void joined(long timeoutMillis, Consumer<Boolean> done) {
-    process.joined(timeoutMillis).onSuccess(done::accept);
+  public SeedSearch seedSearch() {
+    return process.seedSearch();
+  }
+
+  @Override
+  public void catchUp(Consumer<Boolean> done) {
+    process.catchUp().onSuccess(done::accept);
   }
 
   @Override

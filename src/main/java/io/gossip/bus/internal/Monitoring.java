@@ -2,6 +2,8 @@ package io.gossip.bus.internal;
 
 import io.gossip.calls.CallProblems;
 import io.gossip.calls.CallRecorder;
+import io.gossip.keyed.SeedSearch;
+import io.gossip.keyed.Settings;
 import io.gossip.member.Problem;
 import io.vertx.core.Vertx;
 import io.vertx.core.shareddata.LocalMap;
@@ -10,6 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.NullMarked;
@@ -26,6 +29,7 @@ public final class Monitoring implements Shareable {
   private final LocalServices services;
   private volatile Shortages shortages = Shortages.NONE;
   private volatile boolean storeMissed;
+  private volatile SeedSearch seedSearch = SeedSearch.NONE;
 
   public Monitoring() {
     this(() -> TimeUnit.NANOSECONDS.toMillis(System.nanoTime()));
@@ -82,6 +86,26 @@ public final class Monitoring implements Shareable {
 
   public void shortages(Shortages current) {
     shortages = current;
+  }
+
+  /** The peer's search for its cluster, on the clock of {@link #now}. */
+  public SeedSearch seedSearch() {
+    return seedSearch;
+  }
+
+  /** Notes that a peer starts, and returns the receiver of what its search waits for. */
+  public Consumer<String> beginSeedSearch() {
+    long since = now();
+    seedSearch = SeedSearch.NONE;
+    return reason -> seedSearch = new SeedSearch(since, reason);
+  }
+
+  /** What this member waits for, while it is seeking with the default delay; otherwise empty. */
+  public String seeking() {
+    SeedSearch search = seedSearch;
+    return search.remainingMillis(now(), Settings.DEFAULT_TAKEOVER_DELAY_MILLIS) > 0
+        ? search.reason()
+        : "";
   }
 
   /** Whether the running peer looked for a store when it started, and found none. */

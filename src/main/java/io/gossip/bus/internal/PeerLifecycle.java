@@ -1,5 +1,6 @@
 package io.gossip.bus.internal;
 
+import io.gossip.keyed.Arrival;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
@@ -96,10 +97,10 @@ public final class PeerLifecycle implements Shareable {
    *
    * @return fails if no seed responds in time or the peer stops. May complete on any thread
    */
-  public Future<Void> joined(long timeoutMillis) {
+  public Future<Void> joined() {
     Supplier<Future<Void>> joined = join.get();
     return joined == null
         ? Future.succeededFuture()
-        : joined.get().timeout(timeoutMillis, TimeUnit.MILLISECONDS);
+        : joined.get().timeout(Arrival.CATCH_UP_MILLIS, TimeUnit.MILLISECONDS);
   }
 }

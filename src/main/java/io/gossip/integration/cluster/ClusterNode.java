@@ -17,6 +17,7 @@ import io.gossip.integration.cluster.eventbus.TransparentInterceptor;
 import io.gossip.integration.cluster.replicated.DataDirectory;
 import io.gossip.integration.cluster.replicated.InnerRaftPeer;
 import io.gossip.integration.cluster.replicated.RaftHost;
+import io.gossip.keyed.MinorityWait;
 import io.gossip.member.Bytes;
 import io.vertx.core.Completable;
 import io.vertx.core.Context;
@@ -92,7 +93,12 @@ final class ClusterNode {
     // A thread of its own, so that a listener may wait for a registration or for the relay.
     ClusterNodes nodes = new ClusterNodes(updates, new CallbackThread("gossip-node-listener"));
     InnerRaftPeer raftPeer = new InnerRaftPeer();
-    RaftHost raft = new RaftHost(raftPeer, nodes, options.toSettings());
+    RaftHost raft =
+        new RaftHost(
+            raftPeer,
+            nodes,
+            options.toSettings(),
+            new MinorityWait(options.getTakeoverDelayMillis(), monitoring::seedSearch));
     Routing routing = new Routing(nodes, options.getMaxAvoidedPercent());
     BusAddress address = new BusAddress();
     BusMonitor monitor = new BusMonitor(nodes, monitoring);

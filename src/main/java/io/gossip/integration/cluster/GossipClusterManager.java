@@ -188,7 +188,7 @@ public final class GossipClusterManager implements ClusterManager {
    * does not take every node out of service.
    */
   public Future<Boolean> ready() {
-    if (!isActive() || relay == null || peer().addressLost()) {
+    if (!isActive() || relay == null || peer().addressLost() || seeking()) {
       return Future.succeededFuture(false);
     }
     // A node that is cut off must not ask for a copy of the data either.
@@ -198,6 +198,13 @@ public final class GossipClusterManager implements ClusterManager {
                 reached && agreement instanceof RaftAgreement raft
                     ? raft.ready()
                     : Future.succeededFuture(reached));
+  }
+
+  private boolean seeking() {
+    return monitoring
+            .seedSearch()
+            .remainingMillis(monitoring.now(), node().peer().options().getTakeoverDelayMillis())
+        > 0;
   }
 
   private <T> Future<T> onCallersContext(Future<T> result) {

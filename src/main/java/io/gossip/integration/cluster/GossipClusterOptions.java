@@ -11,6 +11,7 @@ import io.vertx.codegen.annotations.DataObject;
 import io.vertx.codegen.json.annotations.JsonGen;
 import io.vertx.core.json.JsonObject;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -26,6 +27,8 @@ public final class GossipClusterOptions {
   public static final int DEFAULT_DRAIN_MILLIS = 2_000;
   public static final int DEFAULT_MAX_AVOIDED_PERCENT = 50;
   public static final int DEFAULT_EXPECT_NODES = 1;
+  public static final int DEFAULT_TAKEOVER_DELAY_MILLIS =
+      (int) io.gossip.keyed.Settings.DEFAULT_TAKEOVER_DELAY_MILLIS;
   public static final int DEFAULT_VOTERS = 3;
   public static final int DEFAULT_REPLACE_MILLIS = 10_000;
   public static final int DEFAULT_RESTART_MILLIS = 0;
@@ -51,7 +54,8 @@ public final class GossipClusterOptions {
   private int confirmMillis = DEFAULT_CONFIRM_MILLIS;
   private int drainMillis = DEFAULT_DRAIN_MILLIS;
   private int maxAvoidedPercent = DEFAULT_MAX_AVOIDED_PERCENT;
-  private int expectNodes = DEFAULT_EXPECT_NODES;
+  private @Nullable Integer expectNodes;
+  private @Nullable Integer takeoverDelayMillis;
   private int voters = DEFAULT_VOTERS;
   private int replaceMillis = DEFAULT_REPLACE_MILLIS;
   private int restartMillis = DEFAULT_RESTART_MILLIS;
@@ -78,6 +82,7 @@ public final class GossipClusterOptions {
     drainMillis = other.drainMillis;
     maxAvoidedPercent = other.maxAvoidedPercent;
     expectNodes = other.expectNodes;
+    takeoverDelayMillis = other.takeoverDelayMillis;
     voters = other.voters;
     replaceMillis = other.replaceMillis;
     restartMillis = other.restartMillis;
@@ -264,7 +269,22 @@ public final class GossipClusterOptions {
   }
 
   public int getExpectNodes() {
-    return expectNodes;
+    return expectNodes == null ? DEFAULT_EXPECT_NODES : expectNodes;
+  }
+
+  /**
+   * How long a node that is cut off, or whose seeds are silent, waits before it creates the first
+   * Raft group, up to 3,600,000. It is not ready while it waits for its seeds. 0 disables the wait,
+   * and is the default if {@code expectNodes} is set.
+   */
+  public GossipClusterOptions setTakeoverDelayMillis(int value) {
+    takeoverDelayMillis = OptionRule.range("takeoverDelayMillis", value, 0, 3_600_000);
+    return this;
+  }
+
+  public int getTakeoverDelayMillis() {
+    return Objects.requireNonNullElse(
+        takeoverDelayMillis, expectNodes == null ? DEFAULT_TAKEOVER_DELAY_MILLIS : 0);
   }
 
   /**
@@ -403,7 +423,7 @@ public final class GossipClusterOptions {
             maxQueuedCalls,
             maxQueuedBytes == 0 ? heap / 4 : maxQueuedBytes);
     return new Settings(
-        expectNodes,
+        getExpectNodes(),
         voters,
         replaceMillis,
         restartMillis == 0 ? Long.MAX_VALUE : restartMillis,

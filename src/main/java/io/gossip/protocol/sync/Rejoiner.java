@@ -10,6 +10,7 @@ import io.gossip.protocol.Wakeup;
 import io.gossip.protocol.context.Streams;
 import io.gossip.protocol.context.SwimContext;
 import io.gossip.protocol.table.Entry;
+import io.gossip.protocol.table.Self;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -115,6 +116,14 @@ public final class Rejoiner implements NameGuard.Attempts {
   public boolean seeking() {
     boolean candidates = (!seeds.isEmpty() && !context.self().ownSeed()) || !stored.isEmpty();
     return candidates && !context.self().merged();
+  }
+
+  /** The seeds that may hide a cluster from a peer that has not joined one yet. */
+  public List<String> unanswered() {
+    Self self = context.self();
+    return self.arrived() || (self.merged() && context.others() > 0)
+        ? List.of()
+        : seeds.stream().filter(seed -> !outcomes.answered(seed, self.address())).toList();
   }
 
   /** Starts the first round immediately and resets the backoff. */

@@ -8,6 +8,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
@@ -15,23 +16,39 @@ import org.jspecify.annotations.NullMarked;
 /** What each seed resolved to, and how the last attempt to join each address ended. */
 @NullMarked
 public final class SeedOutcomes {
-  private static final String SILENT = "no response";
+  /** An outcome that is not conclusive, such as a wrong key, may hide a running cluster. */
+  private record Outcome(String text, boolean conclusive) {}
+
+  private static final Outcome SILENT = new Outcome("no response", false);
+  private static final Outcome SELF = new Outcome("this peer itself", true);
+  private static final Outcome RESPONDED = new Outcome("responded", true);
 
   /** A name can have thousands of addresses, and each can fail with its own text. */
   private static final int MAX_NAMED = 5;
 
   /** By seed and address. An attempt that has not ended yet counts as silence. */
-  private final Map<String, Map<MemberAddress, String>> outcomes = new HashMap<>();
+  private final Map<String, Map<MemberAddress, Outcome>> outcomes = new HashMap<>();
 
   void resolved(String seed, List<MemberAddress> addresses, MemberAddress self) {
-    Map<MemberAddress, String> before = outcomes.getOrDefault(seed, Map.of());
-    Map<MemberAddress, String> next = new LinkedHashMap<>();
+    Map<MemberAddress, Outcome> before = outcomes.getOrDefault(seed, Map.of());
+    Map<MemberAddress, Outcome> next = new LinkedHashMap<>();
     for (MemberAddress address : addresses) {
-      next.put(
-          address,
-          address.samePlace(self) ? "this peer itself" : before.getOrDefault(address, SILENT));
+      next.put(address, address.samePlace(self) ? SELF : before.getOrDefault(address, SILENT));
     }
     outcomes.put(seed, next);
+  }
+
+  /** Whether a seed has addresses, and each has admitted this peer, refused it or is its own. */
+  boolean answered(String seed, MemberAddress self) {
+    Map<MemberAddress, Outcome> byAddress = outcomes.getOrDefault(seed, Map.of());
+    // A name such as localhost also has an IPv6 address, which a host without IPv6 never reaches.
+    Predicate<MemberAddress> ownFamily =
+        address -> address.folded().ip().length() == self.folded().ip().length();
+    boolean anyOwnFamily = byAddress.keySet().stream().anyMatch(ownFamily);
+    return !byAddress.isEmpty()
+        && byAddress.entrySet().stream()
+            .filter(each -> !anyOwnFamily || ownFamily.test(each.getKey()))
+            .allMatch(each -> each.getValue().conclusive());
   }
 
   /** The addresses of all seeds. */
@@ -41,7 +58,7 @@ public final class SeedOutcomes {
 
   /** Records a response, with the reason why it did not lead to a join, or an empty string. */
   public void responded(MemberAddress address, String problem) {
-    record(address, problem.isEmpty() ? "responded" : problem);
+    record(address, problem.isEmpty() ? RESPONDED : new Outcome(problem, false));
   }
 
   /** Records a failed stream, with the transport's explanation or an empty string. */
@@ -49,13 +66,13 @@ public final class SeedOutcomes {
     String plain =
         switch (why) {
           case REFUSED -> why.text();
-          case TIMEOUT -> SILENT;
+          case TIMEOUT -> SILENT.text();
           case RESET -> "closed the connection; check the port and the label";
         };
-    record(address, detail.isEmpty() ? plain : detail);
+    record(address, new Outcome(detail.isEmpty() ? plain : detail, why == StreamFailure.REFUSED));
   }
 
-  private void record(MemberAddress address, String outcome) {
+  private void record(MemberAddress address, Outcome outcome) {
     outcomes.values().forEach(byAddress -> byAddress.replace(address, outcome));
   }
 
@@ -67,7 +84,7 @@ public final class SeedOutcomes {
         .forEach(
             (address, outcome) ->
                 addresses
-                    .computeIfAbsent(outcome, first -> new ArrayList<>())
+                    .computeIfAbsent(outcome.text(), first -> new ArrayList<>())
                     .add(address.toString()));
     String text =
         addresses.entrySet().stream()

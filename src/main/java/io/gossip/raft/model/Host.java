@@ -2,6 +2,7 @@ package io.gossip.raft.model;
 
 import io.gossip.member.Bytes;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Random;
 
@@ -56,6 +57,11 @@ public interface Host {
   /** Whether a live member may be a node whose description has not arrived yet. */
   default boolean awaitsDescription() {
     return false;
+  }
+
+  /** Why this node waits as a minority, whose group could be a second one; empty if it does not. */
+  default Optional<String> minority() {
+    return Optional.empty();
   }
 
   /** The sorted IDs of all present nodes, including this one. */

@@ -28,7 +28,7 @@ import java.util.function.Function;
 
 /** Maps, locks and counters that are replicated with Raft. Without a quorum, calls time out. */
 public final class RaftAgreement implements Agreement {
-  /** The timeout of map and counter calls. */
+  /** The timeout of map and counter calls, in addition to the wait for the seeds. */
   private static final long TIMEOUT_MILLIS = 10_000;
 
   /** The timeout of the check whether a lock is still held. */
@@ -107,7 +107,7 @@ public final class RaftAgreement implements Agreement {
   }
 
   Future<Outcome> ask(Operation operation) {
-    return call(consensus -> consensus.ask(operation, TIMEOUT_MILLIS));
+    return call(consensus -> consensus.ask(operation, host.seekingMillis() + TIMEOUT_MILLIS));
   }
 
   /**

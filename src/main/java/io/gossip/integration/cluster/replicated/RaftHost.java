@@ -6,6 +6,8 @@ import io.gossip.bus.MessageHeard;
 import io.gossip.bus.VertxNode;
 import io.gossip.integration.cluster.eventbus.ClusterNodes;
 import io.gossip.integration.cluster.eventbus.FeatureLevel;
+import io.gossip.keyed.MinorityWait;
+import io.gossip.keyed.Standing;
 import io.gossip.member.Bytes;
 import io.gossip.member.MemberEvent;
 import io.gossip.member.StateEntry;
@@ -23,6 +25,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
@@ -51,6 +54,7 @@ public final class RaftHost implements Host, NodeListener {
   private final ClusterNodes nodes;
   private final ReplicaIds ids;
   private final Settings settings;
+  private final MinorityWait wait;
   private final SharedDataCheck check;
   private final Fragments parts = new Fragments();
   private final PendingDescriptions pending;
@@ -67,7 +71,8 @@ public final class RaftHost implements Host, NodeListener {
   private boolean refused;
   private String self = "";
 
-  public RaftHost(RaftPeer peer, ClusterNodes nodes, Settings settings) {
+  public RaftHost(RaftPeer peer, ClusterNodes nodes, Settings settings, MinorityWait wait) {
+    this.wait = wait;
     this.peer = peer;
     this.pending = new PendingDescriptions(peer::now, peer::extended);
     this.nodes = nodes;
@@ -197,6 +202,12 @@ public final class RaftHost implements Host, NodeListener {
     return used == null ? settings.enoughToCreate(this) : used.ready();
   }
 
+  /** How much longer this node may wait for its seeds. */
+  long seekingMillis() {
+    long now = now();
+    return wait.standing(now) == Standing.SEEKING ? wait.waitMillis(now) : 0;
+  }
+
   public long maxDataBytes() {
     return settings.limits().maxDataBytes();
   }
@@ -221,6 +232,7 @@ public final class RaftHost implements Host, NodeListener {
 
   @Override
   public void changed(MemberEvent event) {
+    wait.changed(now(), event);
     places.update(event.member());
     pending.changed(event);
     nodesChanged();
@@ -374,6 +386,11 @@ public final class RaftHost implements Host, NodeListener {
   @Override
   public boolean leftInOrder(String node) {
     return nodes.leftInOrder(ids.node(node));
+  }
+
+  @Override
+  public Optional<String> minority() {
+    return wait.waitMillis(now()) > 0 ? Optional.of(wait.describe()) : Optional.empty();
   }
 
   @Override

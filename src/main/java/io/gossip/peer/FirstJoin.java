@@ -1,0 +1,64 @@
+package io.gossip.peer;
+
+import io.gossip.member.SomeNames;
+import io.gossip.protocol.Swim;
+import java.util.List;
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * Tracks whether a peer that has just started may still have a cluster to find. Once the answer is
+ * no, it stays so: later losses show in the member list.
+ */
+@NullMarked
+final class FirstJoin {
+  private static final int MAX_NAMES = 8;
+
+  /** Describing thousands of addresses after the failure of each would take quadratic time. */
+  private static final long DESCRIBE_MILLIS = 100;
+
+  private static final String CATCHING_UP = "this peer has not received the cluster's state yet";
+
+  private final Swim swim;
+  private final SharedState state;
+  private String reason = "";
+  private boolean ended;
+  private long describeAt = Long.MIN_VALUE;
+
+  FirstJoin(Swim swim, SharedState state) {
+    this.swim = swim;
+    this.state = state;
+  }
+
+  /** What the peer waits for; empty after the search. */
+  String reason() {
+    return reason;
+  }
+
+  /** Called after every input. */
+  void update(long now, PeerEffects out) {
+    if (ended) {
+      return;
+    }
+    String next = currentReason(now);
+    ended = next.isEmpty();
+    if (!next.equals(reason)) {
+      reason = next;
+      out.seeking(next);
+    }
+  }
+
+  private String currentReason(long now) {
+    List<String> seeds = swim.unansweredSeeds();
+    if (!seeds.isEmpty()) {
+      if (now < describeAt) {
+        return reason;
+      }
+      describeAt = now + DESCRIBE_MILLIS;
+      return "this peer is trying to join through "
+          + (seeds.size() == 1 ? "seed " : "seeds ")
+          + SomeNames.of(seeds.stream().map(swim::describeSeed).toList(), MAX_NAMES);
+    }
+    // Without the state, it would see the members but none of their servers or Raft groups.
+    return state.catchingUp() ? CATCHING_UP : "";
+  }
+}
