@@ -498,6 +498,9 @@ final class SharedState {
 
   void changed(long now, MemberChange change) {
     confirmations.changed(change.record().name());
+    if (config.enabled()) {
+      catchUp.changed(now, change);
+    }
     if (change.record().state().present()) {
       states.present(change.record().name());
     } else {

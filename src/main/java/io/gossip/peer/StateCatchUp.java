@@ -1,9 +1,11 @@
 package io.gossip.peer;
 
 import io.gossip.member.MemberAddress;
+import io.gossip.member.MemberEventType;
 import io.gossip.member.StateVersion;
 import io.gossip.message.StateDelta;
 import io.gossip.protocol.LayerDoor;
+import io.gossip.protocol.MemberChange;
 import io.gossip.protocol.MemberRecord;
 import io.gossip.state.States;
 import java.util.ArrayList;
@@ -16,9 +18,9 @@ import java.util.OptionalLong;
 import java.util.Set;
 
 /**
- * Fetches the shared state that another member has and this peer lacks, after each join and on
- * request. The member that accepted the join is asked first, because its push/pull has shown
- * whether it is a vertx-gossip peer.
+ * Fetches the shared state that another member has and this peer lacks, after each join, after a
+ * return and on request. The member that accepted the join is asked first, because its push/pull
+ * has shown whether it is a vertx-gossip peer.
  */
 final class StateCatchUp {
   /** The token of a catch-up after a join, for which no caller waits. */
@@ -46,6 +48,12 @@ final class StateCatchUp {
    */
   private static final int REFUSALS = 2;
 
+  /** The members of a healed partition return within this time. */
+  private static final long RETURN_MILLIS = 10_000;
+
+  /** Bounds the cost of one refutation on a lossy network, where members return all the time. */
+  private static final int PARTNERS_PER_RETURN = 3;
+
   private final LayerDoor door;
   private final States states;
 
@@ -70,6 +78,8 @@ final class StateCatchUp {
   private long nextAt;
   private int refusals;
   private boolean firstEnded;
+  private long returningUntil;
+  private int returnPartners;
 
   /** Whether the current input is a request, whose caller has not received its token yet. */
   private boolean requesting;
@@ -83,6 +93,25 @@ final class StateCatchUp {
   void joined(long now, MemberAddress by) {
     seed = Optional.of(by);
     add(now, NOBODY);
+  }
+
+  /**
+   * Catches up after this peer has refuted its own failure. It has missed the state written in its
+   * absence, and would otherwise run a singleton beside its successor until the next repair.
+   */
+  void changed(long now, MemberChange change) {
+    if (change.type() != MemberEventType.ALIVE) {
+      return;
+    }
+    if (change.record().name().equals(door.self())) {
+      returningUntil = now + RETURN_MILLIS;
+      returnPartners = PARTNERS_PER_RETURN;
+      change.evidence().via().ifPresent(via -> joined(now, via));
+    } else if (now < returningUntil && returnPartners > 0) {
+      // The claim may have come through a member that was cut off too, or that counted as failed.
+      returnPartners--;
+      joined(now, change.record().address());
+    }
   }
 
   /**
