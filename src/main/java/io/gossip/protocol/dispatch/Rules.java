@@ -149,6 +149,7 @@ public final class Rules {
       prober.due(now, out);
       rejectedPorts.due(now, out);
       reconnector.pingOverUdp(out);
+      rejoiner.pingSeeds(out);
       unseen.due(now, out);
       paths.due(out);
     } else if (wakeup instanceof Wakeup.PingLate late) {

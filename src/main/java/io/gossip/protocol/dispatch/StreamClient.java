@@ -86,6 +86,7 @@ public final class StreamClient {
     Streams.Open stream = streams.close(token);
     if (stream == null) {
       paths.streamAnswered(token);
+      rejoiner.pingAnswered(token, out);
       return;
     }
     if (stream.purpose().guards()) {

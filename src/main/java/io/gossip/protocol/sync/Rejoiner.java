@@ -17,6 +17,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Keeps this peer from staying isolated. It resolves and joins the seeds in rounds that continue
@@ -40,12 +42,18 @@ public final class Rejoiner implements NameGuard.Attempts {
   private static final long FIRST_MILLIS = 100;
 
   /**
-   * A seed that has left is probably restarting, and knows no member to contact. For this long, the
-   * pause between rounds stays within {@link #SEED_RESTART_FACTOR} times the shortest one.
+   * A seed that has gone is probably restarting, and knows no member to contact. For this long, the
+   * cluster looks for it about every {@link #PROMPT_MILLIS}: it may return at another address.
    */
   private static final long SEED_RESTART_MILLIS = 5 * 60_000;
 
-  private static final int SEED_RESTART_FACTOR = 10;
+  /** The same after the start, so that a peer finds a late seed before its services go on alone. */
+  private static final long LATE_SEED_MILLIS = 60_000;
+
+  private static final long PROMPT_MILLIS = 1_000;
+
+  /** In a cluster with more members, each looks less often. */
+  private static final int PROMPT_MEMBERS = 3;
 
   private final SwimContext context;
   private final Streams streams;
@@ -54,6 +62,7 @@ public final class Rejoiner implements NameGuard.Attempts {
   private final NameGuard guard;
   private final Reconnector reconnector;
   private final PreviousCluster previous;
+  private final SeedPings pings;
   private final List<String> seeds;
 
   /** The seeds that resolve only to this peer. */
@@ -100,6 +109,7 @@ public final class Rejoiner implements NameGuard.Attempts {
     this.guard = guard;
     this.reconnector = reconnector;
     this.previous = previous;
+    this.pings = new SeedPings(context, streams);
     this.seeds = seeds;
   }
 
@@ -165,11 +175,11 @@ public final class Rejoiner implements NameGuard.Attempts {
       aliases.clear();
     }
     int left = context.members().count(MemberState.LEFT);
-    boolean seedLeft = left > leftBefore && seedHasLeft();
-    if (seedLeft) {
+    boolean seedLost = (dead > failedBefore || left > leftBefore) && seedHasGone();
+    if (seedLost) {
       seedRestartUntil = context.now() + SEED_RESTART_MILLIS;
     }
-    if ((dead > failedBefore || seedLeft) && pauseMillis > min && !context.self().leaving()) {
+    if ((dead > failedBefore || seedLost) && pauseMillis > min && !context.self().leaving()) {
       pauseMillis = min;
       schedule(out);
     }
@@ -184,21 +194,67 @@ public final class Rejoiner implements NameGuard.Attempts {
         .anyMatch(address -> context.members().at(address) != null || aliases.containsKey(address));
   }
 
-  private boolean seedHasLeft() {
-    return context
-        .members()
-        .shown()
+  private boolean seedHasGone() {
+    Set<MemberAddress> absent =
+        absentSeeds().map(MemberAddress::folded).collect(Collectors.toSet());
+    return outcomes.anyUnresolved()
+        || (!absent.isEmpty()
+            && context
+                .members()
+                .shown()
+                .anyMatch(entry -> absent.contains(entry.address().folded())));
+  }
+
+  private boolean seedIsMissing() {
+    // The name of the only seed may have no address while it restarts.
+    return outcomes.anyUnresolved() || absentSeeds().findAny().isPresent();
+  }
+
+  private Stream<MemberAddress> absentSeeds() {
+    return outcomes
+        .addresses()
         .filter(
-            entry ->
-                entry.state() == MemberState.LEFT && context.members().at(entry.address()) == null)
-        .anyMatch(entry -> outcomes.addresses().anyMatch(entry.address()::samePlace));
+            address ->
+                context.self().canDial(address)
+                    && context.members().at(address) == null
+                    && !aliases.containsKey(address));
   }
 
   private long longestPause() {
     ProtocolConfig.Repair repair = context.config().repair();
-    return context.now() < seedRestartUntil && seedHasLeft()
-        ? Math.min(repair.rejoinMaxMillis(), SEED_RESTART_FACTOR * repair.rejoinMinMillis())
+    long now = context.now();
+    boolean urgent =
+        (now < seedRestartUntil && seedIsMissing())
+            || (now - seekingSince < LATE_SEED_MILLIS && !unanswered().isEmpty());
+    long prompt = PROMPT_MILLIS * Math.max(1, context.members().present() / PROMPT_MEMBERS);
+    return urgent
+        ? Math.min(repair.rejoinMaxMillis(), Math.max(repair.rejoinMinMillis(), prompt))
         : repair.rejoinMaxMillis();
+  }
+
+  /** Called once per probe interval. Sends nothing if the options ask for longer pauses. */
+  public void pingSeeds(Effects out) {
+    long now = context.now();
+    // In a settled cluster, a seed that returns finds the other seeds by itself.
+    boolean wanted =
+        now < Math.max(seedRestartUntil, seekingSince + SEED_RESTART_MILLIS) || !seedIsMember();
+    boolean allowed =
+        !context.self().leaving()
+            && context.config().repair().rejoinMinMillis()
+                <= Math.max(PROMPT_MILLIS, context.config().probing().intervalMillis());
+    pings.send(
+        wanted && allowed ? absentSeeds().filter(outcomes::mayReturn).toList() : List.of(), out);
+  }
+
+  /** Handles a response that may belong to a ping of a seed. */
+  public void pingAnswered(long token, Effects out) {
+    pings.answered(
+        token,
+        address -> {
+          if (!context.self().leaving() && context.members().at(address) == null) {
+            guard.join(address, 0, !goneFrom(address), out);
+          }
+        });
   }
 
   public void due(long wakeup, Effects out) {
@@ -240,7 +296,7 @@ public final class Rejoiner implements NameGuard.Attempts {
     ProtocolConfig.Repair repair = context.config().repair();
     long first = Math.min(FIRST_MILLIS, repair.rejoinMinMillis());
     long quarter = (context.now() - seekingSince) / 4;
-    return Math.min(Math.max(first, quarter), repair.rejoinMaxMillis());
+    return Math.min(Math.max(first, quarter), longestPause());
   }
 
   /** Joins all addresses of a seed concurrently, except those of present members. */

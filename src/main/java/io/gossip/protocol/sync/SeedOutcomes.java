@@ -51,6 +51,17 @@ public final class SeedOutcomes {
             .allMatch(each -> each.getValue().conclusive());
   }
 
+  /** False after an error such as a wrong key, which every ping would repeat in the seed's log. */
+  boolean mayReturn(MemberAddress address) {
+    return outcomes.values().stream()
+        .map(byAddress -> byAddress.getOrDefault(address, SILENT))
+        .allMatch(outcome -> outcome.conclusive() || outcome.equals(SILENT));
+  }
+
+  boolean anyUnresolved() {
+    return outcomes.values().stream().anyMatch(Map::isEmpty);
+  }
+
   /** The addresses of all seeds. */
   Stream<MemberAddress> addresses() {
     return outcomes.values().stream().flatMap(byAddress -> byAddress.keySet().stream());

@@ -322,7 +322,9 @@ class JoiningTest {
     assertTrue(near, pause + " ms, not about " + expected);
   }
 
-  /** No peer then waits much longer than its seed took to start. */
+  /**
+   * No peer then waits much longer than its seed took to start, or over 1 s in its first minute.
+   */
   @Test
   void beforeTheFirstJoinThePauseIsAQuarterOfTheTimeSpent() {
     Rules rules = seeded();
@@ -332,7 +334,8 @@ class JoiningTest {
     assertTrue(rules.rejoiner().seeking());
     while (fixture.now < began + 300_000) {
       long sought = fixture.now - began;
-      assertAbout(Math.min(30_000, Math.max(100, sought / 4)), nextRound(rules));
+      assertAbout(
+          Math.min(sought < 60_000 ? 1_000 : 30_000, Math.max(100, sought / 4)), nextRound(rules));
       assertEquals(List.of(SEED), out.resolves);
     }
   }

@@ -86,7 +86,7 @@ class SeedRetriesTest {
   }
 
   @Test
-  void pausesStayAroundTenSecondsForFiveMinutesAfterASeedLeaves() {
+  void pausesStayAroundOneSecondForFiveMinutesAfterASeedLeaves() {
     Entry seed = peer.ours("seed", 1);
     assertFalse(dials(FIRST));
     rejoiner.start(out);
@@ -95,8 +95,8 @@ class SeedRetriesTest {
     peer.core.now(299_999);
     rejoiner.noticeLosses(out);
     List<Long> pauses = rounds(100).subList(4, 100);
-    assertEquals(5_500, Collections.min(pauses).doubleValue(), 500.0);
-    assertEquals(14_500, Collections.max(pauses).doubleValue(), 500.0);
+    assertEquals(550, Collections.min(pauses).doubleValue(), 50.0);
+    assertEquals(1_450, Collections.max(pauses).doubleValue(), 50.0);
     peer.core.now(300_000);
     assertEquals(44_000, Collections.max(rounds(100)).doubleValue(), 1_000.0);
   }
