@@ -83,7 +83,7 @@ final class SimEffects implements PeerEffects {
     simulation.after(
         1,
         () -> {
-          List<MemberAddress> found = simulation.lookUp(seed);
+          List<MemberAddress> found = peer.lookUp(seed);
           if (peer.generation() == born) {
             peer.input(() -> peer.peer().resolved(peer.now(), seed, found, peer.effects()));
           }

@@ -27,6 +27,7 @@ import java.util.Map;
 import java.util.Random;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /** A simulated process: the real peer with the real wire format, and a disk that outlives it. */
@@ -64,6 +65,8 @@ public final class SimPeer {
 
   /** Null if all its packets are datagrams. */
   private @Nullable PacketPath path;
+
+  private UnaryOperator<List<MemberAddress>> lookups = UnaryOperator.identity();
 
   SimPeer(
       Simulation simulation,
@@ -296,6 +299,15 @@ public final class SimPeer {
       return;
     }
     incoming(() -> read(from, datagram, Transport.UDP));
+  }
+
+  /** Changes the results of this peer's lookups. */
+  void lookups(UnaryOperator<List<MemberAddress>> change) {
+    lookups = change;
+  }
+
+  List<MemberAddress> lookUp(String seed) {
+    return lookups.apply(simulation.lookUp(seed));
   }
 
   void route(PacketPath newPath) {

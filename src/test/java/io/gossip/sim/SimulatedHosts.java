@@ -8,6 +8,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
 
 /**
  * Lets tests of other packages run further layers inside simulated peers: on their timeline, their
@@ -60,6 +61,11 @@ public final class SimulatedHosts {
     peer.create();
     peer.route(new SimulatedFallback(this, peer, protocol, mode));
     peer.peer().start(peer.now(), peer.effects());
+  }
+
+  /** Changes the results of a peer's lookups. An empty list is a failure. */
+  public void lookups(SimPeer peer, UnaryOperator<List<MemberAddress>> change) {
+    peer.lookups(change);
   }
 
   /** Sets the clock with which a peer starts. */

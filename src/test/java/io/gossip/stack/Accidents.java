@@ -441,6 +441,10 @@ final class Accidents {
       foreign.add(machine);
     }
     cut(foreign, 10_000);
+    for (Machine machine : foreign) {
+      machine.resolver.own = () -> foreign.stream().map(each -> each.peer.address()).toList();
+      cluster.time.after(10_000, () -> machine.resolver.own = null);
+    }
     foreign.forEach(cluster::start);
   }
 

@@ -136,6 +136,7 @@ final class Cluster {
       String name = "n" + random.nextInt(10) + "-" + processes.size();
       machine.peer = hosts.create(name, isOnlySeed(machine) ? List.of() : List.of(DNS_NAME));
     }
+    hosts.lookups(machine.peer, listed -> machine.resolver.lookUp(time.now(), listed));
     AppProcess process = new AppProcess(this, machine, Integer.toString(processes.size()));
     machine.process = process;
     processes.add(process);

@@ -27,6 +27,8 @@ final class Faults {
     SILENT_CLIENTS,
     /** A process has started without a way to find the others. */
     ALONE,
+    /** Lookups fail on a machine, for less time than its new process waits for its seeds. */
+    LATE_DNS,
     DISK,
     FULL_MAPS,
     STORE_DOWN,

@@ -115,7 +115,10 @@ final class Groups {
   }
 
   private void checkNewcomers() {
-    if (cluster.holders().stream().filter(this::newcomer).count() >= cluster.setup.expectNodes()) {
+    if (cluster.holders().stream()
+            .filter(each -> newcomer(each) && !cluster.reach.seeking(each))
+            .count()
+        >= cluster.setup.expectNodes()) {
       allowSeparateGroups();
     }
   }

@@ -1,10 +1,14 @@
 package io.gossip.stack;
 
+import io.gossip.member.MemberState;
 import io.gossip.singleton.Candidate;
 import io.gossip.singleton.Grant;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 
 /** The application's singleton, which reads its store when it starts, and the checks of it. */
@@ -13,13 +17,19 @@ final class Jobs {
   private static final long CHECK_MILLIS = 250;
 
   /** The time in which the members of a healed cluster find that they have two instances. */
-  private static final long MERGE_MILLIS = 45_000;
+  private static final long MERGE_MILLIS = 5_000;
+
+  /** The part of it that may remain once they see each other. */
+  private static final long CATCH_UP_MILLIS = 1_000;
 
   private record Token(long value, Groups.Source source) {}
 
   private final Cluster cluster;
   private final List<Job> instances = new ArrayList<>();
   private final List<Token> tokens = new ArrayList<>();
+
+  /** Since when the members of two instances have been connected and have listed each other. */
+  private final Map<Set<AppProcess>, Long> metAt = new HashMap<>();
 
   Jobs(Cluster cluster) {
     this.cluster = cluster;
@@ -79,13 +89,30 @@ final class Jobs {
 
   private void checkOverlap() {
     List<AppProcess> running = running();
+    metAt.keySet().removeIf(pair -> !running.containsAll(pair));
     for (int i = 0; i < running.size(); i++) {
       for (AppProcess other : running.subList(0, i)) {
-        if (!mayOverlap(running.get(i), other)) {
+        if (!mayOverlap(running.get(i), other) || metLongAgo(running.get(i), other)) {
           cluster.journal.broken(Rule.ONE_INSTANCE, "the singleton runs on " + running);
         }
       }
     }
+  }
+
+  /** The member lists only narrow the excuse. */
+  private boolean metLongAgo(AppProcess one, AppProcess other) {
+    Set<AppProcess> pair = Set.of(one, other);
+    if (cluster.setup.clustered() || !sees(one, other) || !sees(other, one)) {
+      metAt.remove(pair);
+      return false;
+    }
+    long since = metAt.computeIfAbsent(pair, first -> one.now());
+    return one.now() - since >= CATCH_UP_MILLIS + cluster.setup.lateMillis();
+  }
+
+  private boolean sees(AppProcess process, AppProcess other) {
+    return !cluster.reach.disturbed(process, CHECK_MILLIS)
+        && process.machine.peer.stateOf(other.name()) == MemberState.ALIVE;
   }
 
   private boolean mayOverlap(AppProcess one, AppProcess other) {

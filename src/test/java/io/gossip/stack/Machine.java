@@ -11,6 +11,7 @@ final class Machine {
 
   final String zone;
   final boolean server;
+  final Resolver resolver = new Resolver();
 
   /** Earlier states of {@link #disk}, as volume snapshots have them. */
   final List<Snapshot> snapshots = new ArrayList<>();

@@ -20,6 +20,8 @@ import java.util.stream.LongStream;
 import javax.tools.ToolProvider;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /**
  * Shows that the oracles can fail. Each test changes one line of the product, compiles it, and runs
@@ -175,6 +177,42 @@ class PlantedFaultsTest {
   void healthThatIgnoresKeyedServicesAndSingletons() throws Exception {
     plant("bus/internal/Monitoring", "CallProblems.of(calls, member, now())", "List.of()");
     assertReports(Rule.HEALTH_SHOWS_SERVICES, 103, run -> run.setup.backend() == Backend.NONE);
+  }
+
+  @ParameterizedTest
+  @EnumSource(
+      names = {
+        "FIRST_LOOKUP_OF_A_SERVER_FAILS",
+        "NETWORK_COMES_UP_JUST_BEFORE_THE_WAIT_ENDS",
+        "NODE_IS_KILLED_BEFORE_ITS_NETWORK_COMES_UP"
+      })
+  void silentSeedsThatCountAsAbsent(Scenario scenario) throws Exception {
+    plant("keyed/SeedSearch", "!reason.isEmpty()", "false");
+    assertReports(scenario);
+  }
+
+  @Test
+  void aMinorityThatCreatesARaftGroup() throws Exception {
+    plant("raft/Bootstrap", "minority().isPresent()", "false");
+    assertReports(Scenario.FIRST_LOOKUP_OF_A_NODE_FAILS);
+  }
+
+  @Test
+  void aWaitForSeedsThatRefuse() throws Exception {
+    plant("protocol/sync/SeedOutcomes", "why == StreamFailure.REFUSED", "false");
+    assertReports(Scenario.ONLY_SEED_REFUSES);
+  }
+
+  @Test
+  void aReturnWithoutACatchUp() throws Exception {
+    plant("peer/SharedState", "catchUp.changed(now, change);", "");
+    assertReports(Scenario.SINGLETON_RETURNS_FROM_A_CUT);
+  }
+
+  @Test
+  void aSeedThatIsFoundOnlyAfterTheBackoff() throws Exception {
+    plant("protocol/dispatch/Rules", "rejoiner.pingSeeds(out);", "");
+    assertReports(Scenario.ONLY_SEED_RESTARTS);
   }
 
   private void plant(String type, String original, String replacement) throws IOException {

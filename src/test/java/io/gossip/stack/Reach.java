@@ -18,8 +18,8 @@ final class Reach {
   /** A process that has reached the others for this long has joined them. */
   private static final long JOIN_MILLIS = 2_000;
 
-  /** An attempt to join a silent seed lasts this long, and no second one starts meanwhile. */
-  private static final long ATTEMPT_MILLIS = 10_000;
+  /** The longest time between two attempts to find a seed. */
+  static final long RETRY_MILLIS = 1_500;
 
   /** A minority's wait continues across a shorter gap between two cuts. */
   private static final long RETURN_MILLIS = 10_000;
@@ -34,6 +34,9 @@ final class Reach {
 
     /** Its last attempt to join has found no seed, and the next one may be this late. */
     long retriesAt;
+
+    boolean seeking = true;
+    long hiddenAt;
 
     History(AppProcess process) {
       joinedAt = process.startedAt + JOIN_MILLIS;
@@ -70,25 +73,26 @@ final class Reach {
     long now = cluster.time.now();
     separated = cluster.faults.recently(0, fault -> fault.kind.separates());
     List<AppProcess> running = cluster.running();
+    running.forEach(process -> checkSeeking(process, running));
+    List<AppProcess> acting = running.stream().filter(each -> !seeking(each)).toList();
     for (AppProcess process : running) {
-      if (running.stream().anyMatch(other -> !inTouch(process, other))) {
+      if (acting.stream().anyMatch(other -> !inTouch(process, other))) {
         History history = of(process);
         history.disturbedSince = disturbed(process, RETURN_MILLIS) ? history.disturbedSince : now;
         history.disturbed.add(now);
       }
-      if (joining(process) && seedsAreSilent(process, running)) {
-        of(process).retriesAt = now + ATTEMPT_MILLIS + longestRetryDelay(process);
-      } else if (joining(process) && cluster.seedIsDown()) {
-        of(process).retriesAt = Math.max(of(process).retriesAt, now + longestRetryDelay(process));
+      boolean noSeed = cluster.seedIsDown() || process.machine.resolver.failing(now);
+      if (joining(process) && (noSeed || seedsAreSilent(process, running))) {
+        of(process).retriesAt = now + RETRY_MILLIS;
       }
       if (joining(process)
-          && (cluster.seedIsDown()
+          && (noSeed
               || running.stream().anyMatch(other -> other.paused() || !linked(process, other)))) {
         of(process).joinedAt = Math.max(now, of(process).retriesAt) + JOIN_MILLIS;
       }
     }
     for (AppProcess process : running) {
-      if (disturbed(process, 0) && !isProtected(process, running)) {
+      if (disturbed(process, 0) && !isProtected(process, acting)) {
         of(process).unprotected.add(now);
       }
     }
@@ -103,9 +107,51 @@ final class Reach {
     return !seeds.isEmpty() && seeds.stream().noneMatch(each -> linked(process, each));
   }
 
-  /** As the manual says: a quarter of the time since the start, up to 30 s, with 50% jitter. */
-  private static long longestRetryDelay(AppProcess process) {
-    return Math.min(30_000, (process.now() - process.startedAt) / 4) * 3 / 2;
+  /** Whether nothing could have told a process that it has, or has no, cluster. */
+  private boolean hidden(AppProcess process, List<AppProcess> running) {
+    if (process.machine.foreign || cluster.isOnlySeed(process.machine)) {
+      return false;
+    }
+    List<AppProcess> others = running.stream().filter(each -> !each.equals(process)).toList();
+    if (process.machine.resolver.failing(process.now())) {
+      // With a peer store or a known address, it can meet others without DNS.
+      return others.stream().allMatch(other -> !other.paused() && linked(process, other));
+    }
+    return !others.isEmpty()
+        && !cluster.seedIsDown()
+        && others.stream().allMatch(other -> cut(process, other));
+  }
+
+  private boolean cut(AppProcess one, AppProcess other) {
+    return cluster.hosts.bothWays(one.address(), other.address(), Conditions.CUT);
+  }
+
+  /** Whether it has had to wait for its seeds ever since its start, so that it excuses nothing. */
+  boolean seeking(AppProcess process) {
+    return of(process).seeking;
+  }
+
+  private void checkSeeking(AppProcess process, List<AppProcess> running) {
+    History history = of(process);
+    long now = process.now();
+    if (history.seeking && hidden(process, running)) {
+      history.hiddenAt = now;
+    } else if (now > history.hiddenAt + RETRY_MILLIS
+        || cluster.seedIsDown()
+        || running.stream().anyMatch(other -> other.paused() || !linked(process, other))) {
+      history.seeking = false;
+    }
+    history.seeking &= now + CHECK_MILLIS - process.startedAt < Faults.SHORT_CUT_MILLIS;
+    if (history.seeking && history.hiddenAt == now && !process.machine.resolver.failing(now)) {
+      checkIdle(process);
+    }
+  }
+
+  private void checkIdle(AppProcess process) {
+    boolean plainSingleton = !cluster.setup.clustered() && cluster.jobs.running().contains(process);
+    if (plainSingleton || (process.machine.server && process.ready())) {
+      cluster.journal.broken(Rule.MINORITY_WAITS, process + " works although its seeds are silent");
+    }
   }
 
   private boolean joining(AppProcess process) {
@@ -120,6 +166,7 @@ final class Reach {
 
   private boolean alone(AppProcess process) {
     return joining(process)
+        && !seeking(process)
         && (cluster.lacksSeed(process.machine) || process.now() < of(process).retriesAt);
   }
 
@@ -146,9 +193,7 @@ final class Reach {
   }
 
   private Predicate<AppProcess> silentFor(AppProcess process) {
-    return other ->
-        other.paused()
-            || cluster.hosts.bothWays(process.address(), other.address(), Conditions.CUT);
+    return other -> other.paused() || cut(process, other);
   }
 
   /**

@@ -34,6 +34,7 @@ final class RecklessScript {
     if (setup.raft()) {
       new DataAccidents(accidents).incident();
     }
+    new StartAccidents(accidents).draw(true);
     cluster.await(
         120_000,
         () ->

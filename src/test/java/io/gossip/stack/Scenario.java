@@ -232,6 +232,45 @@ enum Scenario {
       Rule.HEALTH_SHOWS_SERVICES,
       Setup.of(Backend.NONE, 3),
       (accidents, cluster) -> accidents.stopStore(30_000)),
+  FIRST_LOOKUP_OF_A_SERVER_FAILS(
+      Rule.UPDATE_KEPT,
+      Setup.ofDefaults(Backend.NONE, 3, false).withCarts(false, true),
+      (accidents, cluster) -> new StartAccidents(accidents).lateDns(cluster.add(true), 1_000)),
+  FIRST_LOOKUP_OF_A_NODE_FAILS(
+      Rule.COUNTS_UNIQUE,
+      Setup.ofDefaults(Backend.MEMORY, 3, false),
+      (accidents, cluster) -> new StartAccidents(accidents).lateDns(cluster.add(true), 1_000)),
+  NETWORK_COMES_UP_JUST_BEFORE_THE_WAIT_ENDS(
+      Rule.MINORITY_WAITS,
+      Setup.ofDefaults(Backend.NONE, 3, true).withCarts(false, true),
+      (accidents, cluster) -> new StartAccidents(accidents).lateNetwork(cluster.add(true), 28_000)),
+  NODE_IS_KILLED_BEFORE_ITS_NETWORK_COMES_UP(
+      Rule.KEYS_SERVED,
+      Setup.ofDefaults(Backend.MEMORY, 3, false).withCarts(true, false),
+      (accidents, cluster) -> {
+        Machine added = cluster.add(true);
+        new StartAccidents(accidents).lateNetwork(added, 25_000);
+        cluster.time.run(24_000);
+        accidents.loseHost(added);
+      }),
+  ONLY_SEED_REFUSES(
+      Rule.KEYS_SERVED,
+      Setup.ofDefaults(Backend.NONE, 1, true),
+      (accidents, cluster) -> new StartAccidents(accidents).startBeforeTheOnlySeed()),
+  ONLY_SEED_RESTARTS(
+      Rule.MEMBERS_KNOWN,
+      Setup.ofDefaults(Backend.NONE, 3, true),
+      (accidents, cluster) ->
+          List.of(20_000L, 400_000L).forEach(new StartAccidents(accidents)::restartOnlySeed)),
+  SINGLETON_RETURNS_FROM_A_CUT(
+      Rule.ONE_INSTANCE,
+      Setup.of(Backend.NONE, 5),
+      (accidents, cluster) -> {
+        for (long millis : List.of(15_000L, 25_000L, 45_000L)) {
+          accidents.cut(List.of(cluster.jobs.running().get(0).machine), millis);
+          cluster.time.run(millis + 20_000);
+        }
+      }),
   NETWORK_WITHOUT_UDP(
       Rule.HEALTH_CLEARS,
       Setup.of(Backend.MEMORY, 5).asPods(0),

@@ -116,9 +116,9 @@ class ScenarioTest {
     List<Machine> machines = cluster.machines;
     cluster.time.run(20_000);
 
-    accidents.cut(machines.subList(0, 1), 30_000);
+    accidents.cut(machines.subList(0, 1), 55_000);
     accidents.restart(machines.get(0), true, 0, accidents::emptyDirectory);
-    cluster.time.run(60_000);
+    cluster.time.run(85_000);
 
     List<String> names = cluster.running().stream().map(AppProcess::name).toList();
     for (AppProcess process : cluster.running()) {

@@ -48,6 +48,7 @@ final class SelfHealingScript {
       settled(
           () -> new DataAccidents(accidents).rescale(tolerance() > 0 && random.nextInt(3) == 0));
     }
+    settled(() -> new StartAccidents(accidents).draw(false));
     settle();
     cluster.any(lasting()).run();
   }

@@ -94,6 +94,24 @@ record Setup(
         DEFAULT_MAX_ACTIVE_KEYS);
   }
 
+  /** Servers with stable names, the default options and no peer store. */
+  static Setup ofDefaults(Backend backend, int servers, boolean oneSeed) {
+    return new Setup(
+        backend,
+        servers,
+        0,
+        3,
+        false,
+        false,
+        true,
+        oneSeed,
+        0,
+        false,
+        false,
+        DEFAULT_IDLE_MILLIS,
+        DEFAULT_MAX_ACTIVE_KEYS);
+  }
+
   Setup withCarts(boolean exclusively, boolean savedOnRelease) {
     return with(clients, namesReturn, lateMillis, exclusively, savedOnRelease);
   }

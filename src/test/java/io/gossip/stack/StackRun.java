@@ -115,7 +115,10 @@ final class StackRun {
       operator.startEverything();
       // No node can know the tokens of a group that it never met. Troubleshooting has this step.
       cluster.carts.resetTokens(
-          source -> setup.raft() && cluster.faults.cutOffForLife(source.holder()));
+          source ->
+              setup.raft()
+                  && cluster.faults.cutOffForLife(source.holder())
+                  && !cluster.reach.seeking(source.holder()));
     }
     journal.note("the accidents are over");
     cluster.time.run(LivenessOracle.RECOVERY_MILLIS);
