@@ -10,6 +10,8 @@ import io.vertx.core.json.JsonObject;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class GossipClusterOptionsTest {
   @Test
@@ -42,6 +44,23 @@ class GossipClusterOptionsTest {
     for (Map.Entry<String, Object> each : new GossipClusterOptions().toJson()) {
       assertEquals(false, each.getValue().equals(json.getValue(each.getKey())), each.getKey());
     }
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          {}                                           | 30000
+          {"startAlone": true}                         | 30000
+          {"expectNodes": 1}                           | 0
+          {"expectNodes": 2, "takeoverDelayMillis": 7} | 7
+          """)
+  void anExplicitExpectNodesReplacesTheWaitAlsoInCopies(String json, int millis) {
+    GossipClusterOptions options = new GossipClusterOptions(new JsonObject(json));
+    assertEquals(millis, options.getTakeoverDelayMillis());
+    assertEquals(millis, new GossipClusterOptions(options).getTakeoverDelayMillis());
+    assertEquals(millis, new GossipClusterOptions(options.toJson()).getTakeoverDelayMillis());
   }
 
   @Test

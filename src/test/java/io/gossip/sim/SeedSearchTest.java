@@ -1,0 +1,84 @@
+package io.gossip.sim;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.gossip.member.MemberAddress;
+import io.gossip.protocol.ProtocolConfig;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** When a peer that has started knows whether it has a cluster, and how soon it finds a seed. */
+class SeedSearchTest {
+  private static final String NAME = "seed.example:7946";
+
+  private final Simulation sim = new Simulation(1, ProtocolConfig.lan(), Conditions.LAN);
+  private final MemberAddress seed = sim.start("seed").address();
+
+  private String seekingAfter(long millis) {
+    sim.runFor(millis);
+    return sim.peer("new").peer().seeking();
+  }
+
+  @Test
+  void aPeerWithoutSeedsDoesNotSearch() {
+    assertEquals("", sim.start("new").peer().seeking());
+  }
+
+  @Test
+  void seedsThatRefuseOrAreThePeerItselfEndTheSearchForGood() {
+    sim.crash("seed");
+    sim.name(NAME, List.of(seed, sim.start("new", NAME).address()));
+    assertEquals("", seekingAfter(50));
+    sim.name(NAME, List.of());
+    assertEquals("", seekingAfter(5_000));
+  }
+
+  @Test
+  void oneUnresolvedSeedKeepsTheSearchOpen() {
+    sim.crash("seed");
+    sim.start("new", seed.toString(), NAME);
+    assertEquals(
+        "this peer is trying to join through seed " + NAME + " (name not resolved)",
+        seekingAfter(25_000));
+  }
+
+  @Test
+  void aJoinEndsTheSearchAlthoughAnotherSeedIsUnresolved() {
+    sim.start("new", seed.toString(), NAME);
+    assertEquals("", seekingAfter(100));
+  }
+
+  @ParameterizedTest
+  @ValueSource(longs = {2_500, 12_000, 28_000, 400_000})
+  void aHangingAttemptDoesNotDelayTheJoin(long outageMillis) {
+    sim.start("new", seed.toString());
+    sim.partition(List.of("new"));
+    assertEquals(
+        "this peer is trying to join through seed " + seed + " (no response)",
+        seekingAfter(outageMillis));
+    sim.heal();
+    assertEquals("", seekingAfter(1_100));
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void aSeedThatReturnsAtAnotherAddressIsFoundInAboutOneSecond(boolean leaves) {
+    sim.name(NAME, List.of(seed));
+    sim.start("member", NAME);
+    sim.runFor(400_000);
+    if (leaves) {
+      sim.leave("seed");
+      sim.runFor(2_000);
+    }
+    sim.crash("seed");
+    sim.name(NAME, List.of());
+    sim.runFor(100_000);
+    SimPeer restarted = sim.start("new");
+    sim.name(NAME, List.of(restarted.address()));
+    sim.runFor(1_600);
+    assertTrue(restarted.peer().knows("member"));
+  }
+}
