@@ -85,7 +85,8 @@ public final class KeyedOptions {
   /**
    * Sets how long a member that has lost most of the cluster to silence waits before it loads the
    * keys of the lost members, from 0 to 366 days, counted from the start of the silence. Confirmed
-   * crashes cause no wait.
+   * crashes cause no wait. A member whose seeds are silent or unresolved serves no key for this
+   * long after the start of its peer.
    */
   public KeyedOptions setTakeoverDelayMillis(long value) {
     takeoverDelayMillis = duration("takeoverDelayMillis", value, 0);

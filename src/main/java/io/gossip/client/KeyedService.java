@@ -60,8 +60,9 @@ public interface KeyedService {
    * @param release ends an instance. It cannot tell whether the instance is stale; {@link
    *     KeyedInstance#release} can
    * @param <S> the type of an instance
-   * @return succeeds once this member serves. Fails with NOT_STARTED if no peer is running, and
-   *     with CONFLICT if the service is already served here with other options, or is exclusive
+   * @return succeeds once this member serves, which silent seeds {@linkplain
+   *     KeyedOptions#setTakeoverDelayMillis delay}. Fails with NOT_STARTED if no peer is running,
+   *     and with CONFLICT if the service is already served here with other options, or is exclusive
    *     without the cluster manager's shared data
    */
   <S> Future<Registration> serve(

@@ -94,8 +94,9 @@ public final class SingletonOptions {
 
   /**
    * Sets how long a member that has lost most of the cluster to silence waits before it starts the
-   * verticle, from 0 (not at all) to one day, counted from the start of the silence. It has no
-   * effect with consensus.
+   * verticle, from 0 (not at all) to one day, counted from the start of the silence. A member whose
+   * seeds are silent or unresolved waits this long after the start of its peer. It has no effect
+   * with consensus.
    */
   public SingletonOptions setTakeoverDelayMillis(long value) {
     if (value < 0 || value > MAX_MILLIS) {

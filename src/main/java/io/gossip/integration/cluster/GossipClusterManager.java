@@ -183,9 +183,10 @@ public final class GossipClusterManager implements ClusterManager {
    * It becomes true once this node has joined and has reached the event bus of another node (unless
    * no other node is known to work), the Raft group has all its voters, and this node or a newer
    * one holds a copy, which the first call requests. If no group exists and {@code dataId} is not
-   * set, {@code expectNodes} nodes other than clients must be present instead. It then stays true
-   * while the node is a member and its host has its address, so that a later loss of the quorum
-   * does not take every node out of service.
+   * set, {@code expectNodes} nodes other than clients must be present instead. It is false while
+   * the node {@linkplain GossipClusterOptions#setTakeoverDelayMillis waits for its seeds}. Once
+   * true, it stays so while the node is a member and its host has its address, so that a later loss
+   * of the quorum does not take every node out of service.
    */
   public Future<Boolean> ready() {
     if (!isActive() || relay == null || peer().addressLost() || seeking()) {
