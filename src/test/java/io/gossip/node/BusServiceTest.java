@@ -132,7 +132,7 @@ class BusServiceTest {
   void servicesFindThePeerOnlyWhileItIsDeployed() throws Exception {
     assertSame(peer.node().calls(), MemberCalls.of(peers.vertx(), "a"));
     await(peer.node().close());
-    assertThatThrownBy(() -> await(PeerLifecycle.of(peers.vertx(), "a").joined(20_000)))
+    assertThatThrownBy(() -> await(PeerLifecycle.of(peers.vertx(), "a").joined()))
         .hasMessage("the peer is not running");
     await(peers.vertx().undeploy(peer.deploymentID()));
     assertNull(MemberCalls.of(peers.vertx(), "a"));
