@@ -11,6 +11,7 @@ open module io.gossip {
   requires io.netty.buffer;
   requires io.netty.codec.http;
   requires io.netty.common;
+  requires io.netty.resolver;
   requires io.netty.resolver.dns;
   requires io.netty.transport;
   requires java.management;

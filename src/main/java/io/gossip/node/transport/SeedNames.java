@@ -31,7 +31,8 @@ import org.slf4j.LoggerFactory;
  * <p>The system's resolver is asked for hosts, on a worker thread: it knows the hosts file and the
  * search domains, which Vert.x's DNS client does not. The JVM keeps its answers for 30 s unless
  * {@code networkaddress.cache.ttl} says otherwise; that property is the whole process's, so only
- * the command line may set it. With the option {@code dnsServer}, that server is asked instead.
+ * the command line may set it. If it fails or hangs, {@link UncachedResolver} is asked too. With
+ * the option {@code dnsServer}, that server is asked instead.
  */
 public final class SeedNames {
   private static final Logger LOG = LoggerFactory.getLogger("io.gossip.node.GossipNode");
@@ -50,6 +51,8 @@ public final class SeedNames {
   private final boolean system;
   private List<DnsClientOptions> servers;
   private final Set<String> unknown = ConcurrentHashMap.newKeySet();
+  private final Function<String, Future<List<InetAddress>>> hosts;
+  private final SharedLookups<List<SrvRecord>> services = shared(this::records);
 
   /**
    * @param server to be asked; {@code null} for the system's
@@ -79,6 +82,16 @@ public final class SeedNames {
     this.defaultPort = defaultPort;
     this.system = system;
     this.servers = servers;
+    if (system) {
+      UncachedResolver uncached = UncachedResolver.ofSystem(context, this::addresses);
+      hosts = new FallbackLookups(vertx, shared(this::lookUp), shared(uncached::lookUp))::lookUp;
+    } else {
+      hosts = shared(this::lookUp)::shareOrRepeat;
+    }
+  }
+
+  private static <T> SharedLookups<T> shared(Function<String, Future<T>> resolver) {
+    return new SharedLookups<>(System::nanoTime, resolver);
   }
 
   public static DnsClientOptions at(String host, int port, long timeoutMillis) {
@@ -133,38 +146,48 @@ public final class SeedNames {
     Workers workers = literal ? Workers.COMPUTE : Workers.DNS;
     return system || literal
         ? workers.run(context, () -> Arrays.asList(InetAddress.getAllByName(host)))
-        : literals(host, MAX_ALIASES).compose(this::parsed);
+        : addresses(servers(), host);
+  }
+
+  private Future<List<InetAddress>> addresses(List<DnsClientOptions> servers, String host) {
+    return literals(servers, host, MAX_ALIASES).compose(this::parsed);
   }
 
   /** Vert.x' client leaves out what an answer says of the name behind an alias: it is asked for. */
-  private Future<List<String>> literals(String host, int aliases) {
-    return ask(client -> gathered(List.of(client.resolveA(host), client.resolveAAAA(host))))
+  private Future<List<String>> literals(List<DnsClientOptions> servers, String host, int aliases) {
+    return ask(
+            servers, client -> gathered(List.of(client.resolveA(host), client.resolveAAAA(host))))
         .compose(
             found ->
                 found.isEmpty()
-                    ? ask(client -> client.resolveCNAME(host))
-                        .compose(names -> behind(host, names, aliases))
+                    ? ask(servers, client -> client.resolveCNAME(host))
+                        .compose(names -> behind(servers, host, names, aliases))
                     : Future.succeededFuture(found));
   }
 
-  private Future<List<String>> behind(String alias, List<String> names, int aliases) {
+  private Future<List<String>> behind(
+      List<DnsClientOptions> servers, String alias, List<String> names, int aliases) {
     return names.isEmpty() || aliases == 0
         ? Future.failedFuture(new UnknownHostException(alias + " has no address"))
-        : literals(withoutDot(names.get(0)), aliases - 1);
+        : literals(servers, withoutDot(names.get(0)), aliases - 1);
   }
 
   private Future<List<MemberAddress>> at(String host, int port) {
-    return lookUp(host)
+    return (new HostAndPort(host, 0).literal() ? lookUp(host) : hosts.apply(host))
         .map(found -> found.stream().map(address -> MemberAddress.of(address, port)).toList());
   }
 
-  private Future<List<MemberAddress>> service(String name) {
+  private Future<List<SrvRecord>> records(String name) {
     Future<SearchDomains> search =
         system
-            ? Workers.DNS.run(context, SearchDomains::ofSystem)
+            ? Workers.FILES.run(context, SearchDomains::ofSystem)
             : Future.succeededFuture(SearchDomains.NONE);
-    return search
-        .compose(domains -> firstRecords(domains.expand(name)))
+    return search.compose(domains -> firstRecords(domains.expand(name)));
+  }
+
+  private Future<List<MemberAddress>> service(String name) {
+    return services
+        .shareOrRepeat(name)
         .compose(
             records ->
                 records.isEmpty()
@@ -177,7 +200,7 @@ public final class SeedNames {
 
   /** As in the system's resolver, an error response moves on to the next name; silence does not. */
   private Future<List<SrvRecord>> firstRecords(List<String> names) {
-    return ask(client -> client.resolveSRV(names.get(0)))
+    return ask(servers(), client -> client.resolveSRV(names.get(0)))
         .transform(
             (records, problem) -> {
               boolean none = problem == null ? records.isEmpty() : problem instanceof DnsException;
@@ -194,10 +217,15 @@ public final class SeedNames {
     return name.endsWith(".") ? name.substring(0, name.length() - 1) : name;
   }
 
-  private <T> Future<T> ask(Function<DnsClient, Future<T>> question) {
+  private List<DnsClientOptions> servers() {
     if (servers == null) {
       servers = ofSystem();
     }
+    return servers;
+  }
+
+  private <T> Future<T> ask(
+      List<DnsClientOptions> servers, Function<DnsClient, Future<T>> question) {
     Future<T> answer = ask(servers.get(0), question);
     for (DnsClientOptions next : servers.subList(1, servers.size())) {
       answer =
