@@ -7,13 +7,15 @@ public enum ReleaseReason {
 
   /**
    * This member gives up the key: another server takes it over, the verticle or the member stops,
-   * or shared data no longer confirms an exclusive service.
+   * shared data no longer confirms an exclusive service, or a member that was cut off cannot list
+   * the keys that it has loaded.
    */
   MOVED,
 
   /**
-   * Another member has loaded the key, or may have, while this one was considered failed. This
-   * instance's state is stale, and saving it can overwrite newer data.
+   * Another member has loaded the key while this one was considered failed, or may have while this
+   * one was paused or in a minority. This instance's state is stale, and saving it can overwrite
+   * newer data.
    */
   SUPERSEDED,
 

@@ -8,7 +8,7 @@ public enum Ending {
   MOVED,
   /** It has ended itself, or one of its calls has timed out. */
   ENDED,
-  /** Another member has loaded the key, or may have, while this one was considered failed. */
+  /** Another member has loaded the key, or may have while this one was paused or in a minority. */
   SUPERSEDED,
   /** It has ended itself and needs no release. */
   DISCARDED

@@ -270,12 +270,7 @@ public final class KeyedEndpoint {
     } else if (message instanceof Cleared cleared) {
       instances.handover.cleared(from, cleared);
     } else if (message instanceof Superseded) {
-      // The token tells an exclusive instance exactly whether it may still save.
-      Ending reason = instances.exclusive() ? Ending.MOVED : Ending.SUPERSEDED;
-      instances.evictAll(reason, slot -> true);
-      if (instances.exclusive()) {
-        fencing.spend(now, fencing.token()); // A confirmed load would reuse the token.
-      }
+      releaseAll(now);
     } else if (message instanceof Taken taken) {
       instances.evict(Ending.SUPERSEDED, instances.slot(taken.key()));
     } else if (message instanceof Waiting waiting) {
@@ -284,6 +279,17 @@ public final class KeyedEndpoint {
       instances.hurry(hurry.key());
     }
     settle(now);
+  }
+
+  /** Another endpoint may have loaded any key, so every instance must be loaded again. */
+  private void releaseAll(long now) {
+    noticePause(now); // A batch can be the first input after a pause.
+    // The token tells an exclusive instance exactly whether it may still save.
+    boolean stale = !instances.exclusive() && takeovers.wasAbsent(now);
+    instances.evictAll(stale ? Ending.SUPERSEDED : Ending.MOVED, slot -> true);
+    if (instances.exclusive()) {
+      fencing.spend(now, fencing.token()); // A confirmed load would reuse the token.
+    }
   }
 
   public void acknowledged(long now, Transfer transfer, Ack ack) {
@@ -402,7 +408,7 @@ public final class KeyedEndpoint {
     if (lastTick <= now - PAUSE_MILLIS) {
       lastTick = now;
       resumed = now;
-      wait.doubt(now);
+      takeovers.pauseEnded(now);
     }
   }
 

@@ -15,7 +15,8 @@ import org.jspecify.annotations.Nullable;
  * MinorityWait} keeps the time.
  *
  * <p>An application does not save a superseded instance. A returning server is therefore told which
- * keys were taken, so that a false failure costs it no others.
+ * keys were taken, so that a false failure costs it no others. If the list may be incomplete, it
+ * drops the others only if it was absent: paused, or in a lasting minority.
  */
 final class Takeovers {
   /** Beyond either limit, the taken keys are forgotten, and all of the server's count as stale. */
@@ -43,6 +44,10 @@ final class Takeovers {
   /** The last time at which most servers had answered. */
   private long confirmedAt = Long.MIN_VALUE;
 
+  /** The last time at which this server was paused, or in a lasting minority. */
+  private long absentAt = Long.MIN_VALUE;
+
+  private long outnumberedSince = NEVER;
   private boolean confirmationWanted;
   private long heldSince = NEVER;
   private long lastHeld = Long.MIN_VALUE;
@@ -217,7 +222,25 @@ final class Takeovers {
     }
   }
 
+  void pauseEnded(long now) {
+    absentAt = now;
+    wait.doubt(now);
+  }
+
+  /**
+   * Whether this server is returning from an absence. If not, an endpoint that considered it failed
+   * was itself the one that was cut off.
+   */
+  boolean wasAbsent(long now) {
+    return absentAt >= now - MinorityWait.INCIDENT_MILLIS;
+  }
+
   void tick(long now) {
+    // A member that returns spreads its suspicions, which briefly outnumber a healthy server.
+    outnumberedSince = wait.outnumbered() ? Math.min(outnumberedSince, now) : NEVER;
+    if (outnumberedSince <= now - MinorityWait.ANSWER_MILLIS || wait.serversSilent(now)) {
+      absentAt = now;
+    }
     if (heldSince != NEVER) {
       holdsSaves(now);
     }
