@@ -68,6 +68,9 @@ final class Peer {
   /** Whether it has yet to learn that any of its keys may have been loaded in its absence. */
   boolean superseded;
 
+  /** Whether {@link #taken} is no longer kept for this absence. */
+  boolean listAbandoned;
+
   /** The keys for which its requests are redirected until it sends {@code Resume}. */
   final Set<String> redirectedKeys = new HashSet<>();
 
@@ -88,6 +91,7 @@ final class Peer {
   }
 
   void supersede() {
+    listAbandoned = true;
     superseded = true;
     taken.clear();
   }

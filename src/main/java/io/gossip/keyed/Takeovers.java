@@ -19,10 +19,11 @@ import org.jspecify.annotations.Nullable;
  * drops the others only if it was absent: paused, or in a lasting minority.
  */
 final class Takeovers {
-  /** Beyond either limit, the taken keys are forgotten, and all of the server's count as stale. */
+  /** Beyond this, a server's list of taken keys is given up. */
   static final int MAX_TAKEN_KEYS = 10_000;
 
-  static final long MAX_ABSENCE_MILLIS = 300_000;
+  /** The limit of all lists together, because most departed endpoints never return. */
+  private static final int MAX_LISTED_KEYS = 10 * MAX_TAKEN_KEYS;
 
   /** Failures this close together are one incident, in which neither served the other's keys. */
   private static final long SAME_INCIDENT_MILLIS = 3_000;
@@ -153,13 +154,13 @@ final class Takeovers {
   void loading(String key) {
     long keyHash = peers.missing().isEmpty() ? 0 : RendezvousHash.of(key);
     for (Peer peer : peers.missing()) {
-      if ((peer.superseded && !peer.live()) || !outranks(peer, keyHash)) {
+      if ((peer.listAbandoned && !peer.live()) || !outranks(peer, keyHash)) {
         continue;
       }
       if (peer.live()) {
         // The server has already been sent its list of taken keys, and regains its keys as soon as
         // it answers, so it must learn of this one now.
-        peer.send(peer.modern() ? new Taken(key) : new Superseded());
+        peer.send(new Taken(key));
       }
       peer.taken.add(key);
       if (peer.taken.size() > MAX_TAKEN_KEYS) {
@@ -176,15 +177,16 @@ final class Takeovers {
     long before = server.live() ? now : now - SAME_INCIDENT_MILLIS;
     for (Peer peer : peers.missing()) {
       // A member that starts can know a healthy server's announcement before its member.
-      if (peer.met && !peer.live() && peer.missingSince < before && outlasted(server, peer)) {
-        peer.supersede();
+      boolean failed = !peer.live() && (peer.met || !peer.taken.isEmpty());
+      if (failed && peer.missingSince < before && outlasted(server, peer)) {
+        peer.superseded = true;
       }
     }
   }
 
   /**
    * Whether a lost server has run on this side while another was missing. An isolated member sees
-   * the healthy servers fail one by one, and would make them drop their unsaved changes.
+   * the healthy servers fail one by one, and would make them release all their instances.
    */
   private boolean outlasted(Peer server, Peer missing) {
     if (server.live() || server.stopped()) {
@@ -196,15 +198,13 @@ final class Takeovers {
   }
 
   /**
-   * Tells a server that has returned what was taken from it. An endpoint that started in its
-   * absence has had no answer from it, and supersedes all keys: it cannot list those that earlier
-   * servers took.
+   * Tells a server that has returned what was taken from it. The names come first, because it may
+   * save all other instances on {@link Superseded}.
    */
   static void report(Peer peer) {
-    if (peer.superseded || (!peer.taken.isEmpty() && !peer.modern())) {
+    peer.taken.forEach(key -> peer.send(new Taken(key)));
+    if (peer.superseded) {
       peer.send(new Superseded());
-    } else {
-      peer.taken.forEach(key -> peer.send(new Taken(key)));
     }
   }
 
@@ -216,8 +216,22 @@ final class Takeovers {
           peer.taken.remove(taken.key());
         } else if (message instanceof Superseded) {
           peer.superseded = false;
-          peer.taken.clear();
+          peer.listAbandoned = false;
+          if (!peer.modern()) {
+            peer.taken.clear(); // The channel has sent it in place of the names.
+          }
         }
+      }
+    }
+  }
+
+  /** Gives up the lists of the endpoints that have been missing longest. */
+  private void limitLists() {
+    int listed = peers.missing().stream().mapToInt(peer -> peer.taken.size()).sum();
+    for (Peer peer : peers.missing()) {
+      if (listed > MAX_LISTED_KEYS && !peer.live() && !peer.taken.isEmpty()) {
+        listed -= peer.taken.size();
+        peer.supersede();
       }
     }
   }
@@ -244,11 +258,9 @@ final class Takeovers {
     if (heldSince != NEVER) {
       holdsSaves(now);
     }
+    limitLists();
     long lastLoss = Long.MIN_VALUE;
     for (Peer peer : peers.missing()) {
-      if (!peer.live() && !peer.taken.isEmpty() && peer.missingSince <= now - MAX_ABSENCE_MILLIS) {
-        peer.supersede();
-      }
       if (peer.met && peer.status.phase() != Phase.IDLE) {
         lastLoss = Math.max(lastLoss, peer.missingSince);
       }

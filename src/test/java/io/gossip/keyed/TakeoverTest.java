@@ -163,16 +163,18 @@ class TakeoverTest {
   }
 
   @Test
-  void aServerThatStartedMeanwhileAlsoSupersedesTheKeysThatItsPredecessorsTook() {
+  void aServerThatStartedMeanwhileSupersedesTheKeysOfPredecessorsThatItSawEnd() {
     form(PLAIN);
     cluster.cutOff(c);
     assertServedByTheMajority(ofC.get(0), 50);
-    cluster.powerOff(a, b);
     cluster.setLink("c", "d", false);
     Node d = cluster.start("d", PLAIN);
     d.member.announcement("c", c.announcement); // Shared state keeps that of a failed member.
-    String other = keysOf("c", 10, "a", "b", "c", "d").get(9);
-    assertEquals("d", outcome(d, other, 1_000));
+    cluster.run(100);
+    keysOf("c", 20, "a", "b", "c", "d").stream().skip(ofC.size()).forEach(d::request);
+    cluster.run(5_000);
+    cluster.kill(a);
+    cluster.kill(b);
     cluster.heal(c);
     cluster.run(30_000); // It holds its releases while it waits for the servers that are gone.
     assertEquals(
