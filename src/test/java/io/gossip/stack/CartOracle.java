@@ -28,6 +28,7 @@ final class CartOracle {
   private final Journal journal;
   private final Faults faults;
   private final Groups groups;
+  private final Sides sides;
 
   /** The instances of each key, in the order of their loads. */
   private final Map<String, List<Cart>> instances = new HashMap<>();
@@ -46,6 +47,7 @@ final class CartOracle {
     this.journal = cluster.journal;
     this.faults = cluster.faults;
     this.groups = cluster.groups;
+    this.sides = new Sides(cluster);
     declareChecks(journal.coverage);
   }
 
@@ -68,7 +70,7 @@ final class CartOracle {
         process ->
             cluster.setup.writeBehind()
                 && (cluster.store.down
-                    || cutOff(process, process.now())
+                    || unprotected(process, process.now())
                     || (cluster.setup.exclusive() && groups.diverged())));
     if (cluster.setup.exclusive()) {
       coverage.add(Rule.ONE_INSTANCE, "exclusive keys", groups::apartFromAny);
@@ -86,6 +88,11 @@ final class CartOracle {
           && other.process.up()
           && !other.process.equals(cart.process)) {
         checkSecondInstance(other, cart);
+        other.contestedAt = Math.min(other.contestedAt, cart.loadedAt);
+        cart.contestedAt = cart.loadedAt;
+      } else if (sides.apartSince(cart.process, other.process, other.loadedAt)) {
+        // The other instance has ended, but its process has yet to report the key as taken.
+        cart.contestedAt = cart.loadedAt;
       }
     }
     earlier.add(cart);
@@ -305,10 +312,16 @@ final class CartOracle {
       return Fate.UNRELATED_TOKEN;
     }
     long unseatedAt = Math.min(cart.staleAt, Math.min(cart.releasedAt, end));
-    return cutOff(cart.process, unseatedAt) ? Fate.INSTANCE_CUT_OFF : Fate.LOST;
+    boolean loadedElsewhere =
+        cart.contestedAt <= unseatedAt
+            || (cart.rival != null && !cart.rival.process.equals(cart.process));
+    boolean cutOff = sides.cutOff(cart.process, unseatedAt - AFTERMATH_MILLIS, unseatedAt);
+    return (cutOff || loadedElsewhere) && unprotected(cart.process, unseatedAt)
+        ? Fate.INSTANCE_CUT_OFF
+        : Fate.LOST;
   }
 
-  private boolean cutOff(AppProcess process, long moment) {
+  private boolean unprotected(AppProcess process, long moment) {
     return cluster.reach.unprotected(process, moment - AFTERMATH_MILLIS, moment);
   }
 
