@@ -89,6 +89,20 @@ final class KeyedAccidents {
     }
   }
 
+  /**
+   * Two servers are cut off beyond their wait, and one stops, so the other cannot list what their
+   * side has taken. Most keys are not used meanwhile.
+   */
+  void stopInALongCut(Machine stopped, Machine witness) {
+    int keys = cluster.carts.keys;
+    cluster.carts.keys = 1;
+    accidents.cut(List.of(stopped, witness), 50_000 + GRACE_MILLIS);
+    stop(stopped, 50_000);
+    cluster.time.run(30_000);
+    cluster.start(stopped);
+    cluster.carts.keys = keys;
+  }
+
   /** A server is cut off, and another receives no datagrams until shortly before its failure. */
   void missSuspicion(Machine cut, Machine unaware) {
     int pause = cluster.carts.pauseMillis;
