@@ -100,6 +100,26 @@ class ExcusesTest {
   }
 
   @Test
+  void aLongCutDoesNotCutOffTheMajority() {
+    play(
+        Setup.of(Backend.NONE, 3).withCarts(false, true),
+        (accidents, cluster) -> {
+          Sides sides = new Sides(cluster);
+          long start = cluster.time.now();
+          AppProcess stray = process(cluster, 0);
+          AppProcess healthy = process(cluster, 1);
+          accidents.cut(List.of(stray.machine), 60_000);
+          cluster.time.run(60_000);
+          assertTrue(sides.cutOff(stray, start, stray.now()));
+          assertFalse(sides.cutOff(healthy, start, healthy.now()));
+          assertTrue(sides.apartSince(healthy, stray, start + 1_000));
+          assertFalse(sides.apartSince(healthy, stray, start - 1_000));
+          cluster.time.run(11_000);
+          assertFalse(sides.apartSince(healthy, stray, start + 1_000));
+        });
+  }
+
+  @Test
   void aOneWayLinkExcusesOnlyItsEnds() {
     play(
         Setup.of(Backend.NONE, 5).withCarts(false, true),
