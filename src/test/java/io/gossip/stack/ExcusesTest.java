@@ -157,23 +157,24 @@ class ExcusesTest {
           long returned = cluster.time.now();
           cluster.start(seed);
           cluster.time.run(30_000);
-          assertEquals(cluster.running(), unprotectedSince(cluster, returned + 14_000));
-          assertEquals(List.of(), unprotectedSince(cluster, returned + 15_000));
+          assertEquals(cluster.running(), unprotectedSince(cluster, returned + 1_000));
+          assertEquals(List.of(), unprotectedSince(cluster, returned + 2_000));
         });
   }
 
-  @Test
-  void aStartBehindACutIsExcusedUntilItsAttemptToJoinHasTimedOut() {
+  @ParameterizedTest
+  @CsvSource({"2000, false", "25000, false", "35000, true"})
+  void aStartBehindACutExcusesTheOthersOnlyAfterItsWait(long millis, boolean excused) {
     play(
         Setup.of(Backend.MEMORY, 3).withCarts(false, true),
         (accidents, cluster) -> {
           Machine added = cluster.add(true);
-          long repaired = cluster.time.now() + 2_000;
-          accidents.cut(List.of(added), 2_000);
+          long start = cluster.time.now();
+          accidents.cut(List.of(added), millis);
           cluster.start(added);
-          cluster.time.run(30_000);
-          assertEquals(cluster.running(), unprotectedSince(cluster, repaired + 10_000));
-          assertEquals(List.of(), unprotectedSince(cluster, repaired + 11_000));
+          cluster.time.run(millis + 30_000);
+          assertEquals(excused, unprotectedSince(cluster, start).contains(process(cluster, 0)));
+          assertEquals(List.of(), unprotectedSince(cluster, start + millis + 2_000));
         });
   }
 
