@@ -110,7 +110,9 @@ final class HealthOracle {
 
   static void checkFailure(AppProcess observer, MemberEvent event) {
     Cluster cluster = observer.cluster;
-    if (event.type() != MemberEventType.FAILED) {
+    // A process that restarts behind a cut gives up on its stored members, but disturbs none.
+    if (event.type() != MemberEventType.FAILED
+        || (cluster.reach.seeking(observer) && mayLookFailed(observer))) {
       return;
     }
     String name = event.member().name();

@@ -204,6 +204,12 @@ class PlantedFaultsTest {
   }
 
   @Test
+  void aMajorityThatDropsUnnamedKeys() throws Exception {
+    plant("keyed/KeyedEndpoint", " && takeovers.wasAbsent(now)", "");
+    assertReports(Scenario.STOP_IN_A_LONG_CUT);
+  }
+
+  @Test
   void aReturnWithoutACatchUp() throws Exception {
     plant("peer/SharedState", "catchUp.changed(now, change);", "");
     assertReports(Scenario.SINGLETON_RETURNS_FROM_A_CUT);

@@ -84,6 +84,12 @@ enum Scenario {
       Setup.of(Backend.NONE, 5).withCarts(false, true),
       (accidents, cluster) ->
           new KeyedAccidents(accidents).stopInACut(cluster.machines.get(0), 5_000)),
+  STOP_IN_A_LONG_CUT(
+      Rule.UPDATE_KEPT,
+      Setup.of(Backend.NONE, 5).withCarts(false, true),
+      (accidents, cluster) ->
+          new KeyedAccidents(accidents)
+              .stopInALongCut(cluster.machines.get(0), cluster.machines.get(1))),
   SLOW_TIMERS(
       Rule.TIMERS_PUNCTUAL,
       Setup.of(Backend.NONE, 1),
@@ -252,6 +258,13 @@ enum Scenario {
         new StartAccidents(accidents).lateNetwork(added, 25_000);
         cluster.time.run(24_000);
         accidents.loseHost(added);
+      }),
+  RESTART_WITH_A_PEER_STORE_BEHIND_A_CUT(
+      Rule.NO_FALSE_FAILURE,
+      Setup.of(Backend.NONE, 3).withCarts(false, true),
+      (accidents, cluster) -> {
+        cluster.close(cluster.machines.get(0));
+        new StartAccidents(accidents).lateNetwork(cluster.machines.get(0), 27_000);
       }),
   ONLY_SEED_REFUSES(
       Rule.KEYS_SERVED,
