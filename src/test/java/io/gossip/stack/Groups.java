@@ -86,7 +86,8 @@ final class Groups {
 
   // The causes
 
-  void started(AppProcess process) {
+  /** Called when a process starts, and when it need no longer wait for its seeds. */
+  void mayCreate() {
     boolean dataStopped =
         cluster.machines.stream()
             .filter(each -> each.disk != null && each.disk.bytes() > 0)
@@ -97,6 +98,11 @@ final class Groups {
         || (dataStopped && holders.stream().allMatch(this::newcomer))) {
       checkNewcomers();
     }
+  }
+
+  void started(AppProcess process) {
+    mayCreate();
+    List<AppProcess> holders = cluster.holders();
     long together =
         holders.stream().filter(each -> newcomer(each) && each.startedAt >= now() - 100).count();
     if (together >= Math.max(2, cluster.setup.expectNodes())

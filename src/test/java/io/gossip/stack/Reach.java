@@ -133,8 +133,11 @@ final class Reach {
 
   private void checkSeeking(AppProcess process, List<AppProcess> running) {
     History history = of(process);
+    if (!history.seeking) {
+      return;
+    }
     long now = process.now();
-    if (history.seeking && hidden(process, running)) {
+    if (hidden(process, running)) {
       history.hiddenAt = now;
     } else if (now > history.hiddenAt + RETRY_MILLIS
         || cluster.seedIsDown()
@@ -144,6 +147,8 @@ final class Reach {
     history.seeking &= now + CHECK_MILLIS - process.startedAt < Faults.SHORT_CUT_MILLIS;
     if (history.seeking && history.hiddenAt == now && !process.machine.resolver.failing(now)) {
       checkIdle(process);
+    } else if (!history.seeking && now > process.startedAt && cluster.setup.raft()) {
+      cluster.groups.mayCreate();
     }
   }
 
