@@ -191,7 +191,12 @@ public final class Rejoiner implements NameGuard.Attempts {
     return outcomes
         .addresses()
         .filter(address -> !address.samePlace(context.self().address()))
-        .anyMatch(address -> context.members().at(address) != null || aliases.containsKey(address));
+        .anyMatch(address -> context.members().at(address) != null || isAlias(address));
+  }
+
+  /** A seed looks like an alias if it responds after this peer has joined through another. */
+  private boolean isAlias(MemberAddress address) {
+    return aliases.containsKey(address) && !goneFrom(address);
   }
 
   private boolean seedHasGone() {
@@ -217,7 +222,7 @@ public final class Rejoiner implements NameGuard.Attempts {
             address ->
                 context.self().canDial(address)
                     && context.members().at(address) == null
-                    && !aliases.containsKey(address));
+                    && !isAlias(address));
   }
 
   private long longestPause() {

@@ -71,6 +71,17 @@ class SeedRetriesTest {
   }
 
   @Test
+  void aSeedThatLeftIsPingedAlthoughItOnceLookedLikeAnAlias() {
+    rejoiner.alreadyIn(FIRST);
+    assertFalse(dials(FIRST));
+    rejoiner.pingSeeds(out);
+    assertEquals(0, out.streams.size());
+    peer.add("left", FIRST, LEFT, 1, Bytes.EMPTY);
+    rejoiner.pingSeeds(out);
+    assertEquals(1, out.streams.size());
+  }
+
+  @Test
   void onlyTheLatest256AliasesAreKept() {
     for (int i = 1; i <= 257; i++) {
       rejoiner.alreadyIn(address(i));
