@@ -268,6 +268,11 @@ public final class LayerDoor {
     return rules.pushPulls().awaitsRefutations(now);
   }
 
+  /** Whether this peer is joining through a member that it already lists. */
+  public boolean joinsMember() {
+    return rules.streams().dialed().anyMatch(address -> core.members().at(address) != null);
+  }
+
   /** Whether this peer is joining an address at which it knows no member yet. */
   public boolean awaitsSeeds() {
     return rules.streams().dialed().anyMatch(address -> core.members().at(address) == null);

@@ -183,6 +183,8 @@ public final class Serf implements Layer, DialectRules {
       asker.askAnyway(now, late.token(), out);
     } else if (wakeup instanceof SerfWakeup.EventsDue) {
       eventRepair.due(now, out);
+    } else if (wakeup instanceof SerfWakeup.EventHeld held) {
+      events.release(now, held.event(), out);
     }
     return wakeup instanceof SerfWakeup.IntentSpread spread && leaver.intentSpread(spread.leave());
   }

@@ -63,7 +63,7 @@ final class SerfDelivery implements SerfMessage.Receiver {
 
   @Override
   public void onUserEvent(UserEvent event) {
-    passOn(serf.events().received(now, event, out), Lane.EVENT);
+    passOn(serf.events().gossiped(now, event, out), Lane.EVENT);
   }
 
   @Override

@@ -1,5 +1,6 @@
 package io.gossip.serf;
 
+import io.gossip.message.serf.UserEvent;
 import io.gossip.protocol.Wakeup;
 
 /** Reminders of Serf's rules to themselves. */
@@ -9,6 +10,9 @@ sealed interface SerfWakeup extends Wakeup.OfLayer {
 
   /** A query has waited long enough for a group to ask. */
   record AskAnyway(long token) implements SerfWakeup {}
+
+  /** A gossiped event has waited for the first joins to show whether it is old. */
+  record EventHeld(UserEvent event) implements SerfWakeup {}
 
   /** Time to look whether others hold other events. */
   record EventsDue() implements SerfWakeup {}

@@ -9,7 +9,9 @@ import io.gossip.protocol.Hash64;
 import io.gossip.protocol.Lane;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 
 /**
  * What applications tell everybody, each event delivered once to each member (serf §7).
@@ -41,10 +43,16 @@ final class UserEvents {
   /** By then whoever has met another newcomer has met the group, too. */
   private static final long MEETING_MILLIS = 15_000;
 
+  /** The time after the first join in which the other seeds may still respond. */
+  private static final long OTHER_SEEDS_MILLIS = 2_000;
+
+  private static final long HOLD_MILLIS = 100;
+
   private final Ground ground;
   private final LamportClock clock;
   private final Held[] slots = new Held[SLOTS];
   private final List<UserEvent> waiting = new ArrayList<>();
+  private final Set<UserEvent> onHold = new HashSet<>();
   private final MissedEvents missed;
   private long joinedAt = -1;
 
@@ -190,8 +198,39 @@ final class UserEvents {
     joinedAt = -1;
   }
 
-  /** A gossiped event; true if it is news that shall go on. */
-  boolean received(long now, UserEvent event, SerfEffects out) {
+  /**
+   * Handles a gossiped event, and returns whether to pass it on. A peer that has met only another
+   * new one holds it until its other joins end, or it would deliver events from before its start.
+   */
+  boolean gossiped(long now, UserEvent event, SerfEffects out) {
+    if (!awaitsHistory(now)) {
+      return received(now, event, out);
+    }
+    // It is not remembered yet, because an exchange would pass it to the other new peer as news.
+    if (onHold.size() < MAX_WAITING && onHold.add(event)) {
+      out.wakeAfter(HOLD_MILLIS, new SerfWakeup.EventHeld(event));
+    }
+    return false;
+  }
+
+  private boolean awaitsHistory(long now) {
+    long tenure = joinedAt < 0 ? 0 : now - joinedAt;
+    return minTime <= 1
+        && tenure < MEETING_MILLIS
+        && (ground.door().joinsMember()
+            || (tenure < OTHER_SEEDS_MILLIS && ground.door().awaitsSeeds()));
+  }
+
+  /** Handles a held event again. */
+  void release(long now, UserEvent event, SerfEffects out) {
+    onHold.remove(event);
+    if (gossiped(now, event, out)) {
+      ground.door().broadcast(Lane.EVENT, ground.codec().encode(event));
+    }
+  }
+
+  /** Delivers an event if it is news, and returns whether it was. */
+  private boolean received(long now, UserEvent event, SerfEffects out) {
     Heard heard = keep(event.time(), event.name(), event.payload());
     // Until a group has told us its events we cannot tell old from new; news are gossiped again.
     if (heard == null || heard.delivered || old(heard) || ground.door().seeking()) {

@@ -79,7 +79,7 @@ class SerfScenariosTest {
 
   @TestFactory
   Stream<DynamicTest> aNewcomerIsToldOfNoOldEventAndOfEachNewOneOnce() {
-    return LongStream.rangeClosed(1, 10)
+    return LongStream.rangeClosed(1, 20)
         .mapToObj(
             seed ->
                 DynamicTest.dynamicTest(
@@ -100,6 +100,18 @@ class SerfScenariosTest {
                       assertEquals(List.of("new"), payloads(first));
                       assertEquals(List.of("new"), payloads(second));
                     }));
+  }
+
+  @Test
+  void aSilentSeedDelaysTheFirstEventByAboutTwoSeconds() {
+    Simulation sim = group(1, 2, Conditions.LAN);
+    String silent = sim.start("silent").address().toString();
+    SimPeer late = sim.start("late", silent, sim.peer("peer-0").address().toString());
+    sim.partition(List.of("silent"));
+    sim.runFor(100);
+    event(sim, "peer-1", "deploy", "new");
+    sim.runFor(2_100);
+    assertEquals(List.of("new"), payloads(late));
   }
 
   /** Or a new key would be used as soon as the one who asks has it. */
