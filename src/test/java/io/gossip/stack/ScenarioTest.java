@@ -129,6 +129,19 @@ class ScenarioTest {
     }
   }
 
+  /** The name then lists only the new node, which cannot know of the stopped one. */
+  @Test
+  void aLateLookupExcusesASecondGroupIfTheOnlyDataIsStopped() {
+    Cluster cluster = startWithDefaultOptions(Backend.DISK, 1, 0);
+    cluster.time.run(20_000);
+    cluster.kill(cluster.machines.get(0));
+    new StartAccidents(new Accidents(cluster)).lateDns(cluster.add(true), 1_000);
+    cluster.time.run(9_000);
+    assertThat(cluster.groups.separate()).isFalse();
+    cluster.time.run(6_000);
+    assertThat(cluster.groups.separate()).isTrue();
+  }
+
   /** Scales three nodes down to one, and starts two of which it hears up to 1 s late. */
   private static Cluster lastNodeWithTwoReplacements(long seed) {
     Cluster cluster =
