@@ -243,7 +243,7 @@ enum Scenario {
       Setup.ofDefaults(Backend.NONE, 3, false).withCarts(false, true),
       (accidents, cluster) -> new StartAccidents(accidents).lateDns(cluster.add(true), 1_000)),
   FIRST_LOOKUP_OF_A_NODE_FAILS(
-      Rule.COUNTS_UNIQUE,
+      Rule.WRITE_KEPT,
       Setup.ofDefaults(Backend.MEMORY, 3, false),
       (accidents, cluster) -> new StartAccidents(accidents).lateDns(cluster.add(true), 1_000)),
   NETWORK_COMES_UP_JUST_BEFORE_THE_WAIT_ENDS(

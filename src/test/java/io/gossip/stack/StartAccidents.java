@@ -52,7 +52,7 @@ final class StartAccidents {
     cluster.start(machine);
   }
 
-  /** The other members do not find the process either, as if their lookups were cached. */
+  /** The other members do not find the process either, because their lookups are cached. */
   void lateDns(Machine machine, long millis) {
     cluster.journal.note("lookups fail for " + millis + " ms");
     long longest = millis + Resolver.CACHE_MILLIS;
@@ -61,8 +61,11 @@ final class StartAccidents {
         .faults
         .begin(outlasts ? Faults.Kind.ALONE : Faults.Kind.LATE_DNS, List.of(machine))
         .endIn(longest);
-    cluster.machines.forEach(each -> each.resolver.failUntil(cluster.time.now() + millis));
+    machine.resolver.failUntil(cluster.time.now() + millis);
+    List<AppProcess> others = cluster.running();
     cluster.start(machine);
+    others.forEach(
+        each -> each.machine.resolver.omit(machine.peer.address(), each.now() + longest));
   }
 
   /** The seed has no peer store and no seeds of its own, so the others must find it. */
