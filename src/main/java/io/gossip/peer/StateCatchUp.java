@@ -91,6 +91,12 @@ final class StateCatchUp {
 
   /** This peer has joined a cluster through the member at this address. */
   void joined(long now, MemberAddress by) {
+    returningUntil = now + RETURN_MILLIS;
+    returnPartners = PARTNERS_PER_RETURN;
+    compareWith(now, by);
+  }
+
+  private void compareWith(long now, MemberAddress by) {
     seed = Optional.of(by);
     add(now, NOBODY);
   }
@@ -104,13 +110,12 @@ final class StateCatchUp {
       return;
     }
     if (change.record().name().equals(door.self())) {
-      returningUntil = now + RETURN_MILLIS;
-      returnPartners = PARTNERS_PER_RETURN;
+
       change.evidence().via().ifPresent(via -> joined(now, via));
     } else if (now < returningUntil && returnPartners > 0) {
-      // The claim may have come through a member that was cut off too, or that counted as failed.
+      // The first partner may have been cut off too, or may still have counted as failed.
       returnPartners--;
-      joined(now, change.record().address());
+      compareWith(now, change.record().address());
     }
   }
 

@@ -129,6 +129,12 @@ class ScenarioTest {
     }
   }
 
+  /** Without UDP, a member rejoins 2 s before it lists the other as alive, and refutes nothing. */
+  @Test
+  void aSecondSingletonEndsAfterARejoinThroughAFailedMember() {
+    assertEquals(List.of(), StackRun.of(94_241).play().journal.failures());
+  }
+
   /** The name then lists only the new node, which cannot know of the stopped one. */
   @Test
   void aLateLookupExcusesASecondGroupIfTheOnlyDataIsStopped() {
