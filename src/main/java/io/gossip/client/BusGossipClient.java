@@ -26,7 +26,7 @@ import io.gossip.bus.WatchesAnswer;
 import io.gossip.bus.Why;
 import io.gossip.bus.WhyRequest;
 import io.gossip.bus.internal.Contexts;
-import io.gossip.bus.internal.Monitoring;
+import io.gossip.bus.internal.LocalMember;
 import io.gossip.member.Bytes;
 import io.gossip.member.MemberEvent;
 import io.gossip.member.PartitionNews;
@@ -108,7 +108,7 @@ final class BusGossipClient implements GossipClient {
 
   @Override
   public KeyedService keyed(String name) {
-    return BusKeyedService.of(vertx, this, addresses.prefix(), name);
+    return KeyedRuntime.service(vertx, this, addresses.prefix(), name);
   }
 
   @Override
@@ -211,7 +211,9 @@ final class BusGossipClient implements GossipClient {
     return talk.onQuery(
         given("name", name),
         new HandlerCalls(
-            Monitoring.of(vertx, addresses.prefix()), name, given("handler", handler)));
+            LocalMember.of(vertx, addresses.prefix()).monitoring(),
+            name,
+            given("handler", handler)));
   }
 
   @Override

@@ -4,7 +4,6 @@ import static io.gossip.client.BusGossipClient.given;
 
 import io.gossip.bus.FailureCode;
 import io.gossip.bus.OptionRule;
-import io.gossip.bus.internal.KeyedAnnouncement;
 import io.gossip.bus.internal.KeyedBodies;
 import io.gossip.client.KeyedException.Outcome;
 import io.gossip.keyed.KeyedMember;
@@ -20,7 +19,6 @@ import io.vertx.core.Promise;
 import io.vertx.core.VerticleBase;
 import io.vertx.core.Vertx;
 import io.vertx.core.eventbus.DeliveryOptions;
-import io.vertx.core.shareddata.Shareable;
 import io.vertx.core.tracing.TracingPolicy;
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -35,7 +33,7 @@ import org.jspecify.annotations.Nullable;
  * instance, address prefix and name.
  */
 @NullMarked
-final class BusKeyedService implements KeyedService, Shareable {
+final class BusKeyedService implements KeyedService {
   /** Keeps deadlines from overflowing. */
   private static final long LONGEST_TIMEOUT_MILLIS = Long.MAX_VALUE / 4;
 
@@ -44,20 +42,11 @@ final class BusKeyedService implements KeyedService, Shareable {
   private final KeyedBodies bodies;
   private final KeyedRuntime runtime;
 
-  private BusKeyedService(Vertx vertx, GossipClient client, String prefix, String name) {
+  BusKeyedService(Vertx vertx, String name, KeyedRuntime runtime) {
     this.vertx = vertx;
     this.name = name;
     this.bodies = new KeyedBodies(vertx.eventBus());
-    this.runtime = KeyedRuntime.start(vertx, client, prefix, name);
-  }
-
-  static KeyedService of(Vertx vertx, GossipClient client, String prefix, String name) {
-    return vertx
-        .sharedData()
-        .<String, BusKeyedService>getLocalMap(BusKeyedService.class.getName() + "." + prefix)
-        .computeIfAbsent(
-            KeyedAnnouncement.checkService(name),
-            any -> new BusKeyedService(vertx, client, prefix, name));
+    this.runtime = runtime;
   }
 
   @Override

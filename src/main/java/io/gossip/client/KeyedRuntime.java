@@ -3,13 +3,15 @@ package io.gossip.client;
 import io.gossip.bus.FailureCode;
 import io.gossip.bus.LocalBus;
 import io.gossip.bus.NotDeliveredException;
+import io.gossip.bus.internal.ContextScheduler;
 import io.gossip.bus.internal.Contexts;
 import io.gossip.bus.internal.KeyedAnnouncement;
 import io.gossip.bus.internal.KeyedRosters;
 import io.gossip.bus.internal.KeyedStats;
+import io.gossip.bus.internal.LocalMember;
+import io.gossip.bus.internal.LocalServices;
+import io.gossip.bus.internal.LocalServices.Keyed;
 import io.gossip.bus.internal.MemberCalls;
-import io.gossip.bus.internal.Monitoring;
-import io.gossip.bus.internal.PeerLifecycle;
 import io.gossip.calls.CallRecorder;
 import io.gossip.keyed.Announcement;
 import io.gossip.keyed.Departure;
@@ -59,7 +61,7 @@ import org.slf4j.LoggerFactory;
  * their code. The package-private methods are thread-safe.
  */
 @NullMarked
-final class KeyedRuntime {
+final class KeyedRuntime implements Keyed {
   private static final Logger LOG = LoggerFactory.getLogger(KeyedService.class);
   private static final SecureRandom SESSIONS = new SecureRandom();
 
@@ -73,6 +75,7 @@ final class KeyedRuntime {
   private final String service;
   private final String stateKey;
   private final KeyedMember member;
+  private final KeyedService api;
   private final AtomicInteger lastWorkerId = new AtomicInteger();
   private final Map<Integer, KeyedWorker<?>> workers = new HashMap<>();
   private volatile KeyedStats stats;
@@ -86,15 +89,33 @@ final class KeyedRuntime {
     this.stateKey = KeyedAnnouncement.key(service);
     this.member = new KeyedMember(service, new KeyedOptions().toSettings(), new Host());
     this.stats = KeyedStats.of(service, member);
+    this.api = new BusKeyedService(vertx, service, this);
   }
 
-  static KeyedRuntime start(Vertx vertx, GossipClient client, String prefix, String service) {
-    KeyedRuntime runtime = new KeyedRuntime(vertx, client, prefix, service);
-    runtime.run(runtime::open);
-    KeyedStats.register(vertx, prefix, service, () -> runtime.stats);
-    Monitoring.of(vertx, prefix).services().addKeyed(service, runtime.member, runtime::run);
-    KeyedDepartures.of(vertx, prefix).add(callbacks -> runtime.new Departing(callbacks));
-    return runtime;
+  static KeyedService service(Vertx vertx, GossipClient client, String prefix, String name) {
+    LocalServices services = LocalMember.servicesIn(vertx, prefix);
+    Supplier<Keyed> start = () -> new KeyedRuntime(vertx, client, prefix, name).start();
+    return ((KeyedRuntime) services.keyed(KeyedAnnouncement.checkService(name), start)).api;
+  }
+
+  private KeyedRuntime start() {
+    run(this::open);
+    return this;
+  }
+
+  @Override
+  public KeyedMember member() {
+    return member;
+  }
+
+  @Override
+  public KeyedStats stats() {
+    return stats;
+  }
+
+  @Override
+  public Departure.Service departing(Executor callbacks) {
+    return new Departing(this, member, callbacks);
   }
 
   private void open() {
@@ -189,7 +210,8 @@ final class KeyedRuntime {
         HandlerCalls.deliberate(cause));
   }
 
-  private void run(Runnable input) {
+  @Override
+  public void run(Runnable input) {
     context.runOnContext(now -> input.run());
   }
 
@@ -226,36 +248,31 @@ final class KeyedRuntime {
         .map(found -> new Announcement(found.status(), found.exclusive(), found.activeKeys()));
   }
 
-  private final class Departing implements Departure.Service {
-    private final Executor callbacks;
-
-    Departing(Executor callbacks) {
-      this.callbacks = callbacks;
-    }
-
+  private record Departing(KeyedRuntime runtime, KeyedMember member, Executor callbacks)
+      implements Departure.Service {
     @Override
     public void drain(Runnable done) {
       Runnable drained =
           () -> {
-            updateStats();
+            runtime.updateStats();
             callbacks.execute(done);
           };
-      run(() -> member.drain(drained));
+      runtime.run(() -> member.drain(drained));
     }
 
     @Override
     public void awaitRequests(Consumer<Boolean> done) {
-      run(() -> member.awaitRequests(quiet -> callbacks.execute(() -> done.accept(quiet))));
+      runtime.run(() -> member.awaitRequests(quiet -> callbacks.execute(() -> done.accept(quiet))));
     }
 
     @Override
     public void refuseRequests() {
-      run(member::refuseRequests);
+      runtime.run(member::refuseRequests);
     }
 
     @Override
     public void endDrain() {
-      run(member::endDrain);
+      runtime.run(member::endDrain);
     }
   }
 
@@ -291,7 +308,6 @@ final class KeyedRuntime {
   }
 
   private final class Host extends ContextScheduler implements KeyedHost {
-    private final Monitoring monitoring = Monitoring.of(vertx, prefix);
 
     private @Nullable MemberCalls calls;
     private Runnable stopReceiving = () -> {};
@@ -314,7 +330,7 @@ final class KeyedRuntime {
 
     @Override
     public long connect() {
-      MemberCalls current = MemberCalls.of(vertx, prefix);
+      MemberCalls current = LocalMember.of(vertx, prefix).calls();
       if (!Objects.equals(current, calls)) {
         stopReceiving.run();
         calls = current;
@@ -342,7 +358,8 @@ final class KeyedRuntime {
       report(
           client.self(),
           self -> {
-            boolean running = self.state().present() && MemberCalls.of(vertx, prefix) != null;
+            boolean running =
+                self.state().present() && LocalMember.of(vertx, prefix).calls() != null;
             done.accept(running ? null : KeyedMember.NOT_RUNNING);
           },
           done);
@@ -393,12 +410,12 @@ final class KeyedRuntime {
 
     @Override
     public SeedSearch seedSearch() {
-      return monitoring.seedSearch();
+      return LocalMember.of(vertx, prefix).monitoring().seedSearch();
     }
 
     @Override
     public void catchUp(Consumer<Boolean> done) {
-      report(PeerLifecycle.of(vertx, prefix).joined(), failure -> done.accept(failure == null));
+      report(LocalMember.of(vertx, prefix).joined(), failure -> done.accept(failure == null));
     }
 
     @Override
@@ -477,7 +494,7 @@ final class KeyedRuntime {
 
     @Override
     public CallRecorder calls() {
-      return monitoring.calls();
+      return LocalMember.of(vertx, prefix).monitoring().calls();
     }
 
     @Override

@@ -1,6 +1,7 @@
 package io.gossip.client;
 
 import io.gossip.bus.FailureCode;
+import io.gossip.bus.internal.ContextScheduler;
 import io.gossip.bus.internal.KeyedBodies;
 import io.gossip.keyed.Ending;
 import io.gossip.keyed.Result;

@@ -1,5 +1,6 @@
 package io.gossip.client;
 
+import io.gossip.bus.internal.ContextScheduler;
 import io.gossip.keyed.FailureBatcher;
 import io.gossip.member.Member;
 import io.gossip.member.MemberAddress;

@@ -5,9 +5,9 @@ import io.gossip.bus.FailureCode;
 import io.gossip.bus.LeadRequest;
 import io.gossip.bus.LocalBus;
 import io.gossip.bus.StateJson;
+import io.gossip.bus.internal.ContextScheduler;
 import io.gossip.bus.internal.Contexts;
-import io.gossip.bus.internal.Monitoring;
-import io.gossip.bus.internal.PeerLifecycle;
+import io.gossip.bus.internal.LocalMember;
 import io.gossip.bus.internal.SingletonMarker;
 import io.gossip.calls.CallRecorder;
 import io.gossip.keyed.SeedSearch;
@@ -57,6 +57,10 @@ final class SingletonHost extends ContextScheduler implements Host {
     return addresses.prefix();
   }
 
+  private LocalMember member() {
+    return LocalMember.of(context.owner(), prefix());
+  }
+
   @Override
   public void later(Runnable task) {
     context.runOnContext(now -> task.run());
@@ -69,7 +73,7 @@ final class SingletonHost extends ContextScheduler implements Host {
 
   @Override
   public CallRecorder calls() {
-    return Monitoring.of(context.owner(), prefix()).calls();
+    return member().monitoring().calls();
   }
 
   @Override
@@ -79,13 +83,7 @@ final class SingletonHost extends ContextScheduler implements Host {
 
   @Override
   public int countCandidacies(String task, int change) {
-    Integer count =
-        context
-            .owner()
-            .sharedData()
-            .<String, Integer>getLocalMap(SingletonHost.class.getName() + "." + prefix())
-            .merge(task, change, (before, added) -> before + added == 0 ? null : before + added);
-    return count == null ? 0 : count;
+    return LocalMember.servicesIn(context.owner(), prefix()).countCandidacies(task, change);
   }
 
   @Override
@@ -122,14 +120,12 @@ final class SingletonHost extends ContextScheduler implements Host {
 
   @Override
   public SeedSearch seedSearch() {
-    return Monitoring.of(context.owner(), prefix()).seedSearch();
+    return member().monitoring().seedSearch();
   }
 
   @Override
   public void catchUp(Consumer<Boolean> done) {
-    PeerLifecycle.of(context.owner(), prefix())
-        .joined()
-        .onComplete(result -> later(() -> done.accept(result.succeeded())));
+    member().joined().onComplete(result -> later(() -> done.accept(result.succeeded())));
   }
 
   @Override

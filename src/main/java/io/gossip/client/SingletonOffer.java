@@ -1,10 +1,8 @@
 package io.gossip.client;
 
 import io.gossip.bus.OptionRule;
-import io.gossip.bus.internal.Contexts;
+import io.gossip.bus.internal.LocalMember;
 import io.gossip.bus.internal.LocalServices;
-import io.gossip.bus.internal.Monitoring;
-import io.gossip.bus.internal.PeerLifecycle;
 import io.gossip.singleton.Candidate;
 import io.gossip.singleton.Election;
 import io.gossip.singleton.Marker;
@@ -25,11 +23,10 @@ import org.jspecify.annotations.NullMarked;
  * as a child of the calling verticle, so the singleton stops before that verticle does.
  */
 @NullMarked
-final class SingletonOffer implements SingletonDeployment, Deployable {
+final class SingletonOffer implements SingletonDeployment, Deployable, LocalServices.Singleton {
   private static final int MAX_NAME_BYTES = Election.MAX_TASK_BYTES - Marker.PREFIX.length();
 
   private final Vertx vertx;
-  private final PeerLifecycle peer;
   private final LocalServices services;
   private final String name;
   private final String lockName;
@@ -49,8 +46,7 @@ final class SingletonOffer implements SingletonDeployment, Deployable {
     }
     String prefix = host.prefix();
     this.vertx = host.context().owner();
-    this.peer = PeerLifecycle.of(vertx, prefix);
-    this.services = Monitoring.of(vertx, prefix).services();
+    this.services = LocalMember.servicesIn(vertx, prefix);
     this.name = name;
     this.lockName = prefix + " " + Marker.PREFIX + name;
     SingletonOptions copy = new SingletonOptions(options);
@@ -81,21 +77,15 @@ final class SingletonOffer implements SingletonDeployment, Deployable {
   public Future<?> deploy(Context context) {
     id = context.deploymentID();
     candidate.start();
-    Runnable removeLeaveHook = peer.beforeLeave(this::suspend);
-    Runnable removeCloseHook = Contexts.onClose(vertx, this::end);
-    closed
-        .future()
-        .onComplete(
-            done -> {
-              removeLeaveHook.run();
-              removeCloseHook.run();
-            });
+    Runnable remove = services.addSingleton(this);
+    closed.future().onComplete(done -> remove.run());
     // A member is one candidate. Further offers, such as those of other verticle instances, queue.
     vertx.sharedData().getLocalLockWithTimeout(lockName, Long.MAX_VALUE).onSuccess(this::admit);
     return Future.succeededFuture();
   }
 
-  private Future<Void> suspend(Future<?> until) {
+  @Override
+  public Future<Void> suspend(Future<?> until) {
     Promise<Void> idle = Promise.promise();
     candidate.suspend(idle::complete);
     until.onComplete(done -> candidate.resume());
@@ -104,7 +94,7 @@ final class SingletonOffer implements SingletonDeployment, Deployable {
 
   private void admit(Lock lock) {
     candidate.admit();
-    Runnable unlist = services.addSingleton(name, candidate);
+    Runnable unlist = services.addCandidate(name, candidate);
     closed.future().onComplete(done -> unlist.run()).onComplete(done -> lock.release());
   }
 
@@ -113,7 +103,8 @@ final class SingletonOffer implements SingletonDeployment, Deployable {
     return end();
   }
 
-  private Future<Void> end() {
+  @Override
+  public Future<Void> end() {
     if (closing.compareAndSet(false, true)) {
       candidate.close(closed::complete);
     }

@@ -1,27 +1,24 @@
 package io.gossip.client;
 
-import io.gossip.bus.internal.ServiceStats;
 import io.gossip.singleton.Candidate;
 import io.gossip.singleton.Grant;
 import io.gossip.singleton.Marker;
 import io.vertx.core.Context;
 import io.vertx.core.Deployable;
 import io.vertx.core.Future;
-import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
-/** Deploys the instances of a singleton for its {@link Candidate}, and reports them as a metric. */
+/** Deploys the instances of a singleton for its {@link Candidate}. */
 @NullMarked
 final class SingletonVerticle implements Candidate.Service {
   private final Context context;
   private final String name;
   private final SingletonOptions options;
   private final Function<Mandate, ? extends Deployable> verticle;
-  private final Map<String, Boolean> running;
   private @Nullable SingletonInstance instance;
 
   SingletonVerticle(
@@ -33,7 +30,6 @@ final class SingletonVerticle implements Candidate.Service {
     this.name = name;
     this.options = options;
     this.verticle = verticle;
-    this.running = ServiceStats.singletons(context.owner(), host.prefix());
   }
 
   @Override
@@ -56,11 +52,5 @@ final class SingletonVerticle implements Candidate.Service {
   @Override
   public boolean stopping() {
     return instance != null && instance.stopping();
-  }
-
-  @Override
-  public void report(Optional<Marker.Phase> phase) {
-    phase.ifPresentOrElse(
-        current -> running.put(name, current == Marker.Phase.RUNNING), () -> running.remove(name));
   }
 }

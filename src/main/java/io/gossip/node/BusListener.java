@@ -6,7 +6,6 @@ import io.gossip.bus.EventHeard;
 import io.gossip.bus.FailureCode;
 import io.gossip.bus.ForeignTraffic;
 import io.gossip.bus.LocalBus;
-import io.gossip.bus.MemberJson;
 import io.gossip.bus.MessageHeard;
 import io.gossip.bus.NameConflict;
 import io.gossip.bus.PartitionJson;
@@ -41,17 +40,13 @@ final class BusListener implements NodeListener {
   private final Addresses addresses;
   private final Sparing conflicts = new Sparing(CONFLICT_PAUSE_MILLIS);
   private final Sparing unusableLog = new Sparing(LOG_PAUSE_MILLIS);
-  private NodeCommands commands;
-  private LongSupplier clock;
-  private LongUnaryOperator onHost;
+  private final NodeCommands commands;
+  private final LongSupplier clock;
+  private final LongUnaryOperator onHost;
 
-  BusListener(LocalBus bus, Addresses addresses) {
+  BusListener(LocalBus bus, Addresses addresses, GossipNode node) {
     this.bus = bus;
     this.addresses = addresses;
-  }
-
-  /** The node that queries are answered through, and whose clock their deadlines are of. */
-  void answerThrough(GossipNode node) {
     commands = node.commands();
     clock = node::now;
     onHost = node::onHost;
@@ -59,7 +54,8 @@ final class BusListener implements NodeListener {
 
   @Override
   public void changed(MemberEvent event) {
-    bus.publish(addresses.members(), MemberJson.encode(event));
+    // GossipVerticle publishes these.
+
   }
 
   @Override

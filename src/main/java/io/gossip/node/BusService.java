@@ -30,22 +30,26 @@ import io.gossip.bus.StateSetRequest;
 import io.gossip.bus.TagUpdate;
 import io.gossip.bus.TalkRequests;
 import io.gossip.bus.WatchesAnswer;
+import io.gossip.bus.internal.LocalMember;
 import io.gossip.bus.internal.Operation;
-import io.gossip.bus.internal.PeerLifecycle;
 import io.gossip.bus.internal.ServiceStats;
+import io.gossip.bus.internal.ServicesEndpoint;
+import io.gossip.bus.internal.Shutdown.PeerSteps;
+import io.gossip.bus.internal.Shutdown.Reason;
+import io.gossip.member.Bytes;
 import io.gossip.member.HostAndPort;
 import io.gossip.member.PeerProblems;
 import io.gossip.member.Problem;
 import io.gossip.member.StateEntry;
 import io.gossip.node.tracking.Joins;
 import io.gossip.serf.KeyOperation;
+import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import io.vertx.core.eventbus.MessageConsumer;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
-import io.vertx.core.shareddata.LocalMap;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -57,21 +61,19 @@ import org.jspecify.annotations.Nullable;
 
 /** Handles the operations of a node on the event bus: parses requests and encodes responses. */
 final class BusService {
-  /** The name of a local map from each address prefix to the run ID of the peer that uses it. */
-  private static final String SERVED = "io.gossip.served";
-
   private static final long STORE_WRITE_MILLIS = 10_000;
   private static final long STORE_STATS_MILLIS = 1_000;
 
   /** Longer state listings are encoded on a worker thread. */
   private static final int MAX_INLINE_ENTRIES = 50;
 
+  final RecoveryRequests recovery;
+  final ClusterRequests cluster;
   private final Vertx vertx;
   private final LocalBus bus;
   private final Addresses addresses;
   private final GossipNode node;
-  private final RecoveryRequests recovery;
-  private final ClusterRequests cluster;
+  private final LocalMember member;
   private final DirectRequests direct;
   private final ProblemReports reports;
   private final List<MessageConsumer<?>> served = new ArrayList<>();
@@ -79,46 +81,27 @@ final class BusService {
       SharedDataAdmin.refusing(
           "this peer is not a clustered Vert.x node. Send the request to such a node");
 
-  BusService(
-      Vertx vertx,
-      LocalBus bus,
-      Addresses addresses,
-      GossipNode node,
-      RecoveryRequests recovery,
-      ClusterRequests cluster,
-      DirectRequests direct,
-      ProblemReports reports) {
-    this.vertx = vertx;
-    this.bus = bus;
+  /** Connects a node that has not started yet. */
+  BusService(Context context, Addresses addresses, GossipNode node, LocalMember member) {
+    this.vertx = context.owner();
+    this.bus = new LocalBus(vertx);
     this.addresses = addresses;
     this.node = node;
-    this.recovery = recovery;
-    this.cluster = cluster;
-    this.direct = direct;
-    this.reports = reports;
+    this.member = member;
+    this.recovery = new RecoveryRequests(context, addresses, node);
+    this.cluster = new ClusterRequests(context, node);
+    RequestMessages older = new RequestMessages(context, bus, addresses, node);
+    this.direct = new DirectRequests(bus, addresses, node, older, member.monitoring());
+    this.reports = new ProblemReports(member.monitoring(), node.present(), this::publishProblems);
+    List.of(new BusListener(bus, addresses, node), recovery, cluster, older, reports)
+        .forEach(node::listen);
   }
 
-  /**
-   * Registers the handlers, which reply with NOT_STARTED until the node has started. Fails if
-   * another peer uses the same prefix, because Vert.x would alternate requests between the two.
-   */
+  /** Registers the handlers, which reply with NOT_STARTED until the node has started. */
   Future<Void> open() {
-    LocalMap<String, String> map = vertx.sharedData().getLocalMap(SERVED);
-    String run = node.run();
-    DeploymentHook.of(
-        vertx.getOrCreateContext(),
-        () -> {
-          map.removeIfPresent(addresses.prefix(), run);
-          return Future.succeededFuture();
-        });
-    if (map.putIfAbsent(addresses.prefix(), run) != null) {
-      return Future.failedFuture(
-          new IllegalStateException(
-              "another peer already uses the event bus address "
-                  + addresses.prefix()
-                  + " in this Vert.x instance; set address to run several peers, or deploy"
-                  + " GossipVerticle only once (one instance)"));
-    }
+    node.calls().serve(ServicesEndpoint.ENDPOINT, new ServicesEndpoint(member));
+    vertx.setPeriodic(
+        ProblemReports.CHECK_MILLIS, due -> reports.check(System.currentTimeMillis()));
     for (Operation operation : Operation.values()) {
       Function<Object, Future<JsonObject>> handler = handler(operation);
       if (handler != null) {
@@ -144,9 +127,9 @@ final class BusService {
     return switch (operation) {
       case LIST -> withoutFields(this::members);
       case JOIN -> this::join;
-      case LEAVE -> withoutFields(() -> emptyReply(leave()));
+      case LEAVE -> withoutFields(() -> stop(Reason.LEAVE, node::leaveGroup));
       case REJOIN -> withoutFields(() -> emptyReply(node.rejoin()));
-      case AWAY -> body -> emptyReply(node.away(Requests.away(body)));
+      case AWAY -> this::away;
       case TAGS -> body -> tagsReply(node.setTags(Requests.tags(body)));
       case TAGS_UPDATE -> body -> tagsReply(node.updateTags(TagUpdate.of(body)));
       case EVERYWHERE -> this::everywhere;
@@ -197,8 +180,19 @@ final class BusService {
         .compose(reply -> onceStored(node.tagsStored(), reply));
   }
 
-  private Future<Void> leave() {
-    return PeerLifecycle.of(vertx, addresses.prefix()).leave(node::leaveGroup);
+  private Future<JsonObject> away(Object body) {
+    long millis = Requests.away(body);
+    return stop(Reason.MAINTENANCE, () -> node.away(millis));
+  }
+
+  private Future<JsonObject> stop(Reason reason, Supplier<Future<Void>> announce) {
+    return emptyReply(member.stop(vertx, reason, new PeerSteps(announce)));
+  }
+
+  private Future<?> publishProblems(Bytes report) {
+    return report.isEmpty()
+        ? node.state().delete(ProblemReports.KEY)
+        : node.state().setAll(Map.of(ProblemReports.KEY, report));
   }
 
   private Future<JsonObject> everywhere(Object body) {
@@ -214,7 +208,7 @@ final class BusService {
   private Future<JsonObject> stats() {
     return node.countLost()
         .transform(counted -> node.get(running -> reports.addTo(running.stats())))
-        .map(stats -> ServiceStats.addTo(stats, vertx, addresses.prefix()))
+        .map(stats -> ServiceStats.addTo(stats, member))
         .compose(this::withStoreStats);
   }
 

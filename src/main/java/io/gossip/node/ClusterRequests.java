@@ -6,8 +6,6 @@ import io.gossip.bus.JsonEnvelope;
 import io.gossip.bus.VertxNode;
 import io.gossip.isolation.JsonFormat;
 import io.gossip.isolation.Workers;
-import io.gossip.member.MemberEvent;
-import io.gossip.member.MemberEventType;
 import io.gossip.member.StateEntry;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
@@ -36,7 +34,6 @@ final class ClusterRequests extends MessageRequests {
 
   private static final int NODES_TO_TRY = 2;
 
-  private final Set<String> present = new HashSet<>();
   private final Set<String> announcers = new HashSet<>();
 
   /** Vert.x nodes that understand status requests. Those of feature level 0 do not. */
@@ -83,7 +80,7 @@ final class ClusterRequests extends MessageRequests {
   private Future<JsonObject> fromAnyNode(String filter) {
     List<String> candidates =
         capable.stream()
-            .filter(present::contains)
+            .filter(node.present()::contains)
             .sorted(Comparator.comparing(name -> !announcers.contains(name)))
             .limit(NODES_TO_TRY)
             .toList();
@@ -140,7 +137,9 @@ final class ClusterRequests extends MessageRequests {
   }
 
   private boolean canAsk(String member) {
-    return !member.equals(node.name()) && present.contains(member) && capable.contains(member);
+    return !member.equals(node.name())
+        && node.present().contains(member)
+        && capable.contains(member);
   }
 
   private Future<JsonObject> ask(String member, String filter, boolean forward) {
@@ -158,13 +157,6 @@ final class ClusterRequests extends MessageRequests {
         && body.getValue("status") instanceof JsonObject status) {
       responded(from, id, status);
     }
-  }
-
-  @Override
-  public void changed(MemberEvent event) {
-    super.changed(event);
-    boolean reachable = event.type() != MemberEventType.REAP && event.member().state().present();
-    include(present, event.member().name(), reachable);
   }
 
   @Override

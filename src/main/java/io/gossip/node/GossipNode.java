@@ -3,9 +3,9 @@ package io.gossip.node;
 import io.gossip.bus.OthersAnswer;
 import io.gossip.bus.TagUpdate;
 import io.gossip.bus.WatchesAnswer;
+import io.gossip.bus.internal.Contexts;
+import io.gossip.bus.internal.LocalMember;
 import io.gossip.bus.internal.MemberCalls;
-import io.gossip.bus.internal.Monitoring;
-import io.gossip.bus.internal.PeerLifecycle;
 import io.gossip.isolation.Workers;
 import io.gossip.member.Bytes;
 import io.gossip.member.Dialect;
@@ -78,15 +78,16 @@ public final class GossipNode {
   private final NodeCommands commands = new NodeCommands(this);
   private final NodeState state = new NodeState(this);
   private final PeerCalls calls = new PeerCalls();
+  private final PresentMembers present = new PresentMembers();
   private volatile String run = newRun();
   private volatile Stage stage = Stage.NEW;
   private volatile NodeStart.Started started;
   private volatile Context context;
   private volatile Thread thread;
   private volatile Executor callbacks = Runnable::run;
-  private Monitoring monitoring = new Monitoring();
+  private LocalMember member = new LocalMember();
   private String fate = "the peer is not running";
-  private DeploymentHook end;
+  private Runnable removeEndHook = () -> {};
   private NodeStart start;
   private PeerSetup setup;
   private SavedStateLoader store;
@@ -183,8 +184,12 @@ public final class GossipNode {
   }
 
   /** Connects this node to the other layers of its member, before it is started. */
-  void monitoring(Monitoring shared) {
-    monitoring = shared;
+  void member(LocalMember shared) {
+    member = shared;
+  }
+
+  PresentMembers present() {
+    return present;
   }
 
   /** Returns the executor for the callbacks of a call that the current thread makes. */
@@ -223,8 +228,12 @@ public final class GossipNode {
 
   private Future<Void> startHere(SavedStateLoader memory) {
     needStarting();
+    if (Contexts.ended(context)) {
+      throw new IllegalStateException("the peer was closed before it started");
+    }
     thread = Thread.currentThread();
-    end = DeploymentHook.of(context, this::close);
+    // Vert.x does not call stop on a verticle that is still starting.
+    removeEndHook = Contexts.onEnd(context, this::close);
     return KeyringFile.open(vertx, options)
         .compose(keys -> startHere(memory, keys, Optional.empty()))
         .recover(problem -> closeHere().transform(closed -> Future.<Void>failedFuture(problem)));
@@ -235,7 +244,8 @@ public final class GossipNode {
     needStarting();
     parts =
         NodeParts.of(
-            vertx, context, clock, resources, options, protocol, keys, listeners, userState);
+            vertx, context, clock, resources, options, protocol, keys, present, listeners,
+            userState);
     ProtocolConfig budget = ProtocolConfigs.without(parts.packets().overhead(), protocol);
     start = new NodeStart(vertx, context, options, parts, resources);
     return start
@@ -263,7 +273,7 @@ public final class GossipNode {
                       },
                       this::nameLost,
                       this::askedWhy,
-                      monitoring);
+                      member.monitoring());
               if (change.isEmpty()) {
                 peer.deleteTransientKeys();
                 calls.serve(
@@ -560,9 +570,7 @@ public final class GossipNode {
 
   private Future<Void> closeHere() {
     stage = Stage.CLOSED;
-    if (end != null) {
-      end.forget();
-    }
+    removeEndHook.run();
     return endRun();
   }
 
@@ -633,9 +641,7 @@ public final class GossipNode {
   }
 
   private boolean mayRename() {
-    return setup.generated(name())
-        && !parts.leave().begun()
-        && !PeerLifecycle.of(vertx, options.getAddress()).nameFixed();
+    return setup.generated(name()) && !parts.leave().begun() && !member.clustered();
   }
 
   /** Starts a new run under another generated name. */

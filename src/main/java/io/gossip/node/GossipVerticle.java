@@ -3,12 +3,13 @@ package io.gossip.node;
 import io.gossip.bus.Addresses;
 import io.gossip.bus.FailureCode;
 import io.gossip.bus.LocalBus;
+import io.gossip.bus.MemberJson;
 import io.gossip.bus.RecoverRequest;
 import io.gossip.bus.Recovery;
-import io.gossip.bus.internal.LocalServices;
-import io.gossip.bus.internal.Monitoring;
-import io.gossip.bus.internal.PeerLifecycle;
-import io.gossip.member.Bytes;
+import io.gossip.bus.internal.Contexts;
+import io.gossip.bus.internal.LocalMember;
+import io.gossip.bus.internal.Shutdown.PeerSteps;
+import io.gossip.bus.internal.Shutdown.Reason;
 import io.gossip.node.process.ProcessWatch;
 import io.gossip.node.stats.MonotonicClock;
 import io.gossip.node.transport.NodeResources;
@@ -20,7 +21,6 @@ import io.vertx.core.datagram.DatagramSocket;
 import io.vertx.core.datagram.DatagramSocketOptions;
 import io.vertx.core.json.JsonObject;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -40,9 +40,57 @@ public final class GossipVerticle extends VerticleBase {
   private GossipOptions options;
   private GossipNode node;
   private BusService service;
-  private RecoveryRequests recovery;
-  private ClusterRequests cluster;
-  private Runnable withdrawCalls = () -> {};
+  private LocalMember member;
+  private Runnable detach;
+
+  @Override
+  public Future<?> start() {
+    options = options == null ? new GossipOptions(config()) : options;
+    Addresses addresses = new Addresses(options.getAddress());
+    LocalBus bus = new LocalBus(vertx);
+    // The address is gossip.members, unless the options set another prefix.
+    NodeListener publish = event -> bus.publish(addresses.members(), MemberJson.encode(event));
+    SocketAndTimer owned = new SocketAndTimer(vertx);
+    node = new GossipNode(vertx, options, publish, userState, new MonotonicClock(), owned);
+    return Contexts.unlessEnded(
+        context, RelayClaim.takeOver(context, options).compose(free -> open(bus, addresses)));
+  }
+
+  /** The node opens these when it starts, and closes them after it has announced its leave. */
+  static final class SocketAndTimer implements NodeResources {
+    private final Vertx vertx;
+    private @Nullable DatagramSocket socket;
+    private long timer = -1;
+
+    SocketAndTimer(Vertx vertx) {
+      this.vertx = vertx;
+    }
+
+    @Override
+    public DatagramSocket openSocket(DatagramSocketOptions options) {
+      socket = vertx.createDatagramSocket(options);
+      return socket;
+    }
+
+    @Override
+    public void startTimer(long delayMillis, long periodMillis, Runnable tick) {
+      // Vert.x runs each tick on a duplicate context; listeners expect the node's own.
+      Context context = vertx.getOrCreateContext();
+      timer =
+          vertx.setPeriodic(
+              delayMillis, periodMillis, id -> context.runOnContext(now -> tick.run()));
+    }
+
+    @Override
+    public Future<Void> closeSocket() {
+      return socket == null ? Future.succeededFuture() : socket.close();
+    }
+
+    @Override
+    public void cancelTimer() {
+      vertx.cancelTimer(timer);
+    }
+  }
 
   /** Creates a verticle that reads its options from the deployment configuration. */
   public GossipVerticle() {
@@ -82,67 +130,30 @@ public final class GossipVerticle extends VerticleBase {
     this.listeners = List.copyOf(listeners);
   }
 
-  @Override
-  public Future<?> start() {
-    if (options == null) {
-      options = new GossipOptions(config());
-    }
-    Addresses addresses = new Addresses(options.getAddress());
-    LocalBus bus = new LocalBus(vertx);
-    BusListener listener = new BusListener(bus, addresses);
-    node =
-        new GossipNode(
-            vertx, options, listener, userState, new MonotonicClock(), new SocketAndTimer(vertx));
-    listeners.forEach(node::listen);
-    listener.answerThrough(node);
-    recovery = new RecoveryRequests(context, addresses, node);
-    node.listen(recovery);
-    cluster = new ClusterRequests(context, node);
-    node.listen(cluster);
-    RequestMessages older = new RequestMessages(context, bus, addresses, node);
-    node.listen(older);
-    Monitoring monitoring = Monitoring.of(vertx, addresses.prefix());
-    DirectRequests direct = new DirectRequests(bus, addresses, node, older, monitoring);
-    ProblemReports reports = new ProblemReports(monitoring, this::publishProblems);
-    node.listen(reports);
-    node.calls().serve(LocalServices.ENDPOINT, monitoring.services());
-    node.monitoring(monitoring);
-    vertx.setPeriodic(
-        ProblemReports.CHECK_MILLIS, due -> reports.check(System.currentTimeMillis()));
-    service = new BusService(vertx, bus, addresses, node, recovery, cluster, direct, reports);
-    ProcessWatch.start(context, monitoring, node::name);
-    return DeploymentHook.unlessReached(context, open(bus, addresses));
-  }
-
-  private Future<?> publishProblems(Bytes report) {
-    return report.isEmpty()
-        ? node.state().delete(ProblemReports.KEY)
-        : node.state().setAll(Map.of(ProblemReports.KEY, report));
-  }
-
-  private PeerLifecycle lifecycle() {
-    return PeerLifecycle.of(vertx, options.getAddress());
-  }
-
+  /** Connects the node to its member, the event bus and the store, and starts it. */
   private Future<Void> open(LocalBus bus, Addresses addresses) {
+    member = LocalMember.of(vertx, addresses.prefix());
+    detach = member.attach(node.calls(), node::inStep).orElseThrow(this::addressInUse);
+    service = new BusService(context, addresses, node, member);
+    Contexts.onUndeploy(context, this::release);
+    listeners.forEach(node::listen);
+    node.member(member);
+    ProcessWatch.start(context, member.monitoring(), node::name);
     PeerSetup setup = new PeerSetup(options, options.isStorage() ? bus : null);
-    return service
-        .open()
-        .onSuccess(served -> lifecycle().joinsWith(context, node::inStep))
-        .compose(served -> RelayClaim.takeOver(context, options))
-        .compose(served -> publishCalls(addresses))
-        .compose(served -> node.start(memory(bus, addresses), setup))
-        .recover(problem -> close().transform(closed -> Future.<Void>failedFuture(problem)));
+    return service.open().compose(served -> node.start(memory(bus, addresses), setup));
   }
 
-  private Future<Void> publishCalls(Addresses addresses) {
-    withdrawCalls = node.calls().publish(vertx, addresses.prefix());
-    return Future.succeededFuture();
+  /** Vert.x would alternate the requests between two peers with one address. */
+  private IllegalStateException addressInUse() {
+    return new IllegalStateException(
+        "another peer already uses the event bus address "
+            + options.getAddress()
+            + " in this Vert.x instance; set address to run several peers, or deploy"
+            + " GossipVerticle only once (one instance)");
   }
 
-  private Future<Void> close() {
-    withdrawCalls.run();
-    Monitoring.of(vertx, options.getAddress()).storeMissed(false);
+  private Future<Void> release() {
+    detach.run();
     return service.close();
   }
 
@@ -153,9 +164,8 @@ public final class GossipVerticle extends VerticleBase {
     }
     Store store =
         new Store(vertx, bus, addresses, options.isSigned() && options.getSigningKey() == null);
-    Monitoring monitoring = Monitoring.of(vertx, addresses.prefix());
     return name ->
-        store.open(name).onSuccess(found -> monitoring.storeMissed(found.equals(nothing)));
+        store.open(name).onSuccess(found -> member.monitoring().storeMissed(found.equals(nothing)));
   }
 
   /**
@@ -165,7 +175,8 @@ public final class GossipVerticle extends VerticleBase {
   @Override
   public Future<?> stop() {
 
-    return lifecycle().leave(node::leave).eventually(this::close);
+    return member.stop(
+        vertx, Reason.UNDEPLOY, new PeerSteps(Future::succeededFuture, node::leave, this::release));
   }
 
   /**
@@ -190,7 +201,7 @@ public final class GossipVerticle extends VerticleBase {
    * @hidden
    */
   public void recoverRequestHandler(Function<RecoverRequest, Future<Recovery>> handler) {
-    recovery.handler(handler);
+    service.recovery.handler(handler);
   }
 
   /**
@@ -200,7 +211,7 @@ public final class GossipVerticle extends VerticleBase {
    * @hidden
    */
   public void sharedDataHandler(Function<String, Future<JsonObject>> handler) {
-    cluster.handler(handler);
+    service.cluster.handler(handler);
   }
 
   /**
@@ -226,44 +237,5 @@ public final class GossipVerticle extends VerticleBase {
   /** Returns the underlying node, or {@code null} before the verticle has started. */
   public GossipNode node() {
     return node;
-  }
-
-  /**
-   * The peer's socket and timer. The node opens them during {@link #start()} and closes them during
-   * {@link #stop()}, after it has announced its leave. A standalone node uses this class too.
-   */
-  static final class SocketAndTimer implements NodeResources {
-    private final Vertx vertx;
-    private @Nullable DatagramSocket socket;
-    private long timer = -1;
-
-    SocketAndTimer(Vertx vertx) {
-      this.vertx = vertx;
-    }
-
-    @Override
-    public DatagramSocket openSocket(DatagramSocketOptions options) {
-      socket = vertx.createDatagramSocket(options);
-      return socket;
-    }
-
-    @Override
-    public Future<Void> closeSocket() {
-      return socket == null ? Future.succeededFuture() : socket.close();
-    }
-
-    @Override
-    public void startTimer(long delayMillis, long periodMillis, Runnable tick) {
-      // Vert.x runs each tick on a duplicate context; listeners expect the node's own.
-      Context context = vertx.getOrCreateContext();
-      timer =
-          vertx.setPeriodic(
-              delayMillis, periodMillis, id -> context.runOnContext(now -> tick.run()));
-    }
-
-    @Override
-    public void cancelTimer() {
-      vertx.cancelTimer(timer);
-    }
   }
 }

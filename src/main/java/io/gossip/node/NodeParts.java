@@ -72,13 +72,14 @@ record NodeParts(
       GossipOptions options,
       ProtocolConfig protocol,
       NodeKeys keys,
+      PresentMembers present,
       List<NodeListener> listeners,
       UserState userState) {
     Counters counters = new Counters();
     Faults faults = new Faults(counters);
     NodeListener application = new Listeners(listeners, faults);
-    QuorumReports quorum = new QuorumReports(() -> clock.onHost(clock.now()), application);
-    NodeListener listener = new Listeners(List.of(quorum, application), faults);
+    QuorumReports quorum = new QuorumReports(() -> clock.onHost(clock.now()), present, application);
+    NodeListener listener = new Listeners(List.of(present, quorum, application), faults);
     PeerInputs inputs = new PeerInputs(clock, faults, counters);
     WireOptions wire = keys.wire(options);
     ForeignSources foreign =

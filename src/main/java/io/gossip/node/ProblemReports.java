@@ -7,7 +7,6 @@ import io.gossip.calls.CallSeries.Totals;
 import io.gossip.isolation.JsonFormat;
 import io.gossip.member.Bytes;
 import io.gossip.member.MemberEvent;
-import io.gossip.member.MemberEventType;
 import io.gossip.member.Printable;
 import io.gossip.member.Problem;
 import io.gossip.member.StateEntry;
@@ -16,11 +15,9 @@ import io.vertx.core.json.DecodeException;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.Comparator;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Stream;
@@ -46,18 +43,20 @@ final class ProblemReports implements NodeListener {
 
   private final Monitoring monitoring;
   private final OwnProblems own;
-  private final Set<String> present = new HashSet<>();
+  private final PresentMembers present;
   private final Map<String, List<Problem>> others = new TreeMap<>();
-  private String self = "";
 
   /** The publisher sets {@link #KEY}, or deletes it if the value is empty. */
-  ProblemReports(Monitoring monitoring, Function<Bytes, Future<?>> publisher) {
+  ProblemReports(
+      Monitoring monitoring, PresentMembers present, Function<Bytes, Future<?>> publisher) {
+    this.present = present;
     this.monitoring = monitoring;
     this.own = new OwnProblems(publisher);
   }
 
   /** Reads this member's problems. Call it every {@link #CHECK_MILLIS}, with the epoch time. */
   void check(long now) {
+    String self = present.self();
     if (!self.isEmpty()) {
       List<Problem> found = monitoring.problems(self);
       Shortages shortages = new Shortages(self, Stream.concat(found.stream(), ofOthers()).toList());
@@ -67,16 +66,7 @@ final class ProblemReports implements NodeListener {
   }
 
   @Override
-  public void changed(MemberEvent event) {
-    String name = event.member().name();
-    if (event.member().self()) {
-      self = name;
-    } else if (event.type() != MemberEventType.REAP && event.member().state().present()) {
-      present.add(name);
-    } else {
-      present.remove(name);
-    }
-  }
+  public void changed(MemberEvent event) {}
 
   @Override
   public void stateChanged(StateEntry entry) {
@@ -116,7 +106,8 @@ final class ProblemReports implements NodeListener {
 
   private Stream<Problem> ofOthers() {
     return others.entrySet().stream()
-        .filter(report -> present.contains(report.getKey()))
+        .filter(
+            report -> present.contains(report.getKey()) && !report.getKey().equals(present.self()))
         .flatMap(report -> report.getValue().stream());
   }
 

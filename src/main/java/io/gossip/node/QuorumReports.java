@@ -9,7 +9,6 @@ import io.gossip.bus.internal.DataReport;
 import io.gossip.bus.internal.Shortages;
 import io.gossip.isolation.JsonFormat;
 import io.gossip.member.MemberEvent;
-import io.gossip.member.MemberEventType;
 import io.gossip.member.Newest;
 import io.gossip.member.Printable;
 import io.gossip.member.QuorumStatus;
@@ -38,7 +37,7 @@ final class QuorumReports implements NodeListener {
   private final LongSupplier clock;
   private final long startedAt;
   private final NodeListener listener;
-  private final Set<String> present = new HashSet<>();
+  private final PresentMembers present;
   private final Set<String> announcers = new HashSet<>();
   private final Map<String, QuorumLoss> losses = new TreeMap<>();
   private final Map<String, DataReport> dataReports = new TreeMap<>();
@@ -49,7 +48,6 @@ final class QuorumReports implements NodeListener {
   /** The data IDs that have been reported since the cluster was last free of conflicts. */
   private final Set<String> reportedIds = new HashSet<>();
 
-  private String self = "";
   private long recoveries;
   private long discards;
 
@@ -59,7 +57,8 @@ final class QuorumReports implements NodeListener {
    * @param clock epoch milliseconds; events from before this call are not reported again
    * @param listener receives each recovery, conflict and discard once
    */
-  QuorumReports(LongSupplier clock, NodeListener listener) {
+  QuorumReports(LongSupplier clock, PresentMembers present, NodeListener listener) {
+    this.present = present;
     this.clock = clock;
     this.startedAt = clock.getAsLong();
     this.listener = listener;
@@ -67,15 +66,6 @@ final class QuorumReports implements NodeListener {
 
   @Override
   public void changed(MemberEvent event) {
-    String name = event.member().name();
-    if (event.member().self()) {
-      self = name;
-    }
-    if (event.type() != MemberEventType.REAP && event.member().state().present()) {
-      present.add(name);
-    } else {
-      present.remove(name);
-    }
     reportConflict();
   }
 
@@ -167,7 +157,7 @@ final class QuorumReports implements NodeListener {
 
   /** This member's own report, or else that of a reachable member. */
   private <T> Optional<T> current(Map<String, T> reports) {
-    return Optional.ofNullable(reports.get(self))
+    return Optional.ofNullable(reports.get(present.self()))
         .or(
             () ->
                 reports.keySet().stream().filter(present::contains).findFirst().map(reports::get));
@@ -201,11 +191,11 @@ final class QuorumReports implements NodeListener {
     conflict().ifPresent(conflict -> conflict.addTo(stats));
     loss().ifPresent(loss -> loss.addTo(stats));
     Map<String, DataReport> current = new TreeMap<>(dataReports);
-    current.keySet().removeIf(name -> !name.equals(self) && !present.contains(name));
+    current.keySet().removeIf(name -> !name.equals(present.self()) && !present.contains(name));
     if (known || !current.isEmpty()) {
       current.replaceAll(
           (name, report) -> new DataReport(shortages.applyTo(report.problems()), report.calling()));
-      DataReport.addTo(stats, self, current);
+      DataReport.addTo(stats, present.self(), current);
     }
     if (known || recoveries + discards > 0) {
       stats.getJsonObject("counters").put("recoveries", recoveries).put("discards", discards);

@@ -1,12 +1,15 @@
 package io.gossip.node;
 
+import io.gossip.bus.internal.LocalMember;
+import io.gossip.bus.internal.LocalServices.Relay;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
-import io.vertx.core.shareddata.LocalMap;
 import io.vertx.core.shareddata.Shareable;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -18,20 +21,12 @@ public final class RelayClaim implements Shareable {
   private static final Logger LOG = LoggerFactory.getLogger(GossipNode.class);
   private static final Set<String> WILDCARDS = Set.of("0.0.0.0", "::");
 
-  private final String host;
-  private final int port;
-  private final Supplier<Future<?>> release;
-
-  private RelayClaim(String host, int port, Supplier<Future<?>> release) {
-    this.host = host;
-    this.port = port;
-    this.release = release;
-  }
+  private RelayClaim() {}
 
   /** Claims an address for the peer bound to this host and port; {@code release} frees it. */
   public static void register(
       Vertx vertx, String address, String host, int port, Supplier<Future<?>> release) {
-    claims(vertx).put(address, new RelayClaim(host, port, release));
+    claim(vertx, address).set(new Relay(host, port, release));
   }
 
   /**
@@ -40,15 +35,15 @@ public final class RelayClaim implements Shareable {
    */
   static Future<?> takeOver(Context context, GossipOptions options) {
     Vertx vertx = context.owner();
-    RelayClaim claim = claims(vertx).get(options.getAddress());
+    Relay claim = claim(vertx, options.getAddress()).get();
     if (claim == null) {
       return Future.succeededFuture();
     }
-    if (claim.occupies(options.getHost(), options.getPort())) {
+    if (occupies(claim, options.getHost(), options.getPort())) {
       return Future.failedFuture(
           new IllegalStateException(
               "GossipClusterManager already runs a peer on port "
-                  + claim.port
+                  + claim.port()
                   + " and publishes "
                   + options.getAddress()
                   + ".members; do not deploy GossipVerticle in this Vert.x instance"));
@@ -57,16 +52,18 @@ public final class RelayClaim implements Shareable {
         "GossipVerticle starts a second member and takes the event bus address \"{}\" from"
             + " GossipClusterManager; remove the verticle or give it another address",
         options.getAddress());
-    claims(vertx).remove(options.getAddress());
-    return Future.fromCompletionStage(claim.release.get().toCompletionStage(), context);
+    claim(vertx, options.getAddress()).set(null);
+    return Future.fromCompletionStage(claim.release().get().toCompletionStage(), context);
   }
 
-  private boolean occupies(String otherHost, int otherPort) {
-    return port == otherPort
-        && (host.equals(otherHost) || WILDCARDS.contains(host) || WILDCARDS.contains(otherHost));
+  private static boolean occupies(Relay claim, String host, int port) {
+    return claim.port() == port
+        && (claim.host().equals(host)
+            || WILDCARDS.contains(claim.host())
+            || WILDCARDS.contains(host));
   }
 
-  private static LocalMap<String, RelayClaim> claims(Vertx vertx) {
-    return vertx.sharedData().getLocalMap("io.gossip.relayed");
+  private static AtomicReference<@Nullable Relay> claim(Vertx vertx, String address) {
+    return LocalMember.servicesIn(vertx, address).relay();
   }
 }

@@ -46,9 +46,6 @@ public final class Candidate {
     default boolean stopping() {
       return false;
     }
-
-    /** Receives the candidate's phase after each step, and an empty value after its last. */
-    default void report(Optional<Phase> phase) {}
   }
 
   private final Host host;
@@ -159,10 +156,7 @@ public final class Candidate {
   }
 
   private void dismiss(Runnable done) {
-    if (admitted) {
-      admitted = false;
-      service.report(Optional.empty());
-    }
+    admitted = false;
     markers.close(done);
   }
 
@@ -200,7 +194,6 @@ public final class Candidate {
     if (admitted) {
       boolean exclusive = turn != null && turn.mandate.agreed();
       markers.publish(new Marker(phase(), term, exclusive));
-      service.report(Optional.of(phase()));
     }
     vacancy.update(candidate && deploymentID == null && markers.running().isEmpty());
     if (turn == null && election == null && !withdrawing) {

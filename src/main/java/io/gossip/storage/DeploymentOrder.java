@@ -1,7 +1,7 @@
 package io.gossip.storage;
 
-import io.gossip.bus.internal.Monitoring;
 import io.vertx.core.json.JsonObject;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.NullMarked;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -15,17 +15,17 @@ final class DeploymentOrder {
           + " name, members and state. Deploy GossipVerticle when the deployment of StorageVerticle"
           + " has completed. With the cluster manager, use its option storage instead";
 
-  private final Monitoring peer;
+  private final BooleanSupplier missed;
   private boolean late;
 
-  DeploymentOrder(Monitoring peer) {
-    this.peer = peer;
+  DeploymentOrder(BooleanSupplier missed) {
+    this.missed = missed;
   }
 
   /** Logs the problem when it begins. */
   void check() {
     boolean before = late;
-    late = peer.storeMissed();
+    late = missed.getAsBoolean();
     if (late && !before) {
       LOG.warn(LATE);
     }
@@ -33,6 +33,8 @@ final class DeploymentOrder {
 
   /** Adds the problem to the store's statistics, unless they report a fault of the disk. */
   JsonObject addTo(JsonObject stats) {
-    return peer.storeMissed() && !stats.containsKey("problem") ? stats.put("problem", LATE) : stats;
+    return missed.getAsBoolean() && !stats.containsKey("problem")
+        ? stats.put("problem", LATE)
+        : stats;
   }
 }

@@ -1,19 +1,15 @@
 package io.gossip.storage;
 
 import io.gossip.bus.Addresses;
-import io.gossip.bus.FailureCode;
 import io.gossip.bus.HistoryNote;
 import io.gossip.bus.LocalBus;
 import io.gossip.bus.Requests;
-import io.gossip.bus.internal.Monitoring;
+import io.gossip.bus.internal.Contexts;
+import io.gossip.bus.internal.LocalMember;
 import io.gossip.bus.internal.SetupAddresses;
 import io.vertx.core.Future;
-import io.vertx.core.Promise;
 import io.vertx.core.VerticleBase;
 import io.vertx.core.eventbus.MessageConsumer;
-import io.vertx.core.eventbus.ReplyException;
-import io.vertx.core.internal.ContextInternal;
-import io.vertx.core.internal.VertxInternal;
 import io.vertx.core.json.JsonObject;
 import java.util.ArrayList;
 import java.util.List;
@@ -21,21 +17,18 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 
 /**
- * Remembers a peer's name, incarnations, other peers and history. Deploy it before the peer and
- * undeploy it after, so that it hears the first event and the last; {@code vertx.close()}, which
- * stops everything at once, keeps the last ones too. Options come from {@code config()} (see {@link
- * StorageOptions}) or the constructor.
+ * Persists a peer's identity, members, state and history, by default in SQLite. Deploy it before
+ * the peer and undeploy it after, so that it receives all events. {@code vertx.close()} keeps this
+ * order by itself. The {@link StorageOptions} come from {@code config()} or the constructor.
  *
- * <p>Fails to start only if the options are wrong, a library is missing, or the file belongs to
- * another peer or to somebody else, whose files are never changed. With a broken disk it starts all
- * the same, keeps things in memory until the disk is well, and says so in the log and in its
- * answers.
+ * <p>It fails to start only if the options are wrong, a library is missing, or the file belongs to
+ * another peer or program. Such a file is never changed. While the disk fails, it keeps its data in
+ * memory, and reports this in the log and in its replies.
  */
 public final class StorageVerticle extends VerticleBase {
   private static final long PRUNE_MILLIS = 3_600_000;
   private static final long LOOK_MILLIS = 5_000;
-  private static final long LAST_WORD_MILLIS = 10_000;
-  private static final long LAST_WORD_PAUSE_MILLIS = 20;
+  private static final long PEER_END_MILLIS = 10_000;
 
   private final LongSupplier clock;
   private StorageOptions options;
@@ -65,42 +58,25 @@ public final class StorageVerticle extends VerticleBase {
       options = new StorageOptions(config());
     }
     RequiredLibraries.check(options.getKind());
-    ContextInternal here = (ContextInternal) context;
-    Promise<Keeper> opened = here.promise();
-    // Vert.x does not stop a verticle that it undeploys while it starts, but ends its context.
-    if (!here.closeFuture()
-        .add(end -> opened.future().transform((ready, no) -> stopOnce()).onComplete(end))) {
+    if (Contexts.ended(context)) {
       return Future.failedFuture("the store was closed during startup");
     }
-    new StoreOpener(vertx, options)
-        .open()
-        .onSuccess(store -> audit = new AuditKeeper(store.store()))
-        .compose(this::keeper)
-        .onSuccess(this::serve)
-        .onComplete(opened);
-    Promise<Void> started = here.promise();
-    opened
-        .future()
-        .onComplete(
-            ready -> {
-              if (!closing() && !here.closeFuture().isClosed()) { // else nobody waits any longer
-                started.handle(ready.mapEmpty());
-              }
-            });
-    return started.future();
+    Future<Keeper> opened =
+        new StoreOpener(vertx, options)
+            .open()
+            .onSuccess(store -> audit = new AuditKeeper(store.store()))
+            .compose(this::keeper)
+            .onSuccess(this::serve);
+    // Vert.x does not call stop on a verticle that is still starting.
+    Contexts.onUndeploy(context, () -> Contexts.after(context, opened).transform(result -> stop()));
+    return Contexts.unlessEnded(context, opened);
   }
 
   @Override
   public Future<?> stop() {
-    return stopOnce();
-  }
-
-  private Future<Void> stopOnce() {
     if (stopped == null) {
       stopped =
-          (closing() && keeper != null && keeper.hasServed()
-                  ? lastWord(System.nanoTime())
-                  : Future.<Void>succeededFuture())
+          lastEvent()
               .transform((heard, no) -> unregister())
               .transform((done, no) -> audit == null ? Future.succeededFuture() : audit.flush())
               .transform((done, no) -> keeper == null ? Future.succeededFuture() : keeper.stop());
@@ -108,32 +84,20 @@ public final class StorageVerticle extends VerticleBase {
     return stopped;
   }
 
-  /** Whether all of Vert.x ends, so that the peer is being stopped at this moment, too. */
-  private boolean closing() {
-    return ((VertxInternal) vertx).closeFuture().isClosed();
+  /** A closing Vert.x stops all verticles at once, while the peer has yet to publish its leave. */
+  private Future<Void> lastEvent() {
+    return Contexts.closing(vertx) && keeper != null && keeper.hasServed()
+        ? Contexts.after(context, member().peerEnded())
+            .timeout(PEER_END_MILLIS, TimeUnit.MILLISECONDS)
+        : Future.succeededFuture();
+  }
+
+  private LocalMember member() {
+    return LocalMember.of(vertx, options.getAddress());
   }
 
   private Future<Void> unregister() {
     return Future.join(consumers.stream().map(MessageConsumer::unregister).toList()).mapEmpty();
-  }
-
-  /** Hears the peer until it has ended, or for too long: its leave is the last of its events. */
-  private Future<Void> lastWord(long began) {
-    String peer = new Addresses(options.getAddress()).list();
-    return new LocalBus(vertx)
-        .request(peer, new JsonObject(), LAST_WORD_MILLIS)
-        .transform(
-            (list, problem) ->
-                ended(problem)
-                        || System.nanoTime() - began
-                            > TimeUnit.MILLISECONDS.toNanos(LAST_WORD_MILLIS)
-                    ? Future.succeededFuture()
-                    : vertx.timer(LAST_WORD_PAUSE_MILLIS).compose(due -> lastWord(began)));
-  }
-
-  private static boolean ended(Throwable problem) {
-    return problem instanceof ReplyException failure
-        && failure.failureCode() == FailureCode.NOT_STARTED.code();
   }
 
   private Future<Keeper> keeper(StoreOpener.Opened opened) {
@@ -151,7 +115,7 @@ public final class StorageVerticle extends VerticleBase {
     Addresses addresses = new Addresses(options.getAddress());
     SetupAddresses setup = new SetupAddresses(addresses.prefix());
     LocalBus bus = new LocalBus(vertx);
-    DeploymentOrder order = new DeploymentOrder(Monitoring.of(vertx, addresses.prefix()));
+    DeploymentOrder order = new DeploymentOrder(() -> member().monitoring().storeMissed());
     consumers = new ArrayList<>(HistoryNote.listen(bus, addresses, clock, ready::noted));
     consumers.addAll(
         List.of(

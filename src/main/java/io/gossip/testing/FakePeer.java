@@ -36,9 +36,11 @@ import io.gossip.bus.TalkRequests;
 import io.gossip.bus.Testimony;
 import io.gossip.bus.WatchesAnswer;
 import io.gossip.bus.internal.KeyedRosters;
+import io.gossip.bus.internal.LocalMember;
 import io.gossip.bus.internal.Operation;
-import io.gossip.bus.internal.PeerLifecycle;
 import io.gossip.bus.internal.ServiceStats;
+import io.gossip.bus.internal.Shutdown.PeerSteps;
+import io.gossip.bus.internal.Shutdown.Reason;
 import io.gossip.bus.internal.SingletonMarker;
 import io.gossip.member.Bytes;
 import io.gossip.member.GoExpression;
@@ -122,13 +124,17 @@ final class FakePeer {
     this.state = new FakeState(entry -> bus.publish(addresses.state(), entry));
     this.raft = new FakeRaft(self, bus, addresses);
     this.keyed = new FakeKeyed(this, vertx, members, state, raft);
-    this.withdrawCalls = keyed.publish(vertx, addresses.prefix());
+    this.withdrawCalls = member().useCalls(keyed);
     for (Operation operation : Operation.values()) {
       Function<Object, Future<JsonObject>> handler = handler(operation);
       if (handler != null) {
         served.add(bus.serve(operation.address(addresses.prefix()), handler));
       }
     }
+  }
+
+  private LocalMember member() {
+    return LocalMember.of(vertx, addresses.prefix());
   }
 
   /** Returns {@code null} for the operations of the store, which a fake cluster does not have. */
@@ -139,8 +145,9 @@ final class FakePeer {
       case LEAVE ->
           body -> {
             Requests.empty(body);
-            return PeerLifecycle.of(vertx, addresses.prefix())
-                .leave(() -> Future.succeededFuture(locked(this::leave)));
+            PeerSteps steps =
+                new PeerSteps(() -> Future.succeededFuture(locked(this::leave)).mapEmpty());
+            return member().stop(vertx, Reason.LEAVE, steps).map(new JsonObject());
           };
       case REJOIN -> atomic(body -> nothing(body, this::rejoin));
       case AWAY -> atomic(this::away);
@@ -384,7 +391,7 @@ final class FakePeer {
             .put("histograms", new JsonObject())
             .put("agreement", agreement());
     raft.addTo(stats);
-    return ServiceStats.addTo(stats, vertx, addresses.prefix());
+    return ServiceStats.addTo(stats, member());
   }
 
   FakeRaft raft() {

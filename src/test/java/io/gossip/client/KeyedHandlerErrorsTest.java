@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.gossip.bus.FailureCode;
-import io.gossip.bus.internal.Monitoring;
+import io.gossip.bus.internal.LocalMember;
 import io.gossip.calls.CallKind;
 import io.gossip.calls.CallSeries.Totals;
 import io.gossip.node.LoopbackPeers;
@@ -33,7 +33,7 @@ class KeyedHandlerErrorsTest {
 
     assertThrows(KeyedException.class, () -> await(carts.request("cart", "item")));
 
-    assertThat(Monitoring.of(peers.vertx(), "a").calls().totals())
+    assertThat(LocalMember.of(peers.vertx(), "a").monitoring().calls().totals())
         .filteredOn(totals -> totals.kind() == CallKind.KEYED_HANDLER)
         .map(Totals::failed)
         .containsExactly(failures);

@@ -15,6 +15,7 @@ import io.gossip.OnNewestVertx;
 import io.gossip.Slow;
 import io.gossip.bus.FailureCode;
 import io.gossip.bus.internal.KeyedStats;
+import io.gossip.bus.internal.LocalMember;
 import io.gossip.client.KeyedException.Outcome;
 import io.gossip.member.Member;
 import io.gossip.node.Waiting;
@@ -89,7 +90,7 @@ class KeyedServiceTest {
   }
 
   private KeyedStats stats() {
-    return KeyedStats.of(vertx, "gossip").get(0);
+    return KeyedStats.of(LocalMember.of(vertx, "gossip")).get(0);
   }
 
   private static void assertFails(Future<?> request, Outcome outcome, int code, String text) {

@@ -1,7 +1,5 @@
 package io.gossip.node;
 
-import static io.gossip.bus.SampleMembers.event;
-import static io.gossip.bus.SampleMembers.plain;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.gossip.bus.Addresses;
@@ -9,16 +7,12 @@ import io.gossip.bus.ClusterMessage;
 import io.gossip.bus.EventHeard;
 import io.gossip.bus.ForeignTraffic;
 import io.gossip.bus.LocalBus;
-import io.gossip.bus.MemberJson;
 import io.gossip.bus.MessageHeard;
 import io.gossip.bus.NameConflict;
 import io.gossip.bus.PartitionJson;
 import io.gossip.bus.StateJson;
 import io.gossip.member.Bytes;
 import io.gossip.member.MemberAddress;
-import io.gossip.member.MemberEvent;
-import io.gossip.member.MemberEventType;
-import io.gossip.member.MemberState;
 import io.gossip.member.PartitionNews;
 import io.gossip.member.StateEntry;
 import io.gossip.member.StateVersion;
@@ -41,7 +35,16 @@ class BusListenerTest {
 
   private final Vertx vertx = Vertx.vertx();
   private final LocalBus bus = new LocalBus(vertx);
-  private final BusListener listener = new BusListener(bus, Addresses.DEFAULT);
+  private final AtomicLong nanos = new AtomicLong();
+  private final GossipNode node =
+      new GossipNode(
+          vertx,
+          LoopbackPeers.quick("a"),
+          event -> {},
+          UserState.NONE,
+          new MonotonicClock(() -> 7_000, nanos::get),
+          new GossipVerticle.SocketAndTimer(vertx));
+  private final BusListener listener = new BusListener(bus, Addresses.DEFAULT, node);
 
   @AfterEach
   void close() throws Exception {
@@ -63,13 +66,9 @@ class BusListenerTest {
 
   @Test
   void eachKindOfEventHasItsAddress() throws Exception {
-    List<JsonObject> members = heard(Addresses.DEFAULT.members());
     List<JsonObject> events = heard(Addresses.DEFAULT.events());
     List<JsonObject> partitions = heard(Addresses.DEFAULT.partition());
     List<JsonObject> foreign = heard(Addresses.DEFAULT.foreign());
-    MemberEvent joined = event("r", 1, MemberEventType.JOIN, plain("b", MemberState.ALIVE, 1));
-    listener.changed(joined);
-    assertHeard(members, MemberJson.encode(joined));
     EventHeard deployed = new EventHeard("deploy", Bytes.ofText("1"), 5, false);
     listener.event(deployed);
     assertHeard(events, deployed.toJson());
@@ -98,16 +97,6 @@ class BusListenerTest {
   /** Two members with one name cause a conflict with each packet. */
   @Test
   void aNameConflictIsPublishedOnceASecond() throws Exception {
-    AtomicLong nanos = new AtomicLong();
-    MonotonicClock clock = new MonotonicClock(() -> 7_000, nanos::get);
-    listener.answerThrough(
-        new GossipNode(
-            vertx,
-            LoopbackPeers.quick("a"),
-            event -> {},
-            UserState.NONE,
-            clock,
-            new GossipVerticle.SocketAndTimer(vertx)));
     List<JsonObject> conflicts = heard(Addresses.DEFAULT.conflict());
     listener.conflicted("b", THERE, RIVAL);
     nanos.set(TimeUnit.MILLISECONDS.toNanos(999));

@@ -16,8 +16,7 @@ import io.gossip.bus.LocalBus;
 import io.gossip.bus.NotDeliveredException;
 import io.gossip.bus.QueryAnswers;
 import io.gossip.bus.SharedDataEvent;
-import io.gossip.bus.internal.MemberCalls;
-import io.gossip.bus.internal.PeerLifecycle;
+import io.gossip.bus.internal.LocalMember;
 import io.gossip.client.GossipClient;
 import io.gossip.member.Bytes;
 import io.gossip.member.StateEntry;
@@ -130,12 +129,12 @@ class BusServiceTest {
 
   @Test
   void servicesFindThePeerOnlyWhileItIsDeployed() throws Exception {
-    assertSame(peer.node().calls(), MemberCalls.of(peers.vertx(), "a"));
+    assertSame(peer.node().calls(), LocalMember.of(peers.vertx(), "a").calls());
     await(peer.node().close());
-    assertThatThrownBy(() -> await(PeerLifecycle.of(peers.vertx(), "a").joined()))
+    assertThatThrownBy(() -> await(LocalMember.of(peers.vertx(), "a").joined()))
         .hasMessage("the peer is not running");
     await(peers.vertx().undeploy(peer.deploymentID()));
-    assertNull(MemberCalls.of(peers.vertx(), "a"));
+    assertNull(LocalMember.of(peers.vertx(), "a").calls());
   }
 
   private Future<QueryAnswers.Response> request(String name) {

@@ -58,6 +58,7 @@ final class LonePeer {
         options,
         options.toProtocolConfig(),
         new NodeKeys(Keyring.off(), null),
+        new PresentMembers(),
         List.of(listener),
         UserState.NONE);
   }

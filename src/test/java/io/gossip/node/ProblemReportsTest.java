@@ -28,7 +28,8 @@ import org.junit.jupiter.api.Test;
 class ProblemReportsTest {
   private final Monitoring monitoring = new Monitoring(() -> 0);
   private final List<Bytes> published = new ArrayList<>();
-  private final ProblemReports reports = new ProblemReports(monitoring, this::publish);
+  private final PresentMembers present = new PresentMembers();
+  private final ProblemReports reports = new ProblemReports(monitoring, present, this::publish);
   private List<Problem> own = List.of();
   private boolean writable = true;
 
@@ -44,8 +45,10 @@ class ProblemReportsTest {
 
   private void see(Member member) {
     MemberCounts counts = MemberCounts.of(List.of(member));
-    reports.changed(
-        new MemberEvent("run", 1, 0, MemberEventType.UPDATE, member, counts, "", Evidence.NONE));
+    MemberEvent event =
+        new MemberEvent("run", 1, 0, MemberEventType.UPDATE, member, counts, "", Evidence.NONE);
+    present.changed(event);
+    reports.changed(event);
   }
 
   private void receive(String member, String value) {

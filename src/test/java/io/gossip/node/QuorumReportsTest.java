@@ -30,9 +30,11 @@ class QuorumReportsTest {
 
   private final List<Recovery> events = new ArrayList<>();
   private final List<String> dataEvents = new ArrayList<>();
+  private final PresentMembers present = new PresentMembers();
   private final QuorumReports reports =
       new QuorumReports(
           () -> STARTED_AT,
+          present,
           new NodeListener() {
             @Override
             public void changed(MemberEvent event) {}
@@ -82,8 +84,10 @@ class QuorumReportsTest {
   }
 
   private void member(String name, MemberState state) {
-    reports.changed(
-        SampleMembers.event("r", 1, MemberEventType.UPDATE, SampleMembers.plain(name, state, 1)));
+    MemberEvent event =
+        SampleMembers.event("r", 1, MemberEventType.UPDATE, SampleMembers.plain(name, state, 1));
+    present.changed(event);
+    reports.changed(event);
   }
 
   private void conflict(String owner, long size) {

@@ -24,7 +24,8 @@ import java.util.OptionalLong;
 import org.junit.jupiter.api.Test;
 
 class QuorumStatusReportsTest {
-  private final QuorumReports reports = new QuorumReports(() -> 1_000, event -> {});
+  private final PresentMembers present = new PresentMembers();
+  private final QuorumReports reports = new QuorumReports(() -> 1_000, present, event -> {});
 
   @Test
   void theQuorumIsAvailableWhileAPresentMemberAnnouncesVoters() {
@@ -102,8 +103,10 @@ class QuorumStatusReportsTest {
             self,
             new GossipOptions().toDialect(),
             MemberDetails.NONE);
-    reports.changed(
+    MemberEvent event =
         new MemberEvent(
-            "run", 1, 1_000, MemberEventType.UPDATE, member, MemberCounts.of(List.of(member)), ""));
+            "run", 1, 1_000, MemberEventType.UPDATE, member, MemberCounts.of(List.of(member)), "");
+    present.changed(event);
+    reports.changed(event);
   }
 }

@@ -42,8 +42,7 @@ class RequestDeadlinesTest {
 
   @Test
   void aQueryHandlerLearnsTheRemainingTime() throws Exception {
-    BusListener listener = new BusListener(bus, Addresses.DEFAULT);
-    listener.answerThrough(node);
+    BusListener listener = new BusListener(bus, Addresses.DEFAULT, node);
     listener.asked(new IncomingQuery(1, "job", Bytes.EMPTY, "a", ManualNode.START_MILLIS + 20_000));
     assertEquals(20_000, remainingMillis());
   }

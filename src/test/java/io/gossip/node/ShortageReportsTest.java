@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.gossip.Slow;
 import io.gossip.bus.internal.DataProblems;
 import io.gossip.bus.internal.DataReport;
-import io.gossip.bus.internal.Monitoring;
+import io.gossip.bus.internal.LocalMember;
 import io.gossip.health.Finding;
 import io.gossip.health.Health;
 import io.gossip.health.Observation;
@@ -43,12 +43,14 @@ class ShortageReportsTest {
     Problem disk = problem(DataProblems.DISK_SLOW, "Use a faster disk.");
     Bytes report = Bytes.ofText(new DataReport(List.of(disk), false).toJson().encode());
     b.node().state().setAll(Map.of(DataReport.KEY, report)).await(10, SECONDS);
-    Monitoring.of(peers.vertx(), "a")
+    LocalMember.of(peers.vertx(), "a")
+        .monitoring()
         .report(() -> List.of(problem("event-bus-unreachable", "Allow TCP.")));
     assertThat(slowDisks(await("Use a faster disk.", "Allow TCP."))).isEqualTo(1);
 
     Runnable end =
-        Monitoring.of(peers.vertx(), "b")
+        LocalMember.of(peers.vertx(), "b")
+            .monitoring()
             .report(() -> List.of(problem("cpu-shortage", "Add CPUs.")));
     JsonObject explained = await("Add CPUs.", "Add CPUs.");
     assertThat(slowDisks(explained)).isZero();

@@ -18,6 +18,7 @@ import java.util.function.LongSupplier;
 /** The part of {@code gossip.stats} that health reads, for a peer without sockets. */
 public final class SimulatedStats {
   private final LongSupplier clock;
+  private final PresentMembers present = new PresentMembers();
   private final QuorumReports reports;
   private final ProblemReports problems;
 
@@ -25,14 +26,14 @@ public final class SimulatedStats {
   public SimulatedStats(
       Monitoring monitoring, LongSupplier clock, BiFunction<String, Bytes, Future<?>> writer) {
     this.clock = clock;
-    this.reports = new QuorumReports(clock, event -> {});
+    this.reports = new QuorumReports(clock, present, event -> {});
     this.problems =
-        new ProblemReports(monitoring, value -> writer.apply(ProblemReports.KEY, value));
+        new ProblemReports(monitoring, present, value -> writer.apply(ProblemReports.KEY, value));
   }
 
   /** They must receive all of the peer's events. */
   public List<NodeListener> listeners() {
-    return List.of(reports, problems);
+    return List.of(present, reports, problems);
   }
 
   /** Starts the periodic check of this member's problems. */

@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.gossip.Slow;
 import io.gossip.bus.Schemas;
 import io.gossip.bus.internal.KeyedAnnouncement;
+import io.gossip.bus.internal.LocalMember;
 import io.gossip.bus.internal.MemberCalls;
 import io.gossip.cli.Console;
 import io.gossip.client.Registration;
@@ -84,27 +85,29 @@ class ServiceActivityTest {
 
   /** Returns the members that the dashboard of a peer calls from now on. */
   private List<String> recordCalls(String peer) {
-    MemberCalls real = MemberCalls.of(peers.vertx(), peer);
+    MemberCalls real = LocalMember.of(peers.vertx(), peer).calls();
     List<String> members = new CopyOnWriteArrayList<>();
-    new MemberCalls() {
-      @Override
-      public Future<Bytes> call(String member, String endpoint, Bytes payload, long millis) {
-        members.add(member);
-        return real.call(member, endpoint, payload, millis);
-      }
+    MemberCalls recording =
+        new MemberCalls() {
+          @Override
+          public Future<Bytes> call(String member, String endpoint, Bytes payload, long millis) {
+            members.add(member);
+            return real.call(member, endpoint, payload, millis);
+          }
 
-      @Override
-      public Future<Bytes> relay(
-          String via, String member, String endpoint, Bytes payload, long millis) {
-        members.add(member);
-        return real.relay(via, member, endpoint, payload, millis);
-      }
+          @Override
+          public Future<Bytes> relay(
+              String via, String member, String endpoint, Bytes payload, long millis) {
+            members.add(member);
+            return real.relay(via, member, endpoint, payload, millis);
+          }
 
-      @Override
-      public Runnable serve(String endpoint, Endpoint handler) {
-        return real.serve(endpoint, handler);
-      }
-    }.publish(peers.vertx(), peer);
+          @Override
+          public Runnable serve(String endpoint, Endpoint handler) {
+            return real.serve(endpoint, handler);
+          }
+        };
+    LocalMember.of(peers.vertx(), peer).useCalls(recording);
     return members;
   }
 

@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gossip.Slow;
 import io.gossip.bus.Schemas;
-import io.gossip.bus.internal.Monitoring;
+import io.gossip.bus.internal.LocalMember;
 import io.gossip.cli.Console;
 import io.gossip.member.Problem;
 import io.gossip.node.LoopbackPeers;
@@ -84,7 +84,7 @@ class ServiceProblemsTest {
                 problem("keyed-requests", "no.server"),
                 problem("singleton", "basket"),
                 problem("requests", "basket")));
-    Monitoring.of(peers.vertx(), "b").report(() -> List.copyOf(problems));
+    LocalMember.of(peers.vertx(), "b").monitoring().report(() -> List.copyOf(problems));
 
     JsonObject services = read(site, "services", list -> list.contains("no.server"));
     Schemas.assertValid("services", services);

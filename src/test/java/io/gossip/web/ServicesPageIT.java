@@ -4,6 +4,7 @@ import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertTha
 import static io.gossip.Futures.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.gossip.bus.internal.LocalMember;
 import io.gossip.bus.internal.Monitoring;
 import io.gossip.calls.CallKind;
 import io.gossip.calls.CallSeries;
@@ -156,7 +157,7 @@ class ServicesPageIT extends InTheBrowser {
   void theOverviewRefreshesItsHeadlineWhenAServiceFails() throws Exception {
     peers.group("shop-1");
     serve(peers.client("shop-1"), "carts");
-    Monitoring monitoring = Monitoring.of(peers.vertx(), "shop-1");
+    Monitoring monitoring = LocalMember.of(peers.vertx(), "shop-1").monitoring();
     try (Dashboard dashboard = new Dashboard(chromium, Site.on(peers.vertx(), "shop-1"))) {
       // The event stream would also refresh the headline, only later. This stub only keeps the page
       // connected.
@@ -193,7 +194,7 @@ class ServicesPageIT extends InTheBrowser {
       serve(peers.client(member), "carts");
     }
     serve(peers.client("shop-1"), "orders");
-    Monitoring monitoring = Monitoring.of(peers.vertx(), "shop-2");
+    Monitoring monitoring = LocalMember.of(peers.vertx(), "shop-2").monitoring();
     CallSeries loads = monitoring.calls().series(CallKind.KEYED_LOAD, "carts");
     CallSeries requests = monitoring.calls().series(CallKind.KEYED_REQUEST, "stock");
     try (Dashboard dashboard = new Dashboard(chromium, Site.on(peers.vertx(), "shop-1"))) {

@@ -41,6 +41,11 @@ public final class Contexts {
     return context.deploymentID() == null ? () -> {} : add(resources(context), hook);
   }
 
+  /** Like {@link #onUndeploy}, and outside a deployment like {@link #onClose}. */
+  public static Runnable onEnd(Context context, Supplier<Future<?>> hook) {
+    return add(resources(context), hook);
+  }
+
   /**
    * Runs a hook when Vert.x is closed, or immediately if it already is. Vert.x waits for the hook
    * before it undeploys any verticle.
@@ -54,6 +59,28 @@ public final class Contexts {
   /** Whether the context belongs to a verticle that has stopped or failed to start. */
   public static boolean ended(Context context) {
     return context.deploymentID() != null && resources(context).isClosed();
+  }
+
+  /**
+   * Returns a start future that never completes once the verticle or Vert.x ends. Vert.x logs an
+   * error if a start that it has aborted completes later.
+   */
+  public static <T> Future<T> unlessEnded(Context verticle, Future<T> start) {
+    return start.transform(
+        result ->
+            ended(verticle) || closing(verticle.owner()) ? Promise.<T>promise().future() : start);
+  }
+
+  /** Succeeds on a context after a future has ended, behind the messages already queued there. */
+  public static Future<Void> after(Context context, Future<?> awaited) {
+    Promise<Void> done = ((ContextInternal) context).promise();
+    awaited.onComplete(ended -> context.runOnContext(done::complete));
+    return done.future();
+  }
+
+  /** Whether Vert.x has begun to close. */
+  public static boolean closing(Vertx vertx) {
+    return ((VertxInternal) vertx).closeFuture().isClosed();
   }
 
   /** Completes once a verticle's timers, consumers, servers and clients have been closed. */

@@ -4,14 +4,10 @@ import io.gossip.keyed.Conditions;
 import io.gossip.keyed.KeyedEndpoint;
 import io.gossip.keyed.KeyedMember;
 import io.gossip.keyed.Settings;
-import io.vertx.core.Vertx;
-import io.vertx.core.shareddata.LocalMap;
-import io.vertx.core.shareddata.Shareable;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.function.Supplier;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -38,12 +34,11 @@ public record KeyedStats(
     Conditions conditions,
     Map<String, Long> counters) {
 
-  private record Source(Supplier<KeyedStats> latest) implements Shareable {}
-
-  /** Returns the services that this member serves or sends to, by name. Thread-safe. */
-  public static List<KeyedStats> of(Vertx vertx, String prefix) {
-    return sources(vertx, prefix).values().stream()
-        .map(source -> source.latest.get())
+  /** Returns the services that a member serves or sends to, by name. Thread-safe. */
+  public static List<KeyedStats> of(LocalMember member) {
+    return member.services().stream()
+        .flatMap(services -> services.keyed.values().stream())
+        .map(LocalServices.Keyed::stats)
         .sorted(Comparator.comparing(KeyedStats::service))
         .toList();
   }
@@ -64,15 +59,5 @@ public record KeyedStats(
         endpoint.servers(),
         member.conditions(),
         endpoint.counters());
-  }
-
-  /** Adds a service for the rest of this Vert.x instance's life. */
-  public static void register(
-      Vertx vertx, String prefix, String service, Supplier<KeyedStats> latest) {
-    sources(vertx, prefix).put(service, new Source(latest));
-  }
-
-  private static LocalMap<String, Source> sources(Vertx vertx, String prefix) {
-    return vertx.sharedData().getLocalMap(KeyedStats.class.getName() + "." + prefix);
   }
 }

@@ -1,190 +1,89 @@
 package io.gossip.bus.internal;
 
-import io.gossip.calls.CallKind;
-import io.gossip.calls.CallRecorder;
-import io.gossip.calls.CallSeries;
-import io.gossip.isolation.JsonFormat;
+import io.gossip.bus.internal.Shutdown.PeerSteps;
+import io.gossip.bus.internal.Shutdown.Reason;
+import io.gossip.keyed.Departure;
 import io.gossip.keyed.KeyedMember;
-import io.gossip.member.Bytes;
 import io.gossip.singleton.Candidate;
 import io.vertx.core.Future;
-import io.vertx.core.Promise;
-import io.vertx.core.json.JsonObject;
-import java.util.ArrayList;
-import java.util.Comparator;
+import io.vertx.core.Vertx;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
-import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
-import java.util.function.Function;
-import java.util.function.LongSupplier;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Supplier;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 
-/**
- * Answers other members' questions about the keyed services and singletons of this one. It sends
- * nothing unless it is asked. Times travel as ages, because clocks differ. Thread-safe.
- */
+/** The part of a {@link LocalMember} that runs in one Vert.x instance. Thread-safe. */
 @NullMarked
-public final class LocalServices implements MemberCalls.Endpoint {
-  /** The name of the endpoint. Members of release 0.4.0 do not have it. */
-  public static final String ENDPOINT = "services";
+public final class LocalServices {
+  /** A keyed service. */
+  public interface Keyed {
+    /** Runs a task on the only thread that may use the {@link #member}. */
+    void run(Runnable task);
 
-  /** The number of busiest keys in a response. */
-  public static final int MAX_KEYS = 20;
+    KeyedMember member();
 
-  private static final List<CallKind> KEYED_KINDS =
-      List.of(
-          CallKind.KEYED_REQUEST,
-          CallKind.KEYED_HANDLER,
-          CallKind.KEYED_LOAD,
-          CallKind.KEYED_RELEASE,
-          CallKind.KEYED_TIMER);
+    KeyedStats stats();
 
-  private record Keyed(KeyedMember member, Executor thread) {
-    <T> Future<T> read(Function<KeyedMember, T> reader) {
-      Promise<T> result = Promise.promise();
-      thread.execute(() -> Future.succeededFuture(member).map(reader).onComplete(result));
-      return result.future();
-    }
+    /** Returns equal objects for one executor. */
+    Departure.Service departing(Executor callbacks);
   }
 
-  private final CallRecorder calls;
-  private final LongSupplier clock;
-  private final Map<String, Keyed> keyed = new ConcurrentHashMap<>();
-  private final Map<String, Candidate> singletons = new ConcurrentHashMap<>();
+  /** An offer to run a singleton. */
+  public interface Singleton {
+    /** Stops its instance, and stays out of the election until the given future completes. */
+    Future<Void> suspend(Future<?> until);
 
-  LocalServices(CallRecorder calls, LongSupplier clock) {
-    this.calls = calls;
-    this.clock = clock;
+    /** Stops its instance, and withdraws for good. */
+    Future<Void> end();
   }
 
-  /** Adds a keyed service, whose member is read only on the given thread. */
-  public void addKeyed(String service, KeyedMember member, Executor thread) {
-    keyed.put(service, new Keyed(member, thread));
+  /** Connects this instance to the cluster manager's peer, which is bound to this host and port. */
+  public record Relay(String host, int port, Supplier<Future<?>> release) {}
+
+  final Map<String, Keyed> keyed = new ConcurrentHashMap<>();
+  final Set<Singleton> singletons = ConcurrentHashMap.newKeySet();
+  final Map<String, Candidate> candidates = new ConcurrentHashMap<>();
+  private final Map<String, Integer> candidacies = new ConcurrentHashMap<>();
+  private final AtomicReference<@Nullable Relay> relay = new AtomicReference<>();
+
+  static LocalServices create(Vertx vertx) {
+    LocalServices services = new LocalServices();
+    PeerSteps none = new PeerSteps(Future::succeededFuture);
+    Contexts.onClose(vertx, () -> new Shutdown(vertx, Reason.CLOSE, List.of(services), none).run());
+    return services;
   }
 
-  /** Adds a singleton, and returns an action that removes it. */
-  public Runnable addSingleton(String name, Candidate candidate) {
-    singletons.put(name, candidate);
-    return () -> singletons.remove(name, candidate);
+  /** Returns a keyed service, which starts with its first use. */
+  public Keyed keyed(String name, Supplier<Keyed> start) {
+    return keyed.computeIfAbsent(name, first -> start.get());
   }
 
-  /** The request for the activity of all services, whose response holds no key. */
-  public static JsonObject activityRequest() {
-    return JsonObject.of("op", "activity");
+  /** Adds an offer, and returns an action that removes it. */
+  public Runnable addSingleton(Singleton offer) {
+    singletons.add(offer);
+    return () -> singletons.remove(offer);
   }
 
-  /** The request for the busiest keys of a service. */
-  public static JsonObject keysRequest(String service) {
-    return JsonObject.of("op", "keys", "service", service);
+  /** Lists the one candidate for a singleton, and returns an action that removes it. */
+  public Runnable addCandidate(String name, Candidate candidate) {
+    candidates.put(name, candidate);
+    return () -> candidates.remove(name, candidate);
   }
 
-  /** The request for the state of a key. The response is empty if the member does not have it. */
-  public static JsonObject locateRequest(String service, String key) {
-    return JsonObject.of("op", "locate", "service", service, "key", key);
+  /** Changes the number of elections for a task, and returns the new number. */
+  public int countCandidacies(String task, int change) {
+    Integer count =
+        candidacies.merge(
+            task, change, (before, added) -> before + added == 0 ? null : before + added);
+    return count == null ? 0 : count;
   }
 
-  @Override
-  public Future<Bytes> handle(String from, Bytes payload, long timeoutMillis) {
-    JsonObject request = JsonFormat.object(payload);
-    String op = request.getString("op", "");
-    Future<JsonObject> response =
-        switch (op) {
-          case "activity" -> activity();
-          case "keys" -> read(request, LocalServices::busiestKeys);
-          case "locate" -> read(request, member -> locate(member, request.getString("key", "")));
-          default ->
-              Future.failedFuture(
-                  new IllegalArgumentException("op must be activity, keys or locate, was " + op));
-        };
-    return response.map(json -> JsonFormat.bytes(json));
-  }
-
-  private Future<JsonObject> read(JsonObject request, Function<KeyedMember, JsonObject> reader) {
-    Keyed service = keyed.get(request.getString("service", ""));
-    return service == null ? Future.succeededFuture(new JsonObject()) : service.read(reader);
-  }
-
-  private Future<JsonObject> activity() {
-    List<Future<Map.Entry<String, JsonObject>>> reads = new ArrayList<>();
-    keyed.forEach(
-        (name, service) -> {
-          if (calls.find(CallKind.KEYED_REQUEST, name).isPresent()) {
-            reads.add(service.read(member -> Map.entry(name, activity(name, member))));
-          }
-        });
-    return Future.all(reads)
-        .map(
-            done -> {
-              JsonObject services = new JsonObject();
-              reads.forEach(read -> services.put(read.result().getKey(), read.result().getValue()));
-              JsonObject candidates = new JsonObject();
-              singletons.forEach((name, each) -> candidates.put(name, singleton(name, each)));
-              return JsonObject.of("keyed", services, "singletons", candidates);
-            });
-  }
-
-  private JsonObject activity(String service, KeyedMember member) {
-    JsonObject json =
-        KeyedFigures.encode(member.activity())
-            .put("activeKeys", member.endpoint().activeKeys())
-            .put("waiting", member.endpoint().waitingRequests())
-            .put("pending", member.endpoint().pendingRequests());
-    lastError(KEYED_KINDS, service).ifPresent(error -> json.put("lastError", error));
-    return json;
-  }
-
-  private JsonObject singleton(String name, Candidate candidate) {
-    long now = clock.getAsLong();
-    JsonObject json = new JsonObject();
-    candidate.runningSince().ifPresent(since -> json.put("runningMillis", now - since));
-    candidate
-        .lastMove()
-        .ifPresent(
-            move ->
-                json.put(
-                    "lastMove",
-                    new JsonObject()
-                        .put("ageMillis", now - move.at())
-                        .put("from", move.from())
-                        .put("to", move.to())
-                        .put("reason", move.reason().name().toLowerCase(Locale.ROOT))));
-    lastError(List.of(CallKind.SINGLETON_START), name)
-        .ifPresent(error -> json.put("lastError", error));
-    return json;
-  }
-
-  /** Only the text of a cause may leave this member: its detail can quote a key. */
-  private Optional<JsonObject> lastError(List<CallKind> kinds, String subject) {
-    return kinds.stream()
-        .flatMap(kind -> calls.find(kind, subject).flatMap(CallSeries::lastFailure).stream())
-        .max(Comparator.comparingLong(CallSeries.LastFailure::at))
-        .map(
-            last ->
-                new JsonObject()
-                    .put("ageMillis", clock.getAsLong() - last.at())
-                    .put("kind", last.kind().text().replaceFirst("\\w+-", ""))
-                    .put("text", last.cause().text()));
-  }
-
-  private static JsonObject busiestKeys(KeyedMember member) {
-    Map<String, Double> rates = member.keyRates();
-    JsonObject busiest = new JsonObject();
-    rates.entrySet().stream()
-        .sorted(Map.Entry.<String, Double>comparingByValue().reversed())
-        .limit(MAX_KEYS)
-        .forEach(each -> busiest.put(each.getKey(), each.getValue()));
-    double total = rates.values().stream().mapToDouble(Double::doubleValue).sum();
-    return JsonObject.of("rate", total, "keys", busiest);
-  }
-
-  private static JsonObject locate(KeyedMember member, String key) {
-    return member
-        .endpoint()
-        .stateOf(key)
-        .map(found -> JsonObject.of("state", found.state(), "waiting", found.waiting()))
-        .orElseGet(JsonObject::new);
+  public AtomicReference<@Nullable Relay> relay() {
+    return relay;
   }
 }

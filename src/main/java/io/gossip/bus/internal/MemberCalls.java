@@ -2,11 +2,7 @@ package io.gossip.bus.internal;
 
 import io.gossip.member.Bytes;
 import io.vertx.core.Future;
-import io.vertx.core.Vertx;
-import io.vertx.core.shareddata.LocalMap;
-import io.vertx.core.shareddata.Shareable;
 import org.jspecify.annotations.NullMarked;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Binary requests between members, without a detour through the event bus. Thread-safe.
@@ -15,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  * pass anything but routing on to another context.
  */
 @NullMarked
-public interface MemberCalls extends Shareable {
+public interface MemberCalls {
   /** The maximum size of a request or a response, which leaves room for a caller's own headers. */
   int MAX_PAYLOAD_BYTES = 1_000_000;
 
@@ -58,20 +54,4 @@ public interface MemberCalls extends Shareable {
    * @throws IllegalStateException if the name is in use
    */
   Runnable serve(String endpoint, Endpoint handler);
-
-  /** Returns the calls of the peer with this address prefix, or null if none is deployed. */
-  static @Nullable MemberCalls of(Vertx vertx, String prefix) {
-    return registry(vertx).get(prefix);
-  }
-
-  /** Makes these calls available to {@link #of}, and returns an action that withdraws them. */
-  default Runnable publish(Vertx vertx, String prefix) {
-    LocalMap<String, MemberCalls> registry = registry(vertx);
-    registry.put(prefix, this);
-    return () -> registry.removeIfPresent(prefix, this);
-  }
-
-  private static LocalMap<String, MemberCalls> registry(Vertx vertx) {
-    return vertx.sharedData().getLocalMap(MemberCalls.class.getName());
-  }
 }

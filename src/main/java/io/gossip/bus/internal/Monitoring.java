@@ -5,9 +5,6 @@ import io.gossip.calls.CallRecorder;
 import io.gossip.keyed.SeedSearch;
 import io.gossip.keyed.Settings;
 import io.gossip.member.Problem;
-import io.vertx.core.Vertx;
-import io.vertx.core.shareddata.LocalMap;
-import io.vertx.core.shareddata.Shareable;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -19,14 +16,14 @@ import org.jspecify.annotations.NullMarked;
 
 /**
  * Where all layers of one member record their calls and report their problems. The peer logs and
- * publishes them. It outlasts redeployments of the peer. Thread-safe.
+ * publishes them. Thread-safe.
  */
 @NullMarked
-public final class Monitoring implements Shareable {
+public final class Monitoring {
   private final CallRecorder calls = new CallRecorder();
   private final List<Supplier<List<Problem>>> sources = new CopyOnWriteArrayList<>();
   private final LongSupplier clock;
-  private final LocalServices services;
+
   private volatile Shortages shortages = Shortages.NONE;
   private volatile boolean storeMissed;
   private volatile SeedSearch seedSearch = SeedSearch.NONE;
@@ -38,29 +35,10 @@ public final class Monitoring implements Shareable {
   /** Creates one with a clock of its own, in milliseconds. */
   public Monitoring(LongSupplier clock) {
     this.clock = clock;
-    this.services = new LocalServices(calls, clock);
-  }
-
-  /** Returns that of the peer with this address prefix, which need not be deployed yet. */
-  public static Monitoring of(Vertx vertx, String prefix) {
-    return registry(vertx).computeIfAbsent(prefix, first -> new Monitoring());
-  }
-
-  /** Makes this the result of {@link #of} in another Vert.x instance. */
-  public void shareWith(Vertx vertx, String prefix) {
-    registry(vertx).put(prefix, this);
-  }
-
-  private static LocalMap<String, Monitoring> registry(Vertx vertx) {
-    return vertx.sharedData().getLocalMap(Monitoring.class.getName());
   }
 
   public CallRecorder calls() {
     return calls;
-  }
-
-  public LocalServices services() {
-    return services;
   }
 
   /** The time for the {@link #calls}: {@link System#nanoTime} in milliseconds. */

@@ -1,28 +1,25 @@
 package io.gossip.bus.internal;
 
-import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonObject;
-import io.vertx.core.shareddata.LocalMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.NullMarked;
 
-/** The keyed services and singletons of one Vert.x instance in {@code gossip.stats}. */
+/** The keyed services and singletons of one member in {@code gossip.stats}. */
 @NullMarked
 public final class ServiceStats {
   private ServiceStats() {}
 
-  /** Whether each singleton for which this member is a candidate runs here, by name. */
-  public static LocalMap<String, Boolean> singletons(Vertx vertx, String prefix) {
-    return vertx.sharedData().getLocalMap(ServiceStats.class.getName() + "." + prefix);
-  }
-
   /** Adds the fields {@code keyed} and {@code singletons}, unless they would be empty. */
-  public static JsonObject addTo(JsonObject stats, Vertx vertx, String prefix) {
-    for (KeyedStats service : KeyedStats.of(vertx, prefix)) {
+  public static JsonObject addTo(JsonObject stats, LocalMember member) {
+    for (KeyedStats service : KeyedStats.of(member)) {
       addTo(stats, service);
     }
-    new TreeMap<>(singletons(vertx, prefix))
-        .forEach((name, running) -> field(stats, "singletons").put(name, running));
+    for (LocalServices services : member.services()) {
+      new TreeMap<>(services.candidates)
+          .forEach(
+              (name, each) ->
+                  field(stats, "singletons").put(name, each.deploymentID().isPresent()));
+    }
     return stats;
   }
 

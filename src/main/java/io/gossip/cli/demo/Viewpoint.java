@@ -4,6 +4,7 @@ import io.gossip.bus.Addresses;
 import io.gossip.bus.FailureCode;
 import io.gossip.bus.LocalBus;
 import io.gossip.bus.internal.HttpRoute;
+import io.gossip.bus.internal.LocalMember;
 import io.gossip.bus.internal.MemberCalls;
 import io.gossip.bus.internal.Operation;
 import io.gossip.member.Bytes;
@@ -49,7 +50,7 @@ final class Viewpoint implements MemberCalls {
       String address = operation.address(ADDRESSES.prefix());
       here.serve(address, body -> forward(there -> request(there, address, (JsonObject) body)));
     }
-    publish(vertx, ADDRESSES.prefix());
+    LocalMember.of(vertx, ADDRESSES.prefix()).useCalls(this);
   }
 
   void onChange(Runnable listener) {
@@ -145,7 +146,7 @@ final class Viewpoint implements MemberCalls {
   }
 
   private static MemberCalls callsOf(Vertx shown) {
-    MemberCalls calls = MemberCalls.of(shown, ADDRESSES.prefix());
+    MemberCalls calls = LocalMember.of(shown, ADDRESSES.prefix()).calls();
     if (calls == null) {
       throw unavailable();
     }

@@ -1,8 +1,7 @@
 package io.gossip.integration.cluster;
 
 import io.gossip.bus.VertxNode;
-import io.gossip.bus.internal.Monitoring;
-import io.gossip.bus.internal.PeerLifecycle;
+import io.gossip.bus.internal.LocalMember;
 import io.gossip.integration.cluster.eventbus.BusAddress;
 import io.gossip.integration.cluster.eventbus.BusMonitor;
 import io.gossip.integration.cluster.eventbus.BusProbe;
@@ -70,7 +69,7 @@ final class ClusterNode {
     this.raft = raft;
     this.peer = peer;
     this.nodes = nodes;
-    PeerLifecycle.of(peer.vertx(), peer.addresses().prefix()).fixName();
+    peer.localMember().markClustered();
     this.run = peer.node().run();
     this.id = VertxNode.id(peer.node().name(), run);
     this.own = new OwnRegistrations(peer.vertx(), id, run, nodes, peer::write);
@@ -86,7 +85,7 @@ final class ClusterNode {
       GossipClusterOptions options,
       List<Deployable> before,
       RegistrationListener selector,
-      Monitoring monitoring,
+      LocalMember member,
       @Nullable Transport transport) {
     CallbackThread callbacks = new CallbackThread("gossip-event-bus-callbacks");
     SelectorUpdates updates = new SelectorUpdates(selector, callbacks);
@@ -98,15 +97,15 @@ final class ClusterNode {
             raftPeer,
             nodes,
             options.toSettings(),
-            new MinorityWait(options.getTakeoverDelayMillis(), monitoring::seedSearch));
+            new MinorityWait(options.getTakeoverDelayMillis(), member.monitoring()::seedSearch));
     Routing routing = new Routing(nodes, options.getMaxAvoidedPercent());
     BusAddress address = new BusAddress();
-    BusMonitor monitor = new BusMonitor(nodes, monitoring);
+    BusMonitor monitor = new BusMonitor(nodes, member.monitoring());
     InnerPeer peer =
         new InnerPeer(
             options, List.of(routing, monitor, nodes, raftPeer, raft, address), transport);
     raftPeer.use(peer);
-    monitoring.shareWith(peer.vertx(), peer.addresses().prefix());
+    member.registerIn(peer.vertx(), peer.addresses().prefix());
     Future<ClusterNode> joined =
         openDirectory(peer, raft)
             .compose(opened -> peer.start(before))

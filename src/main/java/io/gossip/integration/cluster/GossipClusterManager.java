@@ -1,7 +1,10 @@
 package io.gossip.integration.cluster;
 
 import io.gossip.bus.internal.Contexts;
+import io.gossip.bus.internal.LocalMember;
 import io.gossip.bus.internal.Monitoring;
+import io.gossip.bus.internal.Shutdown.PeerSteps;
+import io.gossip.bus.internal.Shutdown.Reason;
 import io.gossip.integration.cluster.calls.ObservedCalls;
 import io.gossip.integration.cluster.eventbus.BusProbe;
 import io.gossip.integration.cluster.eventbus.BusTls;
@@ -72,7 +75,8 @@ public final class GossipClusterManager implements ClusterManager {
 
   private final @Nullable GossipClusterOptions given;
   private final List<Deployable> before = new ArrayList<>();
-  private final Monitoring monitoring = new Monitoring();
+  private final LocalMember member = new LocalMember();
+  private final Monitoring monitoring = member.monitoring();
   private final ObservedCalls calls = new ObservedCalls(monitoring.calls(), System::nanoTime);
   private volatile @Nullable Agreement agreement;
   private volatile @Nullable Transport peerTransport;
@@ -300,9 +304,9 @@ public final class GossipClusterManager implements ClusterManager {
   }
 
   private Future<ClusterNode> join(GossipClusterOptions options, RegistrationListener updated) {
-    monitoring.shareWith(
+    member.registerIn(
         Objects.requireNonNull(application, "init"), options.getGossip().getAddress());
-    return ClusterNode.join(options, before, updated, monitoring, peerTransport);
+    return ClusterNode.join(options, before, updated, member, peerTransport);
   }
 
   private GossipClusterOptions options() {
@@ -351,21 +355,25 @@ public final class GossipClusterManager implements ClusterManager {
     if (joined == null) {
       done.succeed();
     } else {
-      Agreement used = agreement;
-      ManagedRelay running = relay;
-      Future<Void> stopped = running == null ? Future.succeededFuture() : running.close();
-      // A custom agreement may throw here, especially if it was never started.
-      stopped
-          .transform(now -> used == null ? Future.succeededFuture() : used.leave())
-          .timeout(
-              HAND_OVER_MILLIS
-                  + (used instanceof RaftAgreement
-                      ? joined.peer().options().getHandoverMillis()
-                      : 0),
-              TimeUnit.MILLISECONDS)
-          .transform(any -> joined.leave())
-          .onComplete(done);
+      Vertx vertx = Objects.requireNonNull(application, "init");
+      // The event bus has closed, so the services of this instance can take no further step.
+      member.withdrawFrom(vertx, joined.peer().addresses().prefix());
+      PeerSteps steps =
+          new PeerSteps(() -> handOver(joined), joined::leave, Future::succeededFuture);
+      member.stop(vertx, Reason.UNDEPLOY, steps).onComplete(done);
     }
+  }
+
+  private Future<Void> handOver(ClusterNode joined) {
+    Agreement used = agreement;
+    ManagedRelay running = relay;
+    Future<Void> stopped = running == null ? Future.succeededFuture() : running.close();
+    long raftMillis =
+        used instanceof RaftAgreement ? joined.peer().options().getHandoverMillis() : 0;
+    // A custom agreement may throw here, especially if it was never started.
+    return stopped
+        .transform(now -> used == null ? Future.succeededFuture() : used.leave())
+        .timeout(HAND_OVER_MILLIS + raftMillis, TimeUnit.MILLISECONDS);
   }
 
   @Override
@@ -425,7 +433,7 @@ public final class GossipClusterManager implements ClusterManager {
 
   /** An application that closes right after its start interrupts these steps harmlessly. */
   private static void startFailed(Vertx vertx, String message, Throwable cause) {
-    if (!((VertxInternal) vertx).closeFuture().isClosed()) {
+    if (!Contexts.closing(vertx)) {
       LOG.error(message, cause);
     }
   }

@@ -6,10 +6,8 @@ import io.gossip.bus.LocalBus;
 import io.gossip.bus.Why;
 import io.gossip.bus.WhyRequest;
 import io.gossip.bus.internal.KeyedRosters;
-import io.gossip.bus.internal.MemberCalls;
+import io.gossip.bus.internal.LocalMember;
 import io.gossip.bus.internal.Operation;
-import io.gossip.bus.internal.PeerLifecycle;
-import io.gossip.bus.internal.ServiceStats;
 import io.gossip.integration.cluster.calls.ObservedCalls;
 import io.gossip.integration.cluster.eventbus.BusMonitor;
 import io.gossip.integration.cluster.eventbus.CallbackThread;
@@ -111,16 +109,11 @@ final class GossipRelay extends VerticleBase {
     }
     Handler<DeliveryContext<Object>> queries = sent -> answer(here, addresses.queries(""), sent);
     peer.vertx().eventBus().addOutboundInterceptor(queries);
-    PeerLifecycle application = PeerLifecycle.of(vertx, addresses.prefix());
-    Runnable removeLeaveHook =
-        PeerLifecycle.of(peer.vertx(), addresses.prefix()).beforeLeave(application::runHooks);
-    MemberCalls peerCalls = MemberCalls.of(peer.vertx(), addresses.prefix());
-    Runnable withdrawCalls =
-        peerCalls == null ? () -> {} : peerCalls.publish(vertx, addresses.prefix());
+    LocalMember member = peer.localMember();
+    member.registerIn(vertx, addresses.prefix());
     end =
         () -> {
-          withdrawCalls.run();
-          removeLeaveHook.run();
+          member.withdrawFrom(vertx, addresses.prefix());
           mandates.close();
           peer.vertx().eventBus().removeOutboundInterceptor(queries);
         };
@@ -155,13 +148,12 @@ final class GossipRelay extends VerticleBase {
         .onComplete(ended -> answers.forEach(MessageConsumer::unregister));
   }
 
-  /** Adds the status of shared data, the event bus and services, which the peer does not know. */
+  /** Adds the status of shared data and the event bus, which the peer does not know. */
   private Future<JsonObject> withVoting(
       Addresses of, String address, @Nullable Object body, JsonObject answer) {
     if (address.equals(of.stats())) {
       calls.addTo(answer);
       monitor.addTo(answer);
-      ServiceStats.addTo(answer, vertx, of.prefix());
     }
     if (agreement.get() instanceof RaftAgreement raft) {
       if (address.equals(of.stats())) {

@@ -1,7 +1,7 @@
 package io.gossip.web.api;
 
-import io.gossip.bus.internal.LocalServices;
 import io.gossip.bus.internal.MemberCalls;
+import io.gossip.bus.internal.ServicesEndpoint;
 import io.gossip.isolation.JsonFormat;
 import io.gossip.isolation.Workers;
 import io.gossip.member.Bytes;
@@ -20,7 +20,7 @@ import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The responses of the members' {@link LocalServices} to one question.
+ * The responses of the members' {@link ServicesEndpoint} to one question.
  *
  * @param silent the members that are unreachable, too slow or too old to respond
  */
@@ -45,7 +45,7 @@ record MemberAnswers(SortedMap<String, JsonObject> byMember, List<String> silent
           member,
           calls == null
               ? Future.failedFuture("this peer cannot call other members")
-              : calls.call(member, LocalServices.ENDPOINT, payload, TIMEOUT_MILLIS));
+              : calls.call(member, ServicesEndpoint.ENDPOINT, payload, TIMEOUT_MILLIS));
     }
     // The calls complete on the peer's event loop, which must not parse their responses.
     Context caller = vertx.getOrCreateContext();

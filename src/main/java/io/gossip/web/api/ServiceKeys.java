@@ -2,7 +2,7 @@ package io.gossip.web.api;
 
 import io.gossip.bus.FailureCode;
 import io.gossip.bus.internal.KeyedAnnouncement;
-import io.gossip.bus.internal.LocalServices;
+import io.gossip.bus.internal.ServicesEndpoint;
 import io.gossip.member.Bytes;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
@@ -52,7 +52,7 @@ final class ServiceKeys {
     }
     all.sort(Comparator.comparingDouble(Busy::rate).reversed().thenComparing(Busy::key));
     JsonArray keys = new JsonArray();
-    for (Busy each : all.subList(0, Math.min(all.size(), LocalServices.MAX_KEYS))) {
+    for (Busy each : all.subList(0, Math.min(all.size(), ServicesEndpoint.MAX_KEYS))) {
       keys.add(
           new JsonObject()
               .put("key", each.key)

@@ -2,9 +2,9 @@ package io.gossip.web.api;
 
 import io.gossip.bus.FailureCode;
 import io.gossip.bus.internal.KeyedAnnouncement;
-import io.gossip.bus.internal.LocalServices;
-import io.gossip.bus.internal.MemberCalls;
+import io.gossip.bus.internal.LocalMember;
 import io.gossip.bus.internal.Operation;
+import io.gossip.bus.internal.ServicesEndpoint;
 import io.gossip.isolation.UserJson;
 import io.gossip.isolation.Workers;
 import io.gossip.web.http.CoalescedResponses;
@@ -73,7 +73,7 @@ public final class ServiceRoutes {
     // Callers do not announce themselves, so all peers are asked. That continues after the last
     // server has gone, for as long as calls are reported.
     List<String> members = list.peers(called || list.hasKeyed());
-    return ask(members, LocalServices.activityRequest())
+    return ask(members, ServicesEndpoint.activityRequest())
         .compose(
             answers ->
                 onWorker(() -> new ServiceActivity(answers, System.currentTimeMillis()))
@@ -106,7 +106,7 @@ public final class ServiceRoutes {
         .compose(
             servers -> {
               String name = servers.get(0).service();
-              return ask(ServiceKeys.names(servers), LocalServices.keysRequest(name))
+              return ask(ServiceKeys.names(servers), ServicesEndpoint.keysRequest(name))
                   .map(answers -> ServiceKeys.busiest(name, answers));
             });
   }
@@ -124,7 +124,7 @@ public final class ServiceRoutes {
             servers -> {
               String name = servers.get(0).service();
               List<KeyedAnnouncement> ranked = KeyedAnnouncement.ranked(servers, key);
-              return ask(ServiceKeys.names(ranked), LocalServices.locateRequest(name, key))
+              return ask(ServiceKeys.names(ranked), ServicesEndpoint.locateRequest(name, key))
                   .map(answers -> ServiceKeys.location(key, ranked, answers));
             });
   }
@@ -153,7 +153,7 @@ public final class ServiceRoutes {
   }
 
   private Future<MemberAnswers> ask(Collection<String> members, JsonObject request) {
-    return MemberAnswers.ask(vertx, MemberCalls.of(vertx, prefix), members, request);
+    return MemberAnswers.ask(vertx, LocalMember.of(vertx, prefix).calls(), members, request);
   }
 
   private <T> Future<T> onWorker(Callable<T> work) {

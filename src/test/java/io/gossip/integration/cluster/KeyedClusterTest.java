@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gossip.Slow;
 import io.gossip.bus.internal.KeyedStats;
+import io.gossip.bus.internal.LocalMember;
 import io.gossip.client.ActiveKey;
 import io.gossip.client.GossipClient;
 import io.gossip.client.KeyedOptions;
@@ -141,7 +142,7 @@ class KeyedClusterTest {
   }
 
   private static KeyedStats stats(Node node) {
-    return KeyedStats.of(node.vertx, "gossip").get(0);
+    return KeyedStats.of(LocalMember.of(node.vertx, "gossip")).get(0);
   }
 
   private void until(BooleanSupplier condition) throws Exception {

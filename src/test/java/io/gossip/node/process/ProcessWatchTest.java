@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
 import io.gossip.Slow;
+import io.gossip.bus.internal.LocalMember;
 import io.gossip.bus.internal.Monitoring;
 import io.gossip.member.Problem;
 import io.gossip.node.GossipVerticle;
@@ -58,7 +59,7 @@ class ProcessWatchTest {
   void aBlockedEventLoopIsReportedByEveryDeployedPeer() throws Exception {
     deploy("a");
     await(vertx.undeploy(deploy("undeployed")));
-    ProcessWatch.addEventLoops(vertx, Monitoring.of(vertx, "b"), "b");
+    ProcessWatch.addEventLoops(vertx, LocalMember.of(vertx, "b").monitoring(), "b");
     assertThat(blocked("a")).isEmpty();
     Semaphore release = new Semaphore(0);
     Vertx observer = Vertx.vertx();
@@ -90,7 +91,7 @@ class ProcessWatchTest {
   }
 
   private List<Problem> blocked(String name) {
-    return Monitoring.of(vertx, name).problems(name).stream()
+    return LocalMember.of(vertx, name).monitoring().problems(name).stream()
         .filter(problem -> problem.code().equals("event-loop-blocked"))
         .toList();
   }

@@ -4,6 +4,7 @@ import io.gossip.bus.Addresses;
 import io.gossip.bus.RecoverRequest;
 import io.gossip.bus.Recovery;
 import io.gossip.bus.VertxNode;
+import io.gossip.bus.internal.LocalMember;
 import io.gossip.integration.cluster.GossipClusterOptions;
 import io.gossip.isolation.PrivateVertx;
 import io.gossip.member.Bytes;
@@ -230,6 +231,10 @@ public final class InnerPeer {
 
   public void sharedDataAdmin(SharedDataAdmin admin) {
     peer.sharedDataAdmin(admin);
+  }
+
+  public LocalMember localMember() {
+    return LocalMember.of(vertx, addresses().prefix());
   }
 
   public GossipClusterOptions options() {

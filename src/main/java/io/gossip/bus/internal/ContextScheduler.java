@@ -1,4 +1,4 @@
-package io.gossip.client;
+package io.gossip.bus.internal;
 
 import io.gossip.keyed.Scheduler;
 import io.vertx.core.Vertx;
@@ -7,13 +7,13 @@ import org.jspecify.annotations.NullMarked;
 
 /** The system clock, and timers on the caller's context. */
 @NullMarked
-class ContextScheduler implements Scheduler {
+public class ContextScheduler implements Scheduler {
   @Override
   public long now() {
     return millis();
   }
 
-  static long millis() {
+  public static long millis() {
     return TimeUnit.NANOSECONDS.toMillis(System.nanoTime());
   }
 

@@ -1,0 +1,143 @@
+package io.gossip.bus.internal;
+
+import io.gossip.keyed.Arrival;
+import io.vertx.core.Future;
+import io.vertx.core.Promise;
+import io.vertx.core.Vertx;
+import io.vertx.core.shareddata.LocalMap;
+import io.vertx.core.shareddata.Shareable;
+import java.util.Collection;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Supplier;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Where the layers of one member meet: its peer, calls, services and monitoring. It outlasts
+ * redeployments of the peer. Look it up for each use, because a relay can connect a Vert.x instance
+ * to another member. Thread-safe.
+ */
+@NullMarked
+public final class LocalMember implements Shareable {
+  private record Peer(Supplier<Future<Void>> joined, Promise<Void> ended) {}
+
+  private final Monitoring monitoring = new Monitoring();
+  private final Map<Vertx, LocalServices> services = new ConcurrentHashMap<>();
+  private final AtomicReference<@Nullable Peer> peer = new AtomicReference<>();
+  private final AtomicReference<@Nullable MemberCalls> calls = new AtomicReference<>();
+  private volatile boolean clustered;
+
+  /** Returns the member with this address prefix, whether or not its peer is deployed. */
+  public static LocalMember of(Vertx vertx, String prefix) {
+    return registry(vertx).computeIfAbsent(prefix, first -> new LocalMember());
+  }
+
+  /** Returns the services of a Vert.x instance, which stay the same if its member changes. */
+  public static LocalServices servicesIn(Vertx vertx, String prefix) {
+    LocalServices known = of(vertx, prefix).services.get(vertx);
+    return known == null ? addServices(vertx, prefix) : known;
+  }
+
+  private static synchronized LocalServices addServices(Vertx vertx, String prefix) {
+    return of(vertx, prefix).services.computeIfAbsent(vertx, LocalServices::create);
+  }
+
+  /** Becomes the member of a Vert.x instance, and takes over the services of that instance. */
+  public void registerIn(Vertx vertx, String prefix) {
+    synchronized (LocalMember.class) {
+      LocalMember previous = registry(vertx).put(prefix, this);
+      if (previous != null && !previous.equals(this)) {
+        services.computeIfAbsent(vertx, previous.services::remove);
+      }
+    }
+  }
+
+  /** Leaves the services of a Vert.x instance to a new member, which has no peer yet. */
+  public void withdrawFrom(Vertx vertx, String prefix) {
+    if (equals(registry(vertx).get(prefix))) {
+      new LocalMember().registerIn(vertx, prefix);
+    }
+  }
+
+  private static LocalMap<String, LocalMember> registry(Vertx vertx) {
+    return vertx.sharedData().getLocalMap(LocalMember.class.getName());
+  }
+
+  public Monitoring monitoring() {
+    return monitoring;
+  }
+
+  /** Returns a live view of the services in all Vert.x instances. */
+  Collection<LocalServices> services() {
+    return services.values();
+  }
+
+  /** Returns the calls to other members, or null if no peer is deployed. */
+  public @Nullable MemberCalls calls() {
+    return calls.get();
+  }
+
+  /** Sets the {@link #calls}, and returns an action that withdraws them. */
+  public Runnable useCalls(MemberCalls offered) {
+    calls.set(offered);
+    return () -> calls.compareAndSet(offered, null);
+  }
+
+  /**
+   * Attaches a peer, unless the member already has one.
+   *
+   * @return an action that reports the end of the peer
+   */
+  public Optional<Runnable> attach(MemberCalls peerCalls, Supplier<Future<Void>> joined) {
+    Peer attached = new Peer(joined, Promise.promise());
+    if (!peer.compareAndSet(null, attached)) {
+      return Optional.empty();
+    }
+    Runnable withdrawCalls = useCalls(peerCalls);
+    return Optional.of(
+        () -> {
+          if (peer.compareAndSet(attached, null)) {
+            withdrawCalls.run();
+            monitoring.storeMissed(false);
+            attached.ended.complete();
+          }
+        });
+  }
+
+  /**
+   * Waits until the peer has joined its seeds, and holds the state that another member had after
+   * this call. Succeeds at once without a peer or seeds, or if the cluster manager has waited.
+   *
+   * @return fails if no seed responds in time or the peer stops. May complete on any thread
+   */
+  public Future<Void> joined() {
+    Peer current = peer.get();
+    return current == null || clustered
+        ? Future.succeededFuture()
+        : current.joined.get().timeout(Arrival.CATCH_UP_MILLIS, TimeUnit.MILLISECONDS);
+  }
+
+  /** Completes on any thread, once the peer has published its last event or if there is none. */
+  public Future<Void> peerEnded() {
+    Peer current = peer.get();
+    return current == null ? Future.succeededFuture() : current.ended.future();
+  }
+
+  public void markClustered() {
+    clustered = true;
+  }
+
+  /** Whether the cluster manager has joined, so that a node ID contains the peer's name. */
+  public boolean clustered() {
+    return clustered;
+  }
+
+  /** Runs the {@link Shutdown}, and fails only if its announcement does. */
+  public Future<Void> stop(Vertx vertx, Shutdown.Reason reason, Shutdown.PeerSteps steps) {
+    return new Shutdown(vertx, reason, services(), steps).run();
+  }
+}
