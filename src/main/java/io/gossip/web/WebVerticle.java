@@ -9,15 +9,13 @@ import io.gossip.web.tls.TlsFiles;
 import io.gossip.web.tls.TlsReload;
 import io.vertx.core.Future;
 import io.vertx.core.VerticleBase;
+import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpServer;
 import io.vertx.core.http.HttpServerOptions;
 import io.vertx.core.net.ServerSSLOptions;
 import io.vertx.core.net.SocketAddress;
-import io.vertx.ext.web.Route;
 import java.time.Clock;
-import java.util.List;
-import java.util.Optional;
-import java.util.function.Consumer;
+import java.util.function.BiFunction;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -39,12 +37,9 @@ public final class WebVerticle extends VerticleBase {
   private static final long BIND_RETRY_MILLIS = 50;
 
   private final WebOptions given;
-  private final Login.Lifetime sessions;
+  private final BiFunction<Vertx, WebOptions, Future<WebRoutes>> openRoutes;
   private final long certificateLookMillis;
-
-  /** Takes the lines of {@link Audit}; a test sets its own before the start. */
-  Consumer<String> audit = LoggerFactory.getLogger(Audit.LOGGER)::info;
-
+  private TlsFiles.Loaded tls;
   private WebRoutes routes;
   private HttpServer server;
   private PortClaim claim;
@@ -53,25 +48,21 @@ public final class WebVerticle extends VerticleBase {
 
   /** Creates a verticle that reads its options from the deployment configuration. */
   public WebVerticle() {
-    this.given = null;
-    this.sessions = Login.Lifetime.USUAL;
-    this.certificateLookMillis = CERTIFICATE_LOOK_MILLIS;
+    this(null, WebVerticle::defaultRoutes, CERTIFICATE_LOOK_MILLIS);
   }
 
   /** Creates a verticle with the given options. The deployment configuration is ignored. */
   public WebVerticle(WebOptions options) {
-    this(options, Login.Lifetime.USUAL);
+    this(new WebOptions(options), WebVerticle::defaultRoutes, CERTIFICATE_LOOK_MILLIS);
   }
 
-  /** With sessions that end earlier or later than usual. */
-  WebVerticle(WebOptions options, Login.Lifetime sessions) {
-    this(options, sessions, CERTIFICATE_LOOK_MILLIS);
-  }
-
-  /** The same, and another time between two looks at the files of the certificate. */
-  WebVerticle(WebOptions options, Login.Lifetime sessions, long certificateLookMillis) {
-    this.given = new WebOptions(options);
-    this.sessions = sessions;
+  /** Lets tests supply the routes and the interval between checks of the TLS files. */
+  WebVerticle(
+      WebOptions options,
+      BiFunction<Vertx, WebOptions, Future<WebRoutes>> openRoutes,
+      long certificateLookMillis) {
+    this.given = options;
+    this.openRoutes = openRoutes;
     this.certificateLookMillis = certificateLookMillis;
   }
 
@@ -81,17 +72,34 @@ public final class WebVerticle extends VerticleBase {
     WebOptions options = given == null ? new WebOptions(config()) : given;
     TlsFiles.checkTogether(options);
     Login.checkTogether(options);
-    return PortClaim.of(vertx, options)
-        .onSuccess(own -> claim = own)
-        .compose(
-            own ->
-                tls(options)
-                    .compose(tls -> serve(options, tls))
-                    .recover(
-                        problem -> {
-                          own.release();
-                          return Future.failedFuture(own.explained(problem));
-                        }));
+    return PortClaim.of(vertx, options).compose(own -> serve(options, own));
+  }
+
+  private Future<?> serve(WebOptions options, PortClaim own) {
+    claim = own;
+    return readTls(options)
+        .map(files -> tls = files)
+        .compose(files -> openRoutes.apply(vertx, options))
+        .map(opened -> routes = opened)
+        .compose(opened -> claim.exclusiveAddress(vertx, options.getPort()))
+        .compose(address -> listen(address, BIND_RETRIES))
+        .compose(listening -> started(options))
+        .recover(problem -> stop().transform(stopped -> Future.failedFuture(problem)));
+  }
+
+  /** Retries briefly: NIO releases a port shortly after its server reports that it has closed. */
+  private Future<HttpServer> listen(SocketAddress address, int retries) {
+    return vertx
+        .createHttpServer(serverOptions())
+        .requestHandler(routes.router())
+        .invalidRequestHandler(Problem::answerInvalid)
+        .listen(address)
+        .map(listening -> server = listening)
+        .recover(
+            problem ->
+                retries > 0 && PortClaim.isBindFailure(problem)
+                    ? vertx.timer(BIND_RETRY_MILLIS).compose(due -> listen(address, retries - 1))
+                    : Future.failedFuture(claim.explained(problem)));
   }
 
   @Override
@@ -136,87 +144,38 @@ public final class WebVerticle extends VerticleBase {
     return url() + routes.ownerToken().map(token -> "/#token=" + token).orElse("");
   }
 
-  /** How many are logged in. */
-  Future<Integer> sessions() {
-    return routes.sessionCount();
+  private static Future<WebRoutes> defaultRoutes(Vertx vertx, WebOptions options) {
+    return WebRoutes.open(
+        vertx, options, false, Login.Lifetime.USUAL, LoggerFactory.getLogger(Audit.LOGGER)::info);
   }
 
-  /** What is mounted, to be compared with {@link OpenApi}. */
-  List<Route> routes() {
-    return routes.router().getRoutes();
-  }
-
-  /** What HTTPS is served with; empty for HTTP. */
-  private Future<Optional<TlsFiles.Loaded>> tls(WebOptions options) {
+  /** The result is null for plain HTTP. */
+  private Future<TlsFiles.Loaded> readTls(WebOptions options) {
     return TlsFiles.wanted(options)
-        ? Workers.FILES.run(vertx, () -> Optional.of(new TlsFiles(options).read(vertx)))
-        : Future.succeededFuture(Optional.empty());
+        ? Workers.FILES.run(vertx, () -> new TlsFiles(options).read(vertx))
+        : Future.succeededFuture();
   }
 
-  private HttpServer server(Optional<TlsFiles.Loaded> tls) {
+  private HttpServerOptions serverOptions() {
     HttpServerOptions http = new HttpServerOptions().setIdleTimeout(IDLE_SECONDS);
-    if (tls.isEmpty()) {
-      return vertx.createHttpServer(http);
+    if (tls == null) {
+      return http;
     }
-    ServerSSLOptions files = tls.get().options();
-    http.setSsl(true)
+    ServerSSLOptions files = tls.options();
+    return http.setSsl(true)
         .setUseAlpn(files.isUseAlpn())
         .setKeyCertOptions(files.getKeyCertOptions())
         .setTrustOptions(files.getTrustOptions())
         .setClientAuth(files.getClientAuth());
-    return vertx.createHttpServer(http);
   }
 
-  /** Begins to look whether the files have changed. */
-  private void follow(WebOptions options, TlsFiles.Loaded served) {
-    TlsReload certificate =
-        new TlsReload(vertx, new TlsFiles(options), server, served, Clock.systemUTC());
-    certificate.start(certificateLookMillis);
-    routes.problems().watch(certificate);
-  }
-
-  private Future<Void> serve(WebOptions options, Optional<TlsFiles.Loaded> tls) {
-    return WebRoutes.open(vertx, options, false, sessions, audit)
-        .compose(
-            opened -> {
-              routes = opened;
-              return claim
-                  .exclusiveAddress(vertx, options.getPort())
-                  .compose(address -> listen(options, tls, address))
-                  .onFailure(problem -> opened.close());
-            });
-  }
-
-  private Future<Void> listen(
-      WebOptions options, Optional<TlsFiles.Loaded> tls, SocketAddress address) {
-    return bind(tls, address, BIND_RETRIES)
-        .onSuccess(listening -> listens(options, listening.actualPort()))
-        .onSuccess(listening -> tls.ifPresent(served -> follow(options, served)))
-        .compose(listening -> routes.writeOwnerToken(port).mapEmpty());
-  }
-
-  /** Retries briefly: NIO releases a port shortly after its server reports that it has closed. */
-  private Future<HttpServer> bind(
-      Optional<TlsFiles.Loaded> tls, SocketAddress address, int retries) {
-    server = server(tls);
-    return server
-        .requestHandler(routes.router())
-        .invalidRequestHandler(Problem::answerInvalid)
-        .listen(address)
-        .recover(
-            problem ->
-                retries > 0 && PortClaim.isBindFailure(problem)
-                    ? vertx.timer(BIND_RETRY_MILLIS).compose(due -> bind(tls, address, retries - 1))
-                    : Future.failedFuture(problem));
-  }
-
-  private void listens(WebOptions options, int actualPort) {
+  private Future<?> started(WebOptions options) {
     String host = options.getHost();
     boolean anywhere = host.equals("0.0.0.0") || host.equals("::");
-    port = actualPort;
-    claim.found(actualPort, options.getAddress());
+    port = server.actualPort();
+    claim.found(port, options.getAddress());
     String scheme = TlsFiles.wanted(options) ? "https://" : "http://";
-    url = scheme + new HostAndPort(anywhere ? "localhost" : host, actualPort);
+    url = scheme + new HostAndPort(anywhere ? "localhost" : host, port);
     if (options.getActions().equals("loopback")) {
       LOG.info(
           "Dashboard {} grants write access to all local clients, including remote"
@@ -226,5 +185,12 @@ public final class WebVerticle extends VerticleBase {
     } else {
       LOG.info("Dashboard is listening on {}, with actions set to {}", url, options.getActions());
     }
+    if (tls != null) {
+      TlsReload certificate =
+          new TlsReload(vertx, new TlsFiles(options), server, tls, Clock.systemUTC());
+      certificate.start(certificateLookMillis);
+      routes.problems().watch(certificate);
+    }
+    return routes.writeOwnerToken(port);
   }
 }

@@ -38,9 +38,7 @@ class AuditTest {
   private final FakePeer peer = new FakePeer(vertx, "gossip", "r");
 
   private Site site(WebOptions options) throws Exception {
-    WebVerticle verticle = new WebVerticle(options.setPort(0));
-    verticle.audit = lines::add;
-    return new Site(vertx, verticle);
+    return new Site(vertx, options.setPort(0), lines::add);
   }
 
   @AfterEach

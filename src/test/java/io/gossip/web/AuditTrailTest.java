@@ -102,7 +102,7 @@ class AuditTrailTest {
   void theDashboardHasASentenceForEachAction() throws Exception {
     Site site = new Site(vertx, options());
     Set<String> missing = new TreeSet<>();
-    for (Route route : site.verticle.routes()) {
+    for (Route route : site.routes()) {
       String path = String.valueOf(route.getPath());
       if (path.startsWith("/api/v1/") && route.methods().contains(HttpMethod.POST)) {
         String action = path.substring("/api/v1/".length());

@@ -63,9 +63,7 @@ class ExplainRouteTest {
     String token = "Bearer " + ApiToken.add(users, "rea", "reader", 0, Clock.systemUTC());
     WebOptions options = new WebOptions().setPort(0).setActions("off");
     List<String> audit = new CopyOnWriteArrayList<>();
-    WebVerticle verticle = new WebVerticle(options);
-    verticle.audit = audit::add;
-    Site open = new Site(vertx, verticle);
+    Site open = new Site(vertx, options, audit::add);
     assertExplained(open.postJson(PATH, released()));
     assertEquals(415, open.post(PATH, "{}", "content-type", "text/plain").status());
     assertEquals(421, open.post(PATH, "{}", "content-type", JSON, "host", "a.example").status());

@@ -49,9 +49,7 @@ class GuardsTest {
   private Site site(WebOptions options) throws Exception {
     Path keyring = folder.resolve("keyring.json");
     peers.start(LoopbackPeers.quick("a").setEncrypt(KEY).setKeyring(keyring.toString()));
-    WebVerticle verticle = new WebVerticle(options.setPort(0).setAddress("a"));
-    verticle.audit = audit::add;
-    return new Site(peers.vertx(), verticle).following();
+    return new Site(peers.vertx(), options.setPort(0).setAddress("a"), audit::add).following();
   }
 
   private Site withPeople() throws Exception {

@@ -201,12 +201,12 @@ class LoginTest {
   @Test
   void cookiesThatNobodyGaveOutLeaveNothingBehind() throws Exception {
     String name = cookie(site.postJson("/api/v1/login", RIGHT)).split("=")[0];
-    assertEquals(1, site.verticle.sessions().await(5, TimeUnit.SECONDS));
+    assertEquals(1, site.sessions().await(5, TimeUnit.SECONDS));
     for (int i = 0; i < 50; i++) {
       Site.Answer answer = as(name + "=" + "0123456789abcdef".repeat(2) + i, "leave");
       assertEquals(401, answer.status());
     }
-    assertEquals(1, site.verticle.sessions().await(5, TimeUnit.SECONDS));
+    assertEquals(1, site.sessions().await(5, TimeUnit.SECONDS));
   }
 
   @Test
@@ -251,8 +251,8 @@ class LoginTest {
   void aSessionEndsWhenNobodyHasActedForAWhile() throws Exception {
     Site brief = lasting(500, 3_600_000);
     String cookie = cookie(brief.postJson("/api/v1/login", RIGHT));
-    assertEquals(1, brief.verticle.sessions().await(5, TimeUnit.SECONDS));
-    Waiting.until(vertx, 10, brief.verticle::sessions, count -> count == 0);
+    assertEquals(1, brief.sessions().await(5, TimeUnit.SECONDS));
+    Waiting.until(vertx, 10, brief::sessions, count -> count == 0);
     assertEquals(401, as(brief, cookie, "leave").status());
   }
 
@@ -269,8 +269,7 @@ class LoginTest {
   }
 
   private Site lasting(long idleMillis, long longestMillis) throws Exception {
-    return new Site(
-        vertx, new WebVerticle(options(), new Login.Lifetime(idleMillis, longestMillis)));
+    return new Site(vertx, options(), new Login.Lifetime(idleMillis, longestMillis), line -> {});
   }
 
   @Test

@@ -54,9 +54,7 @@ class NginxIT extends InTheBrowser {
   }
 
   private Site site(WebOptions options) throws Exception {
-    WebVerticle verticle = new WebVerticle(options.setPort(0));
-    verticle.audit = audit::add;
-    return new Site(vertx, verticle);
+    return new Site(vertx, options.setPort(0), audit::add);
   }
 
   /** The first block of the manual's page that matches. */

@@ -88,7 +88,7 @@ class OpenApiTest {
   /** Routes under the prefixes, in the document's way of writing. */
   private Set<String> mounted(String... prefixes) {
     Set<String> mounted = new TreeSet<>();
-    for (Route route : site.verticle.routes()) {
+    for (Route route : site.routes()) {
       String path = route.getPath();
       for (String prefix : prefixes) {
         if (path != null && path.startsWith(prefix)) {

@@ -54,15 +54,15 @@ class OperationRoutesTest {
     String hash = PasswordHash.of("secret", 10_000);
     Path users = folder.resolve("users");
     Files.write(users, ROLES.stream().map(role -> role + ":" + hash + ":" + role).toList());
-    WebVerticle verticle =
-        new WebVerticle(
+    site =
+        new Site(
+            vertx,
             new WebOptions()
                 .setPort(0)
                 .setActions("on")
                 .setReading("login")
-                .setUsers(users.toString()));
-    verticle.audit = audit::add;
-    site = new Site(vertx, verticle);
+                .setUsers(users.toString()),
+            audit::add);
   }
 
   private static JsonObject reply(Operation operation, Object body) {

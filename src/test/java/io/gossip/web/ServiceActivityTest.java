@@ -294,16 +294,12 @@ class ServiceActivityTest {
     Path users = Files.createFile(folder.resolve("users"));
     String reader = "Bearer " + ApiToken.add(users, "rea", "reader", 0, Clock.systemUTC());
     String operator = "Bearer " + ApiToken.add(users, "ope", "operator", 0, Clock.systemUTC());
-    WebVerticle verticle =
-        new WebVerticle(
-            new WebOptions()
-                .setPort(0)
-                .setAddress("a")
-                .setActions("on")
-                .setUsers(users.toString()));
     List<String> audit = new CopyOnWriteArrayList<>();
-    verticle.audit = audit::add;
-    Site site = new Site(peers.vertx(), verticle);
+    Site site =
+        new Site(
+            peers.vertx(),
+            new WebOptions().setPort(0).setAddress("a").setActions("on").setUsers(users.toString()),
+            audit::add);
     String keys = "/api/v1/services/keys?service=carts";
     String body = JsonObject.of("service", "carts", "key", "alice").encode();
 

@@ -1,6 +1,7 @@
 package io.gossip.web;
 
 import io.gossip.node.Waiting;
+import io.gossip.web.auth.Login;
 import io.vertx.core.Future;
 import io.vertx.core.MultiMap;
 import io.vertx.core.Vertx;
@@ -12,9 +13,12 @@ import io.vertx.core.http.HttpClientResponse;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.PoolOptions;
 import io.vertx.core.json.JsonObject;
+import io.vertx.ext.web.Route;
 import java.util.Arrays;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 
 /** A deployed {@link WebVerticle} and a client that asks it. Headers are given as name, value. */
@@ -40,8 +44,29 @@ public final class Site {
   private final Vertx vertx;
   private final int port;
 
+  /** Null unless this site created its verticle. */
+  private WebRoutes routes;
+
   public Site(Vertx vertx, WebOptions options) throws Exception {
-    this(vertx, new WebVerticle(options));
+    this(vertx, options, line -> {});
+  }
+
+  Site(Vertx vertx, WebOptions options, Consumer<String> audit) throws Exception {
+    this(vertx, options, Login.Lifetime.USUAL, audit);
+  }
+
+  Site(Vertx vertx, WebOptions options, Login.Lifetime sessions, Consumer<String> audit)
+      throws Exception {
+    this.vertx = vertx;
+    this.verticle =
+        new WebVerticle(
+            new WebOptions(options),
+            (owner, given) ->
+                WebRoutes.open(owner, given, false, sessions, audit).map(opened -> routes = opened),
+            10_000);
+    this.client = vertx.createHttpClient(new PoolOptions().setHttp1MaxSize(MOST_AT_ONCE));
+    this.deployment = vertx.deployVerticle(verticle).await(PATIENCE_SECONDS, TimeUnit.SECONDS);
+    this.port = verticle.actualPort();
   }
 
   public Site(Vertx vertx, WebVerticle verticle) throws Exception {
@@ -63,6 +88,14 @@ public final class Site {
 
   public static Site on(Vertx vertx, String prefix) throws Exception {
     return new Site(vertx, new WebOptions().setPort(0).setAddress(prefix));
+  }
+
+  List<Route> routes() {
+    return routes.router().getRoutes();
+  }
+
+  Future<Integer> sessions() {
+    return routes.sessionCount();
   }
 
   /** Waits until the peer's list was read: from then on no event is missed. */

@@ -143,7 +143,11 @@ class TlsTest {
             .setPort(0)
             .setTlsCertificate(certificate.toString())
             .setTlsKey(key.toString());
-    WebVerticle site = new WebVerticle(options, Login.Lifetime.USUAL, 20);
+    WebVerticle site =
+        new WebVerticle(
+            options,
+            (owner, given) -> WebRoutes.open(owner, given, false, Login.Lifetime.USUAL, line -> {}),
+            20);
     vertx.deployVerticle(site).await(PATIENCE_SECONDS, TimeUnit.SECONDS);
     assertEquals(200, get(site, first, "/").status());
     replace(second.certificate(), certificate);

@@ -42,7 +42,7 @@ class TokenAccessTest {
   void onItsOwnPortEveryActionNeedsTheTokenAndReadingStaysOpen() throws Exception {
     Site site = new Site(vertx, options);
     List<String> actions =
-        site.verticle.routes().stream()
+        site.routes().stream()
             .filter(route -> route.methods() != null && route.methods().contains(HttpMethod.POST))
             .map(Route::getPath)
             .filter(path -> !path.matches(".*/(login|logout|film/explain)"))
