@@ -4,6 +4,7 @@ import static io.gossip.client.BusGossipClient.given;
 
 import io.gossip.bus.FailureCode;
 import io.gossip.bus.OptionRule;
+import io.gossip.bus.internal.Contexts;
 import io.gossip.bus.internal.KeyedBodies;
 import io.gossip.client.KeyedException.Outcome;
 import io.gossip.keyed.KeyedMember;
@@ -88,7 +89,7 @@ final class BusKeyedService implements KeyedService {
     Settings settings = given("options", options).toSettings();
     Context caller = vertx.getOrCreateContext();
     KeyedWorker<S> worker =
-        new KeyedWorker<>(name, KeyedTracing.root(caller), bodies, load, handle, release);
+        new KeyedWorker<>(name, Contexts.root(caller), bodies, load, handle, release);
     Serving serving = new Serving(runtime.newWorkerId());
     Future<?> tied =
         caller.deploymentID() == null ? Future.succeededFuture() : vertx.deployVerticle(serving);

@@ -47,11 +47,6 @@ final class KeyedTracing {
     return ((ContextInternal) context).promise();
   }
 
-  /** Returns a context without the local data of the request that it may be handling. */
-  static Context root(Context context) {
-    return ((ContextInternal) context).unwrap();
-  }
-
   /** Returns a context with the same threading and its own local data, which names the task. */
   static Context forTask(Context context, Task task) {
     ContextInternal own = ((ContextInternal) context).duplicate();

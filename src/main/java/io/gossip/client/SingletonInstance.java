@@ -1,5 +1,6 @@
 package io.gossip.client;
 
+import io.gossip.bus.internal.BusRequests;
 import io.gossip.bus.internal.Contexts;
 import io.vertx.core.Context;
 import io.vertx.core.Deployable;
@@ -31,13 +32,16 @@ final class SingletonInstance {
   private final List<Context> verticles = new CopyOnWriteArrayList<>();
   private final Promise<String> started = Promise.promise();
   private final Promise<Void> ended = Promise.promise();
+  private final SingletonDrain drain;
   private boolean stopping;
+  private volatile boolean undeploying;
 
-  SingletonInstance(Context context, String name, SingletonOptions options) {
+  SingletonInstance(Context context, BusRequests requests, String name, SingletonOptions options) {
     this.context = context;
     this.vertx = context.owner();
     this.name = name;
     this.options = options;
+    this.drain = new SingletonDrain(context, requests, name, options, ended.future());
   }
 
   /** Deploys the verticle and returns the deployment's ID. After a failure, the instance ends. */
@@ -62,11 +66,28 @@ final class SingletonInstance {
     return stopping;
   }
 
-  /** Undeploys the verticle, after its start if that is in progress. */
+  SingletonDrain drain() {
+    return drain;
+  }
+
+  /** Drains and undeploys the verticle, after its start if that is in progress. */
   void stop() {
-    if (limitStop()) {
-      started.future().onSuccess(this::undeploy);
+    if (!stopping) {
+      beginStop()
+          .compose(drained -> started.future())
+          .compose(id -> drain.run().map(id))
+          .onSuccess(this::undeploy);
     }
+  }
+
+  /** The stop timeout begins after the drain, but includes a start that is still in progress. */
+  private Future<Void> beginStop() {
+    Future<Void> drained = started.future().succeeded() ? drain.run() : Future.succeededFuture();
+    if (!stopping) {
+      stopping = true;
+      drained.onComplete(done -> limitStop());
+    }
+    return drained;
   }
 
   private void deployed(String id) {
@@ -76,10 +97,14 @@ final class SingletonInstance {
     }
     Future.join(verticles.stream().map(Contexts::undeployed).toList())
         .onComplete(closed -> context.runOnContext(now -> ended.tryComplete()));
+    drain.deployed(id);
     started.complete(id);
   }
 
   private void undeploy(String id) {
+    if (undeploying) {
+      return;
+    }
     // If the stop of a child fails, Vert.x leaves the parent deployed until it is asked again.
     vertx
         .undeploy(id)
@@ -92,12 +117,7 @@ final class SingletonInstance {
             });
   }
 
-  /** Starts the stop timeout. Returns false if it is already running. */
-  private boolean limitStop() {
-    if (stopping) {
-      return false;
-    }
-    stopping = true;
+  private void limitStop() {
     long limit = options.getStopTimeoutMillis();
     long timer =
         vertx.setTimer(
@@ -108,7 +128,6 @@ final class SingletonInstance {
               end(late);
             });
     ended.future().onComplete(done -> vertx.cancelTimer(timer));
-    return true;
   }
 
   private static TimeoutException late(String step, String option, long millis) {
@@ -159,12 +178,19 @@ final class SingletonInstance {
 
     @Override
     public Future<?> undeploy(Context own) {
-      // The verticle may have undeployed itself.
-      context.runOnContext(now -> limitStop());
+      undeploying = true;
       Promise<Void> stopped = Promise.promise();
       ended.future().onComplete(done -> stopped.tryComplete());
-      stop(own).onComplete(done -> stopped.tryComplete());
+      drained(own).compose(idle -> stop(own)).onComplete(done -> stopped.tryComplete());
       return stopped.future();
+    }
+
+    /** The verticle may have undeployed itself, in which case the drain has yet to begin. */
+    private Future<Void> drained(Context own) {
+      return ended.future().isComplete()
+          ? Future.succeededFuture()
+          : Contexts.after(
+              own, Contexts.after(context, Future.succeededFuture()).compose(now -> beginStop()));
     }
 
     private Future<?> stop(Context own) {

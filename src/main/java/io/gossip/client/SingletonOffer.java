@@ -30,6 +30,7 @@ final class SingletonOffer implements SingletonDeployment, Deployable, LocalServ
   private final LocalServices services;
   private final String name;
   private final String lockName;
+  private final SingletonVerticle instances;
   private final Candidate candidate;
   private final AtomicBoolean closing = new AtomicBoolean();
   private final Promise<Void> closed = Promise.promise();
@@ -50,13 +51,10 @@ final class SingletonOffer implements SingletonDeployment, Deployable, LocalServ
     this.name = name;
     this.lockName = prefix + " " + Marker.PREFIX + name;
     SingletonOptions copy = new SingletonOptions(options);
+    this.instances =
+        new SingletonVerticle(host.context(), services.requests(), name, copy, verticle);
     this.candidate =
-        new Candidate(
-            host,
-            name,
-            copy.getRetryMillis(),
-            copy.getTakeoverDelayMillis(),
-            new SingletonVerticle(host, name, copy, verticle));
+        new Candidate(host, name, copy.getRetryMillis(), copy.getTakeoverDelayMillis(), instances);
   }
 
   /** Returns a mandate's fencing token, or throws if it was not granted by consensus. */
@@ -109,6 +107,11 @@ final class SingletonOffer implements SingletonDeployment, Deployable, LocalServ
       candidate.close(closed::complete);
     }
     return closed.future();
+  }
+
+  @Override
+  public Future<Void> drained() {
+    return instances.drained();
   }
 
   @Override

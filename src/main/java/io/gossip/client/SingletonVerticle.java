@@ -1,5 +1,7 @@
 package io.gossip.client;
 
+import io.gossip.bus.internal.BusRequests;
+import io.gossip.bus.internal.Contexts;
 import io.gossip.singleton.Candidate;
 import io.gossip.singleton.Grant;
 import io.gossip.singleton.Marker;
@@ -16,17 +18,20 @@ import org.jspecify.annotations.Nullable;
 @NullMarked
 final class SingletonVerticle implements Candidate.Service {
   private final Context context;
+  private final BusRequests requests;
   private final String name;
   private final SingletonOptions options;
   private final Function<Mandate, ? extends Deployable> verticle;
   private @Nullable SingletonInstance instance;
 
   SingletonVerticle(
-      SingletonHost host,
+      Context context,
+      BusRequests requests,
       String name,
       SingletonOptions options,
       Function<Mandate, ? extends Deployable> verticle) {
-    this.context = host.context();
+    this.context = context;
+    this.requests = requests;
     this.name = name;
     this.options = options;
     this.verticle = verticle;
@@ -34,7 +39,7 @@ final class SingletonVerticle implements Candidate.Service {
 
   @Override
   public void start(Grant grant, Consumer<String> started, Consumer<Optional<Throwable>> ended) {
-    SingletonInstance next = new SingletonInstance(context, name, options);
+    SingletonInstance next = new SingletonInstance(context, requests, name, options);
     instance = next;
     Future<String> deployed =
         next.start(() -> verticle.apply(Leadership.mandate(Marker.PREFIX + name, grant)));
@@ -47,6 +52,20 @@ final class SingletonVerticle implements Candidate.Service {
     if (instance != null) {
       instance.stop();
     }
+  }
+
+  @Override
+  public void skipDrain() {
+    if (instance != null) {
+      instance.drain().skip();
+    }
+  }
+
+  /** Completes when the drain that the candidate has been asked for is over. Thread-safe. */
+  Future<Void> drained() {
+    return Contexts.after(context, Future.succeededFuture())
+        .compose(
+            asked -> instance == null ? Future.succeededFuture() : instance.drain().finished());
   }
 
   @Override

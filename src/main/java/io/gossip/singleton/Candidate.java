@@ -42,6 +42,9 @@ public final class Candidate {
     /** Stops the instance within a bounded time, after its start if that is in progress. */
     void stop();
 
+    /** Keeps the stop, which may have begun, from waiting for the requests in progress. */
+    default void skipDrain() {}
+
     /** Whether the instance is stopping, which it may do by itself. */
     default boolean stopping() {
       return false;
@@ -181,7 +184,12 @@ public final class Candidate {
     boolean candidate = admitted && !closed && leaves == 0 && markers.selfLive();
     boolean eligible = candidate && !resting;
     if (turn != null) {
-      if (!turn.revoked && !(eligible && entitled(turn))) {
+      boolean entitled = markers.selfLive() && entitled(turn);
+      if (!entitled) {
+        // Another instance may already be running.
+        service.skipDrain();
+      }
+      if (!turn.revoked && !(eligible && entitled)) {
         turn.revoked = true;
         deploymentID = null;
         service.stop();

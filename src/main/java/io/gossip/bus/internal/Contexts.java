@@ -78,6 +78,16 @@ public final class Contexts {
     return done.future();
   }
 
+  /** Returns the context of which this one is a duplicate, or else this one. */
+  public static Context root(Context context) {
+    return ((ContextInternal) context).unwrap();
+  }
+
+  /** Whether the context belongs to a verticle that another verticle has deployed. */
+  public static boolean ofChild(Context context) {
+    return context.deploymentID() != null && ((ContextInternal) context).deployment().isChild();
+  }
+
   /** Whether Vert.x has begun to close. */
   public static boolean closing(Vertx vertx) {
     return ((VertxInternal) vertx).closeFuture().isClosed();

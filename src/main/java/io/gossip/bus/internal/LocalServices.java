@@ -40,6 +40,9 @@ public final class LocalServices {
 
     /** Stops its instance, and withdraws for good. */
     Future<Void> end();
+
+    /** Completes once an instance that was told to stop has no more requests to answer. */
+    Future<Void> drained();
   }
 
   /** Connects this instance to the cluster manager's peer, which is bound to this host and port. */
@@ -50,9 +53,14 @@ public final class LocalServices {
   final Map<String, Candidate> candidates = new ConcurrentHashMap<>();
   private final Map<String, Integer> candidacies = new ConcurrentHashMap<>();
   private final AtomicReference<@Nullable Relay> relay = new AtomicReference<>();
+  private final BusRequests requests;
+
+  private LocalServices(Vertx vertx) {
+    this.requests = new BusRequests(vertx);
+  }
 
   static LocalServices create(Vertx vertx) {
-    LocalServices services = new LocalServices();
+    LocalServices services = new LocalServices(vertx);
     PeerSteps none = new PeerSteps(Future::succeededFuture);
     Contexts.onClose(vertx, () -> new Shutdown(vertx, Reason.CLOSE, List.of(services), none).run());
     return services;
@@ -81,6 +89,10 @@ public final class LocalServices {
         candidacies.merge(
             task, change, (before, added) -> before + added == 0 ? null : before + added);
     return count == null ? 0 : count;
+  }
+
+  public BusRequests requests() {
+    return requests;
   }
 
   public AtomicReference<@Nullable Relay> relay() {

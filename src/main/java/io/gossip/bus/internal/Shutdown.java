@@ -5,6 +5,7 @@ import static io.gossip.bus.internal.Shutdown.Reason.LEAVE;
 import static io.gossip.bus.internal.Shutdown.Reason.MAINTENANCE;
 import static io.gossip.bus.internal.Shutdown.Reason.UNDEPLOY;
 
+import io.gossip.bus.internal.LocalServices.Singleton;
 import io.gossip.keyed.Departure;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
@@ -13,8 +14,10 @@ import io.vertx.core.Vertx;
 import java.util.Collection;
 import java.util.List;
 import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
 /** The order in which a member stops. An instance runs once. */
@@ -47,6 +50,9 @@ public final class Shutdown {
     }
   }
 
+  /** Slow requests must not use up the grace period in which the keys can still be saved. */
+  private static final long MAX_KEYS_WAIT_MILLIS = 2_000;
+
   private final Reason reason;
   private final Collection<LocalServices> services;
   private final PeerSteps peer;
@@ -54,6 +60,8 @@ public final class Shutdown {
   private final Departure keyed = new Departure(new ContextScheduler(), this::keyedServices);
   private final Promise<Void> announced = Promise.promise();
   private Future<?> previous = Future.succeededFuture();
+  private Future<?> singletonsStopped = Future.succeededFuture();
+  private List<Drain> drains = List.of();
 
   Shutdown(Vertx vertx, Reason reason, Collection<LocalServices> services, PeerSteps peer) {
     this.reason = reason;
@@ -64,10 +72,16 @@ public final class Shutdown {
   }
 
   Future<Void> run() {
-    step(() -> Future.join(stopSingletons(), onKeyed(keyed::drain)), CLOSE, UNDEPLOY, LEAVE);
+    step(this::divertSenders, CLOSE);
+    // Each singleton answers its requests first. It does not wait for the other consumers, whose
+    // requests may be waiting for its successor.
+    step(this::beginToStopSingletons, CLOSE, UNDEPLOY, LEAVE);
+    step(this::awaitRequestsInProgress, CLOSE, UNDEPLOY, LEAVE);
+    step(() -> Future.join(onKeyed(keyed::drain), singletonsStopped), CLOSE, UNDEPLOY, LEAVE);
     // Only now, because singletons and keys can send requests while they stop.
     step(() -> onKeyed(keyed::awaitRequests), CLOSE);
     step(() -> onKeyed(keyed::endRequests), UNDEPLOY, LEAVE);
+    step(() -> Future.join(drains.stream().map(Drain::finish).toList()), CLOSE);
     // The Raft group can replace a voter only while that voter is a member.
     step(peer.handOverSharedData, UNDEPLOY);
     step(this::announce, UNDEPLOY, LEAVE, MAINTENANCE);
@@ -84,12 +98,31 @@ public final class Shutdown {
     }
   }
 
-  private Future<?> stopSingletons() {
-    return Future.join(
+  private Future<Void> divertSenders() {
+    drains =
         services.stream()
-            .flatMap(each -> each.singletons.stream())
-            .map(offer -> reason == CLOSE ? offer.end() : offer.suspend(announced.future()))
-            .toList());
+            .flatMap(each -> each.requests().cluster().stream())
+            .flatMap(cluster -> cluster.drainNode().stream())
+            .toList();
+    return Future.succeededFuture();
+  }
+
+  private Future<Void> beginToStopSingletons() {
+    singletonsStopped =
+        Future.join(
+            services.stream()
+                .flatMap(each -> each.singletons.stream())
+                .map(offer -> reason == CLOSE ? offer.end() : offer.suspend(announced.future()))
+                .toList());
+    return Future.succeededFuture();
+  }
+
+  /** These requests may need keys, which no other member serves if this is the last. */
+  private Future<?> awaitRequestsInProgress() {
+    Stream<Future<?>> ofSingletons =
+        services.stream().flatMap(each -> each.singletons.stream()).map(Singleton::drained);
+    return Future.join(Stream.concat(ofSingletons, drains.stream().map(Drain::idle)).toList())
+        .timeout(MAX_KEYS_WAIT_MILLIS, TimeUnit.MILLISECONDS);
   }
 
   private Future<Void> announce() {

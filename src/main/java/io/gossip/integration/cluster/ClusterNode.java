@@ -1,18 +1,21 @@
 package io.gossip.integration.cluster;
 
 import io.gossip.bus.VertxNode;
+import io.gossip.bus.internal.BusRequests;
+import io.gossip.bus.internal.ContextScheduler;
+import io.gossip.bus.internal.Drain;
 import io.gossip.bus.internal.LocalMember;
 import io.gossip.integration.cluster.eventbus.BusAddress;
 import io.gossip.integration.cluster.eventbus.BusMonitor;
 import io.gossip.integration.cluster.eventbus.BusProbe;
 import io.gossip.integration.cluster.eventbus.CallbackThread;
 import io.gossip.integration.cluster.eventbus.ClusterNodes;
-import io.gossip.integration.cluster.eventbus.Drain;
 import io.gossip.integration.cluster.eventbus.InnerPeer;
+import io.gossip.integration.cluster.eventbus.LocalConsumers;
 import io.gossip.integration.cluster.eventbus.OwnRegistrations;
 import io.gossip.integration.cluster.eventbus.Routing;
 import io.gossip.integration.cluster.eventbus.SelectorUpdates;
-import io.gossip.integration.cluster.eventbus.TransparentInterceptor;
+import io.gossip.integration.cluster.eventbus.SingletonMoves;
 import io.gossip.integration.cluster.replicated.DataDirectory;
 import io.gossip.integration.cluster.replicated.InnerRaftPeer;
 import io.gossip.integration.cluster.replicated.RaftHost;
@@ -24,8 +27,6 @@ import io.vertx.core.Deployable;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.eventbus.DeliveryContext;
-import io.vertx.core.eventbus.EventBus;
-import io.vertx.core.internal.VertxInternal;
 import io.vertx.core.spi.cluster.NodeInfo;
 import io.vertx.core.spi.cluster.RegistrationInfo;
 import io.vertx.core.spi.cluster.RegistrationListener;
@@ -33,6 +34,7 @@ import io.vertx.core.transport.Transport;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** This Vert.x instance as a cluster node, from its join to its leave. Thread-safe. */
@@ -41,11 +43,10 @@ final class ClusterNode {
   private final ClusterNodes nodes;
   private final String id;
   private final String run;
-  private final OwnRegistrations own;
+  private final LocalConsumers consumers;
   private final RaftHost raft;
   private final Routing routing;
   private final BusMonitor monitor;
-  private final Drain drain;
   private final SelectorUpdates updates;
   private final CallbackThread callbacks;
   private final BusAddress address;
@@ -59,20 +60,21 @@ final class ClusterNode {
       BusMonitor monitor,
       SelectorUpdates updates,
       CallbackThread callbacks,
-      BusAddress address) {
+      BusAddress address,
+      SingletonMoves moves) {
     this.address = address;
     this.updates = updates;
     this.callbacks = callbacks;
     this.routing = routing;
     this.monitor = monitor;
-    this.drain = new Drain(peer.options().getDrainMillis());
     this.raft = raft;
     this.peer = peer;
     this.nodes = nodes;
     peer.localMember().markClustered();
     this.run = peer.node().run();
     this.id = VertxNode.id(peer.node().name(), run);
-    this.own = new OwnRegistrations(peer.vertx(), id, run, nodes, peer::write);
+    OwnRegistrations own = new OwnRegistrations(peer.vertx(), id, run, nodes, peer::write);
+    this.consumers = new LocalConsumers(peer, id, nodes, own, moves);
   }
 
   /**
@@ -101,9 +103,10 @@ final class ClusterNode {
     Routing routing = new Routing(nodes, options.getMaxAvoidedPercent());
     BusAddress address = new BusAddress();
     BusMonitor monitor = new BusMonitor(nodes, member.monitoring());
+    SingletonMoves moves = new SingletonMoves(nodes, new ContextScheduler(), callbacks);
     InnerPeer peer =
         new InnerPeer(
-            options, List.of(routing, monitor, nodes, raftPeer, raft, address), transport);
+            options, List.of(routing, monitor, nodes, moves, raftPeer, raft, address), transport);
     raftPeer.use(peer);
     member.registerIn(peer.vertx(), peer.addresses().prefix());
     Future<ClusterNode> joined =
@@ -115,7 +118,8 @@ final class ClusterNode {
                         () -> {
                           ClusterNode node =
                               new ClusterNode(
-                                  peer, nodes, raft, routing, monitor, updates, callbacks, address);
+                                  peer, nodes, raft, routing, monitor, updates, callbacks, address,
+                                  moves);
                           nodes.joined(peer.node().name(), node.id);
                           return raft.joined(node.id).map(node);
                         }))
@@ -135,6 +139,7 @@ final class ClusterNode {
 
   /** Releases the data directory, and stops the peer. */
   Future<Void> leave() {
+    consumers.closed();
     return callbacks.after(leave(peer, raft));
   }
 
@@ -206,8 +211,7 @@ final class ClusterNode {
       done.succeed();
       return;
     }
-    drain.added(address, handler);
-    peer.call(() -> own.add(address, handler)).onComplete(callbacks.to(done));
+    consumers.add(address, handler).onComplete(callbacks.to(done));
   }
 
   /** Removes a handler of an address. Completes when all other nodes know of the removal. */
@@ -216,12 +220,7 @@ final class ClusterNode {
       done.succeed();
       return;
     }
-    drain.removed(address, handler);
-    withdraw(address, handler).onComplete(callbacks.to(done));
-  }
-
-  private Future<Void> withdraw(String address, RegistrationInfo handler) {
-    return peer.call(() -> own.remove(address, handler));
+    consumers.remove(address, handler).onComplete(callbacks.to(done));
   }
 
   /** Starts to send and respond to probes. The event bus must be running. */
@@ -232,41 +231,68 @@ final class ClusterNode {
 
   /** Starts to route around unreachable nodes, and to drain when the application closes. */
   void intercept(Context application, BusProbe probe) {
-    EventBus bus = application.owner().eventBus();
+
     if (routing.enabled()) {
       routing.start(peer, id, probe);
     }
-    bus.addInboundInterceptor(this::receiving);
-    bus.addOutboundInterceptor(new TransparentInterceptor(application.owner(), this::sending));
-    // Vert.x waits for its close hooks before it undeploys verticles.
-    ((VertxInternal) application.owner())
-        .addCloseHook(
-            done -> {
-              monitor.stop(peer, id);
-              if (drain.enabled() && active() && nodes.ids().size() > 1) {
-                drain.run(application, this::consumedElsewhere, this::withdraw).onComplete(done);
-              } else {
-                done.succeed();
-              }
-            });
+    BusRequests requests =
+        LocalMember.servicesIn(application.owner(), peer.addresses().prefix()).requests();
+    requests.observeWith(new Traffic(requests));
   }
 
-  private void receiving(DeliveryContext<Object> delivery) {
-    monitor.receiving(delivery);
-    drain.receiving(delivery);
-    delivery.next();
-  }
+  private final class Traffic implements BusRequests.Cluster {
+    private final BusRequests requests;
 
-  private void sending(DeliveryContext<Object> delivery) {
-    // Vert.x sends a reply straight to its requester, without looking for consumers.
-    if (!drain.answers(delivery)) {
+    Traffic(BusRequests requests) {
+      this.requests = requests;
+    }
+
+    @Override
+    public long drainMillis() {
+      return peer.options().getDrainMillis();
+    }
+
+    @Override
+    public boolean consumes(String target) {
+      return consumers.contains(target);
+    }
+
+    @Override
+    public void receiving(DeliveryContext<Object> delivery) {
+      monitor.receiving(delivery);
+    }
+
+    @Override
+    public boolean sending(DeliveryContext<Object> delivery) {
+      Runnable later =
+          () -> {
+            route(delivery);
+            delivery.next();
+          };
+      if (consumers.hold(delivery, later)) {
+        return false;
+      }
+      route(delivery);
+      return true;
+    }
+
+    private void route(DeliveryContext<Object> delivery) {
       routing.sending(delivery);
       monitor.sending(delivery);
       updates.beforeSending(delivery.message().address());
     }
-  }
 
-  private boolean consumedElsewhere(String address) {
-    return nodes.consumerNodes(address).stream().anyMatch(node -> !node.equals(id));
+    @Override
+    public Optional<Drain> drainNode() {
+      monitor.stop(peer, id);
+      return drainMillis() > 0 && active() && nodes.ids().size() > 1
+          ? consumers.drain(requests, drainMillis())
+          : Optional.empty();
+    }
+
+    @Override
+    public Future<?> handOver(String singleton, Drain.Scope scope, Future<?> ended) {
+      return consumers.handOver(singleton, scope, ended);
+    }
   }
 }

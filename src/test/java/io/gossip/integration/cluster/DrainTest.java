@@ -1,11 +1,18 @@
 package io.gossip.integration.cluster;
 
+import static io.gossip.Futures.await;
+import static io.gossip.integration.cluster.ShutdownFixture.assertPending;
+import static io.gossip.integration.cluster.ShutdownFixture.failure;
+import static io.gossip.integration.cluster.ShutdownFixture.request;
+import static io.gossip.integration.cluster.ShutdownFixture.warnings;
 import static java.util.concurrent.TimeUnit.SECONDS;
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import io.gossip.OnNewestVertx;
 import io.gossip.Slow;
+import io.gossip.integration.cluster.ShutdownFixture.Service;
 import io.gossip.node.Waiting;
 import io.vertx.core.Future;
 import io.vertx.core.Handler;
@@ -113,5 +120,59 @@ class DrainTest {
     closing.close().await(30, SECONDS);
 
     Waiting.until(sender, 30, this::registrations, List::isEmpty);
+  }
+
+  private Vertx host(Service service) throws Exception {
+    Vertx vertx = start(managers.next());
+    await(vertx.deployVerticle(service));
+    return vertx;
+  }
+
+  @Test
+  void theLimitCountsFromTheStartOfTheShutdown() throws Exception {
+    Vertx sender = start(senderManager);
+    Service service = new Service();
+    Vertx closing = host(service);
+    Future<Object> reply = request(sender, "work", "slow");
+    Message<Object> message = await(service.first.future());
+    await(sender.timer(GossipClusterOptions.DEFAULT_DRAIN_MILLIS + 100));
+    // Later traffic must not make the node forget the old request.
+    await(request(sender, "echo", ""));
+
+    Future<Void> closed = closing.close();
+    assertPending(service.stopping.future(), "stop() was called with a request in progress");
+    message.reply("done");
+
+    assertEquals("done", await(reply));
+    await(closed);
+  }
+
+  @Test
+  void anUnansweredRequestIsLoggedAndFailsOnceItsVerticleHasStopped() throws Exception {
+    Vertx sender = start(senderManager);
+    Service service = new Service();
+    Vertx closing = host(service);
+    Future<Object> reply = request(sender, "work", "kept");
+    await(service.first.future());
+
+    List<String> warnings =
+        warnings(GossipClusterManager.class, "unanswered", () -> await(closing.close()));
+
+    assertThat(warnings).singleElement().asString().contains("drainMillis");
+    assertEquals(504, failure(reply).failureCode());
+  }
+
+  @Test
+  void aReplyFromStopArrivesAfterTheLimit() throws Exception {
+    Vertx sender = start(senderManager);
+    Service service = new Service();
+    Vertx closing = host(service);
+    Future<Object> reply = request(sender, "work", "kept");
+    Message<Object> message = await(service.first.future());
+    service.onStop = () -> closing.timer(100).andThen(due -> message.reply("done"));
+
+    await(closing.close());
+
+    assertEquals("done", reply.await(5, SECONDS));
   }
 }

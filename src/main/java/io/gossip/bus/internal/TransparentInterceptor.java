@@ -1,10 +1,12 @@
-package io.gossip.integration.cluster.eventbus;
+package io.gossip.bus.internal;
 
 import io.vertx.core.Context;
 import io.vertx.core.Handler;
 import io.vertx.core.Vertx;
 import io.vertx.core.eventbus.DeliveryContext;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
+import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -17,14 +19,16 @@ import org.slf4j.LoggerFactory;
  * sender's context or of Vert.x, still inside the sender's call. For that one exception, the
  * handler is replaced by one that throws it again.
  */
-public final class TransparentInterceptor implements Handler<DeliveryContext<Object>> {
+@NullMarked
+final class TransparentInterceptor implements Handler<DeliveryContext<Object>> {
   private static final Logger LOG =
       LoggerFactory.getLogger("io.gossip.integration.cluster.GossipClusterManager");
 
   private final Vertx vertx;
-  private final Consumer<DeliveryContext<Object>> observer;
+  private final Predicate<DeliveryContext<Object>> observer;
 
-  public TransparentInterceptor(Vertx vertx, Consumer<DeliveryContext<Object>> observer) {
+  /** The observer returns false if it holds a message back, and then sends it later. */
+  TransparentInterceptor(Vertx vertx, Predicate<DeliveryContext<Object>> observer) {
     this.vertx = vertx;
     this.observer = observer;
   }
@@ -32,7 +36,9 @@ public final class TransparentInterceptor implements Handler<DeliveryContext<Obj
   @Override
   public void handle(DeliveryContext<Object> delivery) {
     try {
-      observer.accept(delivery);
+      if (!observer.test(delivery)) {
+        return;
+      }
     } catch (RuntimeException e) {
       // A selector update also sends the waiting messages of other threads.
       LOG.error("Cannot send an earlier message to {}", delivery.message().address(), e);
