@@ -24,7 +24,7 @@ soak() { # soak [OPTION...]: starts on nodes of the latest release, so it includ
 check() {
   local part=${1##*-} package parts
   case $1 in
-    tests) ./mvnw -B -ntp verify -Plong,namespaces -Dfull ;;
+    tests) ./mvnw -B -ntp verify -Pnamespaces -Dlong -Dfull ;;
     seeds-*)
       ./mvnw -B -ntp test-compile surefire:test@simulations -Dtest=StackTest -Dseeds=500 \
         "-DfirstSeed=$((500 * (part - 1) + 1))"

@@ -40,7 +40,7 @@ import org.junit.jupiter.api.io.TempDir;
 /**
  * An agent that is killed again and again at random moments, while a peer beside it changes all the
  * time. Its database opens each time, holds what it once told of, and hands out no incarnation a
- * second time. Eight times, with {@code -Plong} 200 times, or {@code -Dkills=N} times.
+ * second time. Eight times, with {@code -Dlong} 200 times, or {@code -Dkills=N} times.
  */
 @NoRetry
 class CrashIT {

@@ -58,7 +58,7 @@ class PlatformCostsIT {
 
   @BeforeEach
   void onlyOnRequest() {
-    assumeTrue(Boolean.getBoolean("long"), "needs ./mvnw verify -Plong");
+    assumeTrue(Boolean.getBoolean("long"), "needs ./mvnw verify -Dlong");
   }
 
   private void start(List<Layout> layouts) throws Exception {

@@ -257,7 +257,7 @@ class PlatformsIT {
   @EnumSource(names = {"PLAIN", "NO_UDP"})
   void aMemberSurvivesPausesThatAreShorterThanASuspicion(Platform platform) throws Exception {
     // A slow machine lengthens the pause beyond the suspicion.
-    assumeTrue(LONG, "needs ./mvnw verify -Plong");
+    assumeTrue(LONG, "needs ./mvnw verify -Dlong");
     create(FIVE, platform);
     for (String host : FIVE) {
       pods.startNode(host);

@@ -32,7 +32,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /**
- * A peer outlives 200,000 hostile packets, a million with {@code -Plong}: it answers, and its
+ * A peer outlives 200,000 hostile packets, a million with {@code -Dlong}: it answers, and its
  * memory stays bounded.
  */
 @Timeout(300)

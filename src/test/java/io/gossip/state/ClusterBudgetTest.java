@@ -87,7 +87,7 @@ class ClusterBudgetTest {
   @EnabledIfSystemProperty(
       named = "long",
       matches = "true",
-      disabledReason = "needs ./mvnw verify -Plong")
+      disabledReason = "needs ./mvnw verify -Dlong")
   void aRegistrationCostsMicroseconds() {
     for (int i = 0; i < 1_000; i++) {
       group.set("a", "app-" + i, "1");
