@@ -1075,47 +1075,41 @@
               </execution>
             </executions>
           </plugin>
+          <!-- The Javadoc plugin cannot read a list of types, so it gets a copy of the API's sources. -->
+          <plugin>
+            <artifactId>maven-antrun-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>api-sources</id>
+                <phase>prepare-package</phase>
+                <goals>
+                  <goal>run</goal>
+                </goals>
+                <configuration>
+                  <target>
+                    <loadfile property="api.sources" srcFile="${project.basedir}/src/main/module/public-types.txt">
+                      <filterchain>
+                        <tokenfilter delimOutput=",">
+                          <replacestring from="." to="/"/>
+                          <containsregex pattern="^api (.+)/(\w+)$" replace="\1/\2.java,\1/package-info.java"/>
+                        </tokenfilter>
+                      </filterchain>
+                    </loadfile>
+                    <sync todir="${project.build.directory}/api-sources">
+                      <fileset dir="${project.build.sourceDirectory}" includes="${api.sources}"/>
+                    </sync>
+                  </target>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
           <plugin>
             <groupId>org.apache.maven.plugins</groupId>
             <artifactId>maven-javadoc-plugin</artifactId>
             <version>3.11.2</version>
             <configuration>
               <doclint>all,-missing</doclint>
-              <!-- The public API. Every other package is marked internal in its package-info. -->
-              <sourceFileIncludes>
-                <include>io/gossip/bus/*.java</include>
-                <include>io/gossip/client/*.java</include>
-                <include>io/gossip/integration/cluster/*.java</include>
-                <include>io/gossip/integration/config/*.java</include>
-                <include>io/gossip/integration/discovery/*.java</include>
-                <include>io/gossip/integration/health/*.java</include>
-                <include>io/gossip/integration/metrics/*.java</include>
-                <include>io/gossip/integration/resolver/*.java</include>
-                <include>io/gossip/member/*.java</include>
-                <include>io/gossip/node/*.java</include>
-                <include>io/gossip/remote/*.java</include>
-                <include>io/gossip/sim/*.java</include>
-                <include>io/gossip/storage/*.java</include>
-                <include>io/gossip/testing/*.java</include>
-                <include>io/gossip/web/*.java</include>
-              </sourceFileIncludes>
-              <!-- Utility types that are public only because other packages use them. -->
-              <sourceFileExcludes>
-                <exclude>%regex[.*bus.(AvoidedShare|BuildInfo|ClusterMessage|ClusterStatus|ConditionJson|ConfigReader).java]</exclude>
-                <exclude>%regex[.*bus.(ConsumersAnswer|EvidenceJson|HistoryNote|JsonEnvelope|JsonText|LocalBus).java]</exclude>
-                <exclude>%regex[.*bus.(Metric|MetricValue|OptionRule|PartitionJson|Registrations|RequestHandlers).java]</exclude>
-                <exclude>%regex[.*bus.(EventRequest|ForceLeaveRequest|KeysRequest|LeadRequest|MessageRequest).java]</exclude>
-                <exclude>%regex[.*bus.(RoutingRequest|RttRequest|StateGetRequest|StateSetRequest|StateRequests).java]</exclude>
-                <exclude>%regex[.*bus.(DidYouMean|Requests|SecretFile|StorageOpened|TalkRequests|TextFile|VertxNode).java]</exclude>
-                <exclude>%regex[.*client.(GroupFeed|GroupFollower|ServicePorts).java]</exclude>
-                <exclude>%regex[.*cluster.(GossipServiceProvider).java]</exclude>
-                <exclude>%regex[.*member.(EventReasons|GoExpression|Newest|Printable|SomeNames).java]</exclude>
-                <exclude>%regex[.*node.(DefaultName|NodeLinks|RelayClaim|SharedDataAdmin).java]</exclude>
-                <exclude>%regex[.*remote.(CalledBack|Echo|PeerProbe|PlainCall|ProbeFailure|RemoteNode|Spoken|Trouble).java]</exclude>
-                <exclude>%regex[.*sim.(DetectionSteps|Prediction|RumourSpread).java]</exclude>
-                <exclude>%regex[.*storage.(SqliteLibrary).java]</exclude>
-                <exclude>%regex[.*web.(PageBundle|PasswordHash|PemIdentity).java]</exclude>
-              </sourceFileExcludes>
+              <sourcepath>${project.build.directory}/api-sources</sourcepath>
               <!-- Internal types must be read from class files: Javadoc 17 crashes on the source
                    of an undocumented record with nested types. This source path has no sources.
                    Paths are relative to target/reports/apidocs, where Javadoc runs. -->

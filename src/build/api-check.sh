@@ -26,8 +26,8 @@ fi
 jar -cf "$out/old.jar" -C "$old" .
 jar -cf "$out/new.jar" -C target/classes .
 
-# The packages of the Javadoc, including their hidden utility types.
-packages=$(sed -n 's|.*<include>\(io/gossip/.*\)/\*\.java</include>|\1|p' pom.xml | tr / . | paste -s -d ';' -)
+# The packages of the API, including their internal types.
+packages=$(sed -n 's/^api \(.*\)\.[^.]*$/\1/p' src/main/module/public-types.txt | sort -u | paste -s -d ';' -)
 libraries=$(src/build/classpath.sh pom.xml)
 java -cp "$(src/build/classpath.sh src/build/api/pom.xml)" japicmp.JApiCmp \
   --old "$out/old.jar" --old-classpath "$out/old.jar:$libraries" \

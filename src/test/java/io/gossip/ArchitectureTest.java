@@ -1,64 +1,226 @@
 package io.gossip;
 
-import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
+import static io.gossip.LayersTest.CORE;
+import static org.assertj.core.api.Assertions.assertThat;
 
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
+import com.tngtech.archunit.core.domain.JavaClass;
+import com.tngtech.archunit.core.domain.JavaClasses;
+import com.tngtech.archunit.core.importer.ClassFileImporter;
+import io.gossip.member.Member;
+import java.io.File;
+import java.net.URL;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
 
-/** The fixed parts of the design, which no optimization may replace. */
+/** The fixed parts of the design, and the library's isolation from the application. */
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class ArchitectureTest {
-  private static final Path SOURCES = Path.of("src/main/java/io/gossip");
+  static final URL MAIN_CLASSES = Member.class.getProtectionDomain().getCodeSource().getLocation();
+
+  /** Internals can change in any Vert.x release, so each use needs a reason. */
+  private static final Set<String> VERTX_INTERNALS =
+      Set.of(
+          // Only a close hook runs before Vert.x undeploys the consumers that have to drain.
+          "ClusterNode uses VertxInternal",
+          // Only the close future reports that a verticle was undeployed while it was starting.
+          "Contexts uses CloseFuture",
+          "Contexts uses ContextInternal",
+          "DeploymentHook uses CloseFuture",
+          "DeploymentHook uses ContextInternal",
+          "StorageVerticle uses CloseFuture",
+          "StorageVerticle uses ContextInternal",
+          // Neither a close hook nor a context outside the current deployment is public.
+          "Contexts uses VertxInternal",
+          // Vertx has no public way to tell that it is closing.
+          "GossipClusterManager uses CloseFuture",
+          "StorageVerticle uses VertxInternal",
+          // The parameter type of VertxServiceProvider.init.
+          "GossipClusterManager uses VertxBootstrap",
+          "GossipServiceProvider uses VertxBootstrap",
+          // Vertx has no public way to tell that it is closing, or to get its manager.
+          "GossipClusterManager uses VertxInternal",
+          // NetSocket.close waits for pending writes, which a stalled peer never reads.
+          "HardClose uses NetSocketInternal",
+          // NetServerOptions cannot allow half-closed connections.
+          "InboundStreams uses NetSocketInternal",
+          // A public Promise cannot be bound to the caller's context, and neither the tracer nor a
+          // duplicate context is public.
+          "KeyedTracing uses ContextInternal",
+          // Buffer has no public way to wrap an array, or to expose its own, without a copy.
+          "Link uses BufferInternal",
+          // NetSocket cannot reset a single connection.
+          "Link uses NetSocketInternal",
+          // A port is free after its selector's next round, and Vert.x timers end with the
+          // deployment.
+          "PortPair uses ContextInternal",
+          // The acceptor's event loop has no public accessor.
+          "PortPair uses VertxInternal",
+          // A public Promise cannot be bound to the caller's context.
+          "PostgresThread uses ContextInternal",
+          "RaftAgreement uses VertxInternal",
+          // VertxBuilder always loads service providers.
+          "PrivateVertx uses VertxBootstrap",
+          // The return type of VertxThreadFactory.
+          "PrivateVertx uses VertxThread",
+          // The event loops have no public accessor.
+          "ProcessWatch uses VertxInternal",
+          // NetServer cannot stop accepting before it closes.
+          "StreamListener uses NetSocketInternal",
+          // A WorkerExecutor cannot be made to outlive all deployments.
+          "Workers uses CloseFuture",
+          "Workers uses ContextBuilder",
+          "Workers uses ContextInternal",
+          "Workers uses VertxInternal",
+          "Workers uses WorkerPool");
+
+  private final JavaClasses main = new ClassFileImporter().importUrl(MAIN_CLASSES);
+  private final Map<String, Set<String>> users = new HashMap<>();
+
+  ArchitectureTest() {
+    for (JavaClass type : main) {
+      String user = nameOf(type.getName());
+      Consumer<String> add = used -> users.computeIfAbsent(used, any -> new TreeSet<>()).add(user);
+      type.getDirectDependenciesFromSelf()
+          .forEach(use -> add.accept(use.getTargetClass().getName()));
+      type.getAccessesFromSelf().forEach(access -> add.accept(access.getTarget().getFullName()));
+    }
+  }
 
   @Test
-  void gossipVerticleCreatesThePeersOnlyUdpSocket() throws IOException {
-    assertEquals(Set.of("GossipVerticle"), classesWith("node", "vertx\\.createDatagramSocket\\("));
-    assertEquals(Set.of(), classesWith("node", "DatagramChannel|datagram\\.impl|setAccessible"));
+  void gossipVerticleCreatesThePeersOnlyUdpSocket() {
+    assertThat(usersIn("node", "\\.createDatagramSocket\\(")).containsExactly("GossipVerticle");
+    assertThat(usersIn("node", "DatagramChannel|datagram\\.impl|setAccessible")).isEmpty();
     // Looks up the default route, and sends nothing.
-    assertEquals(Set.of("HostAddresses"), classesWith("node", "java\\.net\\.Datagram"));
+    assertThat(usersIn("node", "java\\.net\\.Datagram")).containsExactly("HostAddresses");
   }
 
   /** ProtocolPeriodTest shows that no one-shot timer takes its place. */
   @Test
-  void gossipVerticlesPeriodicTimerDrivesTheProtocolPeriod() throws IOException {
-    assertEquals(Set.of("GossipVerticle"), classesWith("node", "(implements|new) NodeResources"));
-    assertEquals(
-        Set.of("GossipVerticle"),
-        classesWith("node", "void startTimer\\([^}]*vertx\\.setPeriodic\\("));
-    assertEquals(Set.of("ProtocolPeriod"), classesWith("node", "\\.startTimer\\("));
+  void gossipVerticlesPeriodicTimerDrivesTheProtocolPeriod() {
+    var implementations = main.get("io.gossip.node.transport.NodeResources").getAllSubclasses();
+    assertThat(implementations)
+        .map(type -> fileOf(type.getName()))
+        .containsExactly("GossipVerticle");
+    assertThat(implementations.iterator().next().getMethodCallsFromSelf())
+        .filteredOn(call -> call.getOrigin().getName().equals("startTimer"))
+        .anyMatch(call -> call.getTarget().getFullName().contains("Vertx.setPeriodic("));
+    assertThat(usersIn("node", "\\.startTimer\\(")).containsExactly("ProtocolPeriod");
   }
 
   @Test
-  void storageVerticleWritesThroughVertxJdbcClient() throws IOException {
-    assertEquals(Set.of("SqliteWriter"), classesWith("storage", "JDBCPool\\.pool\\("));
-    assertTrue(
-        classesWith("storage", "import io\\.vertx\\.sqlclient\\.SqlConnection;")
-            .contains("SqliteStore"));
+  void storageVerticleWritesThroughVertxJdbcClient() {
+    assertThat(usersIn("storage", "JDBCPool\\.pool\\(")).containsExactly("SqliteWriter");
+    assertThat(usersIn("storage", "sqlclient\\.SqlConnection")).contains("SqliteStore");
     // Plain JDBC only checks the file and reads from it.
-    assertEquals(
-        Set.of("SqliteFile", "SqliteReader", "IntegrityCheck"),
-        classesWith("storage", "createStatement\\(|prepareStatement\\("));
-    assertEquals(Set.of(), classesWith("storage", "executeUpdate\\(|addBatch\\("));
+    assertThat(usersIn("storage", "createStatement\\(|prepareStatement\\("))
+        .containsExactly("IntegrityCheck", "SqliteFile", "SqliteReader");
+    assertThat(usersIn("storage", "executeUpdate\\(|addBatch\\(")).isEmpty();
   }
 
-  /** The classes of a package whose code, excluding comments, matches the expression. */
-  private static Set<String> classesWith(String packageName, String expression) throws IOException {
-    Pattern pattern = Pattern.compile(expression);
-    Set<String> classes = new TreeSet<>();
-    try (Stream<Path> files = Files.walk(SOURCES.resolve(packageName))) {
-      for (Path file : files.filter(Files::isRegularFile).toList()) {
-        String code = Files.readString(file).replaceAll("(?s)/\\*.*?\\*/|//[^\\n]*", "");
-        if (pattern.matcher(code).find()) {
-          classes.add(file.getFileName().toString().replace(".java", ""));
-        }
+  /** A simulator must be able to supply time, randomness and I/O. */
+  @Test
+  void theCoreAndRaftAreDeterministic() {
+    assertThat(
+            usersIn(CORE + "|raft", "System\\.(currentTimeMillis|nanoTime)|Instant\\.now|Thread"))
+        .isEmpty();
+    assertThat(usersIn(CORE + "|raft", "\\.Random\\w*\\.<init>")).isEmpty();
+    assertThat(usersIn(CORE, "java\\.util\\.(concurrent|Random)|DatagramSocket|ServerSocket"))
+        .isEmpty();
+    assertThat(usersIn(CORE, "org\\.slf4j|System\\.(out|err)")).isEmpty();
+  }
+
+  @Test
+  void onlyTheApplicationsOwnObjectsReachItsMapper() {
+    assertThat(
+            usersOf(
+                "Json(Object|Array)\\.(encode|toBuffer|toString|mapTo|mapFrom|writeToBuffer|readFromBuffer)",
+                "Json(Object|Array)\\.<init>\\([\\w.]+(String|Buffer)\\)",
+                "vertx.*\\.(toJson(Object|Array|Value)|asJson\\w+|asPojo)\\(",
+                "Buffer\\.fromJson|RoutingContext\\.json|Route\\.respond|parsetools\\.JsonParser",
+                "^io\\.vertx\\..*jackson|jackson\\.databind"))
+        .as("use JsonFormat or UserJson")
+        .isEmpty();
+    assertThat(usersOf("json\\.Json\\.")).containsExactly("isolation.UserJson");
+    assertThat(usersOf("core\\.JsonFactory")).containsExactly("isolation.JsonFormat");
+  }
+
+  @Test
+  void blockingWorkRunsOnTheLibrarysOwnThreads() {
+    assertThat(
+            usersOf(
+                "(Vertx|Context)(Internal)?\\.executeBlocking",
+                "Vertx\\.fileSystem|Route\\.blockingHandler|StaticHandler|\\.sendFile"))
+        .as("use Workers")
+        .isEmpty();
+    assertThat(usersOf("WorkerExecutor\\.executeBlocking"))
+        .containsExactly("cli.agent.QueryScripts", "isolation.Workers", "web.auth.Users");
+  }
+
+  @Test
+  void theLibraryCreatesOnlyPrivateVertxInstances() {
+    assertThat(usersOf("\\.Vertx\\.(vertx|clusteredVertx|builder)\\(|VertxBootstrap\\.create"))
+        .filteredOn(user -> !user.startsWith("cli.") && !user.startsWith("bench."))
+        .containsExactly("isolation.PrivateVertx");
+  }
+
+  @Test
+  void onlyCommandsChangeGlobalSettings() {
+    assertThat(
+            usersOf(
+                "System\\.(set|clearProperty)|Runtime\\.addShutdownHook|Lookup\\.defineClass",
+                "^java.*\\.setDefault|Security\\.(set|add|insert)",
+                "EventBus\\.(register|codecSelector|\\w+Checker)|Vertx\\.exceptionHandler\\(io"))
+        .filteredOn(user -> !user.startsWith("cli.") && !user.startsWith("bench."))
+        // Both restore the previous value within the same call.
+        .containsExactly(
+            "integration.cluster.eventbus.TransparentInterceptor", "storage.SqliteLibrary");
+  }
+
+  @Test
+  void onlyTheListedClassesUseVertxInternals() {
+    Set<String> found = new TreeSet<>();
+    for (String used : users.keySet()) {
+      if (used.matches("io\\.vertx[\\w.]*\\.(internal|impl)[a-z0-9.]*\\.[A-Z][\\w$]*")) {
+        users.get(used).forEach(user -> found.add(fileOf(user) + " uses " + fileOf(used)));
       }
     }
-    return classes;
+    assertThat(found)
+        .as("use a public Vert.x API, or list the use with the reason why there is none")
+        .hasSameElementsAs(VERTX_INTERNALS);
+  }
+
+  private Stream<String> usersIn(String layers, String expression) {
+    return usersOf(expression)
+        .filter(user -> user.matches("(" + layers + ")\\..*"))
+        .map(ArchitectureTest::fileOf)
+        .sorted();
+  }
+
+  /** The classes that use a type, method, constructor or field whose full name matches. */
+  private Stream<String> usersOf(String... expressions) {
+    return users.keySet().stream()
+        .filter(Pattern.compile(String.join("|", expressions)).asPredicate())
+        .flatMap(used -> users.get(used).stream())
+        .distinct()
+        .sorted();
+  }
+
+  private static String fileOf(String className) {
+    return className.replaceAll(".*\\.|\\$.*", "");
+  }
+
+  static String nameOf(String className) {
+    return className.replaceAll("^io\\.gossip\\.|\\$.*", "");
+  }
+
+  static File sourceOf(String className) {
+    return new File("src/main/java/io/gossip", nameOf(className).replace('.', '/') + ".java");
   }
 }

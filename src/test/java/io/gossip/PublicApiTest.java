@@ -1,78 +1,130 @@
 package io.gossip;
 
-import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
+import static com.tngtech.archunit.base.DescribedPredicate.describe;
+import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
+import static io.gossip.ArchitectureTest.MAIN_CLASSES;
+import static io.gossip.ArchitectureTest.sourceOf;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.contentOf;
 
-import java.io.IOException;
-import java.nio.file.Files;
+import com.tngtech.archunit.core.domain.JavaClass;
+import com.tngtech.archunit.core.domain.JavaClasses;
+import com.tngtech.archunit.core.domain.JavaModifier;
+import com.tngtech.archunit.core.domain.JavaType;
+import com.tngtech.archunit.core.importer.ClassFileImporter;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
 
-/** The packages that the build documents are the public API; all others are marked internal. */
+/** The code agrees with the list of public types, from which the build selects the Javadoc. */
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class PublicApiTest {
-  private static final Path SOURCES = Path.of("src/main/java");
-  private static final Pattern DOCUMENTED =
-      Pattern.compile("<include>(io/gossip/[a-z/]+)/\\*\\.java</include>");
-  private static final Pattern INTERNAL =
-      Pattern.compile("\\bInternal[.;]|This package is internal");
-  private static final Pattern IMPORT =
-      Pattern.compile("(?m)^import (io\\.gossip(?:\\.[a-z]+)+)\\.[A-Z]");
+  private static final Path LIST = Path.of("src/main/module/public-types.txt");
+
+  private final JavaClasses main = new ClassFileImporter().importUrl(MAIN_CLASSES);
+  private final Set<String> listed = find(LIST, "^(?:api|internal) (\\S+)$");
+  private final Set<String> api = find(LIST, "^api (\\S+)$");
+  private final Set<String> apiPackages = find(LIST, "^api (\\S+)\\.");
+  private final Set<String> exports =
+      find(LIST.resolveSibling("module-info.java"), "^ *exports ([\\w.]+);");
+  private final List<JavaClass> exported = main.stream().filter(this::isExported).toList();
 
   @Test
-  void everyPackageIsEitherDocumentedOrMarkedInternal() throws IOException {
-    Set<String> unmarked = new TreeSet<>();
-    for (Path file : javaFiles(SOURCES)) {
-      if (!file.endsWith("package-info.java")) {
-        String comment = Files.readString(file.resolveSibling("package-info.java"));
-        if (!INTERNAL.matcher(comment.replaceAll("\\s*\\R \\*\\s*", " ")).find()) {
-          unmarked.add(SOURCES.relativize(file.getParent()).toString().replaceAll("[/\\\\]", "."));
-        }
-      }
-    }
-    assertEquals(
-        documented(),
-        unmarked,
-        "list a package in the Javadoc plugin's sourceFileIncludes, or write \"This package is"
-            + " internal\" in its package-info.java");
+  void exactlyTheListedTypesArePublic() {
+    List<String> names = exported.stream().map(JavaClass::getName).toList();
+    assertThat(names.stream().filter(name -> !listed.contains(name)))
+        .as(
+            "make these types package-private, move them to an unexported package, or, if they are for applications, add them as \"api\" to %s",
+            LIST)
+        .isEmpty();
+    assertThat(listed.stream().filter(name -> !names.contains(name)))
+        .as("keep these types public if they were released; otherwise remove them from %s", LIST)
+        .isEmpty();
   }
 
   @Test
-  void everyDocumentedPackageIsExported() throws IOException {
-    String module = Files.readString(Path.of("src/main/module/module-info.java"));
-    for (String name : documented()) {
-      assertTrue(module.contains("exports " + name + ";"), name);
+  void exactlyTheListedPackagesAreExported() {
+    Set<String> packages = find(LIST, "^\\w+ (\\S+)\\.");
+    packages.add("io.gossip.integration"); // Released, although it has no types.
+    assertThat(exports).as("export the packages of %s", LIST).hasSameElementsAs(packages);
+  }
+
+  @Test
+  void theJavadocShowsExactlyTheApi() {
+    assertThat(exported.stream().filter(type -> isDocumented(type) != api.contains(type.getName())))
+        .as("correct %s: Javadoc shows a type if its file is \"api\", unless it is @hidden", LIST)
+        .isEmpty();
+  }
+
+  @Test
+  void everyPackageIsEitherApiOrMarkedInternal() {
+    var types = main.stream().filter(type -> !type.getSimpleName().equals("package-info"));
+    for (String name : types.map(JavaClass::getPackageName).distinct().toList()) {
+      String comment = contentOf(sourceOf(name + ".package-info")).replaceAll("\\s[\\s*]*", " ");
+      assertThat(comment.matches(".*(\\bInternal[.;]|This package is internal).*"))
+          .as("%s must have either API types or the comment \"This package is internal\"", name)
+          .isNotEqualTo(apiPackages.contains(name));
     }
   }
 
   @Test
-  void theExamplesUseOnlyDocumentedPackages() throws IOException {
-    Set<String> documented = documented();
-    for (Path file : javaFiles(Path.of("src/test/java/examples"))) {
-      if (!file.toString().matches(".*(Test|IT)\\.java")) {
-        for (var used : IMPORT.matcher(Files.readString(file)).results().toList()) {
-          assertTrue(documented.contains(used.group(1)), file + " imports " + used.group(1));
-        }
-      }
+  void exportedSignaturesNameOnlyExportedPackages() {
+    for (JavaClass type : exported) {
+      List<JavaType> used = new ArrayList<>(type.getInterfaces());
+      type.getSuperclass().ifPresent(used::add);
+      used.addAll(type.getTypeParameters());
+      type.getMembers().stream()
+          .filter(member -> isVisible(member.getModifiers()))
+          .forEach(member -> used.addAll(member.getAllInvolvedRawTypes()));
+      type.getCodeUnits().stream()
+          .filter(member -> isVisible(member.getModifiers()))
+          .forEach(member -> used.addAll(member.getExceptionTypes()));
+      assertThat(used)
+          .flatMap(JavaType::getAllInvolvedRawTypes)
+          .filteredOn(each -> isOutside(exports, each))
+          .as("unexported types in the signatures of %s", type.getName())
+          .isEmpty();
     }
   }
 
-  private static Set<String> documented() throws IOException {
-    Set<String> names = new TreeSet<>();
-    DOCUMENTED
-        .matcher(Files.readString(Path.of("pom.xml")))
-        .results()
-        .forEach(include -> names.add(include.group(1).replace('/', '.')));
-    return names;
+  @Test
+  void theExamplesUseOnlyApiPackages() {
+    noClasses()
+        .that()
+        .haveNameNotMatching(".*(Test|IT)(\\$.*)?")
+        .should()
+        .dependOnClassesThat(describe("are internal", type -> isOutside(apiPackages, type)))
+        .check(new ClassFileImporter().importPackages("examples"));
   }
 
-  static List<Path> javaFiles(Path root) throws IOException {
-    try (Stream<Path> files = Files.walk(root)) {
-      return files.filter(file -> file.toString().endsWith(".java")).toList();
-    }
+  private boolean isExported(JavaClass type) {
+    return isVisible(type.getModifiers())
+        && exports.contains(type.getPackageName())
+        && type.getEnclosingClass().map(this::isExported).orElse(true);
+  }
+
+  private boolean isDocumented(JavaClass type) {
+    String hidden = "@hidden[^{]*\\b(class|interface|enum|record) " + type.getSimpleName() + "\\b";
+    return type.getEnclosingClass().map(this::isDocumented).orElse(api.contains(type.getName()))
+        && !Pattern.compile(hidden).matcher(contentOf(sourceOf(type.getName()))).find();
+  }
+
+  private static boolean isVisible(Set<JavaModifier> modifiers) {
+    return modifiers.contains(JavaModifier.PUBLIC) || modifiers.contains(JavaModifier.PROTECTED);
+  }
+
+  private static boolean isOutside(Set<String> packages, JavaClass type) {
+    String name = type.getPackageName();
+    return name.startsWith("io.gossip.") && !packages.contains(name);
+  }
+
+  private static Set<String> find(Path file, String expression) {
+    var matches = Pattern.compile("(?m)" + expression).matcher(contentOf(file.toFile())).results();
+    return new TreeSet<>(matches.map(match -> match.group(1)).toList());
   }
 }
