@@ -2,8 +2,6 @@
  * Configuration rules that the agent and the cluster manager share: the {@code GOSSIP_*} variables,
  * {@code ${NAME}} in files, and checks for values that are easily misread.
  *
- * <p>May import {@code node}, {@code storage}, {@code bus} and {@code member}.
- *
  * <p>This package is internal and may change in any release.
  */
 @NullMarked

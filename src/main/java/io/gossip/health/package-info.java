@@ -3,8 +3,6 @@
  * dashboard, the HTTP API, the metrics and the command line present these results and have no rules
  * of their own.
  *
- * <p>May import {@code bus}, {@code member} and the JSON classes of vertx-core.
- *
  * <p>This package is internal and may change in any release.
  */
 @NullMarked

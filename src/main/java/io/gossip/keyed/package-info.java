@@ -3,7 +3,6 @@
  * {@code KeyedMember} is the entry point. This package is internal.
  *
  * <p>Time and all output go through {@code KeyedHost}, so that a simulator can run this package.
- * May import {@code member} and {@code calls}; never Vert.x, a clock, a thread or a logger.
  */
 @NullMarked
 package io.gossip.keyed;

@@ -1,8 +1,6 @@
 /**
  * What only members see: the messages that peers exchange, as plain records without their bytes.
  *
- * <p>May import {@code member}; never Vert.x or {@code wire}.
- *
  * <p>This package is internal and may change in any release.
  */
 package io.gossip.message;

@@ -1,9 +1,6 @@
 /**
  * Runs a peer on real sockets, timers, DNS and the system clock. Passes inputs to {@code
  * peer.Peer}, executes its effects and exposes it on the event bus.
- *
- * <p>May import all lower packages, Vert.x core and slf4j; never {@code storage}, {@code web} or
- * {@code client}.
  */
 @ModuleGen(name = "vertx-gossip-node", groupPackage = "io.gossip")
 package io.gossip.node;

@@ -2,9 +2,6 @@
  * One whole peer without I/O: assembles the pure rooms behind one set of inputs and one set of
  * effects, so that {@code node} and {@code sim} run the very same code.
  *
- * <p>May import {@code protocol serf state message member}; never {@code wire}, Vert.x, a socket or
- * a clock.
- *
  * <p>This package is internal and may change in any release.
  */
 package io.gossip.peer;

@@ -2,16 +2,12 @@
  * SWIM with the Lifeguard extensions, as a state machine that turns inputs into effects. One event
  * loop owns each instance, so there is no locking.
  *
- * <p>May import {@code member}, {@code message} and {@code java.util.random}; never Vert.x, a
- * socket, a clock, a thread, JSON or a logger.
- *
  * <p>{@link Swim} accepts every input, and {@link LayerDoor} serves the {@link Layer} that shares
  * its packets. All output goes to {@link Effects}, including requests for a later {@link Wakeup}.
  *
  * <h2>Implementation</h2>
  *
- * <p>Only {@code Swim} and {@code LayerDoor} use the subpackages, which are not exported. Each
- * subpackage may import those listed after it and the other types of this package.
+ * <p>Only {@code Swim} and {@code LayerDoor} use the subpackages, which are not exported.
  *
  * <ol>
  *   <li>{@code dispatch} routes inputs to their handlers.

@@ -3,7 +3,7 @@
  * makes the decisions about groups and replicas. The Raft engine is MicroRaft.
  *
  * <p>All of it runs on one thread and gets time, messages and randomness from a {@code Host}, so
- * that a simulator can run it. May import {@code member}; never Vert.x.
+ * that a simulator can run it.
  *
  * <p>This package is internal and may change in any release.
  */

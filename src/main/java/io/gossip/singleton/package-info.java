@@ -11,8 +11,7 @@
  * LowestName}. Members and state entries arrive through {@code Host.follow}.
  *
  * <p>Time and all input and output go through these interfaces, so that a simulator can run this
- * package. May import {@code member} and {@code keyed}; never Vert.x, JSON, a clock, a thread or a
- * logger.
+ * package.
  */
 @NullMarked
 package io.gossip.singleton;

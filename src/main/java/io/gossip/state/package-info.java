@@ -2,8 +2,6 @@
  * Each peer's versioned keys, what others hold of them, and what is missing where. Pure: state and
  * time in, changes out. A key has one writer, its owner; versions of an owner only rise.
  *
- * <p>May import {@code member} and {@code message}; never Vert.x, a socket or a clock.
- *
  * <p>This package is internal and may change in any release.
  */
 package io.gossip.state;

@@ -1,9 +1,6 @@
 /**
  * A vertx-config store for cluster-wide settings that any peer can change. Requires {@code
  * io.vertx:vertx-config}.
- *
- * <p>May import {@code client}, {@code bus}, {@code member}, vertx-core and vertx-config; never
- * another integration.
  */
 @ModuleGen(name = "vertx-gossip-config", groupPackage = "io.gossip")
 package io.gossip.integration.config;

@@ -1,9 +1,4 @@
-/**
- * Client-side load balancing: resolves service names to the members that announce them.
- *
- * <p>May import {@code client}, {@code bus}, {@code member} and vertx-core; never another
- * integration.
- */
+/** Client-side load balancing: resolves service names to the members that announce them. */
 @ModuleGen(name = "vertx-gossip-resolver", groupPackage = "io.gossip")
 package io.gossip.integration.resolver;
 

@@ -3,8 +3,6 @@
  * their bytes (serf). Lamport times are unsigned numbers of 64 bits in a {@code long}: compare them
  * with {@link java.lang.Long#compareUnsigned}.
  *
- * <p>May import {@code member}; never Vert.x or {@code wire}.
- *
  * <p>This package is internal and may change in any release.
  */
 package io.gossip.message.serf;

@@ -6,8 +6,6 @@
  * interval. {@link LazyPush} announces the IDs of recent updates, so that a peer can request those
  * it missed.
  *
- * <p>This package is internal. It may import {@code member}, {@code message} and the value types
- * and interfaces of {@code protocol}, and the subpackages {@code membership}, {@code context},
- * {@code queue} and {@code table}.
+ * <p>This package is internal.
  */
 package io.gossip.protocol.broadcast;

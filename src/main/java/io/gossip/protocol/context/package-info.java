@@ -7,7 +7,6 @@
  * {@link Maintenance} their announced absences. {@link Streams} tracks outbound connections, and
  * {@link Packer} fills datagrams.
  *
- * <p>This package is internal. It may import {@code member}, {@code message} and the value types
- * and interfaces of {@code protocol}, and the subpackages {@code queue} and {@code table}.
+ * <p>This package is internal.
  */
 package io.gossip.protocol.context;

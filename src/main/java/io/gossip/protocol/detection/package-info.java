@@ -8,8 +8,6 @@
  * were lost together in parallel. {@link ResponsivenessProber} checks the members in use more
  * often, for routing only.
  *
- * <p>This package is internal. It may import {@code member}, {@code message} and the value types
- * and interfaces of {@code protocol}, and the subpackages {@code sync}, {@code broadcast}, {@code
- * membership}, {@code context}, {@code queue} and {@code table}.
+ * <p>This package is internal.
  */
 package io.gossip.protocol.detection;

@@ -5,8 +5,6 @@
  * messages of a datagram, {@link StreamServer} the requests on inbound connections, and {@link
  * StreamClient} the results of outbound connections.
  *
- * <p>This package is internal. It may import {@code member}, {@code message} and the value types
- * and interfaces of {@code protocol}, and the subpackages {@code detection}, {@code sync}, {@code
- * broadcast}, {@code membership}, {@code context}, {@code queue} and {@code table}.
+ * <p>This package is internal.
  */
 package io.gossip.protocol.dispatch;

@@ -7,8 +7,6 @@
  * verifies unsigned claims about members that sign. {@link Leaver} announces the departure of this
  * peer, and {@link Reaper} removes departed members.
  *
- * <p>This package is internal. It may import {@code member}, {@code message} and the value types
- * and interfaces of {@code protocol}, and the subpackages {@code context}, {@code queue} and {@code
- * table}.
+ * <p>This package is internal.
  */
 package io.gossip.protocol.membership;

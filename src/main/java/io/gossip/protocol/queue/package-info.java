@@ -5,7 +5,6 @@
  * holds the queues of the Serf layer. {@link Rumours} remembers recent updates by ID. {@link
  * Budget} limits the rate of immediate sends.
  *
- * <p>This package is internal. It may import {@code member}, {@code message} and the value types
- * and interfaces of {@code protocol}, and the subpackage {@code table}.
+ * <p>This package is internal.
  */
 package io.gossip.protocol.queue;

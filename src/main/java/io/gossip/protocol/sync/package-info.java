@@ -11,8 +11,6 @@
  * JoinVerifier} checks that the join was accepted. {@link UnseenMembers} accounts for members that
  * disappeared while this peer was down.
  *
- * <p>This package is internal. It may import {@code member}, {@code message} and the value types
- * and interfaces of {@code protocol}, and the subpackages {@code broadcast}, {@code membership},
- * {@code context}, {@code queue} and {@code table}.
+ * <p>This package is internal.
  */
 package io.gossip.protocol.sync;

@@ -5,7 +5,6 @@
  * for probing. {@link Self} describes the local member, {@link Suspicion} a running suspicion
  * timer, and {@link ViewDigest} the digest of the table.
  *
- * <p>This package is internal. It may import {@code member}, {@code message} and the value types
- * and interfaces of {@code protocol}.
+ * <p>This package is internal.
  */
 package io.gossip.protocol.table;

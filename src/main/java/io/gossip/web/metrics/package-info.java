@@ -1,7 +1,2 @@
-/**
- * The Prometheus endpoint and the samples for the dashboard's charts. Internal; not exported.
- *
- * <p>May import {@code web.api}, {@code web.http}, {@code health}, {@code bus}, {@code member},
- * vertx-web, Micrometer and the Prometheus client; never {@code web} itself.
- */
+/** The Prometheus endpoint and the samples for the dashboard's charts. Internal; not exported. */
 package io.gossip.web.metrics;

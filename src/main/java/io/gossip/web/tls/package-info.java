@@ -1,6 +1,2 @@
-/**
- * Loads, checks and reloads the certificates of the HTTP server. Internal; not exported.
- *
- * <p>May import {@code WebOptions}, {@code PemIdentity} and {@code bus}.
- */
+/** Loads, checks and reloads the certificates of the HTTP server. Internal; not exported. */
 package io.gossip.web.tls;
