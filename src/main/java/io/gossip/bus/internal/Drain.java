@@ -1,7 +1,7 @@
 package io.gossip.bus.internal;
 
-import io.gossip.bus.FailureCode;
 import io.gossip.bus.internal.BusRequests.Request;
+import io.gossip.keyed.Failure;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
@@ -23,6 +23,9 @@ public final class Drain {
   private static final long QUIET_MILLIS = 100;
 
   private static final long POLL_MILLIS = 10;
+
+  /** A handler that has asked for the stop itself replies just after it. */
+  private static final long LATE_REPLY_MILLIS = 1_000;
 
   /** The consumers that are about to stop. */
   public interface Scope {
@@ -177,20 +180,28 @@ public final class Drain {
   private void failAfterStop(Request request) {
     Message<Object> message = request.get();
     if (message != null) {
-      request.onAnswer = Contexts.onUndeploy(request.consumer, () -> fail(message));
+      request.onAnswer = Contexts.onUndeploy(request.consumer, () -> stopped(message));
     }
   }
 
-  private Future<Void> fail(Message<Object> message) {
-    if (requests.open.containsKey(message.replyAddress())) {
-      message.reply(
-          FailureCode.NO_ANSWER.failure(
-              "the consumer of "
-                  + message.address()
-                  + " stopped without a reply; the outcome is unknown"));
+  private Future<Void> stopped(Message<Object> message) {
+    if (Contexts.closing(requests.vertx)) {
+      fail(message);
+      // Vert.x must write the reply before it closes its connections.
+      return pause(QUIET_MILLIS);
     }
-    // A closing Vert.x must write the reply before it closes its connections.
-    return pause(QUIET_MILLIS);
+    pause(LATE_REPLY_MILLIS).onComplete(due -> fail(message));
+    return Future.succeededFuture();
+  }
+
+  private void fail(Message<Object> message) {
+    if (requests.open.containsKey(message.replyAddress())) {
+      message.fail(
+          Failure.NO_ANSWER,
+          "the consumer of "
+              + message.address()
+              + " stopped without a reply; the outcome is unknown");
+    }
   }
 
   /** The caller's own timers may end with its verticle. */

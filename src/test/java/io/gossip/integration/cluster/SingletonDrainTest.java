@@ -131,9 +131,16 @@ class SingletonDrainTest {
     assertAnswersBefore(stop, () -> Future.succeededFuture("done"));
   }
 
+  @Test
+  void aHandlerThatStopsItsOwnSingletonCanReplyAfterwards() throws Exception {
+    service.handler = message -> offer.close().onComplete(closed -> message.reply("done"));
+    start(true, service);
+    assertEquals("done", await(requestInProgress()));
+  }
+
   /** Vert.x stops the children before it tells the instance of its undeployment. */
   @Test
-  void theCallersOfAChildFailAtOnceIfTheInstanceIsUndeployedById() throws Exception {
+  void theCallersOfAChildFailIfTheInstanceIsUndeployedById() throws Exception {
     start(false, context -> host.deployVerticle(service));
     Future<Object> reply = requestInProgress();
     await(host.undeploy(offer.deploymentID().orElseThrow()));
