@@ -27,24 +27,17 @@ class ArchitectureTest {
   /** Internals can change in any Vert.x release, so each use needs a reason. */
   private static final Set<String> VERTX_INTERNALS =
       Set.of(
-          // Only a close hook runs before Vert.x undeploys the consumers that have to drain.
-          "ClusterNode uses VertxInternal",
           // Only the close future reports that a verticle was undeployed while it was starting.
           "Contexts uses CloseFuture",
           "Contexts uses ContextInternal",
-          "DeploymentHook uses CloseFuture",
-          "DeploymentHook uses ContextInternal",
-          "StorageVerticle uses CloseFuture",
-          "StorageVerticle uses ContextInternal",
+          // Context does not tell whether its verticle is a child.
+          "Contexts uses DeploymentContext",
           // Neither a close hook nor a context outside the current deployment is public.
           "Contexts uses VertxInternal",
-          // Vertx has no public way to tell that it is closing.
-          "GossipClusterManager uses CloseFuture",
-          "StorageVerticle uses VertxInternal",
           // The parameter type of VertxServiceProvider.init.
           "GossipClusterManager uses VertxBootstrap",
           "GossipServiceProvider uses VertxBootstrap",
-          // Vertx has no public way to tell that it is closing, or to get its manager.
+          // Vertx has no public way to get its manager.
           "GossipClusterManager uses VertxInternal",
           // NetSocket.close waits for pending writes, which a stalled peer never reads.
           "HardClose uses NetSocketInternal",
@@ -179,8 +172,7 @@ class ArchitectureTest {
                 "EventBus\\.(register|codecSelector|\\w+Checker)|Vertx\\.exceptionHandler\\(io"))
         .filteredOn(user -> !user.startsWith("cli.") && !user.startsWith("bench."))
         // Both restore the previous value within the same call.
-        .containsExactly(
-            "integration.cluster.eventbus.TransparentInterceptor", "storage.SqliteLibrary");
+        .containsExactly("bus.internal.TransparentInterceptor", "storage.SqliteLibrary");
   }
 
   @Test
