@@ -66,7 +66,8 @@ public final class SingletonOptions {
 
   /**
    * Sets how long other members wait for the verticle to stop, from 1 ms to one day. Its timers,
-   * consumers, servers and clients are then closed, and another member takes over.
+   * consumers, servers and clients are then closed, and another member takes over. Without the
+   * cluster manager, the verticle first gets half of this time to answer its requests.
    */
   public SingletonOptions setStopTimeoutMillis(long value) {
     stopTimeoutMillis = millis("stopTimeoutMillis", value);

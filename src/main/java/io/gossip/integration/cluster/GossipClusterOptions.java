@@ -191,7 +191,8 @@ public final class GossipClusterOptions {
   /**
    * Maximum time that a shutdown waits for event bus messages in flight and for replies, 0 to
    * 600,000 ms. The node first withdraws its registrations for addresses that another node also
-   * consumes, and undeploys its verticles afterwards. 0 disables draining.
+   * consumes, and undeploys its verticles afterwards. It also limits the wait before a singleton
+   * stops. 0 disables draining.
    */
   public GossipClusterOptions setDrainMillis(int value) {
     drainMillis = OptionRule.range("drainMillis", value, 0, 600_000);
