@@ -228,9 +228,7 @@ public final class GossipNode {
 
   private Future<Void> startHere(SavedStateLoader memory) {
     needStarting();
-    if (Contexts.ended(context)) {
-      throw new IllegalStateException("the peer was closed before it started");
-    }
+    Contexts.requireOpen(context, "peer");
     thread = Thread.currentThread();
     // Vert.x does not call stop on a verticle that is still starting.
     removeEndHook = Contexts.onEnd(context, this::close);

@@ -45,6 +45,7 @@ public final class GossipVerticle extends VerticleBase {
 
   @Override
   public Future<?> start() {
+    Contexts.requireOpen(context, "peer");
     options = options == null ? new GossipOptions(config()) : options;
     Addresses addresses = new Addresses(options.getAddress());
     LocalBus bus = new LocalBus(vertx);

@@ -58,9 +58,7 @@ public final class StorageVerticle extends VerticleBase {
       options = new StorageOptions(config());
     }
     RequiredLibraries.check(options.getKind());
-    if (Contexts.ended(context)) {
-      return Future.failedFuture("the store was closed during startup");
-    }
+    Contexts.requireOpen(context, "store");
     Future<Keeper> opened =
         new StoreOpener(vertx, options)
             .open()

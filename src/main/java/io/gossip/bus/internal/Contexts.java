@@ -88,6 +88,13 @@ public final class Contexts {
     return context.deploymentID() != null && ((ContextInternal) context).deployment().isChild();
   }
 
+  /** Throws once the hooks of {@link #onEnd} have run, because nothing may be opened then. */
+  public static void requireOpen(Context context, String part) {
+    if (resources(context).isClosed()) {
+      throw new IllegalStateException("the " + part + " was closed before it started");
+    }
+  }
+
   /** Whether Vert.x has begun to close. */
   public static boolean closing(Vertx vertx) {
     return ((VertxInternal) vertx).closeFuture().isClosed();
