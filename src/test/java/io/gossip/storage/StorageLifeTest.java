@@ -11,20 +11,20 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.gossip.OnNewestVertx;
 import io.gossip.Slow;
 import io.gossip.bus.Addresses;
-import io.gossip.bus.FailureCode;
-import io.gossip.bus.LocalBus;
+import io.gossip.bus.internal.LocalMember;
 import io.gossip.member.MemberEventType;
 import io.gossip.member.MemberState;
+import io.gossip.node.transport.PeerCalls;
 import io.gossip.storage.store.FileOwner;
 import io.gossip.storage.store.FileOwnerTest;
+import io.vertx.core.Deployable;
 import io.vertx.core.Future;
+import io.vertx.core.VerticleBase;
 import io.vertx.core.Vertx;
-import io.vertx.core.json.JsonObject;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -88,24 +88,36 @@ class StorageLifeTest {
   /** All verticles then stop at once, while the peer announces its leave. */
   @Test
   void theLastEventsOfAPeerAreKeptWhenVertxCloses() throws Exception {
-    AtomicInteger asked = new AtomicInteger();
     try (StorageRig rig = new StorageRig()) {
       rig.deploy(options(file()));
       rig.open("me");
-      new LocalBus(rig.vertx)
-          .serve(
-              Addresses.DEFAULT.list(),
-              body -> {
-                long seq = asked.incrementAndGet();
-                if (seq > 2) {
-                  return Future.failedFuture(FailureCode.NOT_STARTED.failure("it has ended"));
-                }
-                rig.publish(
-                    event("r", seq, MemberEventType.LEAVE, plain("b" + seq, MemberState.LEFT, 1)));
-                return Future.succeededFuture(new JsonObject());
-              });
+      Runnable ended =
+          LocalMember.of(rig.vertx, Addresses.DEFAULT_PREFIX)
+              .attach(new PeerCalls(), Future::succeededFuture)
+              .orElseThrow();
+      Deployable peer =
+          new VerticleBase() {
+            @Override
+            public Future<?> stop() {
+              // The leave takes longer than the store would need to stop.
+              return vertx
+                  .timer(200)
+                  .andThen(
+                      due -> {
+                        for (int seq = 1; seq <= 2; seq++) {
+                          rig.publish(
+                              event(
+                                  "r",
+                                  seq,
+                                  MemberEventType.LEAVE,
+                                  plain("b" + seq, MemberState.LEFT, 1)));
+                        }
+                        ended.run();
+                      });
+            }
+          };
+      rig.vertx.deployVerticle(peer).await(20, TimeUnit.SECONDS);
     }
-    assertEquals(3, asked.get());
     assertEquals(List.of("b1", "b2"), rows(file(), "select name from events order by id"));
   }
 
