@@ -67,7 +67,12 @@ public final class StorageVerticle extends VerticleBase {
             .onSuccess(this::serve);
     // Vert.x does not call stop on a verticle that is still starting.
     Contexts.onUndeploy(context, () -> Contexts.after(context, opened).transform(result -> stop()));
-    return Contexts.unlessEnded(context, opened);
+    return Contexts.unlessEnded(context, opened.eventually(this::abortedIfClosing));
+  }
+
+  /** A closing Vert.x is about to abort the start, and its completion must not race with that. */
+  private Future<Void> abortedIfClosing() {
+    return Contexts.closing(vertx) ? Contexts.undeployed(context) : Future.succeededFuture();
   }
 
   @Override

@@ -62,13 +62,11 @@ public final class Contexts {
   }
 
   /**
-   * Returns a start future that never completes once the verticle or Vert.x ends. Vert.x logs an
-   * error if a start that it has aborted completes later.
+   * Returns a start future that never completes once the verticle has ended. Vert.x logs an error
+   * if a start that it has aborted completes later.
    */
   public static <T> Future<T> unlessEnded(Context verticle, Future<T> start) {
-    return start.transform(
-        result ->
-            ended(verticle) || closing(verticle.owner()) ? Promise.<T>promise().future() : start);
+    return start.transform(result -> ended(verticle) ? Promise.<T>promise().future() : start);
   }
 
   /** Succeeds on a context after a future has ended, behind the messages already queued there. */
