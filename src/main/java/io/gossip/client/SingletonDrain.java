@@ -106,7 +106,7 @@ final class SingletonDrain implements Drain.Scope {
   @Override
   public boolean covers(Context consumer, boolean clusterWide) {
     return owns(consumer)
-        || (Contexts.ofChild(consumer) && deployedDuringStart.contains(consumer.deploymentID()));
+        || (Contexts.mayBeChild(consumer) && deployedDuringStart.contains(consumer.deploymentID()));
   }
 
   @Override

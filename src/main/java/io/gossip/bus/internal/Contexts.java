@@ -81,9 +81,10 @@ public final class Contexts {
     return ((ContextInternal) context).unwrap();
   }
 
-  /** Whether the context belongs to a verticle that another verticle has deployed. */
-  public static boolean ofChild(Context context) {
-    return context.deploymentID() != null && ((ContextInternal) context).deployment().isChild();
+  /** Whether the context may belong to a child verticle. Vert.x 5.2 forgets ended deployments. */
+  public static boolean mayBeChild(Context context) {
+    var deployment = ((ContextInternal) context).deployment();
+    return deployment == null ? context.deploymentID() != null : deployment.isChild();
   }
 
   /** Throws once the hooks of {@link #onEnd} have run, because nothing may be opened then. */
