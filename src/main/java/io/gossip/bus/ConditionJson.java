@@ -1,5 +1,7 @@
 package io.gossip.bus;
 
+import io.gossip.bus.internal.DataProblems;
+import io.gossip.bus.internal.ProblemJson;
 import io.gossip.member.Condition;
 import io.gossip.member.PeerProblems;
 import io.gossip.member.Problem;
@@ -29,7 +31,8 @@ public final class ConditionJson {
   }
 
   /**
-   * Appends a peer's own problems to the fields {@code problems} and {@code conditions}.
+   * Appends a peer's own problems to the fields {@code problems}, {@code conditions} and {@code
+   * ownProblems}.
    *
    * @hidden
    */
@@ -37,12 +40,16 @@ public final class ConditionJson {
   public static JsonObject addProblems(JsonObject stats, List<Problem> problems) {
     JsonArray lines = stats.getJsonArray("problems", new JsonArray()).copy();
     List<Condition> conditions = new ArrayList<>(of(stats));
+    JsonArray typed = stats.getJsonArray(ProblemJson.OWN, new JsonArray()).copy();
     for (Problem problem : problems) {
+      typed.add(ProblemJson.encode(PeerProblems.complete(problem)));
       String line = PeerProblems.line(problem);
       stats.put("problems", lines.add(line));
-      conditions.add(new Condition(problem.code(), line, problem.members(), problem.since()));
+      if (!List.of(PeerProblems.OTHER, DataProblems.DISK_FAILED).contains(problem.code())) {
+        conditions.add(new Condition(problem.code(), line, problem.members(), problem.since()));
+      }
     }
-    return addTo(stats, conditions);
+    return addTo(stats.put(ProblemJson.OWN, typed), conditions);
   }
 
   private static JsonObject encode(Condition condition) {

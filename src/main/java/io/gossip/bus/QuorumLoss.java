@@ -14,6 +14,7 @@ import java.util.List;
  * @param reason the cause and the remedy
  * @param idle the voters that are reachable, but do not acknowledge writes
  * @param durable whether every voter is known to have a data directory
+ * @param cause the reason without the remedy; empty in reports of earlier releases
  */
 public record QuorumLoss(
     String reportedBy,
@@ -21,7 +22,8 @@ public record QuorumLoss(
     List<String> missing,
     String reason,
     List<String> idle,
-    boolean durable) {
+    boolean durable,
+    String cause) {
   /** The state key that holds the report for as long as the quorum is lost. */
   public static final String KEY = StateEntry.CLUSTER + "quorum-loss";
 
@@ -32,6 +34,16 @@ public record QuorumLoss(
     voters = List.copyOf(voters);
     missing = List.copyOf(missing);
     idle = List.copyOf(idle);
+  }
+
+  public QuorumLoss(
+      String reportedBy,
+      List<String> voters,
+      List<String> missing,
+      String reason,
+      List<String> idle,
+      boolean durable) {
+    this(reportedBy, voters, missing, reason, idle, durable, "");
   }
 
   /** A report about unreachable voters that are not known to be durable. */
@@ -50,7 +62,8 @@ public record QuorumLoss(
         fields.has("idle")
             ? fields.array("idle").stream().map(String::valueOf).toList()
             : List.of(),
-        Boolean.TRUE.equals(json.getValue("durable")));
+        Boolean.TRUE.equals(json.getValue("durable")),
+        json.getString("cause", ""));
   }
 
   /** Adds this report, its problem and its gauge to a reply of {@code gossip.stats}. */
@@ -61,7 +74,7 @@ public record QuorumLoss(
   }
 
   public JsonObject toJson() {
-    return new JsonObject()
+    return (cause.isEmpty() ? new JsonObject() : JsonObject.of("cause", cause))
         .put("reportedBy", reportedBy)
         .put("voters", new JsonArray(voters))
         .put("missing", new JsonArray(missing))

@@ -63,11 +63,6 @@ public record Finding(
     this(code, severity, title, text, advice, members, since, Map.of());
   }
 
-  /** A finding about this peer itself, from a log-style message. */
-  public static Finding of(String code, Severity severity, String title, String message) {
-    return new Finding(code, severity, title, Words.sentence(message), "", List.of(), 0);
-  }
-
   public static Finding of(Problem problem) {
     return new Finding(
         problem.code(),

@@ -1,22 +1,19 @@
 package io.gossip.health;
 
-import io.gossip.bus.ConditionJson;
 import io.gossip.bus.HistoryNote;
+import io.gossip.bus.internal.DataProblems;
 import io.gossip.bus.internal.ProblemJson;
 import io.gossip.member.Condition;
 import io.gossip.member.Member;
 import io.gossip.member.MemberState;
-import io.gossip.member.PeerProblems;
 import io.gossip.member.Problem;
 import io.gossip.member.SomeNames;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -38,11 +35,16 @@ final class PeerFindings {
   private final Observation seen;
   private final JsonObject stats;
   private final int expected;
+  private final List<Problem> own;
 
   PeerFindings(Observation seen, int expected) {
     this.seen = seen;
     this.stats = seen.stats();
     this.expected = expected;
+    this.own =
+        stats.containsKey(ProblemJson.OWN)
+            ? ProblemJson.in(stats, ProblemJson.OWN)
+            : EarlierStats.problems(stats);
   }
 
   /** A peer that has left receives no updates, so it has nothing else to report. */
@@ -63,37 +65,23 @@ final class PeerFindings {
         .toList();
   }
 
-  /** One finding per problem. A problem without a code, as from an earlier release, is kept too. */
+  /** One finding for each problem that only this peer lists. */
   List<Finding> problems() {
-    Map<String, Condition> conditions = new HashMap<>();
-    ConditionJson.of(stats).forEach(condition -> conditions.put(condition.text(), condition));
     // These have findings of their own.
-    Set<String> elsewhere = new HashSet<>(Set.of(Condition.PARTITION));
+    Set<String> elsewhere = new HashSet<>(Set.of(Condition.PARTITION, DataProblems.DISK_FAILED));
     ProblemJson.in(stats).forEach(report -> elsewhere.add(report.code()));
-    SharedDataFindings sharedData = new SharedDataFindings(seen);
     List<Finding> findings = new ArrayList<>();
-    for (String line : texts(stats, "problems")) {
-      Condition condition = conditions.get(line);
-      if (condition == null ? !sharedData.covers(line) : !elsewhere.contains(condition.code())) {
-        findings.add(Finding.of(condition == null ? uncoded(line) : PeerProblems.of(condition)));
-      }
-    }
+    own.stream()
+        .filter(each -> !elsewhere.contains(each.code()))
+        .forEach(each -> findings.add(Finding.of(each)));
     String notReady = stats.getString("notReady", "");
     if (!notReady.isEmpty()
         && findings.stream().noneMatch(each -> each.severity() == Severity.CRITICAL)) {
-      findings.add(Finding.of("not-ready", Severity.WARNING, "This peer is not ready", notReady));
+      String title = "This peer is not ready";
+      findings.add(
+          Finding.of(new Problem("not-ready", "", false, title, notReady, "", List.of(), 0)));
     }
     return findings;
-  }
-
-  private Problem uncoded(String line) {
-    if (line.equals(object(stats, "agreement").getString("why"))) {
-      String title = "This peer's view may be wrong";
-      return new Problem("problem", "", true, title, line, PeerProblems.UNRELIABLE, List.of(), 0);
-    }
-    // Releases up to 0.4.0 give the store's problems no code.
-    String code = line.startsWith("store: ") ? PeerProblems.STORAGE : "problem";
-    return PeerProblems.of(new Condition(code, line, List.of(), 0));
   }
 
   List<Finding> others() {
@@ -103,7 +91,7 @@ final class PeerFindings {
   }
 
   private Optional<Finding> conflict() {
-    if (ConditionJson.of(stats).stream().anyMatch(each -> each.code().equals(Condition.CONFLICT))) {
+    if (own.stream().anyMatch(each -> each.code().equals(Condition.CONFLICT))) {
       return Optional.empty();
     }
     return recent(seen, HistoryNote.CONFLICT)

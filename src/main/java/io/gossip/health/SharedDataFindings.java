@@ -32,15 +32,6 @@ final class SharedDataFindings {
             .map(SharedDataConflict::ofJson);
   }
 
-  /** Whether a problem in the statistics is one of the {@link #current} findings. */
-  boolean covers(String problem) {
-    String reason = object(stats, QuorumLoss.FIELD).getString("reason", "");
-    return (!reason.isEmpty() && problem.endsWith(reason))
-        || (conflict.isPresent() && problem.endsWith(SharedDataConflict.ADVICE))
-        || DataProblems.in(stats).stream()
-            .anyMatch(each -> each.code().startsWith("disk-") && problem.endsWith(each.text()));
-  }
-
   List<Finding> current() {
     List<Finding> findings = new ArrayList<>();
     conflict.map(SharedDataFindings::conflict).ifPresent(findings::add);
@@ -112,8 +103,7 @@ final class SharedDataFindings {
     if (!unreachable) {
       causes.add(
           idle.isEmpty()
-              // The sentences after the first give advice that does not depend on the cause.
-              ? Words.sentence(report.getString("reason", "").split("\\. ", 2)[0])
+              ? Words.sentence(report.getString("cause", EarlierStats.cause(report)))
               : Sentence.of("The " + Words.choose(idle.size(), "voter ", "voters "))
                   .members(idle)
                   .words(Words.choose(idle.size(), " is running but does", " are running but do"))

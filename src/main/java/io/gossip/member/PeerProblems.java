@@ -8,14 +8,14 @@ import java.util.Map;
 import org.jspecify.annotations.NullMarked;
 
 /**
- * The problems that only the peer concerned lists. Their published form, {@link Condition}, is one
- * line and a code, so titles and severities are derived from the code.
+ * The problems that only the peer concerned lists. The code decides title and severity.
  *
  * @hidden
  */
 @NullMarked
 @SuppressWarnings("InvalidBlockTag") // Javadoc allows @hidden on classes.
 public final class PeerProblems {
+  public static final String OTHER = "problem";
   public static final String STORAGE = "storage";
   public static final String PREVIOUS_CLUSTER = "previous-cluster";
 
@@ -98,6 +98,11 @@ public final class PeerProblems {
     return new Problem(code, subject, kind.critical, kind.title, text, advice, members, 0);
   }
 
+  /** Creates a warning that has no code of its own. */
+  public static Problem other(String title, String text, String advice) {
+    return new Problem(OTHER, "", false, title, text, advice, List.of(), 0);
+  }
+
   /** The line that {@code gossip.stats} lists for a problem, without a final period. */
   public static String line(Problem problem) {
     return problem.advice().isEmpty()
@@ -105,7 +110,17 @@ public final class PeerProblems {
         : problem.text() + ". " + problem.advice().replaceFirst("\\.$", "");
   }
 
-  /** Converts a condition to a problem. If its code is unknown, its first clause is the title. */
+  /** Adds the effect and the advice that all problems with this code have in common. */
+  public static Problem complete(Problem problem) {
+    Kind kind = KINDS.getOrDefault(problem.code(), warning(""));
+    return problem
+        .withText(kind.effect.isEmpty() ? problem.text() : problem.text() + ". " + kind.effect)
+        .withAdvice((problem.advice() + " " + kind.advice).strip());
+  }
+
+  /**
+   * Parses a condition of an earlier release. Without a known code, its first clause is the title.
+   */
   public static Problem of(Condition condition) {
     Kind kind = KINDS.get(condition.code());
     String text = condition.text();
@@ -116,20 +131,19 @@ public final class PeerProblems {
       kind = warning(title.substring(0, first).toUpperCase(Locale.ROOT) + title.substring(first));
       text = parts.length > 1 ? parts[1] : "";
     }
-    String advice = kind.advice;
-    int end = text.lastIndexOf(". ");
-    if (kind.advised && end >= 0) {
-      advice = text.substring(end + 2) + ".";
-      text = (text.substring(0, end + 2) + kind.effect).strip();
-    }
-    return new Problem(
-        condition.code(),
-        "",
-        kind.critical,
-        kind.title,
-        text,
-        advice,
-        condition.members(),
-        condition.since());
+    int end = kind.advised ? text.lastIndexOf(". ") : -1;
+    String advice = end < 0 ? "" : text.substring(end + 2) + ".";
+    text = end < 0 ? text : text.substring(0, end);
+    return complete(
+            new Problem(
+                condition.code(),
+                "",
+                kind.critical,
+                kind.title,
+                text,
+                advice,
+                condition.members(),
+                0))
+        .withSince(condition.since());
   }
 }

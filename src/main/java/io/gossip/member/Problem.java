@@ -1,6 +1,9 @@
 package io.gossip.member;
 
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -38,12 +41,30 @@ public record Problem(
     return code + " " + subject;
   }
 
+  /** Merges the reports of each problem, keeping the text of the most severe, or else the first. */
+  public static List<Problem> merge(Stream<Problem> reports) {
+    Map<String, Problem> merged = new LinkedHashMap<>();
+    reports.forEach(report -> merged.merge(report.id(), report, Problem::mergeWith));
+    return List.copyOf(merged.values());
+  }
+
+  private Problem mergeWith(Problem other) {
+    return (other.critical && !critical ? other : this)
+        .withMembers(
+            Stream.concat(members.stream(), other.members.stream()).distinct().sorted().toList())
+        .withSince(Math.min(since, other.since));
+  }
+
   public Problem withMembers(List<String> others) {
     return new Problem(code, subject, critical, title, text, advice, others, since);
   }
 
   public Problem withText(String other) {
     return new Problem(code, subject, critical, title, other, advice, members, since);
+  }
+
+  public Problem withAdvice(String other) {
+    return new Problem(code, subject, critical, title, text, other, members, since);
   }
 
   public Problem withSince(long start) {

@@ -1,7 +1,6 @@
 package io.gossip.node;
 
 import io.gossip.bus.Addresses;
-import io.gossip.bus.ConditionJson;
 import io.gossip.bus.ConsumersAnswer;
 import io.gossip.bus.DecommissionRequest;
 import io.gossip.bus.EventHeard;
@@ -32,11 +31,9 @@ import io.gossip.bus.TalkRequests;
 import io.gossip.bus.WatchesAnswer;
 import io.gossip.bus.internal.LocalMember;
 import io.gossip.bus.internal.Operation;
-import io.gossip.bus.internal.ServiceStats;
 import io.gossip.bus.internal.ServicesEndpoint;
 import io.gossip.bus.internal.Shutdown.PeerSteps;
 import io.gossip.bus.internal.Shutdown.Reason;
-import io.gossip.member.Bytes;
 import io.gossip.member.HostAndPort;
 import io.gossip.member.PeerProblems;
 import io.gossip.member.Problem;
@@ -75,7 +72,7 @@ final class BusService {
   private final GossipNode node;
   private final LocalMember member;
   private final DirectRequests direct;
-  private final ProblemReports reports;
+
   private final List<MessageConsumer<?>> served = new ArrayList<>();
   private volatile SharedDataAdmin admin =
       SharedDataAdmin.refusing(
@@ -92,16 +89,12 @@ final class BusService {
     this.cluster = new ClusterRequests(context, node);
     RequestMessages older = new RequestMessages(context, bus, addresses, node);
     this.direct = new DirectRequests(bus, addresses, node, older, member.monitoring());
-    this.reports = new ProblemReports(member.monitoring(), node.present(), this::publishProblems);
-    List.of(new BusListener(bus, addresses, node), recovery, cluster, older, reports)
-        .forEach(node::listen);
+    List.of(new BusListener(bus, addresses, node), recovery, cluster, older).forEach(node::listen);
   }
 
   /** Registers the handlers, which reply with NOT_STARTED until the node has started. */
   Future<Void> open() {
     node.calls().serve(ServicesEndpoint.ENDPOINT, new ServicesEndpoint(member));
-    vertx.setPeriodic(
-        ProblemReports.CHECK_MILLIS, due -> reports.check(System.currentTimeMillis()));
     for (Operation operation : Operation.values()) {
       Function<Object, Future<JsonObject>> handler = handler(operation);
       if (handler != null) {
@@ -189,12 +182,6 @@ final class BusService {
     return emptyReply(member.stop(vertx, reason, new PeerSteps(announce)));
   }
 
-  private Future<?> publishProblems(Bytes report) {
-    return report.isEmpty()
-        ? node.state().delete(ProblemReports.KEY)
-        : node.state().setAll(Map.of(ProblemReports.KEY, report));
-  }
-
   private Future<JsonObject> everywhere(Object body) {
     return node.everywhere(Requests.everywhere(body))
         .map(missing -> new JsonObject().put("missing", new JsonArray(missing)));
@@ -205,28 +192,21 @@ final class BusService {
     return node.unresponsive(request.inUse(), request.avoided()).map(RoutingRequest::reply);
   }
 
+  /** Includes the store's statistics and problems, if there is a store and it responds in time. */
   private Future<JsonObject> stats() {
     return node.countLost()
-        .transform(counted -> node.get(running -> reports.addTo(running.stats())))
-        .map(stats -> ServiceStats.addTo(stats, member))
-        .compose(this::withStoreStats);
-  }
-
-  /** Adds the store's statistics and problems, if there is a store and it responds in time. */
-  private Future<JsonObject> withStoreStats(JsonObject stats) {
-    return bus.request(addresses.storageStats(), new JsonObject(), STORE_STATS_MILLIS)
         .transform(
-            (store, failure) ->
-                Future.succeededFuture(store == null ? stats : addStoreStats(stats, store)));
+            counted -> bus.request(addresses.storageStats(), new JsonObject(), STORE_STATS_MILLIS))
+        .transform((store, failure) -> store == null ? node.stats() : stats(store));
   }
 
-  private static JsonObject addStoreStats(JsonObject stats, JsonObject store) {
+  private Future<JsonObject> stats(JsonObject store) {
     List<Problem> problems =
         Stream.of("problem", "setAside")
             .filter(store::containsKey)
             .map(field -> PeerProblems.of(PeerProblems.STORAGE, "store: " + store.getString(field)))
             .toList();
-    return ConditionJson.addProblems(stats, problems).put("storage", store);
+    return node.get(running -> running.stats(problems).put("storage", store));
   }
 
   private Future<JsonObject> consumers(Object body) {

@@ -80,7 +80,7 @@ final class ClusterRequests extends MessageRequests {
   private Future<JsonObject> fromAnyNode(String filter) {
     List<String> candidates =
         capable.stream()
-            .filter(node.present()::contains)
+            .filter(node::present)
             .sorted(Comparator.comparing(name -> !announcers.contains(name)))
             .limit(NODES_TO_TRY)
             .toList();
@@ -137,9 +137,7 @@ final class ClusterRequests extends MessageRequests {
   }
 
   private boolean canAsk(String member) {
-    return !member.equals(node.name())
-        && node.present().contains(member)
-        && capable.contains(member);
+    return !member.equals(node.name()) && node.present(member) && capable.contains(member);
   }
 
   private Future<JsonObject> ask(String member, String filter, boolean forward) {

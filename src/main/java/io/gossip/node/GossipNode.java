@@ -6,6 +6,7 @@ import io.gossip.bus.WatchesAnswer;
 import io.gossip.bus.internal.Contexts;
 import io.gossip.bus.internal.LocalMember;
 import io.gossip.bus.internal.MemberCalls;
+import io.gossip.bus.internal.Monitoring.Scope;
 import io.gossip.isolation.Workers;
 import io.gossip.member.Bytes;
 import io.gossip.member.Dialect;
@@ -13,7 +14,9 @@ import io.gossip.member.HostAndPort;
 import io.gossip.member.MemberAddress;
 import io.gossip.member.Printable;
 import io.gossip.message.Signer;
+import io.gossip.node.stats.MemberReport;
 import io.gossip.node.stats.MonotonicClock;
+import io.gossip.node.stats.PeerStats;
 import io.gossip.node.transport.InboundLinks;
 import io.gossip.node.transport.NodeResources;
 import io.gossip.node.transport.OutboundLinks;
@@ -78,7 +81,7 @@ public final class GossipNode {
   private final NodeCommands commands = new NodeCommands(this);
   private final NodeState state = new NodeState(this);
   private final PeerCalls calls = new PeerCalls();
-  private final PresentMembers present = new PresentMembers();
+
   private volatile String run = newRun();
   private volatile Stage stage = Stage.NEW;
   private volatile NodeStart.Started started;
@@ -88,6 +91,8 @@ public final class GossipNode {
   private LocalMember member = new LocalMember();
   private String fate = "the peer is not running";
   private Runnable removeEndHook = () -> {};
+  private Runnable withdrawProblems = () -> {};
+  private long checks = -1;
   private NodeStart start;
   private PeerSetup setup;
   private SavedStateLoader store;
@@ -188,8 +193,8 @@ public final class GossipNode {
     member = shared;
   }
 
-  PresentMembers present() {
-    return present;
+  boolean present(String name) {
+    return parts != null && parts.report().present(name);
   }
 
   /** Returns the executor for the callbacks of a call that the current thread makes. */
@@ -240,9 +245,17 @@ public final class GossipNode {
   private Future<Void> startHere(
       SavedStateLoader memory, NodeKeys keys, Optional<NameChange> change) {
     needStarting();
+    Function<NodeListener, MemberReport> reports =
+        to ->
+            new MemberReport(
+                member.monitoring(),
+                () -> onHost(now()),
+                state::setOrDelete,
+                to::recovered,
+                to::sharedData);
     parts =
         NodeParts.of(
-            vertx, context, clock, resources, options, protocol, keys, present, listeners,
+            vertx, context, clock, resources, options, protocol, keys, reports, listeners,
             userState);
     ProtocolConfig budget = ProtocolConfigs.without(parts.packets().overhead(), protocol);
     start = new NodeStart(vertx, context, options, parts, resources);
@@ -285,6 +298,8 @@ public final class GossipNode {
                 settings =
                     peer.tellSettings(vertx, this::told, new SplittableRandom(SECURE.nextLong()));
               }
+              withdrawProblems = member.monitoring().report(Scope.LOCAL, peer::problems);
+              checks = vertx.setPeriodic(MemberReport.CHECK_MILLIS, due -> parts.report().check());
               startCalls();
               stage = Stage.RUNNING;
               int known = found.remembered().peers().size();
@@ -481,14 +496,14 @@ public final class GossipNode {
 
   /** Returns the peer's counters, gauges and histograms. */
   public Future<JsonObject> stats() {
-    return get(peer -> peer.stats());
+    return get(peer -> peer.stats(List.of()));
   }
 
   /**
    * Reports whether all members have the same view, in the format of {@code schema/agreement.json}.
    */
   public Future<JsonObject> agreement() {
-    return get(peer -> peer.agreement());
+    return get(running -> PeerStats.agreement(running.peer(), now()));
   }
 
   /**
@@ -573,6 +588,8 @@ public final class GossipNode {
   }
 
   private Future<Void> endRun() {
+    vertx.cancelTimer(checks);
+    withdrawProblems.run();
     if (settings != null) {
       settings.close();
     }

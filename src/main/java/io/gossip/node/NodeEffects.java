@@ -2,13 +2,11 @@ package io.gossip.node;
 
 import io.gossip.bus.MessageHeard;
 import io.gossip.bus.internal.Monitoring;
-import io.gossip.bus.internal.ProblemLog;
 import io.gossip.member.Bytes;
 import io.gossip.member.MemberAddress;
 import io.gossip.member.MemberEvent;
 import io.gossip.member.PartitionNews;
 import io.gossip.member.Printable;
-import io.gossip.member.Problem;
 import io.gossip.member.SomeNames;
 import io.gossip.member.StateEntry;
 import io.gossip.message.Encoded;
@@ -41,10 +39,10 @@ final class NodeEffects implements PeerEffects {
   private final NodeParts parts;
   private final Consumer<MemberAddress> nameLost;
   private final Consumer<IncomingQuery> askedWhy;
-  private final Monitoring monitoring;
+
   private final Consumer<String> seedSearch;
   private final Sparing conflictLog = new Sparing(CONFLICT_LOG_PAUSE_MILLIS);
-  private final ProblemLog problemLog = new ProblemLog(LOG);
+
   private Runnable follower = () -> {};
 
   /** What tells the running partition from the next; 0 for none. */
@@ -59,7 +57,7 @@ final class NodeEffects implements PeerEffects {
       Consumer<MemberAddress> nameLost,
       Consumer<IncomingQuery> askedWhy,
       Monitoring monitoring) {
-    this.monitoring = monitoring;
+
     this.seedSearch = monitoring.beginSeedSearch();
     this.askedWhy = askedWhy;
     this.parts = parts;
@@ -215,6 +213,7 @@ final class NodeEffects implements PeerEffects {
     parts.log().changed(event);
     parts.testimonies().changed(event);
     parts.counters().add("events." + event.type().text());
+    parts.faults().guard("report", () -> parts.report().changed(event));
     parts.listener().changed(event);
     follower.run();
   }
@@ -222,6 +221,7 @@ final class NodeEffects implements PeerEffects {
   @Override
   public void stateChanged(StateEntry entry) {
     parts.counters().add(entry.gone() ? "state.gone" : "state.set");
+    parts.faults().guard("report", () -> parts.report().stateChanged(entry));
     parts.listener().stateChanged(parts.hostTimes().of(entry));
   }
 
@@ -233,11 +233,6 @@ final class NodeEffects implements PeerEffects {
   @Override
   public void seeking(String reason) {
     seedSearch.accept(reason);
-  }
-
-  @Override
-  public void problems(List<Problem> current) {
-    problemLog.update(monitoring.shortages().explain(current));
   }
 
   @Override

@@ -3,6 +3,7 @@ package io.gossip.node;
 import io.gossip.node.stats.Counters;
 import io.gossip.node.stats.Faults;
 import io.gossip.node.stats.ForeignSources;
+import io.gossip.node.stats.MemberReport;
 import io.gossip.node.stats.MonotonicClock;
 import io.gossip.node.stats.Timings;
 import io.gossip.node.tracking.AddressMirror;
@@ -31,6 +32,7 @@ import io.gossip.wire.WireOptions;
 import io.vertx.core.Context;
 import io.vertx.core.Vertx;
 import java.util.List;
+import java.util.function.Function;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -60,7 +62,7 @@ record NodeParts(
     AddressMirror mirror,
     MembershipLog log,
     EvidenceCache testimonies,
-    QuorumReports quorum) {
+    MemberReport report) {
 
   private static final Logger LOG = LoggerFactory.getLogger(GossipNode.class);
 
@@ -72,14 +74,13 @@ record NodeParts(
       GossipOptions options,
       ProtocolConfig protocol,
       NodeKeys keys,
-      PresentMembers present,
+      Function<NodeListener, MemberReport> reports,
       List<NodeListener> listeners,
       UserState userState) {
     Counters counters = new Counters();
     Faults faults = new Faults(counters);
-    NodeListener application = new Listeners(listeners, faults);
-    QuorumReports quorum = new QuorumReports(() -> clock.onHost(clock.now()), present, application);
-    NodeListener listener = new Listeners(List.of(present, quorum, application), faults);
+    NodeListener listener = new Listeners(listeners, faults);
+    MemberReport report = reports.apply(listener);
     PeerInputs inputs = new PeerInputs(clock, faults, counters);
     WireOptions wire = keys.wire(options);
     ForeignSources foreign =
@@ -90,7 +91,8 @@ record NodeParts(
     int seedPort = options.getPort() == 0 ? GossipOptions.DEFAULT_PORT : options.getPort();
     PacketDoor packets = new PacketDoor(inputs, new PacketCodec(wire), counters, foreign);
     InboundStreams inbound =
-        new InboundStreams(vertx, timeout, inputs, streams, counters, foreign, quorum::status);
+        new InboundStreams(
+            vertx, timeout, inputs, streams, counters, foreign, report.quorum()::status);
     AdvertisedAddress advertised = new AdvertisedAddress(context, clock);
     PacketFallback fallback =
         new PacketFallback(
@@ -138,7 +140,7 @@ record NodeParts(
         new AddressMirror(),
         new MembershipLog(vertx, LOG::info),
         new EvidenceCache(),
-        quorum);
+        report);
   }
 
   HostTimes hostTimes() {

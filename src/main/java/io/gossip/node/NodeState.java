@@ -62,6 +62,10 @@ public final class NodeState {
         .map(version -> new StateChange(this, version));
   }
 
+  Future<?> setOrDelete(String key, Bytes value) {
+    return value.isEmpty() ? delete(key) : setAll(Map.of(key, value));
+  }
+
   /**
    * Waits until every live member has received this node's writes up to the given version. Members
    * that join in the meantime are included. Members that fail or leave, and members without shared

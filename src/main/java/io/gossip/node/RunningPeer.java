@@ -1,6 +1,5 @@
 package io.gossip.node;
 
-import io.gossip.bus.ConditionJson;
 import io.gossip.bus.OthersAnswer;
 import io.gossip.bus.WatchesAnswer;
 import io.gossip.bus.internal.Monitoring;
@@ -17,8 +16,8 @@ import io.gossip.member.Problem;
 import io.gossip.member.StateEntry;
 import io.gossip.member.StateVersion;
 import io.gossip.member.UnknownMember;
-import io.gossip.message.Announcement;
 import io.gossip.message.TagCodec;
+import io.gossip.node.stats.PeerStats;
 import io.gossip.node.tracking.AvoidedMembers;
 import io.gossip.node.tracking.Drift;
 import io.gossip.node.tracking.Joins;
@@ -26,9 +25,7 @@ import io.gossip.peer.Peer;
 import io.gossip.peer.PeerCodecs;
 import io.gossip.peer.PeerConfig;
 import io.gossip.peer.PeerEffects;
-import io.gossip.peer.ViewAgreement;
 import io.gossip.protocol.Ties;
-import io.gossip.protocol.Transport;
 import io.gossip.serf.IncomingQuery;
 import io.gossip.wire.MessageCodec;
 import io.gossip.wire.SerfCodec;
@@ -38,7 +35,6 @@ import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -291,75 +287,46 @@ final class RunningPeer {
     return peer.inUse(now(), inUse, effects);
   }
 
-  JsonObject stats() {
-    MemberCounts counts = peer.counts();
+  JsonObject stats(List<Problem> ofStore) {
     List<String> avoiding = avoided.names(now());
     List<String> overTcp = parts.fallback().overTcp();
-    List<Problem> problems =
-        new ArrayList<>(monitoring.shortages().applyTo(peer.currentProblems(now())));
-    JsonObject gauges =
-        new JsonObject()
-            .put("health.score", peer.healthScore())
-            .put("queue", peer.queued())
-            .put("members.alive", counts.alive())
-            .put("members.suspect", counts.suspect())
-            .put("members.leaving", counts.leaving())
-            .put("members.left", counts.left())
-            .put("members.failed", counts.failed())
-            .put("routing.avoided", avoiding.size())
-            .put("blocked.udp", blocked(Transport.UDP, Condition.UDP_BLOCKED))
-            .put("blocked.tcp", blocked(Transport.TCP, Condition.TCP_BLOCKED))
-            .put("packets.tcp-members", overTcp.size())
-            .put("packets.links", parts.fallback().links())
-            .put("seq", peer.seq())
-            .put("packets.out.largest", parts.packets().largest())
-            .put("queries.asked", parts.asked().size())
-            .put("wakeups", parts.wakeups().size())
-            .put("streams.in", parts.inbound().open())
-            .put("watches", peer.watches().count())
-            .put("streams.out", parts.outbound().open());
-    gauges
-        .put("state.owners", peer.state().totals().owners())
-        .put("state.keys", peer.state().totals().keys())
-        .put("state.bytes", peer.state().totals().bytes());
-    peer.sizes().forEach((table, size) -> gauges.put("sizes." + table.replace(' ', '-'), size));
-    MemberAddress advertised = parts.advertised().current();
-    String unreachable = peer.leaving() ? "" : parts.advertised().problem();
-    String notReady = unreachable.isEmpty() ? peer.notReady() : unreachable;
-    notReady = notReady.isEmpty() ? monitoring.seeking() : notReady;
-    gauges.put("ready", notReady.isEmpty() ? 1 : 0);
-    JsonObject stats =
-        notReady.isEmpty() ? new JsonObject() : new JsonObject().put("notReady", notReady);
-    problems.replaceAll(parts.hostTimes()::of);
-    if (!unreachable.isEmpty()) {
-      problems.add(0, PeerProblems.of(Condition.ADDRESS, unreachable));
-    }
-    ConditionJson.addProblems(stats, problems);
-    JsonArray lines = stats.getJsonArray("problems", new JsonArray());
-    parts.mirror().problem(advertised).ifPresent(line -> stats.put("problems", lines.add(line)));
+    JsonObject stats = PeerStats.of(peer, now(), unreachable(), monitoring.seeking());
+    stats
+        .getJsonObject("gauges")
+        .put("routing.avoided", avoiding.size())
+        .put("packets.tcp-members", overTcp.size())
+        .put("packets.links", parts.fallback().links())
+        .put("packets.out.largest", parts.packets().largest())
+        .put("queries.asked", parts.asked().size())
+        .put("wakeups", parts.wakeups().size())
+        .put("streams.in", parts.inbound().open())
+        .put("streams.out", parts.outbound().open());
     if (!avoiding.isEmpty()) {
       stats.put("avoided", new JsonArray(avoiding));
     }
     if (!overTcp.isEmpty()) {
       stats.put("overTcp", new JsonArray(overTcp)).put("tcpOnly", parts.fallback().tcpOnly());
     }
-    List<String> unseen = peer.unseen();
-    if (!unseen.isEmpty()) {
-      stats.put("unseen", new JsonArray(unseen));
-    }
     stats
-        .put("mirror", parts.mirror().toJson(advertised))
+        .put("mirror", parts.mirror().toJson(parts.advertised().current()))
         .put("counters", parts.counters().toJson().put("user-events.missed", peer.missedEvents()))
-        .put("gauges", gauges)
         .put("histograms", parts.timings().toJson())
-        .put("agreement", agreement())
         .put("foreign", parts.foreign().toJson());
-    return parts.quorum().addTo(stats, monitoring.shortages());
+    return parts.report().stats(stats, ofStore);
   }
 
-  private int blocked(Transport transport, String code) {
-    Problem problem = PeerProblems.of(code, "", "", "", peer.blocked(transport));
-    return monitoring.shortages().replace(problem) ? 0 : problem.members().size();
+  List<Problem> problems() {
+    List<Problem> problems = new ArrayList<>(peer.currentProblems(now()));
+    problems.replaceAll(parts.hostTimes()::of);
+    if (!unreachable().isEmpty()) {
+      problems.add(0, PeerProblems.of(Condition.ADDRESS, unreachable()));
+    }
+    parts.mirror().problem(parts.advertised().current()).ifPresent(problems::add);
+    return problems;
+  }
+
+  private String unreachable() {
+    return peer.leaving() ? "" : parts.advertised().problem();
   }
 
   boolean extended(String member) {
@@ -371,23 +338,7 @@ final class RunningPeer {
   }
 
   Optional<String> recoveryTarget() {
-    return parts.quorum().recoveryTarget();
-  }
-
-  /** As {@code schema/agreement.json} describes it. */
-  JsonObject agreement() {
-    Announcement.Digest own = peer.digest();
-    ViewAgreement agreement = peer.agreement(now());
-    JsonObject json =
-        new JsonObject()
-            .put("agreed", agreement.agreed())
-            .put("differing", new JsonArray(agreement.differing()))
-            .put("unheard", new JsonArray(agreement.unheard()));
-    if (!agreement.agreed()) {
-      json.put("why", agreement.why());
-    }
-    return json.put("view", HexFormat.of().toHexDigits(own.view()))
-        .put("layer", HexFormat.of().toHexDigits(own.layer()));
+    return parts.report().quorum().recoveryTarget();
   }
 
   void requireMember(String member) {

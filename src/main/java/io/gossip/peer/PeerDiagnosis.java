@@ -262,13 +262,13 @@ final class PeerDiagnosis {
       notJoined(now, troubles);
     }
     if (swim.inPreviousCluster()) {
+      String text =
+          "this peer has rejoined its previous cluster, because it could not join the new ";
       troubles.add(
-          PeerProblems.of(
-              PeerProblems.PREVIOUS_CLUSTER,
-              "this peer has rejoined its previous cluster, because it could not join the new "
-                  + seeds(seeds)
-                  + ". Check the seeds, and restart this peer to move it to their cluster."
-                  + " To merge both clusters instead, run `gossip join`"));
+          PeerProblems.of(PeerProblems.PREVIOUS_CLUSTER, text + seeds(seeds))
+              .withAdvice(
+                  "Check the seeds, and restart this peer to move it to their cluster."
+                      + " To merge both clusters instead, run `gossip join`."));
     }
     swim.notListed().ifPresent(by -> troubles.add(notListed(now, by)));
     List<String> rejecting = swim.rejecting();
@@ -289,42 +289,24 @@ final class PeerDiagnosis {
       blocked(transport, rejecting, troubles);
     }
     if (rival != null && now - rivalAt <= RIVAL_MILLIS) {
-      troubles.add(
-          PeerProblems.of(
-              Condition.CONFLICT,
-              "name conflict: another member at "
-                  + rival
-                  + " also uses the name "
-                  + door.self()
-                  + ". Rename one of them"));
+      String text =
+          "name conflict: another member at " + rival + " also uses the name " + door.self();
+      troubles.add(PeerProblems.of(Condition.CONFLICT, text).withAdvice("Rename one of them."));
     }
     List<String> withoutRoom = states.withoutRoom();
     if (!withoutRoom.isEmpty()) {
-      troubles.add(
-          PeerProblems.of(
-              Condition.STATE_FULL,
-              "",
-              "the state of "
-                  + names(withoutRoom)
-                  + " does not fit into stateMaxBytes, so this peer misses keys and event bus"
-                  + " consumers. Raise stateMaxBytes on all members, or publish less state",
-              "",
-              withoutRoom));
+      String text =
+          "the state of %s does not fit into stateMaxBytes, so this peer misses keys and event bus consumers"
+              .formatted(names(withoutRoom));
+      String advice = "Raise stateMaxBytes on all members, or publish less state.";
+      troubles.add(PeerProblems.of(Condition.STATE_FULL, "", text, advice, withoutRoom));
     }
     door.rejectedKeys(now).forEach(claim -> troubles.add(rejectedKey(claim)));
     unresolved.forEach(
         (seed, misses) -> {
           if (misses.count() >= MOST_MISSES) {
-            troubles.add(
-                PeerProblems.of(
-                    Condition.SEED,
-                    seed,
-                    "cannot resolve seed "
-                        + seed
-                        + ". Retrying at least every "
-                        + seconds(rejoinMillis),
-                    "",
-                    List.of()));
+            String text = "cannot resolve seed " + seed + retrying();
+            troubles.add(PeerProblems.of(Condition.SEED, seed, text, "", List.of()));
           }
         });
     return troubles;
@@ -351,35 +333,29 @@ final class PeerDiagnosis {
 
   private static Problem rejectedKey(RejectedKey claim) {
     String name = claim.name();
-    return PeerProblems.of(
-        Condition.SIGNING_KEY,
-        name,
-        name
-            + " is trying to rejoin from "
-            + claim.address()
-            + " with a new signing key. If that host is really "
-            + name
-            + (claim.pinned()
-                ? ", update its key in memberKeys"
-                : ", run `gossip force-leave " + name + "` to accept the key"),
-        "",
-        List.of(name));
+    String text = name + " is trying to rejoin from " + claim.address() + " with a new signing key";
+    String step =
+        claim.pinned()
+            ? "update its key in memberKeys"
+            : "run `gossip force-leave " + name + "` to accept the key";
+    String advice = "If that host is really " + name + ", " + step + ".";
+    return PeerProblems.of(Condition.SIGNING_KEY, name, text, advice, List.of(name));
   }
 
   private Problem notListed(long now, NotListed refused) {
-    return PeerProblems.of(
-        Condition.REFUSED,
+    String text =
         refusedBy(refused)
             + (refused.by().size() == 1 ? ", which responds but has" : ", which respond but have")
             + " not listed it as a member for "
-            + seconds(now - refused.since())
-            + ". Check this peer's name and tags, and look for the cause in the log of "
+            + seconds(now - refused.since());
+    String advice =
+        "Check this peer's name and tags, and look for the cause in the log of "
             + refused.by().get(0)
             + (door.signs()
-                ? ". If this peer has lost its signing key, run `gossip force-leave "
-                    + door.self()
-                    + "` on another signing member"
-                : ""));
+                ? ". If this peer has lost its signing key, run `gossip force-leave %s` on another signing member."
+                    .formatted(door.self())
+                : ".");
+    return PeerProblems.of(Condition.REFUSED, text).withAdvice(advice);
   }
 
   private static String refusedBy(NotListed refused) {
@@ -401,14 +377,13 @@ final class PeerDiagnosis {
 
   private void notJoined(long now, List<Problem> troubles) {
     if (now - startedAt > SILENT_PROBES * probeMillis) {
-      troubles.add(
-          PeerProblems.of(
-              Condition.NOT_JOINED,
-              "this peer cannot join the cluster through "
-                  + seedOutcomes()
-                  + ". Retrying at least every "
-                  + seconds(rejoinMillis)));
+      String text = "this peer cannot join the cluster through " + seedOutcomes() + retrying();
+      troubles.add(PeerProblems.of(Condition.NOT_JOINED, text));
     }
+  }
+
+  private String retrying() {
+    return ". Retrying at least every " + seconds(rejoinMillis);
   }
 
   /** Whether all members have the same view, and if not, the reason. */
@@ -434,7 +409,7 @@ final class PeerDiagnosis {
     if (swim.leaving()) {
       why = "this peer has left the cluster";
     } else if (troubles.stream().anyMatch(trouble -> !MINOR_CODES.contains(trouble.code()))) {
-      why = troubles.get(0).text();
+      why = PeerProblems.line(troubles.get(0));
     } else if (door.present() == 1) {
       why = "there are no other members to compare views with";
     } else if (!differing.isEmpty()) {

@@ -38,7 +38,7 @@ public final class ConsensusStatus {
   public record Taken(String name, String node, long fence, long since) {}
 
   private static final String CHECK_VOTERS =
-      ". Check the CPU load and disks of the voters, and the network between them";
+      "Check the CPU load and disks of the voters, and the network between them";
 
   /** A lost ping can cause a short detour. */
   private static final long DETOUR_MILLIS = 3_000;
@@ -95,22 +95,34 @@ public final class ConsensusStatus {
 
   /** Why nothing can commit, and what to do about it; {@code null} if nothing is wrong. */
   public @Nullable String problem() {
+    List<String> loss = loss();
+    return loss.isEmpty() ? null : String.join(". ", loss);
+  }
+
+  /** The {@link #problem} without its remedy; empty if there is none. */
+  public String lossCause() {
+    return loss().stream().findFirst().orElse("");
+  }
+
+  private List<String> loss() {
     GroupView view = effectiveView();
     if (view == null && settings.dataId() != 0) {
-      return "no reachable node holds the data "
-          + settings.dataId()
-          + " (dataId). Start the nodes that hold it, or correct the option";
+      return List.of(
+          "no reachable node holds the data " + settings.dataId() + " (dataId)",
+          "Start the nodes that hold it, or correct the option");
     }
     if (view != null && !quorum.present(view)) {
       return quorum.describe(view, views.durable(), GroupRules.recoverable(situation.now()));
     }
     return switch (availability.state()) {
-      case WORKING, CUT_OFF -> null;
-      case NO_COMMITS -> "the leader " + host.self() + " cannot commit writes" + CHECK_VOTERS;
+      case WORKING, CUT_OFF -> List.of();
+      case NO_COMMITS ->
+          List.of("the leader " + host.self() + " cannot commit writes", CHECK_VOTERS);
       case NO_LEADER ->
           view == null
-              ? bootstrap.describe()
-              : "the voters " + view.voterNodes() + " have not elected a leader" + CHECK_VOTERS;
+              ? List.of(bootstrap.describe())
+              : List.of(
+                  "the voters " + view.voterNodes() + " have not elected a leader", CHECK_VOTERS);
     };
   }
 

@@ -170,8 +170,7 @@ final class WebRoutes {
     ActionCounts counts = new ActionCounts();
     AuditTrail trail = new AuditTrail(peer, counts, audit);
     boolean closed = Login.guardsReading(options, mounted);
-    HealthMonitor monitor = new HealthMonitor(vertx, peer, watch, notes);
-    monitor.include(problems::current);
+    HealthMonitor monitor = new HealthMonitor(vertx, peer, watch, notes, problems::current);
     new FindingRecorder(monitor, peer, notes).start(vertx);
     HealthRoutes health = new HealthRoutes(peer, watch, monitor, !closed);
     FilmRoute films = new FilmRoute(peer, log, notes);

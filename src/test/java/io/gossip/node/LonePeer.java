@@ -1,6 +1,8 @@
 package io.gossip.node;
 
+import io.gossip.bus.internal.Monitoring;
 import io.gossip.member.MemberAddress;
+import io.gossip.node.stats.MemberReport;
 import io.gossip.node.stats.MonotonicClock;
 import io.gossip.peer.Peer;
 import io.gossip.peer.PeerCodecs;
@@ -10,6 +12,7 @@ import io.gossip.wire.Keyring;
 import io.gossip.wire.MessageCodec;
 import io.gossip.wire.SerfCodec;
 import io.gossip.wire.SerfTags;
+import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.lang.reflect.Proxy;
 import java.util.List;
@@ -58,7 +61,13 @@ final class LonePeer {
         options,
         options.toProtocolConfig(),
         new NodeKeys(Keyring.off(), null),
-        new PresentMembers(),
+        to ->
+            new MemberReport(
+                new Monitoring(),
+                clock::now,
+                (key, value) -> Future.succeededFuture(),
+                to::recovered,
+                to::sharedData),
         List.of(listener),
         UserState.NONE);
   }

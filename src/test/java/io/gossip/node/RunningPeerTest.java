@@ -115,7 +115,7 @@ class RunningPeerTest {
     assertEquals(0, gauges(node).getInteger("blocked.udp"));
     assertThat(await(node.stats()).fieldNames())
         .containsExactlyInAnyOrder(
-            "mirror", "counters", "gauges", "histograms", "agreement", "foreign");
+            "mirror", "counters", "gauges", "histograms", "agreement", "foreign", "ownProblems");
   }
 
   @Test

@@ -1,6 +1,7 @@
 package io.gossip.stack;
 
 import io.gossip.bus.internal.Monitoring;
+import io.gossip.bus.internal.Monitoring.Scope;
 import io.gossip.bus.internal.ServiceStats;
 import io.gossip.health.Health;
 import io.gossip.health.Observation;
@@ -8,11 +9,16 @@ import io.gossip.keyed.Arrival;
 import io.gossip.keyed.Scheduler;
 import io.gossip.keyed.SeedSearch;
 import io.gossip.member.MemberAddress;
-import io.gossip.node.SimulatedStats;
+import io.gossip.member.MemberEvent;
+import io.gossip.member.StateEntry;
+import io.gossip.node.NodeListener;
+import io.gossip.node.stats.MemberReport;
+import io.gossip.node.stats.PeerStats;
 import io.gossip.sim.SimPeer;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.json.JsonObject;
+import java.util.List;
 import java.util.concurrent.TimeoutException;
 
 /** One run of the application with all its layers. They share the event loop of its peer. */
@@ -25,7 +31,7 @@ final class AppProcess implements Scheduler {
   final long startedAt;
   final GossipLayer gossip;
   final Monitoring monitoring = new Monitoring(this::monotonicTime);
-  final SimulatedStats stats;
+  final MemberReport report;
 
   /** Null without a cluster manager. */
   final ClusterLayer manager;
@@ -50,21 +56,40 @@ final class AppProcess implements Scheduler {
     this.startedAt = now();
     this.clockOrigin = cluster.clocks.drawOrigin();
     this.gossip = new GossipLayer(this);
-    this.stats = new SimulatedStats(monitoring, gossip::now, gossip::setOrDelete);
+    this.report =
+        new MemberReport(monitoring, gossip::now, gossip::setOrDelete, recovery -> {}, event -> {});
     this.manager = cluster.setup.clustered() ? new ClusterLayer(this) : null;
-    stats.listeners().forEach(gossip::listen);
+    gossip.listen(
+        new NodeListener() {
+          @Override
+          public void changed(MemberEvent event) {
+            report.changed(event);
+          }
+
+          @Override
+          public void stateChanged(StateEntry entry) {
+            report.stateChanged(entry);
+          }
+        });
   }
 
   /** Fails if the node refuses to start. */
   Future<?> start() {
     gossip.start();
-    stats.start(this);
+    monitoring.report(Scope.LOCAL, () -> gossip.peer().currentProblems(gossip.now()));
+    after(MemberReport.CHECK_MILLIS, this::check);
     started = manager == null ? Future.succeededFuture() : manager.join();
     return started.onSuccess(joined -> startApplication());
   }
 
+  private void check() {
+    report.check();
+    after(MemberReport.CHECK_MILLIS, this::check);
+  }
+
   private void startApplication() {
     keyed = new KeyedLayer(this);
+    monitoring.sections().add(stats -> ServiceStats.addTo(stats, keyed.stats()));
     if (machine.server) {
       singleton = new SingletonLayer(this);
     }
@@ -204,13 +229,13 @@ final class AppProcess implements Scheduler {
 
   /** The reply of {@code gossip.stats}. */
   Future<JsonObject> stats() {
-    JsonObject own = stats.of(gossip.peer());
-    if (keyed != null) {
-      ServiceStats.addTo(own, keyed.stats());
-    }
-    return manager == null || !started.succeeded()
-        ? Future.succeededFuture(own)
-        : manager.addTo(own);
+    return Future.future(reply -> run(() -> reply.complete(statsNow())));
+  }
+
+  private JsonObject statsNow() {
+    JsonObject ofPeer = PeerStats.of(gossip.peer(), gossip.now(), "", "");
+    return report.stats(
+        ofPeer.put("counters", new JsonObject()).put("histograms", new JsonObject()), List.of());
   }
 
   /** The result of {@code /api/v1/health}, without the warnings about recent events. */

@@ -3,7 +3,6 @@ package io.gossip.stack;
 import io.gossip.bus.RecoverRequest;
 import io.gossip.bus.Recovery;
 import io.gossip.bus.VertxNode;
-import io.gossip.bus.internal.Shortages;
 import io.gossip.integration.cluster.Agreement;
 import io.gossip.integration.cluster.GossipClusterOptions;
 import io.gossip.integration.cluster.SimulatedRelay;
@@ -24,7 +23,6 @@ import io.gossip.raft.model.ByteWriter;
 import io.gossip.raft.store.Storage;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
-import io.vertx.core.json.JsonObject;
 import io.vertx.core.shareddata.AsyncMap;
 import io.vertx.core.spi.cluster.RegistrationListener;
 import java.nio.file.Path;
@@ -120,8 +118,7 @@ final class ClusterLayer implements RaftPeer, SimulatedDisk.User {
               nodes.joined(name(), id);
               return raft.joined(id);
             })
-        .onSuccess(
-            started -> new ProblemReporter(raft, calls.outcomes(), () -> Shortages.NONE).start())
+        .onSuccess(started -> new ProblemReporter(raft, calls).start(process.monitoring))
         .compose(started -> setEverywhere(VertxNode.KEY, raft.describe(description.toBytes())));
   }
 
@@ -135,13 +132,6 @@ final class ClusterLayer implements RaftPeer, SimulatedDisk.User {
   /** A map whose calls are observed, as those of an application are. */
   Future<AsyncMap<String, String>> map(String name) {
     return calls.map(agreement.map(name));
-  }
-
-  Future<JsonObject> addTo(JsonObject stats) {
-    calls.addTo(stats);
-    return agreement instanceof RaftAgreement own
-        ? own.addTo(stats)
-        : Future.succeededFuture(stats);
   }
 
   Future<Recovery> recover(RecoverRequest request) {

@@ -51,7 +51,8 @@ final class Operator {
     for (int commands = 0; commands < MAX_COMMANDS; commands++) {
       Optional<AppProcess> reporter =
           cluster.running().stream()
-              .filter(each -> each.stats.recoveryTarget().equals(Optional.of(each.name())))
+              .filter(
+                  each -> each.report.quorum().recoveryTarget().equals(Optional.of(each.name())))
               .findFirst();
       if (reporter.isEmpty()) {
         break;

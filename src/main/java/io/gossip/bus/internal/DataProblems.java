@@ -84,12 +84,9 @@ public final class DataProblems {
   }
 
   private static Problem decode(JsonObject json) {
-    return of(
-        ProblemJson.code(json),
-        as(Boolean.class, json.getValue("critical")),
-        ProblemJson.members(json),
-        as(String.class, json.getValue("text")),
-        as(String.class, json.getValue("advice")));
+    Problem read =
+        ProblemJson.decode(json.copy().put("subject", "").put("title", "").put("since", 0));
+    return of(read.code(), read.critical(), read.members(), read.text(), read.advice());
   }
 
   static JsonArray toJson(List<Problem> problems) {
@@ -97,11 +94,8 @@ public final class DataProblems {
   }
 
   private static JsonObject encode(Problem problem) {
-    return new JsonObject()
-        .put("code", problem.code())
-        .put("critical", problem.critical())
-        .put("members", new JsonArray(problem.members()))
-        .put("text", problem.text())
-        .put("advice", problem.advice());
+    JsonObject json = ProblemJson.encode(problem);
+    List.of("subject", "title", "since").forEach(json::remove);
+    return json;
   }
 }

@@ -5,10 +5,9 @@ import io.gossip.member.StateEntry;
 import io.vertx.core.json.JsonObject;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /**
  * What one clustered node tells all members about its maps, locks and counters.
@@ -46,41 +45,23 @@ public record DataReport(List<Problem> problems, boolean calling) {
    * @param reports those of the present members, by name
    */
   public static void addTo(JsonObject stats, String self, Map<String, DataReport> reports) {
-    Map<String, List<Problem>> byCode = new LinkedHashMap<>();
-    DataProblems.CODES.forEach(code -> byCode.put(code, new ArrayList<>()));
+    JsonObject gauges = stats.getJsonObject("gauges");
+    DataProblems.CODES.forEach(code -> gauges.put("data.problems." + code, 0));
     // This member's report comes first, so that its own wording of a problem is preferred.
-    Map<String, DataReport> ordered =
-        new TreeMap<>(
-            Comparator.comparing((String name) -> !name.equals(self))
-                .thenComparing(Comparator.naturalOrder()));
-    ordered.putAll(reports);
-    for (DataReport report : ordered.values()) {
-      for (Problem problem : report.problems) {
-        byCode.computeIfAbsent(problem.code(), code -> new ArrayList<>()).add(problem);
-      }
-    }
+    DataReport own = reports.getOrDefault(self, NONE);
+    Stream<DataReport> all = Stream.concat(Stream.of(own), reports.values().stream());
     List<Problem> merged = new ArrayList<>();
-    byCode.forEach(
-        (code, problems) -> {
-          stats.getJsonObject("gauges").put("data.problems." + code, problems.isEmpty() ? 0 : 1);
-          if (!problems.isEmpty()) {
-            boolean critical =
-                code.equals(DataProblems.CALLS)
-                    ? reports.getOrDefault(self, NONE).blocked() || allCallersBlocked(reports)
-                    : problems.stream().anyMatch(Problem::critical);
-            merged.add(merge(problems, critical));
-          }
-        });
+    for (Problem each : Problem.merge(all.flatMap(report -> report.problems.stream()))) {
+      boolean calls = each.code().equals(DataProblems.CALLS);
+      boolean critical = calls ? own.blocked() || allCallersBlocked(reports) : each.critical();
+      List<String> members = each.members().stream().sorted().toList();
+      merged.add(DataProblems.of(each.code(), critical, members, each.text(), each.advice()));
+      gauges.put("data.problems." + each.code(), 1);
+    }
+    merged.sort(Comparator.comparing(each -> DataProblems.CODES.indexOf(each.code())));
     if (!merged.isEmpty()) {
       stats.put(DataProblems.FIELD, DataProblems.toJson(merged));
     }
-  }
-
-  private static Problem merge(List<Problem> problems, boolean critical) {
-    Problem first = problems.get(0);
-    List<String> members =
-        problems.stream().flatMap(each -> each.members().stream()).distinct().sorted().toList();
-    return DataProblems.of(first.code(), critical, members, first.text(), first.advice());
   }
 
   private static boolean allCallersBlocked(Map<String, DataReport> reports) {

@@ -31,6 +31,10 @@ public final class LocalMember implements Shareable {
   private final AtomicReference<@Nullable MemberCalls> calls = new AtomicReference<>();
   private volatile boolean clustered;
 
+  public LocalMember() {
+    monitoring.sections().add(stats -> ServiceStats.addTo(stats, this));
+  }
+
   /** Returns the member with this address prefix, whether or not its peer is deployed. */
   public static LocalMember of(Vertx vertx, String prefix) {
     return registry(vertx).computeIfAbsent(prefix, first -> new LocalMember());

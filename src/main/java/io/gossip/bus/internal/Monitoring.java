@@ -5,6 +5,7 @@ import io.gossip.calls.CallRecorder;
 import io.gossip.keyed.SeedSearch;
 import io.gossip.keyed.Settings;
 import io.gossip.member.Problem;
+import io.vertx.core.json.JsonObject;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -20,11 +21,24 @@ import org.jspecify.annotations.NullMarked;
  */
 @NullMarked
 public final class Monitoring {
+  /** Which members list a problem. */
+  public enum Scope {
+    /** Only this one. */
+    LOCAL,
+    /** All. A problem that names no members concerns this one. */
+    SHARED,
+    /** All, through the {@link DataReport} that its layer publishes. */
+    DATA
+  }
+
+  private record Source(Scope scope, Supplier<List<Problem>> problems) {}
+
   private final CallRecorder calls = new CallRecorder();
-  private final List<Supplier<List<Problem>>> sources = new CopyOnWriteArrayList<>();
+  private final List<Source> sources = new CopyOnWriteArrayList<>();
+  private final List<Consumer<JsonObject>> sections = new CopyOnWriteArrayList<>();
   private final LongSupplier clock;
 
-  private volatile Shortages shortages = Shortages.NONE;
+  private volatile List<Problem> published = List.of();
   private volatile boolean storeMissed;
   private volatile SeedSearch seedSearch = SeedSearch.NONE;
 
@@ -46,24 +60,30 @@ public final class Monitoring {
     return clock.getAsLong();
   }
 
-  /**
-   * Adds a source of current problems. The peer calls it on its event loop, once a second. A
-   * problem that lists no members concerns this one.
-   *
-   * @return an action that removes it
-   */
+  /** Adds a source of {@link Scope#SHARED} problems, and returns an action that removes it. */
   public Runnable report(Supplier<List<Problem>> source) {
+    return report(Scope.SHARED, source);
+  }
+
+  /** Adds a source, which the peer calls on its event loop. Returns an action that removes it. */
+  public Runnable report(Scope scope, Supplier<List<Problem>> problems) {
+    Source source = new Source(scope, problems);
     sources.add(source);
     return () -> sources.remove(source);
   }
 
-  /** The shortages of all members, as of the peer's last check. */
-  public Shortages shortages() {
-    return shortages;
+  /** The layers' additions to {@code gossip.stats}, which run on the peer's event loop. */
+  public List<Consumer<JsonObject>> sections() {
+    return sections;
   }
 
-  public void shortages(Shortages current) {
-    shortages = current;
+  /** The shared problems as the peer's last check has published them. */
+  public List<Problem> published() {
+    return published;
+  }
+
+  public void published(List<Problem> current) {
+    published = current;
   }
 
   /** The peer's search for its cluster, on the clock of {@link #now}. */
@@ -96,12 +116,14 @@ public final class Monitoring {
   }
 
   /** The current problems of this member. Those of the sources come first, as likely causes. */
-  public List<Problem> problems(String member) {
+  public List<Problem> problems(Scope scope, String member) {
     List<Problem> problems = new ArrayList<>();
-    sources.forEach(source -> problems.addAll(source.get()));
-    problems.replaceAll(
-        each -> each.members().isEmpty() ? each.withMembers(List.of(member)) : each);
-    problems.addAll(CallProblems.of(calls, member, now()));
+    sources.stream().filter(s -> s.scope == scope).forEach(s -> problems.addAll(s.problems.get()));
+    if (scope == Scope.SHARED) {
+      problems.replaceAll(
+          each -> each.members().isEmpty() ? each.withMembers(List.of(member)) : each);
+      problems.addAll(CallProblems.of(calls, member, now()));
+    }
     return problems;
   }
 }

@@ -11,6 +11,9 @@ import org.jspecify.annotations.Nullable;
 /** The field {@code reports} of {@code gossip.stats}, and of the state key that carries them. */
 @NullMarked
 public final class ProblemJson {
+  /** The field with the problems that only this member lists. */
+  public static final String OWN = "ownProblems";
+
   private static final String FIELD = "reports";
   private static final Pattern CODE = Pattern.compile("[a-z0-9-]{1,40}");
 
@@ -29,7 +32,11 @@ public final class ProblemJson {
    * @throws ClassCastException if a field is missing or has the wrong type
    */
   public static List<Problem> in(JsonObject parent) {
-    return as(JsonArray.class, parent.getValue(FIELD, new JsonArray())).stream()
+    return in(parent, FIELD);
+  }
+
+  public static List<Problem> in(JsonObject parent, String field) {
+    return as(JsonArray.class, parent.getValue(field, new JsonArray())).stream()
         .map(each -> decode(as(JsonObject.class, each)))
         .toList();
   }
@@ -46,7 +53,7 @@ public final class ProblemJson {
         .put("since", problem.since());
   }
 
-  private static Problem decode(JsonObject json) {
+  static Problem decode(JsonObject json) {
     return new Problem(
         code(json),
         as(String.class, json.getValue("subject")),
@@ -54,20 +61,16 @@ public final class ProblemJson {
         as(String.class, json.getValue("title")),
         as(String.class, json.getValue("text")),
         as(String.class, json.getValue("advice")),
-        members(json),
+        as(JsonArray.class, json.getValue("members")).stream().map(String::valueOf).toList(),
         as(Number.class, json.getValue("since")).longValue());
   }
 
-  static String code(JsonObject problem) {
+  private static String code(JsonObject problem) {
     String code = as(String.class, problem.getValue("code"));
     if (!CODE.matcher(code).matches()) {
       throw new ClassCastException("code must consist of lowercase letters, digits and hyphens");
     }
     return code;
-  }
-
-  static List<String> members(JsonObject problem) {
-    return as(JsonArray.class, problem.getValue("members")).stream().map(String::valueOf).toList();
   }
 
   static <T> T as(Class<T> type, @Nullable Object value) {

@@ -2,6 +2,7 @@ package io.gossip.cli.sim;
 
 import io.gossip.bus.Addresses;
 import io.gossip.bus.ClusterStatus;
+import io.gossip.bus.ConditionJson;
 import io.gossip.bus.FailureCode;
 import io.gossip.bus.LocalBus;
 import io.gossip.bus.MemberJson;
@@ -248,12 +249,14 @@ public final class SimulatedGroup extends VerticleBase {
         new JsonObject()
             .put("packets.out", sim.traffic().packets())
             .put("bytes.out", sim.traffic().packetBytes());
-    return new JsonObject()
-        .put("counters", counters)
-        .put("gauges", gauges)
-        .put("histograms", new JsonObject())
-        .put("agreement", agreement())
-        .put("problems", new JsonArray(observer().peer().problems(sim.now())));
+    JsonObject stats =
+        new JsonObject()
+            .put("counters", counters)
+            .put("gauges", gauges)
+            .put("histograms", new JsonObject())
+            .put("agreement", agreement())
+            .put("problems", new JsonArray());
+    return ConditionJson.addProblems(stats, observer().peer().currentProblems(sim.now()));
   }
 
   private JsonObject agreement() {

@@ -169,8 +169,7 @@ public final class GossipClusterManager implements ClusterManager {
   }
 
   private GossipRelay newRelay() {
-    return new GossipRelay(
-        node().peer(), node().callbacks(), () -> agreement, calls, node().monitor());
+    return new GossipRelay(node().peer(), node().callbacks(), () -> agreement);
   }
 
   /**
@@ -318,7 +317,8 @@ public final class GossipClusterManager implements ClusterManager {
   }
 
   private Future<Void> reportProblems(ClusterNode joined) {
-    new ProblemReporter(joined.raft(), calls.outcomes(), monitoring::shortages).start();
+    new ProblemReporter(joined.raft(), calls).start(monitoring);
+    monitoring.sections().add(joined.monitor()::addTo);
     return Future.succeededFuture();
   }
 

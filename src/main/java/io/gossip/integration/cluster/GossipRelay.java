@@ -8,11 +8,8 @@ import io.gossip.bus.WhyRequest;
 import io.gossip.bus.internal.KeyedRosters;
 import io.gossip.bus.internal.LocalMember;
 import io.gossip.bus.internal.Operation;
-import io.gossip.integration.cluster.calls.ObservedCalls;
-import io.gossip.integration.cluster.eventbus.BusMonitor;
 import io.gossip.integration.cluster.eventbus.CallbackThread;
 import io.gossip.integration.cluster.eventbus.InnerPeer;
-import io.gossip.integration.cluster.replicated.RaftAgreement;
 import io.gossip.isolation.UserJson;
 import io.vertx.core.Future;
 import io.vertx.core.Handler;
@@ -39,8 +36,7 @@ final class GossipRelay extends VerticleBase {
   private final InnerPeer peer;
   private final CallbackThread callbacks;
   private final Supplier<@Nullable Agreement> agreement;
-  private final ObservedCalls calls;
-  private final BusMonitor monitor;
+
   private final List<MessageConsumer<?>> consumers = new ArrayList<>();
   private Runnable end = () -> {};
 
@@ -51,14 +47,7 @@ final class GossipRelay extends VerticleBase {
    *     application's interceptors
    * @param agreement provides the locks for leader elections
    */
-  GossipRelay(
-      InnerPeer peer,
-      CallbackThread callbacks,
-      Supplier<@Nullable Agreement> agreement,
-      ObservedCalls calls,
-      BusMonitor monitor) {
-    this.monitor = monitor;
-    this.calls = calls;
+  GossipRelay(InnerPeer peer, CallbackThread callbacks, Supplier<@Nullable Agreement> agreement) {
     this.peer = peer;
     this.callbacks = callbacks;
     this.agreement = agreement;
@@ -101,7 +90,7 @@ final class GossipRelay extends VerticleBase {
               body ->
                   callbacks.after(
                       ask(here, there, address, body)
-                          .compose(answer -> withVoting(addresses, address, body, answer)))));
+                          .compose(answer -> withVote(address, body, answer)))));
     }
     for (String address : published(addresses)) {
       consumers.add(
@@ -148,23 +137,15 @@ final class GossipRelay extends VerticleBase {
         .onComplete(ended -> answers.forEach(MessageConsumer::unregister));
   }
 
-  /** Adds the status of shared data and the event bus, which the peer does not know. */
-  private Future<JsonObject> withVoting(
-      Addresses of, String address, @Nullable Object body, JsonObject answer) {
-    if (address.equals(of.stats())) {
-      calls.addTo(answer);
-      monitor.addTo(answer);
-    }
-    if (agreement.get() instanceof RaftAgreement raft) {
-      if (address.equals(of.stats())) {
-        return raft.addTo(answer);
-      }
-      if (address.equals(of.why()) && body != null && WhyRequest.of(body).at().isEmpty()) {
-        return raft.addTo(new JsonObject().put("gauges", new JsonObject()))
-            .map(stats -> Why.ofJson(answer).withVote(stats).toJson());
-      }
-    }
-    return Future.succeededFuture(answer);
+  /** Adds a member's part in the Raft group to its explanation, which comes from the store. */
+  private Future<JsonObject> withVote(String address, @Nullable Object body, JsonObject answer) {
+    Addresses of = peer.addresses();
+    return address.equals(of.why()) && body != null && WhyRequest.of(body).at().isEmpty()
+        ? peer.node()
+            .stats()
+            .map(stats -> Why.ofJson(answer).withVote(stats).toJson())
+            .otherwise(answer)
+        : Future.succeededFuture(answer);
   }
 
   /**

@@ -2,6 +2,8 @@ package io.gossip.node.tracking;
 
 import io.gossip.member.MemberAddress;
 import io.gossip.member.MemberEvent;
+import io.gossip.member.PeerProblems;
+import io.gossip.member.Problem;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.Comparator;
@@ -55,7 +57,7 @@ public final class AddressMirror {
   }
 
   /** What is wrong, in one line. */
-  public Optional<String> problem(MemberAddress advertised) {
+  public Optional<Problem> problem(MemberAddress advertised) {
     return byAddress(advertised).stream()
         .findFirst()
         .map(
@@ -67,7 +69,8 @@ public final class AddressMirror {
                         ? most.getValue().get(0) + " sees"
                         : most.getValue().size() + " members see")
                     + " it at "
-                    + most.getKey());
+                    + most.getKey())
+        .map(text -> PeerProblems.other("Members see this peer at another address", text, ""));
   }
 
   private static int ipBytes(MemberAddress address) {

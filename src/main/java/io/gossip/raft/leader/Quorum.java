@@ -105,42 +105,46 @@ public final class Quorum {
         .toList();
   }
 
-  /** Explains a missing quorum and its remedy. */
-  public String describe(GroupView view, boolean durable, boolean recovering) {
+  /** Returns the cause of a missing quorum, and its remedy. */
+  public List<String> describe(GroupView view, boolean durable, boolean recovering) {
     List<String> stalled =
         absent(view).stream().filter(host.nodes()::contains).filter(reports::stalled).toList();
     List<String> others = absent(view).stream().filter(node -> !stalled.contains(node)).toList();
     if (!stalled.isEmpty()) {
-      return "no majority of the voters "
-          + view.voterNodes()
-          + " can write: the disks of "
-          + stalled
-          + " are full, failing or hanging"
-          + (others.isEmpty() ? "" : ", and " + others + " are missing")
-          + ". Repair the disks"
-          + (others.isEmpty() ? "" : " or start the missing nodes with their data directories")
-          + "; no data is lost";
+      return List.of(
+          "no majority of the voters "
+              + view.voterNodes()
+              + " can write: the disks of "
+              + stalled
+              + " are full, failing or hanging"
+              + (others.isEmpty() ? "" : ", and " + others + " are missing"),
+          "Repair the disks"
+              + (others.isEmpty() ? "" : " or start the missing nodes with their data directories")
+              + "; no data is lost");
     }
     String cause =
         "no majority of the voters is reachable (missing "
             + others
             + " of "
             + view.voterNodes()
-            + "). ";
+            + ")";
     if (recovering) {
-      return cause
-          + "Recovery needs a response from every node, and at least "
-          + settings.expectNodes()
-          + " of them (expectNodes)";
+      return List.of(
+          cause,
+          "Recovery needs a response from every node, and at least "
+              + settings.expectNodes()
+              + " of them (expectNodes)");
     }
     if (durable) {
-      return cause
-          + "Start these nodes with their data directories. If those are lost, run 'gossip recover'. It continues from a surviving copy; the latest writes may be lost";
+      return List.of(
+          cause,
+          "Start these nodes with their data directories. If those are lost, run 'gossip recover'. It continues from a surviving copy; the latest writes may be lost");
     }
     List<String> awaited = awaited(view);
-    return cause
-        + "If the nodes "
-        + (awaited.isEmpty() ? "that may have taken over from them" : awaited)
-        + " are permanently down, run 'gossip recover'. It continues from a surviving copy; the latest writes may be lost";
+    return List.of(
+        cause,
+        "If the nodes "
+            + (awaited.isEmpty() ? "that may have taken over from them" : awaited)
+            + " are permanently down, run 'gossip recover'. It continues from a surviving copy; the latest writes may be lost");
   }
 }

@@ -25,23 +25,24 @@ public final class HealthMonitor {
   private final PeerRequests peer;
   private final PeerWatch watch;
   private final RecentNotes notes;
-  private final List<Supplier<List<Problem>>> sources = new ArrayList<>();
+  private final Supplier<List<Problem>> server;
 
-  public HealthMonitor(Vertx vertx, PeerRequests peer, PeerWatch watch, RecentNotes notes) {
+  public HealthMonitor(
+      Vertx vertx,
+      PeerRequests peer,
+      PeerWatch watch,
+      RecentNotes notes,
+      Supplier<List<Problem>> server) {
+    this.server = server;
     this.vertx = vertx;
     this.peer = peer;
     this.watch = watch;
     this.notes = notes;
   }
 
-  /** Adds a source of problems of the HTTP server. It is called on the event loop. */
-  public void include(Supplier<List<Problem>> source) {
-    sources.add(source);
-  }
-
   /** The current problems of the HTTP server. */
   List<Finding> serverFindings() {
-    return sources.stream().flatMap(source -> source.get().stream()).map(Finding::of).toList();
+    return server.get().stream().map(Finding::of).toList();
   }
 
   /** All members as of the last event, including those that have left. */

@@ -10,6 +10,7 @@ import static org.junit.jupiter.api.Assumptions.assumeFalse;
 import io.gossip.Slow;
 import io.gossip.bus.internal.LocalMember;
 import io.gossip.bus.internal.Monitoring;
+import io.gossip.bus.internal.Monitoring.Scope;
 import io.gossip.member.Problem;
 import io.gossip.node.GossipVerticle;
 import io.gossip.node.LoopbackPeers;
@@ -91,7 +92,7 @@ class ProcessWatchTest {
   }
 
   private List<Problem> blocked(String name) {
-    return LocalMember.of(vertx, name).monitoring().problems(name).stream()
+    return LocalMember.of(vertx, name).monitoring().problems(Scope.SHARED, name).stream()
         .filter(problem -> problem.code().equals("event-loop-blocked"))
         .toList();
   }

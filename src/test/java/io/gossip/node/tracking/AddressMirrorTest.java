@@ -10,6 +10,7 @@ import io.gossip.bus.Schemas;
 import io.gossip.member.MemberAddress;
 import io.gossip.member.MemberEventType;
 import io.gossip.member.MemberState;
+import io.gossip.member.Problem;
 import io.gossip.node.GossipOptions;
 import io.gossip.node.GossipVerticle;
 import io.gossip.node.LoopbackPeers;
@@ -85,7 +86,7 @@ class AddressMirrorTest {
     assertEquals(OUTER.toString(), seen.getJsonObject(0).getString("address"));
     assertEquals(
         Optional.of("this peer advertises 10.0.0.1:7946, but 2 members see it at 192.0.2.1:4711"),
-        mirror.problem(OWN));
+        mirror.problem(OWN).map(Problem::text));
     for (String name : List.of("a", "b", "c")) {
       mirror.heard(name, null);
     }
@@ -101,7 +102,7 @@ class AddressMirrorTest {
     mirror.changed(event("r", 2, MemberEventType.FAILED, plain("b", MemberState.DEAD, 1)));
     assertEquals(
         Optional.of("this peer advertises 10.0.0.1:7946, but a sees it at 192.0.2.1:4711"),
-        mirror.problem(OWN));
+        mirror.problem(OWN).map(Problem::text));
   }
 
   @Test

@@ -1,9 +1,7 @@
 package io.gossip.integration.cluster.eventbus;
 
-import io.gossip.bus.ConditionJson;
 import io.gossip.bus.VertxNode;
 import io.gossip.bus.internal.Monitoring;
-import io.gossip.bus.internal.ProblemJson;
 import io.gossip.isolation.JsonFormat;
 import io.gossip.member.Bytes;
 import io.gossip.member.HostAndPort;
@@ -221,11 +219,11 @@ public final class BusMonitor implements NodeListener {
 
   private void evaluate(Started started) {
     boolean loopBlocked =
-        monitoring.problems(VertxNode.member(started.self())).stream()
+        monitoring.published().stream()
             .anyMatch(problem -> problem.code().equals(ProcessWatch.BLOCKED));
     BusHealth.Result result =
         started.health().evaluate(monitoring.now(), Instant.now(), others(started), loopBlocked);
-    problems = monitoring.shortages().explain(result.problems());
+    problems = result.problems();
     ready = result.report().status() != BusReadiness.Status.WAITING;
     if (ready) {
       firstProbe.tryComplete();
@@ -249,8 +247,8 @@ public final class BusMonitor implements NodeListener {
   }
 
   private Optional<Problem> connectionProblem() {
-    return problems.stream()
-        .filter(problem -> !problem.code().equals(BusProblems.CERTIFICATE))
+    return monitoring.published().stream()
+        .filter(each -> Set.of(BusProblems.UNREACHABLE, BusProblems.PORT).contains(each.code()))
         .findFirst();
   }
 
@@ -267,29 +265,24 @@ public final class BusMonitor implements NodeListener {
     return info == null ? "an unknown address" : HostAndPort.inUrl(info.host()) + ":" + info.port();
   }
 
-  /** Adds this node's own findings to a reply of {@code gossip.stats}; called on any thread. */
+  /** Adds the section of the event bus to {@code gossip.stats}. */
   public void addTo(JsonObject stats) {
-    List<Problem> current = problems;
+
     traffic.addTo(stats);
     JsonObject gauges =
         stats
             .getJsonObject("gauges")
-            .put("eventbus.unreachable", count(current, BusProblems.UNREACHABLE))
-            .put("eventbus.unreachable.from", count(current, BusProblems.PORT));
+            .put("eventbus.unreachable", count(BusProblems.UNREACHABLE))
+            .put("eventbus.unreachable.from", count(BusProblems.PORT));
     tls.expiry()
         .ifPresent(end -> gauges.put("eventbus.certificate.expiry.seconds", end.getEpochSecond()));
     if (!ready && !stats.containsKey("notReady")) {
       stats.put("notReady", notReady());
       gauges.put("ready", 0);
     }
-    // Only reported problems are added. Health would describe any other with a different text until
-    // its report arrives.
-    List<String> reported = ProblemJson.in(stats).stream().map(Problem::code).toList();
-    ConditionJson.addProblems(
-        stats, current.stream().filter(problem -> reported.contains(problem.code())).toList());
   }
 
-  private static int count(List<Problem> problems, String code) {
+  private int count(String code) {
     return problems.stream()
         .filter(problem -> problem.code().equals(code))
         .mapToInt(problem -> problem.members().size())

@@ -2,29 +2,24 @@ package io.gossip.integration.cluster.replicated;
 
 import io.gossip.bus.internal.DataProblems;
 import io.gossip.bus.internal.DataReport;
-import io.gossip.bus.internal.ProblemLog;
-import io.gossip.bus.internal.Shortages;
-import io.gossip.integration.cluster.calls.DataCalls;
+import io.gossip.bus.internal.Monitoring;
+import io.gossip.bus.internal.Monitoring.Scope;
+import io.gossip.bus.internal.PublishedReport;
+import io.gossip.integration.cluster.calls.ObservedCalls;
 import io.gossip.member.Problem;
 import io.gossip.raft.Consensus;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
- * Runs the {@link SharedDataCheck} of a node with any backend, and logs and publishes its result.
- * Used on the peer's event loop only.
+ * Runs the {@link SharedDataCheck} of a node with any backend, and reports its result. Used on the
+ * peer's event loop only.
  */
 public final class ProblemReporter {
-  private static final Logger LOG =
-      LoggerFactory.getLogger("io.gossip.integration.cluster.GossipClusterManager");
   private static final long CHECK_MILLIS = 500;
   private static final long DISK_MILLIS = 2_000;
+  private static final long FIGURES_MILLIS = 30_000;
 
   /**
    * Restarts cause these problems, so they are logged only if they outlast one. A process that is
@@ -37,24 +32,27 @@ public final class ProblemReporter {
 
   private final RaftPeer peer;
   private final RaftHost host;
-  private final DataCalls calls;
-  private final Supplier<Shortages> shortages;
+  private final ObservedCalls calls;
   private final PublishedReport published;
-  private final Map<String, Long> since = new HashMap<>();
-  private final ProblemLog log = new ProblemLog(LOG);
+
+  private DataReport report = DataReport.NONE;
   private @Nullable DiskSpace disk;
   private boolean measuring;
 
-  public ProblemReporter(RaftHost host, DataCalls calls, Supplier<Shortages> shortages) {
-    this.shortages = shortages;
+  public ProblemReporter(RaftHost host, ObservedCalls calls) {
+    this.calls = calls;
     this.peer = host.peer();
     this.host = host;
-    this.calls = calls;
-    published = new PublishedReport(peer, DataReport.KEY);
+    published = peer.report(DataReport.KEY, FIGURES_MILLIS);
   }
 
   /** The timers end with the peer. */
-  public void start() {
+  public void start(Monitoring monitoring) {
+    monitoring.sections().add(stats -> RaftStats.addTo(calls.addTo(stats), host));
+    monitoring.report(
+        Scope.DATA,
+        () -> report.problems().stream().filter(this::lasts).map(this::withCause).toList());
+    monitoring.report(Scope.LOCAL, host::storageProblems);
     peer.every(CHECK_MILLIS, CHECK_MILLIS, this::check);
     if (host.directory() != null) {
       peer.every(1, DISK_MILLIS, this::measureDisk);
@@ -79,34 +77,28 @@ public final class ProblemReporter {
 
   private void check() {
     if (!peer.member()) {
-      published.observe(null);
+      published.observe(null, List.of(), host.now());
       return;
     }
     Consensus consensus = RaftHost.ENGINE ? host.inUse() : null;
     DataDirectory directory = host.directory();
     host.check().diskNotice(directory == null ? "" : directory.storage().disk().notice());
-    DataReport report =
-        host.check().next(consensus == null ? null : consensus.status(), disk, calls);
-    List<Problem> lasting = lasting(report.problems()).stream().map(this::withCause).toList();
-    log.update(shortages.get().explain(lasting));
-    published.observe(report.equals(DataReport.NONE) ? null : report.toJson());
+    report =
+        host.check().next(consensus == null ? null : consensus.status(), disk, calls.outcomes());
+    List<?> outline =
+        List.of(
+            report.calling(), report.problems().stream().map(each -> each.withText("")).toList());
+    published.observe(report.equals(DataReport.NONE) ? null : report.toJson(), outline, host.now());
   }
 
-  private List<Problem> lasting(List<Problem> problems) {
-    long now = host.now();
-    since.keySet().retainAll(problems.stream().map(Problem::code).toList());
-    problems.forEach(problem -> since.putIfAbsent(problem.code(), now));
-    return problems.stream()
-        .filter(
-            problem ->
-                !OF_RESTARTS.contains(problem.code())
-                    || now - since.getOrDefault(problem.code(), now) >= RESTART_MILLIS)
-        .toList();
+  private boolean lasts(Problem problem) {
+    return !OF_RESTARTS.contains(problem.code()) || host.now() - problem.since() >= RESTART_MILLIS;
   }
 
   /** Adds the message of a failure, if the report leaves it out. */
   private Problem withCause(Problem problem) {
     return calls
+        .outcomes()
         .failing(host.now())
         .filter(failing -> problem.code().equals(DataProblems.CALLS))
         .map(failing -> failing.cause())

@@ -7,6 +7,7 @@ import io.gossip.bus.Recovery;
 import io.gossip.bus.SharedDataConflict;
 import io.gossip.bus.SharedDataEvent;
 import io.gossip.bus.StateJson;
+import io.gossip.bus.internal.PublishedReport;
 import io.gossip.member.Newest;
 import io.gossip.raft.Consensus;
 import io.gossip.raft.model.DataConflict;
@@ -40,8 +41,7 @@ final class QuorumReporter {
   private final PublishedReport lossReport;
   private final PublishedReport conflictReport;
   private final Map<String, JsonObject> discards = Newest.added(LISTED_DISCARDS);
-  private @Nullable SharedDataConflict conflict;
-  private long conflictAt;
+
   private @Nullable Recovery latest;
 
   /** The ID that the running recovery request names; empty if there is none. */
@@ -50,8 +50,8 @@ final class QuorumReporter {
   QuorumReporter(RaftPeer peer, RaftHost host) {
     this.peer = peer;
     this.host = host;
-    lossReport = new PublishedReport(peer, QuorumLoss.KEY);
-    conflictReport = new PublishedReport(peer, SharedDataConflict.KEY);
+    lossReport = peer.report(QuorumLoss.KEY, 0);
+    conflictReport = peer.report(SharedDataConflict.KEY, FIGURES_MILLIS);
   }
 
   /** The timer ends with the peer. */
@@ -61,30 +61,19 @@ final class QuorumReporter {
   }
 
   private void check() {
-    Consensus consensus = host.inUse();
-    if (consensus == null || !peer.member()) {
-      lossReport.observe(null);
-      conflictReport.observe(null);
-      return;
+    Consensus consensus = peer.member() ? host.inUse() : null;
+    QuorumLoss loss = consensus == null ? null : host.check().loss(consensus.status());
+    lossReport.observe(loss == null ? null : loss.toJson(), List.of(), host.now());
+    DataConflict found = consensus == null ? null : consensus.status().conflict();
+    if (found == null) {
+      conflictReport.observe(null, List.of(), host.now());
+    } else {
+      SharedDataConflict conflict = RaftStats.conflict(found, host);
+      conflictReport.observe(conflict.toJson(), outline(conflict), host.now());
     }
-    DataConflict found = consensus.status().conflict();
-    QuorumLoss loss = host.check().loss(consensus.status());
-    lossReport.observe(loss == null ? null : loss.toJson());
-    conflict = found == null ? null : throttled(RaftStats.conflict(found, host));
-    conflictReport.observe(conflict == null ? null : conflict.toJson());
   }
 
-  /** Sizes and write times change with every write, and each report goes to all members. */
-  private SharedDataConflict throttled(SharedDataConflict current) {
-    if (conflict != null
-        && outline(conflict).equals(outline(current))
-        && host.now() - conflictAt < FIGURES_MILLIS) {
-      return conflict;
-    }
-    conflictAt = host.now();
-    return current;
-  }
-
+  /** Leaves out the sizes and write times, which change with every write. */
   private static List<?> outline(SharedDataConflict conflict) {
     return conflict.data().stream()
         .map(data -> List.of(data.id(), data.nodes(), data.serving(), data.size() < 0))

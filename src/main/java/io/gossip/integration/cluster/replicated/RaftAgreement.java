@@ -14,8 +14,6 @@ import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import io.vertx.core.internal.VertxInternal;
-import io.vertx.core.json.JsonArray;
-import io.vertx.core.json.JsonObject;
 import io.vertx.core.shareddata.AsyncMap;
 import io.vertx.core.shareddata.Counter;
 import io.vertx.core.shareddata.Lock;
@@ -180,28 +178,6 @@ public final class RaftAgreement implements Agreement {
                         + voters.stream().map(host::member).sorted().toList()
                         + ", was "
                         + member));
-  }
-
-  /** Adds the Raft status and the lock holders to the peer's statistics. */
-  public Future<JsonObject> addTo(JsonObject stats) {
-    return peer.call(
-        () -> {
-          Consensus started = host.inUse();
-          GroupView group = started == null ? null : started.status().group();
-          if (started != null && group != null) {
-            RaftStats.add(stats, started, group, host);
-          }
-          DataDirectory directory = host.directory();
-          if (directory != null && stats.containsKey("histograms")) {
-            stats.getJsonObject("histograms").put("data.flush", directory.flushes().toJson());
-          }
-          String problem = host.storageProblem();
-          if (problem != null) {
-            stats.put(
-                "problems", stats.getJsonArray("problems", new JsonArray()).copy().add(problem));
-          }
-          return Future.succeededFuture(stats);
-        });
   }
 
   @Override

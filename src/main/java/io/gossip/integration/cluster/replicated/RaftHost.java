@@ -4,12 +4,15 @@ import io.gossip.bus.ClusterMessage;
 import io.gossip.bus.JsonEnvelope;
 import io.gossip.bus.MessageHeard;
 import io.gossip.bus.VertxNode;
+import io.gossip.bus.internal.DataProblems;
 import io.gossip.integration.cluster.eventbus.ClusterNodes;
 import io.gossip.integration.cluster.eventbus.FeatureLevel;
 import io.gossip.keyed.MinorityWait;
 import io.gossip.keyed.Standing;
 import io.gossip.member.Bytes;
 import io.gossip.member.MemberEvent;
+import io.gossip.member.PeerProblems;
+import io.gossip.member.Problem;
 import io.gossip.member.StateEntry;
 import io.gossip.node.NodeListener;
 import io.gossip.raft.Consensus;
@@ -147,6 +150,17 @@ public final class RaftHost implements Host, NodeListener {
     return problem == null || directory == null
         ? conflict
         : DataDirectory.refusal(directory.path(), problem);
+  }
+
+  List<Problem> storageProblems() {
+    String text = storageProblem();
+    if (text == null) {
+      return List.of();
+    }
+    return List.of(
+        text.equals(conflict)
+            ? PeerProblems.other("The data directory is not in use", text, "")
+            : DataProblems.of(DataProblems.DISK_FAILED, false, List.of(peer.name()), text, ""));
   }
 
   /** Returns {@code null} on a node without a data directory. */

@@ -2,6 +2,7 @@ package io.gossip.integration.cluster.replicated;
 
 import io.gossip.bus.RecoverRequest;
 import io.gossip.bus.Recovery;
+import io.gossip.bus.internal.PublishedReport;
 import io.gossip.member.Bytes;
 import io.gossip.raft.model.ByteWriter;
 import io.vertx.core.Future;
@@ -77,4 +78,9 @@ public interface RaftPeer {
   Future<?> setEverywhere(String key, Bytes value);
 
   Future<?> delete(String key);
+
+  default PublishedReport report(String key, long wordingMillis) {
+    return new PublishedReport(
+        value -> value.isEmpty() ? delete(key) : set(key, value), wordingMillis);
+  }
 }

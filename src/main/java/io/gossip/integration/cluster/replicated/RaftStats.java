@@ -17,7 +17,19 @@ import java.util.List;
 final class RaftStats {
   private RaftStats() {}
 
-  static void add(JsonObject stats, Consensus consensus, GroupView group, RaftHost host) {
+  static void addTo(JsonObject stats, RaftHost host) {
+    Consensus started = RaftHost.ENGINE ? host.inUse() : null;
+    GroupView group = started == null ? null : started.status().group();
+    if (started != null && group != null) {
+      add(stats, started, group, host);
+    }
+    DataDirectory directory = host.directory();
+    if (directory != null) {
+      stats.getJsonObject("histograms").put("data.flush", directory.flushes().toJson());
+    }
+  }
+
+  private static void add(JsonObject stats, Consensus consensus, GroupView group, RaftHost host) {
     JsonArray locks = new JsonArray();
     for (ConsensusStatus.Taken each : consensus.status().taken()) {
       locks.add(
@@ -45,8 +57,8 @@ final class RaftStats {
       voting.put("snapshotAt", consensus.status().snapshotAt());
     }
     stats.put("voting", voting);
-    if (loss != null && !stats.containsKey(QuorumLoss.FIELD)) {
-      loss.addTo(stats);
+    if (loss != null) {
+      stats.put(QuorumLoss.FIELD, loss.toJson());
     }
     stats
         .getJsonObject("gauges")

@@ -24,16 +24,6 @@ import org.jspecify.annotations.Nullable;
 /**
  * Derives one node's reports about the shared data from the work that it has observed. It does no
  * I/O and reads only the clock of its {@link Host}, so it also runs in the simulator.
- *
- * <p>The way to a health result has three steps:
- *
- * <ol>
- *   <li>Twice a second, each clustered node calls {@link #loss} and {@link #next}, and publishes
- *       the results in its shared state ({@link QuorumReporter}, {@link ProblemReporter}).
- *   <li>Each member, also a plain agent, adds the reports of the present members to its statistics:
- *       {@link DataReport#addTo}, and {@link QuorumLoss#addTo} for its own loss or else any other.
- *   <li>{@code Health.of} turns the statistics into findings. The history records their changes.
- * </ol>
  */
 public final class SharedDataCheck {
   private static final long SLOW_FLUSH_MILLIS = 500;
@@ -65,18 +55,13 @@ public final class SharedDataCheck {
   private static final List<String> MISSING_VOTERS =
       List.of(DataProblems.TOLERANCE, DataProblems.VOTERS);
 
-  /** Each change of a report goes to all members, so its figures are updated only this often. */
-  private static final long FIGURES_MILLIS = 30_000;
-
-  private record Seen(Problem problem, long since, long wordedAt) {}
-
   private record Refusal(long at, long time, long bytes) {}
 
   private final Host host;
   private final UnaryOperator<String> names;
   private final long maxDataBytes;
   private String diskNotice = "";
-  private Map<String, Seen> seen = Map.of();
+  private Map<String, Problem> seen = Map.of();
   private long refusals = -1;
   private @Nullable Refusal refusal;
 
@@ -116,7 +101,8 @@ public final class SharedDataCheck {
         members(voters.stream().filter(node -> !present.contains(node))),
         withNames(problem, status),
         members(status.idleVoters().stream().filter(present::contains)),
-        status.durable());
+        status.durable(),
+        withNames(status.lossCause(), status));
   }
 
   /**
@@ -154,28 +140,17 @@ public final class SharedDataCheck {
     return refusal == null ? 0 : refusal.time();
   }
 
+  /** Dates the problems on the monotonic clock, and leaves out those that may be transient. */
   private List<Problem> steady(List<Problem> found) {
     long now = host.now();
-    Map<String, Seen> current = new HashMap<>();
-    for (Problem problem : found) {
-      Seen old = seen.get(problem.code());
-      boolean unchanged =
-          old != null
-              && now - old.wordedAt() < FIGURES_MILLIS
-              && old.problem().critical() == problem.critical()
-              && old.problem().members().equals(problem.members())
-              && old.problem().advice().equals(problem.advice());
-      current.put(
-          problem.code(), unchanged ? old : new Seen(problem, since(problem.code(), now), now));
-    }
+    Map<String, Problem> current = new HashMap<>();
+    found.forEach(each -> current.put(each.code(), each.withSince(since(each.code(), now))));
     seen = current;
     return DataProblems.CODES.stream()
         .flatMap(code -> Stream.ofNullable(current.get(code)))
         .filter(
             each ->
-                !OFTEN_TRANSIENT.contains(each.problem().code())
-                    || now - each.since() >= TRANSIENT_MILLIS)
-        .map(Seen::problem)
+                !OFTEN_TRANSIENT.contains(each.code()) || now - each.since() >= TRANSIENT_MILLIS)
         .toList();
   }
 
@@ -184,7 +159,7 @@ public final class SharedDataCheck {
     return (MISSING_VOTERS.contains(code) ? MISSING_VOTERS : List.of(code))
         .stream()
             .flatMap(each -> Stream.ofNullable(seen.get(each)))
-            .mapToLong(Seen::since)
+            .mapToLong(Problem::since)
             .min()
             .orElse(now);
   }

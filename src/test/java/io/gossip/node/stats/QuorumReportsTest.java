@@ -1,4 +1,4 @@
-package io.gossip.node;
+package io.gossip.node.stats;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
@@ -7,7 +7,6 @@ import io.gossip.bus.SampleMembers;
 import io.gossip.bus.SharedDataConflict;
 import io.gossip.bus.SharedDataEvent;
 import io.gossip.bus.internal.DataReport;
-import io.gossip.bus.internal.Shortages;
 import io.gossip.member.Bytes;
 import io.gossip.member.MemberEvent;
 import io.gossip.member.MemberEventType;
@@ -35,20 +34,8 @@ class QuorumReportsTest {
       new QuorumReports(
           () -> STARTED_AT,
           present,
-          new NodeListener() {
-            @Override
-            public void changed(MemberEvent event) {}
-
-            @Override
-            public void sharedData(SharedDataEvent event) {
-              dataEvents.add(event.type() + " " + event.id());
-            }
-
-            @Override
-            public void recovered(Recovery recovery) {
-              events.add(recovery);
-            }
-          });
+          events::add,
+          event -> dataEvents.add(event.type() + " " + event.id()));
 
   private void write(String owner, String json) {
     write(owner, Recovery.KEY, json);
@@ -87,7 +74,7 @@ class QuorumReportsTest {
     MemberEvent event =
         SampleMembers.event("r", 1, MemberEventType.UPDATE, SampleMembers.plain(name, state, 1));
     present.changed(event);
-    reports.changed(event);
+    reports.reportConflict();
   }
 
   private void conflict(String owner, long size) {
@@ -101,7 +88,7 @@ class QuorumReportsTest {
   private JsonObject stats() {
     return reports.addTo(
         new JsonObject().put("gauges", new JsonObject()).put("counters", new JsonObject()),
-        Shortages.NONE);
+        all -> all);
   }
 
   @Test

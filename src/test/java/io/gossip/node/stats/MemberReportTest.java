@@ -1,4 +1,4 @@
-package io.gossip.node;
+package io.gossip.node.stats;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -25,11 +25,12 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-class ProblemReportsTest {
-  private final Monitoring monitoring = new Monitoring(() -> 0);
+class MemberReportTest {
+  private final Monitoring monitoring = new Monitoring(() -> this.now);
   private final List<Bytes> published = new ArrayList<>();
-  private final PresentMembers present = new PresentMembers();
-  private final ProblemReports reports = new ProblemReports(monitoring, present, this::publish);
+  private long now;
+  private final MemberReport reports =
+      new MemberReport(monitoring, () -> now, (key, value) -> publish(value), r -> {}, e -> {});
   private List<Problem> own = List.of();
   private boolean writable = true;
 
@@ -43,11 +44,18 @@ class ProblemReportsTest {
     return writable ? Future.succeededFuture(published.add(value)) : Future.failedFuture("full");
   }
 
+  /** Checks twice, because a single observation is not published. */
+  private void check(long time) {
+    now = time;
+    reports.check();
+    reports.check();
+  }
+
   private void see(Member member) {
     MemberCounts counts = MemberCounts.of(List.of(member));
     MemberEvent event =
         new MemberEvent("run", 1, 0, MemberEventType.UPDATE, member, counts, "", Evidence.NONE);
-    present.changed(event);
+
     reports.changed(event);
   }
 
@@ -55,7 +63,7 @@ class ProblemReportsTest {
     reports.stateChanged(
         new StateEntry(
             member,
-            ProblemReports.KEY,
+            MemberReport.KEY,
             Bytes.ofText(value),
             new StateVersion(1, 1),
             0,
@@ -73,13 +81,13 @@ class ProblemReportsTest {
   }
 
   private List<Problem> listed() {
-    return ProblemJson.in(reports.addTo(new JsonObject()));
+    return ProblemJson.in(reports.stats(new JsonObject(), List.of()));
   }
 
   @Test
   void reportsOfOneProblemAreMergedWhileTheirMembersArePresent() {
     own = List.of(problem("carts", false, "some fail"));
-    reports.check(10);
+    check(10);
     see(SampleMembers.plain("b", MemberState.ALIVE, 1));
     receive("b", report(problem("carts", true, "all fail", "b")));
     assertEquals(List.of(problem("carts", true, "all fail", "a", "b")), listed());
@@ -99,34 +107,63 @@ class ProblemReportsTest {
 
   @Test
   void aHealthyMemberPublishesNothingAndAChangingTextOnlyNowAndThen() {
-    reports.check(0);
+    check(0);
     assertEquals(List.of(), published);
     for (int second = 1; second <= 25; second++) {
       own = List.of(problem("carts", true, "error " + second));
-      reports.check(second * 1_000L);
+      check(second * 1_000L);
     }
     assertEquals(3, published.size());
     own = List.of();
-    reports.check(26_000);
+    check(26_000);
     assertEquals(Bytes.EMPTY, published.get(3));
+  }
+
+  @Test
+  void aProblemWithoutAStartDatesFromItsFirstCheck() {
+    own = List.of(problem("carts", false, "slow").withSince(0));
+    check(1_000);
+    check(2_000);
+    assertThat(listed()).extracting(Problem::since).containsExactly(1_000L);
+  }
+
+  @Test
+  void aNewTextWaitsTenSecondsAndANewSeverityDoesNot() {
+    own = List.of(problem("carts", false, "slow"));
+    check(1_000);
+    own = List.of(problem("carts", false, "slower"));
+    check(10_999);
+    assertThat(published).hasSize(1);
+    check(11_000);
+    assertThat(published).hasSize(2);
+    own = List.of(problem("carts", true, "slower"));
+    check(11_001);
+    assertThat(published).hasSize(3);
+  }
+
+  @Test
+  void twoReportsOfEqualSeverityKeepTheFirstText() {
+    own = List.of(problem("carts", true, "first"), problem("carts", true, "second"));
+    check(1_000);
+    assertThat(listed()).extracting(Problem::text).containsExactly("first");
   }
 
   @Test
   void aFailedWriteIsRepeated() {
     own = List.of(problem("carts", true, "all fail"));
     writable = false;
-    reports.check(1_000);
+    check(1_000);
     writable = true;
-    reports.check(2_000);
+    check(2_000);
     assertEquals(1, published.size());
   }
 
   @Test
   void manyProblemsAreBoundedAndTheCriticalOneIsKept() {
     own = IntStream.range(0, 500).mapToObj(i -> problem("s" + i, i == 499, "fail")).toList();
-    reports.check(1_000);
-    assertThat(published.get(0).length()).isLessThan(OwnProblems.MAX_PUBLISHED_BYTES + 20);
+    check(1_000);
+    assertThat(published.get(0).length()).isLessThan(MemberReport.MAX_PUBLISHED_BYTES + 20);
     assertThat(published.get(0).text()).contains("s499");
-    assertThat(listed()).hasSize(ProblemReports.MAX_LISTED).first().matches(Problem::critical);
+    assertThat(listed()).hasSize(MemberReport.MAX_LISTED).first().matches(Problem::critical);
   }
 }

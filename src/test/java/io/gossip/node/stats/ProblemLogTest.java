@@ -1,4 +1,4 @@
-package io.gossip.bus.internal;
+package io.gossip.node.stats;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 

@@ -1,4 +1,4 @@
-package io.gossip.node;
+package io.gossip.node.stats;
 
 import io.gossip.member.MemberEvent;
 import io.gossip.member.MemberEventType;
@@ -6,23 +6,14 @@ import java.util.HashSet;
 import java.util.Set;
 import org.jspecify.annotations.NullMarked;
 
-/**
- * The members that are present, including this one. It receives each event before the listeners
- * that read it. Used on the node's context only.
- */
+/** The members that are present, including this one. */
 @NullMarked
-final class PresentMembers implements NodeListener {
+final class PresentMembers {
   private final Set<String> present = new HashSet<>();
-  private String run = "";
+
   private String self = "";
 
-  @Override
-  public void changed(MemberEvent event) {
-    // A peer that replaces its name starts with a new member list.
-    if (!event.run().equals(run)) {
-      run = event.run();
-      present.clear();
-    }
+  void changed(MemberEvent event) {
     String name = event.member().name();
     if (event.member().self()) {
       self = name;

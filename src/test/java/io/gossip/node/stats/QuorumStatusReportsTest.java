@@ -1,11 +1,11 @@
-package io.gossip.node;
+package io.gossip.node.stats;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.gossip.bus.QuorumLoss;
 import io.gossip.bus.VertxNode;
-import io.gossip.bus.internal.Shortages;
 import io.gossip.member.Bytes;
+import io.gossip.member.Dialect;
 import io.gossip.member.Member;
 import io.gossip.member.MemberAddress;
 import io.gossip.member.MemberCounts;
@@ -25,7 +25,8 @@ import org.junit.jupiter.api.Test;
 
 class QuorumStatusReportsTest {
   private final PresentMembers present = new PresentMembers();
-  private final QuorumReports reports = new QuorumReports(() -> 1_000, present, event -> {});
+  private final QuorumReports reports =
+      new QuorumReports(() -> 1_000, present, recovery -> {}, event -> {});
 
   @Test
   void theQuorumIsAvailableWhileAPresentMemberAnnouncesVoters() {
@@ -66,7 +67,7 @@ class QuorumStatusReportsTest {
   }
 
   private JsonObject stats() {
-    return reports.addTo(emptyStats(), Shortages.NONE);
+    return reports.addTo(emptyStats(), all -> all);
   }
 
   private static JsonObject emptyStats() {
@@ -101,12 +102,11 @@ class QuorumStatusReportsTest {
             Map.of(),
             1_000,
             self,
-            new GossipOptions().toDialect(),
+            Dialect.SERF,
             MemberDetails.NONE);
     MemberEvent event =
         new MemberEvent(
             "run", 1, 1_000, MemberEventType.UPDATE, member, MemberCounts.of(List.of(member)), "");
     present.changed(event);
-    reports.changed(event);
   }
 }

@@ -1,4 +1,4 @@
-package io.gossip.bus.internal;
+package io.gossip.node.stats;
 
 import io.gossip.member.Printable;
 import io.gossip.member.Problem;
@@ -10,16 +10,16 @@ import org.slf4j.Logger;
 
 /** Logs when a problem starts, becomes critical and ends. Confined to one thread. */
 @NullMarked
-public final class ProblemLog {
+final class ProblemLog {
   private final Logger log;
   private Map<String, Problem> current = Map.of();
 
-  public ProblemLog(Logger log) {
+  ProblemLog(Logger log) {
     this.log = log;
   }
 
-  /** Takes all current problems of one source. */
-  public void update(List<Problem> problems) {
+  /** Takes all current problems. */
+  void update(List<Problem> problems) {
     Map<String, Problem> next = new LinkedHashMap<>();
     problems.forEach(problem -> next.putIfAbsent(problem.id(), problem));
     for (Problem problem : current.values()) {

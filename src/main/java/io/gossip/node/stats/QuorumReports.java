@@ -1,4 +1,4 @@
-package io.gossip.node;
+package io.gossip.node.stats;
 
 import io.gossip.bus.QuorumLoss;
 import io.gossip.bus.Recovery;
@@ -6,11 +6,10 @@ import io.gossip.bus.SharedDataConflict;
 import io.gossip.bus.SharedDataEvent;
 import io.gossip.bus.VertxNode;
 import io.gossip.bus.internal.DataReport;
-import io.gossip.bus.internal.Shortages;
 import io.gossip.isolation.JsonFormat;
-import io.gossip.member.MemberEvent;
 import io.gossip.member.Newest;
 import io.gossip.member.Printable;
+import io.gossip.member.Problem;
 import io.gossip.member.QuorumStatus;
 import io.gossip.member.StateEntry;
 import io.vertx.core.eventbus.ReplyException;
@@ -18,11 +17,14 @@ import io.vertx.core.json.DecodeException;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import java.util.function.LongSupplier;
+import java.util.function.UnaryOperator;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -30,13 +32,14 @@ import org.slf4j.LoggerFactory;
  * Follows what clustered nodes report about their Raft quorum and data, so that members without a
  * cluster manager know it too. Used on the node's context only.
  */
-final class QuorumReports implements NodeListener {
-  private static final Logger LOG = LoggerFactory.getLogger(GossipNode.class);
+public final class QuorumReports {
+  private static final Logger LOG = LoggerFactory.getLogger("io.gossip.node.GossipNode");
   private static final int REMEMBERED_EVENTS = 100;
 
   private final LongSupplier clock;
   private final long startedAt;
-  private final NodeListener listener;
+  private final Consumer<Recovery> recovered;
+  private final Consumer<SharedDataEvent> dataEvents;
   private final PresentMembers present;
   private final Set<String> announcers = new HashSet<>();
   private final Map<String, QuorumLoss> losses = new TreeMap<>();
@@ -51,26 +54,20 @@ final class QuorumReports implements NodeListener {
   private long recoveries;
   private long discards;
 
-  /**
-   * Creates an empty set of reports.
-   *
-   * @param clock epoch milliseconds; events from before this call are not reported again
-   * @param listener receives each recovery, conflict and discard once
-   */
-  QuorumReports(LongSupplier clock, PresentMembers present, NodeListener listener) {
+  /** The consumers receive each event once, unless it happened before this call. */
+  QuorumReports(
+      LongSupplier clock,
+      PresentMembers present,
+      Consumer<Recovery> recovered,
+      Consumer<SharedDataEvent> dataEvents) {
     this.present = present;
     this.clock = clock;
     this.startedAt = clock.getAsLong();
-    this.listener = listener;
+    this.recovered = recovered;
+    this.dataEvents = dataEvents;
   }
 
-  @Override
-  public void changed(MemberEvent event) {
-    reportConflict();
-  }
-
-  @Override
-  public void stateChanged(StateEntry entry) {
+  void stateChanged(StateEntry entry) {
     try {
       if (entry.gone()) {
         removed(entry);
@@ -125,7 +122,7 @@ final class QuorumReports implements NodeListener {
     if (recovery.at() >= startedAt && seen.putIfAbsent(recovery.id(), recovery) == null) {
       recoveries++;
       LOG.warn("{}", Printable.of(recovery.message()));
-      listener.recovered(recovery);
+      recovered.accept(recovery);
     }
   }
 
@@ -133,21 +130,21 @@ final class QuorumReports implements NodeListener {
     if (discard.at() >= startedAt && seenDiscards.putIfAbsent(discard.id(), discard) == null) {
       discards++;
       LOG.warn("{}", Printable.of(discard.message()));
-      listener.sharedData(discard);
+      dataEvents.accept(discard);
     }
   }
 
-  private void reportConflict() {
+  void reportConflict() {
     Optional<SharedDataConflict> conflict = conflict();
     if (conflict.isEmpty()) {
       reportedIds.clear();
     } else if (reportedIds.addAll(conflict.get().ids())) {
       LOG.error("{}", Printable.of(conflict.get().message()));
-      listener.sharedData(SharedDataEvent.of(conflict.get(), clock.getAsLong()));
+      dataEvents.accept(SharedDataEvent.of(conflict.get(), clock.getAsLong()));
     }
   }
 
-  Optional<QuorumLoss> loss() {
+  private Optional<QuorumLoss> loss() {
     return current(losses);
   }
 
@@ -164,13 +161,13 @@ final class QuorumReports implements NodeListener {
   }
 
   /** The member that can execute a recovery request. */
-  Optional<String> recoveryTarget() {
+  public Optional<String> recoveryTarget() {
     return conflict()
         .map(SharedDataConflict::reportedBy)
         .or(() -> loss().map(QuorumLoss::reportedBy));
   }
 
-  QuorumStatus status() {
+  public QuorumStatus status() {
     if (conflict().isPresent()) {
       return QuorumStatus.CONFLICT;
     }
@@ -183,18 +180,23 @@ final class QuorumReports implements NodeListener {
   }
 
   /** Adds nothing in a cluster that does not use maps, locks or counters. */
-  JsonObject addTo(JsonObject stats, Shortages shortages) {
+  JsonObject addTo(JsonObject stats, UnaryOperator<List<Problem>> shown) {
     boolean known = status() != QuorumStatus.UNKNOWN;
     if (known) {
       stats.getJsonObject("gauges").put("voting.quorum", 1).put(SharedDataConflict.GAUGE, 0);
     }
     conflict().ifPresent(conflict -> conflict.addTo(stats));
-    loss().ifPresent(loss -> loss.addTo(stats));
+    // The section of a clustered node has its own loss before that is published.
+    loss()
+        .or(
+            () ->
+                Optional.ofNullable(stats.getJsonObject(QuorumLoss.FIELD)).map(QuorumLoss::ofJson))
+        .ifPresent(loss -> loss.addTo(stats));
     Map<String, DataReport> current = new TreeMap<>(dataReports);
     current.keySet().removeIf(name -> !name.equals(present.self()) && !present.contains(name));
     if (known || !current.isEmpty()) {
       current.replaceAll(
-          (name, report) -> new DataReport(shortages.applyTo(report.problems()), report.calling()));
+          (name, report) -> new DataReport(shown.apply(report.problems()), report.calling()));
       DataReport.addTo(stats, present.self(), current);
     }
     if (known || recoveries + discards > 0) {

@@ -1,0 +1,201 @@
+package io.gossip.node.stats;
+
+import io.gossip.bus.ConditionJson;
+import io.gossip.bus.Recovery;
+import io.gossip.bus.SharedDataEvent;
+import io.gossip.bus.internal.DataProblems;
+import io.gossip.bus.internal.Monitoring;
+import io.gossip.bus.internal.Monitoring.Scope;
+import io.gossip.bus.internal.ProblemJson;
+import io.gossip.bus.internal.PublishedReport;
+import io.gossip.bus.internal.Shortages;
+import io.gossip.calls.CallSeries.Totals;
+import io.gossip.isolation.JsonFormat;
+import io.gossip.member.Bytes;
+import io.gossip.member.Condition;
+import io.gossip.member.MemberEvent;
+import io.gossip.member.PeerProblems;
+import io.gossip.member.Printable;
+import io.gossip.member.Problem;
+import io.gossip.member.StateEntry;
+import io.vertx.core.Future;
+import io.vertx.core.json.DecodeException;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.BiFunction;
+import java.util.function.Consumer;
+import java.util.function.LongSupplier;
+import java.util.stream.Stream;
+import org.jspecify.annotations.NullMarked;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The one path of a member's problems: it reads those that the layers have registered, applies
+ * shortages, logs and publishes them, and assembles {@code gossip.stats}. Every member lists the
+ * shared problems of all, so monitoring needs to reach only one. Used on the node's context only.
+ */
+@NullMarked
+public final class MemberReport {
+  /** Keys with this prefix are never stored, so a report cannot outlast its process. */
+  static final String KEY = StateEntry.CLUSTER + "problems";
+
+  public static final long CHECK_MILLIS = 500;
+
+  /** Each becomes a finding and a time series. */
+  static final int MAX_LISTED = 100;
+
+  /** Other members see the worst problems that fit. */
+  static final int MAX_PUBLISHED_BYTES = 8_000;
+
+  private static final long WORDING_MILLIS = 10_000;
+  private static final Comparator<Problem> WORST_FIRST = Comparator.comparing(p -> !p.critical());
+  private static final Logger LOG = LoggerFactory.getLogger("io.gossip.node.GossipNode");
+
+  /** The local problems that their layers log in more detail. */
+  private static final Set<String> LOGGED_ELSEWHERE =
+      Set.of(Condition.PARTITION, Condition.ADDRESS, PeerProblems.OTHER, DataProblems.DISK_FAILED);
+
+  private final Monitoring monitoring;
+  private final LongSupplier clock;
+  private final PublishedReport published;
+  private final QuorumReports quorum;
+  private final PresentMembers present = new PresentMembers();
+  private final ProblemLog log = new ProblemLog(LOG);
+  private final Map<String, List<Problem>> others = new TreeMap<>();
+  private Shortages shortages = Shortages.NONE;
+
+  /** The clock gives epoch times. The writer sets a state key, or deletes it for an empty value. */
+  public MemberReport(
+      Monitoring monitoring,
+      LongSupplier clock,
+      BiFunction<String, Bytes, Future<?>> writer,
+      Consumer<Recovery> recovered,
+      Consumer<SharedDataEvent> dataEvents) {
+    this.monitoring = monitoring;
+    this.clock = clock;
+    this.published = new PublishedReport(value -> writer.apply(KEY, value), WORDING_MILLIS);
+    this.quorum = new QuorumReports(clock, present, recovered, dataEvents);
+  }
+
+  public QuorumReports quorum() {
+    return quorum;
+  }
+
+  public boolean present(String member) {
+    return present.contains(member);
+  }
+
+  /** Logs and publishes this member's problems. Call it every {@link #CHECK_MILLIS}. */
+  public void check() {
+    List<Problem> shared = found(Scope.SHARED);
+    shortages = new Shortages(present.self(), Stream.concat(shared.stream(), ofOthers()).toList());
+    publish(shortages.applyTo(shared));
+
+    List<Problem> logged = found(Scope.LOCAL);
+    logged.removeIf(problem -> LOGGED_ELSEWHERE.contains(problem.code()));
+    logged.replaceAll(PeerProblems::complete);
+    logged.addAll(own());
+    logged.addAll(found(Scope.DATA));
+    log.update(shortages.explain(logged));
+  }
+
+  private void publish(List<Problem> found) {
+    Map<String, Long> since = new HashMap<>();
+    own().forEach(old -> since.put(old.id(), old.since()));
+    found.forEach(p -> since.putIfAbsent(p.id(), p.since() > 0 ? p.since() : clock.getAsLong()));
+    monitoring.published(
+        Problem.merge(found.stream().map(p -> p.withSince(since.getOrDefault(p.id(), 0L)))));
+
+    List<Problem> report = new ArrayList<>();
+    int room = MAX_PUBLISHED_BYTES;
+    for (Problem problem : own().stream().sorted(WORST_FIRST).toList()) {
+      int size = JsonFormat.buffer(ProblemJson.encode(problem)).length() + 1;
+      if (size <= room) {
+        room -= size;
+        report.add(problem);
+      }
+    }
+    published.observe(
+        report.isEmpty() ? null : ProblemJson.addTo(new JsonObject(), report),
+        report.stream().map(each -> List.of(each.id(), each.critical(), each.members())).toList(),
+        monitoring.now());
+  }
+
+  private List<Problem> found(Scope scope) {
+    return monitoring.problems(scope, present.self());
+  }
+
+  public void changed(MemberEvent event) {
+    present.changed(event);
+    quorum.reportConflict();
+  }
+
+  public void stateChanged(StateEntry entry) {
+    quorum.stateChanged(entry);
+    if (!entry.key().equals(KEY)) {
+      return;
+    }
+    others.remove(entry.peer());
+    try {
+      if (!entry.gone()) {
+        others.put(entry.peer(), ProblemJson.in(JsonFormat.object(entry.value().text())));
+      }
+    } catch (DecodeException | ClassCastException e) {
+      LOG.warn("Ignoring the invalid key {} of {}", KEY, Printable.of(entry.peer()));
+    }
+  }
+
+  /** Completes the peer's statistics. The store may be any verticle, so its problems are passed. */
+  public JsonObject stats(JsonObject stats, List<Problem> ofStore) {
+    monitoring.sections().forEach(section -> section.accept(stats));
+    List<Problem> local = found(Scope.LOCAL);
+    for (Problem problem : local) {
+      if (shortages.replace(problem)) {
+        boolean udp = problem.code().equals(Condition.UDP_BLOCKED);
+        stats.getJsonObject("gauges").put(udp ? "blocked.udp" : "blocked.tcp", 0);
+      }
+    }
+    local.addAll(ofStore);
+    // Clients of earlier releases look for these among the local problems.
+    own().stream()
+        .filter(each -> each.code().startsWith("event-bus-"))
+        .forEach(each -> local.add(each.withSince(0)));
+    quorum.addTo(ConditionJson.addProblems(stats, shortages.applyTo(local)), shortages::applyTo);
+    List<JsonObject> calls =
+        monitoring.calls().totals().stream().map(MemberReport::encode).toList();
+    if (!calls.isEmpty()) {
+      stats.put("calls", new JsonArray(calls));
+    }
+    // This member's problems come first, so that its own wording is preferred.
+    List<Problem> all = Problem.merge(Stream.concat(own().stream(), ofOthers()));
+    return ProblemJson.addTo(stats, all.stream().sorted(WORST_FIRST).limit(MAX_LISTED).toList());
+  }
+
+  private List<Problem> own() {
+    return monitoring.published();
+  }
+
+  private Stream<Problem> ofOthers() {
+    return others.entrySet().stream()
+        .filter(
+            report -> present.contains(report.getKey()) && !report.getKey().equals(present.self()))
+        .flatMap(report -> report.getValue().stream());
+  }
+
+  private static JsonObject encode(Totals totals) {
+    return new JsonObject()
+        .put("kind", totals.kind().text())
+        .put("subject", totals.subject())
+        .put("calls", totals.calls())
+        .put("failed", totals.failed())
+        .put("millis", totals.millis());
+  }
+}

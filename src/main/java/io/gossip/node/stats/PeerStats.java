@@ -1,0 +1,63 @@
+package io.gossip.node.stats;
+
+import io.gossip.member.MemberCounts;
+import io.gossip.message.Announcement;
+import io.gossip.peer.Peer;
+import io.gossip.peer.ViewAgreement;
+import io.gossip.protocol.Transport;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
+import java.util.HexFormat;
+import java.util.List;
+
+/** The section of {@code gossip.stats} that comes from the protocol core. */
+public final class PeerStats {
+  private PeerStats() {}
+
+  /** The texts are further reasons not to be ready, or empty. */
+  public static JsonObject of(Peer peer, long now, String unreachable, String seeking) {
+    String notReady = unreachable.isEmpty() ? peer.notReady() : unreachable;
+    notReady = notReady.isEmpty() ? seeking : notReady;
+    MemberCounts counts = peer.counts();
+    JsonObject gauges =
+        new JsonObject()
+            .put("health.score", peer.healthScore())
+            .put("queue", peer.queued())
+            .put("members.alive", counts.alive())
+            .put("members.suspect", counts.suspect())
+            .put("members.leaving", counts.leaving())
+            .put("members.left", counts.left())
+            .put("members.failed", counts.failed())
+            .put("blocked.udp", peer.blocked(Transport.UDP).size())
+            .put("blocked.tcp", peer.blocked(Transport.TCP).size())
+            .put("seq", peer.seq())
+            .put("watches", peer.watches().count())
+            .put("state.owners", peer.state().totals().owners())
+            .put("state.keys", peer.state().totals().keys())
+            .put("state.bytes", peer.state().totals().bytes())
+            .put("ready", notReady.isEmpty() ? 1 : 0);
+    peer.sizes().forEach((table, size) -> gauges.put("sizes." + table.replace(' ', '-'), size));
+    JsonObject stats = notReady.isEmpty() ? new JsonObject() : JsonObject.of("notReady", notReady);
+    List<String> unseen = peer.unseen();
+    if (!unseen.isEmpty()) {
+      stats.put("unseen", new JsonArray(unseen));
+    }
+    return stats.put("gauges", gauges).put("agreement", agreement(peer, now));
+  }
+
+  /** As {@code schema/agreement.json} describes it. */
+  public static JsonObject agreement(Peer peer, long now) {
+    Announcement.Digest own = peer.digest();
+    ViewAgreement agreement = peer.agreement(now);
+    JsonObject json =
+        new JsonObject()
+            .put("agreed", agreement.agreed())
+            .put("differing", new JsonArray(agreement.differing()))
+            .put("unheard", new JsonArray(agreement.unheard()));
+    if (!agreement.agreed()) {
+      json.put("why", agreement.why());
+    }
+    return json.put("view", HexFormat.of().toHexDigits(own.view()))
+        .put("layer", HexFormat.of().toHexDigits(own.layer()));
+  }
+}
