@@ -1,15 +1,8 @@
 // What this peer knows about the Raft voters.
 import { signals } from "./signals.js";
 
-/**
- * Whether too few voters are there, so that nothing can be decided.
- *
- * @param {{ voters: string[], missing: string[] }} voting
- */
-const undecided = ({ voters, missing }) => voters.length > 0 && 2 * missing.length >= voters.length;
-
 /** `{ voters, missing }` while this node or another one has no quorum; otherwise null. */
-export const quorumLoss = () => signals.quorumLoss ?? (signals.voting && undecided(signals.voting) ? signals.voting : null);
+export const quorumLoss = () => signals.quorumLoss;
 
 /** Whether a recovery that names no data is possible. */
 export const recoverable = () => Boolean(quorumLoss()) && !signals.dataConflict;

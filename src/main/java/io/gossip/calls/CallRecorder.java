@@ -21,12 +21,25 @@ public final class CallRecorder {
   /** The probes of members that have gone. They still count, because counters must not fall. */
   private Totals formerProbes = new Totals(CallKind.BUS_PROBE, "", 0, 0, 0);
 
+  private volatile Absence latest = Absence.NONE;
+
+  /** Notes that this or another member has returned, which explains the failures until then. */
+  public synchronized void returned(Absence absence) {
+    // The members behind one cut return one by one.
+    boolean overlaps = absence.since() <= latest.until();
+    latest =
+        overlaps
+            ? new Absence(Math.min(latest.since(), absence.since()), absence.until())
+            : absence;
+  }
+
   /** Returns the series of a kind and subject. A caller on a hot path keeps it. */
   public synchronized CallSeries series(CallKind kind, String subject) {
     Map<String, CallSeries> ofKind = series.computeIfAbsent(kind, first -> new TreeMap<>());
     boolean room =
         kind == CallKind.BUS_PROBE || ofKind.size() < MAX_SUBJECTS || ofKind.containsKey(subject);
-    return ofKind.computeIfAbsent(room ? subject : OTHER, name -> new CallSeries(kind, name));
+    return ofKind.computeIfAbsent(
+        room ? subject : OTHER, name -> new CallSeries(kind, name, () -> latest));
   }
 
   /** Returns the series of a subject, unless it has none of its own. */

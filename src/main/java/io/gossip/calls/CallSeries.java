@@ -2,6 +2,7 @@ package io.gossip.calls;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** The outcomes of one kind of call to one subject, and the rule for whether they keep failing. */
@@ -14,6 +15,12 @@ public final class CallSeries {
 
   /** Without further calls, they are reported for this long. */
   private static final long STALE_MILLIS = 60_000;
+
+  /** An absence is noticed up to this long after the first call that it fails has started. */
+  private static final long NOTICE_MILLIS = 5_000;
+
+  /** After a return, calls may still fail for this long, until their links are open again. */
+  private static final long RECONNECT_MILLIS = 1_000;
 
   private static final long NEVER = Long.MIN_VALUE / 2;
 
@@ -65,16 +72,20 @@ public final class CallSeries {
   private final CallKind kind;
   private final String subject;
   private final long[] durations = new long[DURATION_BOUNDS.size()];
+  private final Supplier<Absence> latestAbsence;
   private long calls;
   private long failed;
   private long millis;
   private long failingSince = NEVER;
   private long failedAt = NEVER;
   private long succeededAt = NEVER;
+  private long latestFailedStart = NEVER;
+  private long outdatedBefore = NEVER;
   private @Nullable Cause cause;
   private @Nullable LastFailure lastFailure;
 
-  CallSeries(CallKind kind, String subject) {
+  CallSeries(CallKind kind, String subject, Supplier<Absence> latestAbsence) {
+    this.latestAbsence = latestAbsence;
     this.kind = kind;
     this.subject = subject;
   }
@@ -89,7 +100,8 @@ public final class CallSeries {
     count(end - start);
     failed++;
     lastFailure = new LastFailure(kind, why, end);
-    overdue(start, end, why);
+    latestFailedStart = Math.max(latestFailedStart, start);
+    addFailure(start, end, why);
   }
 
   private void count(long duration) {
@@ -105,6 +117,11 @@ public final class CallSeries {
 
   /** Records that a call should have succeeded by now. It is counted only when it ends. */
   public synchronized void overdue(long start, long now, Cause why) {
+    latestFailedStart = now;
+    addFailure(start, now, why);
+  }
+
+  private void addFailure(long start, long now, Cause why) {
     if (cause == null || recovered(now)) {
       failingSince = start;
     }
@@ -121,12 +138,25 @@ public final class CallSeries {
   public synchronized Optional<Failing> failing(long now) {
     if (cause == null
         || recovered(now)
+        || outdated(now)
         || now - failedAt >= STALE_MILLIS
         || failedAt - failingSince < FAILING_MILLIS) {
       return Optional.empty();
     }
     boolean all = failedAt - succeededAt >= FAILING_MILLIS;
     return Optional.of(new Failing(kind, subject, all, cause, failedAt));
+  }
+
+  /** Whether an absence that has ended explains all the failures. A later one continues them. */
+  private boolean outdated(long now) {
+    Absence absence = latestAbsence.get();
+    long reconnectedAt = absence.until() + RECONNECT_MILLIS;
+    boolean idle = failedAt < reconnectedAt && now >= absence.until() + Absence.CATCH_UP_MILLIS;
+    if (failingSince >= absence.since() - NOTICE_MILLIS
+        && (succeededAt >= absence.until() || idle)) {
+      outdatedBefore = reconnectedAt;
+    }
+    return latestFailedStart < outdatedBefore;
   }
 
   private boolean recovered(long now) {

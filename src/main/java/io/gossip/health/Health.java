@@ -41,6 +41,7 @@ public record Health(
       findings.addAll(sharedData.recent());
       findings.addAll(peer.others());
       findings = new ArrayList<>(new ShortageFindings(seen).explain(findings));
+      AbsenceFindings.applyTo(findings, seen);
     }
     findings.addAll(seen.serverFindings());
     if (findings.isEmpty() && expected == 1) {

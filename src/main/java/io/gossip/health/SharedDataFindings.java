@@ -7,6 +7,7 @@ import io.gossip.bus.HistoryNote;
 import io.gossip.bus.QuorumLoss;
 import io.gossip.bus.SharedDataConflict;
 import io.gossip.bus.internal.DataProblems;
+import io.gossip.bus.internal.ProblemJson;
 import io.gossip.member.Problem;
 import io.vertx.core.json.JsonObject;
 import java.util.ArrayList;
@@ -74,7 +75,9 @@ final class SharedDataFindings {
     List<String> missing = texts(report, "missing");
     int voters = texts(report, "voters").size();
     boolean unreachable = voters > 0 && 2 * missing.size() >= voters;
-    if (!stats.containsKey(QuorumLoss.FIELD) && !unreachable) {
+    // Only the first releases leave it to their readers to count the missing voters.
+    if (!stats.containsKey(QuorumLoss.FIELD)
+        && (!unreachable || stats.containsKey(ProblemJson.OWN))) {
       return Optional.empty();
     }
     if (voters == 0) {

@@ -16,6 +16,7 @@ import org.jspecify.annotations.NullMarked;
 @SuppressWarnings("InvalidBlockTag") // Javadoc allows @hidden on classes.
 public final class PeerProblems {
   public static final String OTHER = "problem";
+  public static final String CATCHING_UP = "catching-up";
   public static final String STORAGE = "storage";
   public static final String PREVIOUS_CLUSTER = "previous-cluster";
 

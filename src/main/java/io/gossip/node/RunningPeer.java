@@ -91,6 +91,7 @@ final class RunningPeer {
     peer.start(now(), effects);
     parts.advertised().watch(parts.inputs()::moved);
     parts.inbound().serveWaiting();
+    parts.report().watchSilence(() -> peer.silentMillis(now()));
   }
 
   MemberList members() {

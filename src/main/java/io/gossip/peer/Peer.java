@@ -515,6 +515,11 @@ public final class Peer {
     return standing.problems(now, partitions);
   }
 
+  /** For how long nothing has arrived from any member; 0 while that is no longer than usual. */
+  public long silentMillis(long now) {
+    return standing.silentMillis(now);
+  }
+
   /** The sorted names of the running members that this peer cannot reach over a transport. */
   public List<String> blocked(Transport transport) {
     return swim.blocked(transport);

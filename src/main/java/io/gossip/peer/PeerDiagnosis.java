@@ -45,6 +45,9 @@ final class PeerDiagnosis {
   /** The number of probe intervals without any response after which isolation is reported. */
   private static final int SILENT_PROBES = 8;
 
+  /** In this many probe intervals, a connected peer always receives a ping or a response. */
+  private static final int QUIET_PROBES = 3;
+
   /** The consecutive failed lookups after which a seed is reported. DNS names often appear late. */
   private static final int MOST_MISSES = 3;
 
@@ -79,6 +82,7 @@ final class PeerDiagnosis {
 
   private long startedAt;
   private long answeredAt;
+  private long contactAt;
   private long checkedAt;
   private boolean joined;
   private boolean reportedSilence;
@@ -111,11 +115,13 @@ final class PeerDiagnosis {
 
   void start(long now) {
     startedAt = now;
+    contactAt = now;
     answeredAt = now;
   }
 
   /** Another member has responded to a request of this peer. */
   void answered(long now) {
+    contactAt = now;
     answeredAt = now;
   }
 
@@ -170,6 +176,14 @@ final class PeerDiagnosis {
     checkIsolation(now, out);
     reportedSilence = !swim.leaving() && silent(now);
     out.problems(troubles(now));
+  }
+
+  long silentMillis(long now) {
+    if (swim.leaving()) {
+      contactAt = now; // no member sends to a peer that has left
+    }
+    long millis = now - Math.max(contactAt, swim.heardAt());
+    return millis >= QUIET_PROBES * probeMillis ? millis : 0;
   }
 
   private boolean silent(long now) {

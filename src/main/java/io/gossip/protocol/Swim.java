@@ -436,6 +436,11 @@ public final class Swim {
     return core.self().agreed() || core.self().ownSeed();
   }
 
+  /** The time at which this peer last received anything; {@link Long#MIN_VALUE} for never. */
+  public long heardAt() {
+    return core.health().heardAt();
+  }
+
   public int healthScore() {
     return core.health().score();
   }

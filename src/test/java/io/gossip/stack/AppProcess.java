@@ -19,7 +19,9 @@ import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.json.JsonObject;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Consumer;
 
 /** One run of the application with all its layers. They share the event loop of its peer. */
 final class AppProcess implements Scheduler {
@@ -41,11 +43,13 @@ final class AppProcess implements Scheduler {
 
   private final SimPeer host;
   private final long clockOrigin;
+  private final Consumer<String> search;
   private SingletonLayer singleton;
   private Future<?> started;
   private boolean up = true;
   private boolean ready;
   private boolean closing;
+  private long changedAt;
   private long endedAt = Long.MAX_VALUE;
 
   AppProcess(Cluster cluster, Machine machine, String run) {
@@ -55,6 +59,7 @@ final class AppProcess implements Scheduler {
     this.host = machine.peer;
     this.startedAt = now();
     this.clockOrigin = cluster.clocks.drawOrigin();
+    this.search = monitoring.beginSeedSearch();
     this.gossip = new GossipLayer(this);
     this.report =
         new MemberReport(monitoring, gossip::now, gossip::setOrDelete, recovery -> {}, event -> {});
@@ -64,6 +69,7 @@ final class AppProcess implements Scheduler {
           @Override
           public void changed(MemberEvent event) {
             report.changed(event);
+            changedAt = gossip.now();
           }
 
           @Override
@@ -76,6 +82,7 @@ final class AppProcess implements Scheduler {
   /** Fails if the node refuses to start. */
   Future<?> start() {
     gossip.start();
+    report.watchSilence(() -> gossip.peer().silentMillis(gossip.now()));
     monitoring.report(Scope.LOCAL, () -> gossip.peer().currentProblems(gossip.now()));
     after(MemberReport.CHECK_MILLIS, this::check);
     started = manager == null ? Future.succeededFuture() : manager.join();
@@ -83,6 +90,7 @@ final class AppProcess implements Scheduler {
   }
 
   private void check() {
+    search.accept(gossip.peer().seeking());
     report.check();
     after(MemberReport.CHECK_MILLIS, this::check);
   }
@@ -233,14 +241,27 @@ final class AppProcess implements Scheduler {
   }
 
   private JsonObject statsNow() {
-    JsonObject ofPeer = PeerStats.of(gossip.peer(), gossip.now(), "", "");
+    search.accept(gossip.peer().seeking());
+    JsonObject ofPeer = PeerStats.of(gossip.peer(), gossip.now(), "", monitoring.seeking());
     return report.stats(
         ofPeer.put("counters", new JsonObject()).put("histograms", new JsonObject()), List.of());
   }
 
   /** The result of {@code /api/v1/health}, without the warnings about recent events. */
   Future<Health> health() {
-    return stats().map(all -> Health.of(Observation.of(gossip.now(), gossip.members(), all)));
+    return stats()
+        .map(
+            all ->
+                Health.of(
+                    new Observation(
+                        gossip.now(),
+                        gossip.members(),
+                        all,
+                        new JsonObject(),
+                        List.of(),
+                        Set.of(),
+                        changedAt,
+                        List.of())));
   }
 
   @Override

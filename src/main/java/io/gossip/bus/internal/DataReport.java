@@ -33,6 +33,10 @@ public record DataReport(List<Problem> problems, boolean calling) {
     return new DataReport(DataProblems.in(json), Boolean.TRUE.equals(json.getValue("calling")));
   }
 
+  public DataReport with(List<Problem> others) {
+    return new DataReport(others, calling);
+  }
+
   public JsonObject toJson() {
     return new JsonObject()
         .put(DataProblems.FIELD, DataProblems.toJson(problems))

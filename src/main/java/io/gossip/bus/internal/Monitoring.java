@@ -40,6 +40,7 @@ public final class Monitoring {
 
   private volatile List<Problem> published = List.of();
   private volatile boolean storeMissed;
+  private volatile boolean cutOff;
   private volatile SeedSearch seedSearch = SeedSearch.NONE;
 
   public Monitoring() {
@@ -84,6 +85,15 @@ public final class Monitoring {
 
   public void published(List<Problem> current) {
     published = current;
+  }
+
+  /** Whether this member has lost contact with most others, as of the peer's last check. */
+  public boolean cutOff() {
+    return cutOff;
+  }
+
+  public void cutOff(boolean current) {
+    cutOff = current;
   }
 
   /** The peer's search for its cluster, on the clock of {@link #now}. */

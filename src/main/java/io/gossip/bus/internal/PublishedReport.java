@@ -29,13 +29,18 @@ public final class PublishedReport {
   }
 
   /**
+   * Like {@link #publish}, but ignores a single observation, because Raft lags behind membership.
+   */
+  public void observe(@Nullable JsonObject current, Object currentOutline, long now) {
+    publish(observedBefore ? current : null, currentOutline, now);
+    observedBefore = current != null;
+  }
+
+  /**
    * Takes the result of a periodic check; {@code null} if nothing is wrong. Each change goes to all
    * members, so one that leaves the outline as it is waits for {@code wordingMillis}.
    */
-  public void observe(@Nullable JsonObject current, Object currentOutline, long now) {
-    // The layers lag behind membership, so a single observation is not reported.
-    JsonObject report = observedBefore ? current : null;
-    observedBefore = current != null;
+  public void publish(@Nullable JsonObject report, Object currentOutline, long now) {
     boolean reworded = report != null && published != null && currentOutline.equals(outline);
     if (!Objects.equals(report, published) && (!reworded || now - publishedAt >= wordingMillis)) {
       writer

@@ -38,9 +38,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The one path of a member's problems: it reads those that the layers have registered, applies
- * shortages, logs and publishes them, and assembles {@code gossip.stats}. Every member lists the
- * shared problems of all, so monitoring needs to reach only one. Used on the node's context only.
+ * The one path of a member's problems: it reads those that the layers have registered, applies the
+ * {@link CatchUp} rule and shortages, logs and publishes them, and assembles {@code gossip.stats}.
+ * Every member lists the shared problems of all, so monitoring needs to reach only one. Used on the
+ * node's context only.
  */
 @NullMarked
 public final class MemberReport {
@@ -70,6 +71,8 @@ public final class MemberReport {
   private final PresentMembers present = new PresentMembers();
   private final ProblemLog log = new ProblemLog(LOG);
   private final Map<String, List<Problem>> others = new TreeMap<>();
+  private final CatchUp catchUp;
+  private LongSupplier silentMillis = () -> 0;
   private Shortages shortages = Shortages.NONE;
 
   /** The clock gives epoch times. The writer sets a state key, or deletes it for an empty value. */
@@ -82,7 +85,13 @@ public final class MemberReport {
     this.monitoring = monitoring;
     this.clock = clock;
     this.published = new PublishedReport(value -> writer.apply(KEY, value), WORDING_MILLIS);
-    this.quorum = new QuorumReports(clock, present, recovered, dataEvents);
+    this.catchUp = new CatchUp(monitoring, present, this::reportsCatchUp);
+    this.quorum = new QuorumReports(clock, present, catchUp, recovered, dataEvents);
+  }
+
+  /** Sets the source of the time for which the peer has received nothing. */
+  public void watchSilence(LongSupplier millis) {
+    silentMillis = millis;
   }
 
   public QuorumReports quorum() {
@@ -95,15 +104,19 @@ public final class MemberReport {
 
   /** Logs and publishes this member's problems. Call it every {@link #CHECK_MILLIS}. */
   public void check() {
+    catchUp.advance(silentMillis.getAsLong());
+    catchUp.beginCheck();
     List<Problem> shared = found(Scope.SHARED);
-    shortages = new Shortages(present.self(), Stream.concat(shared.stream(), ofOthers()).toList());
-    publish(shortages.applyTo(shared));
-
     List<Problem> logged = found(Scope.LOCAL);
     logged.removeIf(problem -> LOGGED_ELSEWHERE.contains(problem.code()));
     logged.replaceAll(PeerProblems::complete);
-    logged.addAll(own());
     logged.addAll(found(Scope.DATA));
+    shortages = new Shortages(present.self(), Stream.concat(shared.stream(), ofOthers()).toList());
+    quorum.check();
+    catchUp.endCheck(clock.getAsLong()).ifPresent(shared::add);
+
+    publish(shortages.applyTo(shared));
+    logged.addAll(0, own());
     log.update(shortages.explain(logged));
   }
 
@@ -123,18 +136,25 @@ public final class MemberReport {
         report.add(problem);
       }
     }
-    published.observe(
+    published.publish(
         report.isEmpty() ? null : ProblemJson.addTo(new JsonObject(), report),
         report.stream().map(each -> List.of(each.id(), each.critical(), each.members())).toList(),
         monitoring.now());
   }
 
   private List<Problem> found(Scope scope) {
-    return monitoring.problems(scope, present.self());
+    return catchUp.current(present.self(), monitoring.problems(scope, present.self()));
+  }
+
+  private boolean reportsCatchUp(String member) {
+    return !member.equals(present.self())
+        && others.getOrDefault(member, List.of()).stream()
+            .anyMatch(each -> each.code().equals(PeerProblems.CATCHING_UP));
   }
 
   public void changed(MemberEvent event) {
     present.changed(event);
+    catchUp.changed(event);
     quorum.reportConflict();
   }
 
@@ -155,6 +175,12 @@ public final class MemberReport {
 
   /** Completes the peer's statistics. The store may be any verticle, so its problems are passed. */
   public JsonObject stats(JsonObject stats, List<Problem> ofStore) {
+    if (catchUp.advance(silentMillis.getAsLong())) {
+      check();
+    }
+    if (monitoring.cutOff()) {
+      stats.put("cutOff", true);
+    }
     monitoring.sections().forEach(section -> section.accept(stats));
     List<Problem> local = found(Scope.LOCAL);
     for (Problem problem : local) {
@@ -187,7 +213,7 @@ public final class MemberReport {
     return others.entrySet().stream()
         .filter(
             report -> present.contains(report.getKey()) && !report.getKey().equals(present.self()))
-        .flatMap(report -> report.getValue().stream());
+        .flatMap(report -> catchUp.current(report.getKey(), report.getValue()).stream());
   }
 
   private static JsonObject encode(Totals totals) {

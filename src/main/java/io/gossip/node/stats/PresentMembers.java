@@ -25,6 +25,10 @@ final class PresentMembers {
     }
   }
 
+  boolean accompanied() {
+    return present.size() > (present.contains(self) ? 1 : 0);
+  }
+
   boolean contains(String member) {
     return present.contains(member);
   }

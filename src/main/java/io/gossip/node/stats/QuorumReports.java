@@ -5,6 +5,7 @@ import io.gossip.bus.Recovery;
 import io.gossip.bus.SharedDataConflict;
 import io.gossip.bus.SharedDataEvent;
 import io.gossip.bus.VertxNode;
+import io.gossip.bus.internal.DataProblems;
 import io.gossip.bus.internal.DataReport;
 import io.gossip.isolation.JsonFormat;
 import io.gossip.member.Newest;
@@ -16,6 +17,8 @@ import io.vertx.core.eventbus.ReplyException;
 import io.vertx.core.json.DecodeException;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -25,6 +28,8 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -41,6 +46,8 @@ public final class QuorumReports {
   private final Consumer<Recovery> recovered;
   private final Consumer<SharedDataEvent> dataEvents;
   private final PresentMembers present;
+  private final CatchUp catchUp;
+  private final Set<String> nodes = new HashSet<>();
   private final Set<String> announcers = new HashSet<>();
   private final Map<String, QuorumLoss> losses = new TreeMap<>();
   private final Map<String, DataReport> dataReports = new TreeMap<>();
@@ -58,9 +65,11 @@ public final class QuorumReports {
   QuorumReports(
       LongSupplier clock,
       PresentMembers present,
+      CatchUp catchUp,
       Consumer<Recovery> recovered,
       Consumer<SharedDataEvent> dataEvents) {
     this.present = present;
+    this.catchUp = catchUp;
     this.clock = clock;
     this.startedAt = clock.getAsLong();
     this.recovered = recovered;
@@ -84,6 +93,7 @@ public final class QuorumReports {
 
   private void removed(StateEntry entry) {
     switch (entry.key()) {
+      case VertxNode.KEY -> nodes.remove(entry.peer());
       case VertxNode.VOTERS_KEY -> announcers.remove(entry.peer());
       case QuorumLoss.KEY -> losses.remove(entry.peer());
       case DataReport.KEY -> dataReports.remove(entry.peer());
@@ -97,6 +107,7 @@ public final class QuorumReports {
 
   private void written(StateEntry entry) {
     switch (entry.key()) {
+      case VertxNode.KEY -> nodes.add(entry.peer());
       case VertxNode.VOTERS_KEY -> announcers.add(entry.peer());
       case QuorumLoss.KEY -> losses.put(entry.peer(), QuorumLoss.ofJson(json(entry)));
       case DataReport.KEY -> dataReports.put(entry.peer(), DataReport.ofJson(json(entry)));
@@ -144,8 +155,67 @@ public final class QuorumReports {
     }
   }
 
-  private Optional<QuorumLoss> loss() {
-    return current(losses);
+  /** Passes all reports to the {@link CatchUp} rule, which dates them. */
+  void check() {
+    dataReports(losses(null));
+  }
+
+  /** The losses that describe the present, beginning with this member's. */
+  private List<QuorumLoss> losses(@Nullable JsonObject unpublished) {
+    Stream<QuorumLoss> published =
+        losses.entrySet().stream()
+            .filter(each -> counts(each.getKey()))
+            .sorted(Comparator.comparing(each -> !each.getKey().equals(present.self())))
+            .map(Map.Entry::getValue);
+    return Stream.concat(published, Stream.ofNullable(unpublished).map(QuorumLoss::ofJson))
+        .filter(loss -> !catchUp.current(loss.reportedBy(), List.of(ofOneNode(loss))).isEmpty())
+        .toList();
+  }
+
+  private boolean counts(String member) {
+    return member.equals(present.self()) || present.contains(member);
+  }
+
+  /**
+   * Whether most voters respond and report no loss. One node's broken link would otherwise tell
+   * every operator to run a recovery, which can lose writes.
+   */
+  private boolean contradicted(QuorumLoss loss) {
+    long working =
+        loss.voters().stream()
+            .distinct()
+            .filter(voter -> nodes.contains(voter) && catchUp.responds(voter))
+            .filter(voter -> !voter.equals(loss.reportedBy()) && !losses.containsKey(voter))
+            .filter(voter -> !loss.idle().contains(voter))
+            .count();
+    // In a conflict, the same members may serve other data.
+    return 2 * working > loss.voters().size() && conflict().isEmpty();
+  }
+
+  private static Problem ofOneNode(QuorumLoss loss) {
+    String node = loss.reportedBy();
+    return DataProblems.of(
+        DataProblems.CALLS,
+        true,
+        List.of(node),
+        "The node " + node + " cannot use the Raft group, although most voters report no fault",
+        "Check the log of " + node + ", and test its links to the voters with 'gossip doctor'.");
+  }
+
+  /** The reports that describe the present, with each contradicted loss as that node's problem. */
+  private Map<String, DataReport> dataReports(List<QuorumLoss> reported) {
+    Map<String, DataReport> current = new TreeMap<>(dataReports);
+    current.keySet().removeIf(name -> !counts(name));
+    current.replaceAll((name, report) -> report.with(catchUp.current(name, report.problems())));
+    for (QuorumLoss loss : reported) {
+      if (contradicted(loss)) {
+        DataReport report = current.getOrDefault(loss.reportedBy(), DataReport.NONE);
+        List<Problem> problems = new ArrayList<>(report.problems());
+        problems.add(0, ofOneNode(loss));
+        current.put(loss.reportedBy(), report.with(problems));
+      }
+    }
+    return current;
   }
 
   Optional<SharedDataConflict> conflict() {
@@ -164,14 +234,14 @@ public final class QuorumReports {
   public Optional<String> recoveryTarget() {
     return conflict()
         .map(SharedDataConflict::reportedBy)
-        .or(() -> loss().map(QuorumLoss::reportedBy));
+        .or(() -> current(losses).map(QuorumLoss::reportedBy));
   }
 
   public QuorumStatus status() {
     if (conflict().isPresent()) {
       return QuorumStatus.CONFLICT;
     }
-    if (loss().isPresent()) {
+    if (!losses(null).stream().allMatch(this::contradicted)) {
       return QuorumStatus.LOST;
     }
     return announcers.stream().anyMatch(present::contains)
@@ -187,16 +257,14 @@ public final class QuorumReports {
     }
     conflict().ifPresent(conflict -> conflict.addTo(stats));
     // The section of a clustered node has its own loss before that is published.
-    loss()
-        .or(
-            () ->
-                Optional.ofNullable(stats.getJsonObject(QuorumLoss.FIELD)).map(QuorumLoss::ofJson))
-        .ifPresent(loss -> loss.addTo(stats));
-    Map<String, DataReport> current = new TreeMap<>(dataReports);
-    current.keySet().removeIf(name -> !name.equals(present.self()) && !present.contains(name));
+    List<QuorumLoss> reported = losses((JsonObject) stats.remove(QuorumLoss.FIELD));
+    reported.stream()
+        .filter(loss -> !contradicted(loss))
+        .findFirst()
+        .ifPresent(l -> l.addTo(stats));
+    Map<String, DataReport> current = dataReports(reported);
     if (known || !current.isEmpty()) {
-      current.replaceAll(
-          (name, report) -> new DataReport(shown.apply(report.problems()), report.calling()));
+      current.replaceAll((name, report) -> report.with(shown.apply(report.problems())));
       DataReport.addTo(stats, present.self(), current);
     }
     if (known || recoveries + discards > 0) {

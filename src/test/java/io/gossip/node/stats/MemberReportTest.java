@@ -44,10 +44,8 @@ class MemberReportTest {
     return writable ? Future.succeededFuture(published.add(value)) : Future.failedFuture("full");
   }
 
-  /** Checks twice, because a single observation is not published. */
   private void check(long time) {
     now = time;
-    reports.check();
     reports.check();
   }
 

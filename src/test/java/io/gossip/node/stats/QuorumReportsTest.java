@@ -7,6 +7,7 @@ import io.gossip.bus.SampleMembers;
 import io.gossip.bus.SharedDataConflict;
 import io.gossip.bus.SharedDataEvent;
 import io.gossip.bus.internal.DataReport;
+import io.gossip.bus.internal.Monitoring;
 import io.gossip.member.Bytes;
 import io.gossip.member.MemberEvent;
 import io.gossip.member.MemberEventType;
@@ -34,6 +35,7 @@ class QuorumReportsTest {
       new QuorumReports(
           () -> STARTED_AT,
           present,
+          new CatchUp(new Monitoring(), present, member -> false),
           events::add,
           event -> dataEvents.add(event.type() + " " + event.id()));
 

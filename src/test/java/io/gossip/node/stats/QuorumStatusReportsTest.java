@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.gossip.bus.QuorumLoss;
 import io.gossip.bus.VertxNode;
+import io.gossip.bus.internal.Monitoring;
 import io.gossip.member.Bytes;
 import io.gossip.member.Dialect;
 import io.gossip.member.Member;
@@ -26,7 +27,12 @@ import org.junit.jupiter.api.Test;
 class QuorumStatusReportsTest {
   private final PresentMembers present = new PresentMembers();
   private final QuorumReports reports =
-      new QuorumReports(() -> 1_000, present, recovery -> {}, event -> {});
+      new QuorumReports(
+          () -> 1_000,
+          present,
+          new CatchUp(new Monitoring(), present, member -> false),
+          recovery -> {},
+          event -> {});
 
   @Test
   void theQuorumIsAvailableWhileAPresentMemberAnnouncesVoters() {

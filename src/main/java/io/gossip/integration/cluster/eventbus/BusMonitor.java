@@ -184,7 +184,8 @@ public final class BusMonitor implements NodeListener {
         others.put(
             node,
             new BusHealth.Other(
-                nodes.respondsToProbes(node),
+                // Behind a cut, a failed probe says nothing about the other node's port.
+                nodes.respondsToProbes(node) && !monitoring.cutOff(),
                 suspects.contains(member),
                 reports.getOrDefault(member, BusReport.NONE).orNoneUnlessBy(node)));
       }

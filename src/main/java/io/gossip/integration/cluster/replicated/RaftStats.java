@@ -66,7 +66,7 @@ final class RaftStats {
         .put("voting.missing", missing.size())
         .put("voting.idle", consensus.status().idleVoters().size())
         .put("voting.failures.tolerated", consensus.status().failuresTolerated())
-        .put("voting.quorum", loss == null ? 1 : 0)
+        .put("voting.quorum", 1)
         .put("voting.recoveries", group.group().succession() - 1)
         .put("voting.durable", consensus.status().durable() ? 1 : 0)
         .put("voting.term", group.term())
