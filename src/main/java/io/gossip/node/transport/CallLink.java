@@ -23,6 +23,8 @@ final class CallLink implements Link.Events {
   /** The time that a member has to respond after it has left. */
   static final int GRACE_TICKS = 10;
 
+  private static final long TRIAL_PING_ID = 1;
+
   /** The queue that feeds a link. */
   interface Owner {
     /** The link may have become writable, or no longer needs to precede the next link. */
@@ -48,7 +50,14 @@ final class CallLink implements Link.Events {
   private int silentTicks;
   private int idleTicks;
   private int departedTicks;
+
+  /** Outlasts the calls, whose timeouts may be too short to reveal a silence. */
+  private boolean unacknowledged;
+
+  private boolean onTrial;
+  private boolean passedTrial;
   private boolean retired;
+  private boolean replaced;
   private boolean ended;
 
   /** Starts to connect. */
@@ -71,6 +80,9 @@ final class CallLink implements Link.Events {
   @Override
   public void opened() {
     silentTicks = 0;
+    if (onTrial) {
+      ping(TRIAL_PING_ID);
+    }
     owner.progressed(this);
   }
 
@@ -87,6 +99,7 @@ final class CallLink implements Link.Events {
   @Override
   public void received(List<Bytes> messages) throws DecodeException {
     silentTicks = 0;
+    unacknowledged = false;
     for (Bytes message : messages) {
       handle(CallMessage.decode(message));
     }
@@ -102,6 +115,7 @@ final class CallLink implements Link.Events {
       }
       case PONG -> {
         pings--;
+        passedTrial |= message.id() == TRIAL_PING_ID;
         owner.progressed(this);
       }
       case CLOSING -> {
@@ -124,7 +138,7 @@ final class CallLink implements Link.Events {
     }
     if (link.outdated()) {
       retired = true;
-      ping();
+      ping(0);
       return false;
     }
     return !link.congested();
@@ -135,12 +149,34 @@ final class CallLink implements Link.Events {
     return retired && pings == 0;
   }
 
+  /** Makes a link that is still connecting send a ping as soon as it is open. */
+  void beginTrial() {
+    onTrial = true;
+  }
+
+  /** Whether this link works, and its member is one that acknowledges slow transfers. */
+  boolean passedTrial() {
+    return passedTrial && !ended;
+  }
+
+  /** For how many ticks an open link to a live member has waited for any byte. */
+  int silence() {
+    return link.opened() && departure == null ? silentTicks : 0;
+  }
+
+  /** Another link takes the calls from now on. This one stays open for late responses. */
+  void replaced() {
+    replaced = true;
+    dialer.count("replaced");
+  }
+
   /** Sends a call. The link must be {@link #writable}. */
   void send(Call call) {
     CallMessage request = call.send();
     unanswered.put(call.id(), call);
     call.heldBy(() -> unanswered.remove(call.id()));
     idleTicks = 0;
+    unacknowledged = true;
     link.send(request.encode());
   }
 
@@ -155,21 +191,22 @@ final class CallLink implements Link.Events {
 
   void tick() {
     idleTicks = unanswered.isEmpty() ? idleTicks + 1 : 0;
-    silentTicks = !link.opened() || pings > 0 || !unanswered.isEmpty() ? silentTicks + 1 : 0;
+    boolean waiting = !link.opened() || unacknowledged || pings > 0 || !unanswered.isEmpty();
+    silentTicks = waiting ? silentTicks + 1 : 0;
     if (departure != null && ++departedTicks >= GRACE_TICKS) {
       close(null, departure);
     } else if (silentTicks >= timeoutTicks) {
       failed("no response within " + timeoutTicks * LinkTicker.MILLIS + " ms");
-    } else if (idleTicks >= (replaceable() ? 1 : Link.IDLE_TICKS)) {
+    } else if (idleTicks >= (replaced || replaceable() ? 1 : Link.IDLE_TICKS)) {
       close(null, "the connection was idle");
     } else if (link.opened() && pings == 0 && silentTicks >= PING_TICKS) {
-      ping();
+      ping(0);
     }
   }
 
-  private void ping() {
+  private void ping(long id) {
     pings++;
-    link.send(CallMessage.signal(CallMessage.Type.PING, 0).encode());
+    link.send(CallMessage.signal(CallMessage.Type.PING, id).encode());
   }
 
   @Override

@@ -23,6 +23,9 @@ record CallMessage(Type type, long id, int number, String endpoint, Bytes body) 
   static final int MAX_ENDPOINT_BYTES = 255;
   static final int MAX_FAILURE_CHARS = 4_000;
 
+  /** Acknowledges bytes. It is a response to no request, which callers of every release accept. */
+  static final CallMessage PROGRESS = signal(Type.RESPONSE, 0);
+
   private static final int HEADER = 1 + Long.BYTES + Integer.BYTES + 1;
   private static final Type[] TYPES = Type.values();
 
@@ -32,7 +35,10 @@ record CallMessage(Type type, long id, int number, String endpoint, Bytes body) 
     FAILURE(2),
     NOT_DELIVERED(3),
     PING(4),
-    /** Sent once everything before the ping has been dispatched. */
+    /**
+     * Sent once everything before the ping has been dispatched. It has the ping's ID, or 0 from
+     * releases up to 0.5.0, which do not send {@link CallMessage#PROGRESS}.
+     */
     PONG(5),
     /** The receiver dispatches no request with a higher ID. */
     CLOSING(6);

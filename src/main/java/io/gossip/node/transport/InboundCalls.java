@@ -41,6 +41,7 @@ final class InboundCalls extends LinkAcceptor<InboundCalls.Responder> {
     private final NetSocket socket;
     private long lastId;
     private boolean superseded;
+    private boolean unacknowledged;
 
     Responder(NetSocket socket, LinkHandshake handshake) {
       super(socket, handshake);
@@ -49,11 +50,21 @@ final class InboundCalls extends LinkAcceptor<InboundCalls.Responder> {
 
     @Override
     public void received(List<Bytes> messages) throws DecodeException {
+      unacknowledged = true;
       super.received(messages);
       if (!link.closed() && link.congested()) {
         // The caller does not keep up with the responses, so its requests wait in its own queue.
         socket.pause();
       }
+    }
+
+    /** A ping waits behind a slow transfer, which would otherwise look like a dead connection. */
+    @Override
+    void tick() {
+      if (unacknowledged) {
+        send(CallMessage.PROGRESS);
+      }
+      super.tick();
     }
 
     @Override
@@ -65,7 +76,7 @@ final class InboundCalls extends LinkAcceptor<InboundCalls.Responder> {
     void deliver(Bytes encoded) throws DecodeException {
       CallMessage message = CallMessage.decode(encoded);
       if (message.type() == CallMessage.Type.PING) {
-        send(CallMessage.signal(CallMessage.Type.PONG, 0));
+        send(CallMessage.signal(CallMessage.Type.PONG, message.id()));
       } else if (message.type() != CallMessage.Type.REQUEST || superseded) {
         closeInOrder();
       } else {
@@ -107,6 +118,7 @@ final class InboundCalls extends LinkAcceptor<InboundCalls.Responder> {
     }
 
     private void send(CallMessage message) {
+      unacknowledged = false;
       link.send(message.encode());
     }
   }

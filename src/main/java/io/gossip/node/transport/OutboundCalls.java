@@ -124,9 +124,10 @@ final class OutboundCalls {
     private final MemberAddress address;
     private final Set<Call> queue = new LinkedHashSet<>();
 
-    /** The current link, and retired ones that still wait for responses. */
+    /** The current link, its spare, and retired ones that still wait for responses. */
     private final List<CallLink> links = new ArrayList<>();
 
+    private final SpareLink spare = new SpareLink(this::connect);
     private @Nullable CallLink current;
     private @Nullable String unsupported;
     private int pauseTicks;
@@ -171,18 +172,21 @@ final class OutboundCalls {
         current = null;
       }
       if (current == null && pauseTicks == 0 && !queue.isEmpty()) {
-        connect();
+        current = connect();
       }
-      while (current != null && !queue.isEmpty() && current.writable()) {
+      while (current != null
+          && !queue.isEmpty()
+          && !spare.aboutToReplace(current)
+          && current.writable()) {
         current.send(queue.iterator().next());
       }
     }
 
-    private void connect() {
+    private CallLink connect() {
       long timeoutTicks = timeoutMillis / LinkTicker.MILLIS;
       CallLink link = new CallLink(context, dialer, address, self, member, timeoutTicks, this);
-      current = link;
       links.add(link);
+      return link;
     }
 
     @Override
@@ -214,6 +218,8 @@ final class OutboundCalls {
         pump();
       }
       List.copyOf(links).forEach(CallLink::tick);
+      current = spare.tick(current);
+      pump();
       return pauseTicks > 0 || !links.isEmpty() || !queue.isEmpty();
     }
 

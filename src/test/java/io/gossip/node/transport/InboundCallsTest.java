@@ -44,6 +44,17 @@ class InboundCallsTest {
   }
 
   @Test
+  void onlyBytesThatGetNoResponseAreAcknowledged() {
+    FakeSocket remote = accept("a");
+    remote.sendFrame(CallMessage.signal(CallMessage.Type.PING, 1).encode());
+    loop.tick(3);
+    assertEquals(List.of(CallMessage.signal(CallMessage.Type.PONG, 1)), remote.takeCalls());
+    remote.send((byte) 0);
+    loop.tick(3);
+    assertEquals(List.of(CallMessage.PROGRESS), remote.takeCalls());
+  }
+
+  @Test
   void nothingIsDispatchedAfterAnUnexpectedMessage() {
     FakeSocket remote = accept("a");
     remote.sendFrame(

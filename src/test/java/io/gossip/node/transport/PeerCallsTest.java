@@ -203,9 +203,9 @@ class PeerCallsTest implements InboundStreams.Answerer {
   void aSilentConnectionIsGivenUpButASlowHandlerIsNot() throws Exception {
     Future<Bytes> slow = connectAndHold();
     int timeoutTicks = (int) (LINK_TIMEOUT_MILLIS / LinkTicker.MILLIS);
-    for (int round = 0; round < 2; round++) {
+    for (int round = 0; round <= timeoutTicks / CallLink.PING_TICKS; round++) {
       long before = on(() -> counters.get("streams.bytes.in"));
-      tick(timeoutTicks - 1);
+      tick(CallLink.PING_TICKS);
       // The ping and the pong: each a frame with a header, one message and a tag.
       until(() -> counters.get("streams.bytes.in") == before + 2 * (4 + 18 + 16));
     }
