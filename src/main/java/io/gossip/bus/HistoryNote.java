@@ -27,6 +27,9 @@ public record HistoryNote(long at, String type, List<String> names, String text)
   public static final String PARTITION = "partition";
   public static final String PARTITION_ENDED = "partition-ended";
 
+  /** The end of a time with two instances. The text is {@code NAME ran twice for MILLIS ms}. */
+  public static final String SINGLETON_OVERLAP = "singleton-overlap";
+
   /** The prefix of the types that record a health finding: {@code finding.SEVERITY.CODE}. */
   public static final String FINDING = "finding.";
 
@@ -40,7 +43,7 @@ public record HistoryNote(long at, String type, List<String> names, String text)
     names = List.copyOf(names);
   }
 
-  /** Turns what a peer publishes into notes. */
+  /** Turns what a peer publishes into notes. The note of an overlap can be repeated. */
   public static List<MessageConsumer<JsonObject>> listen(
       LocalBus bus, Addresses addresses, LongSupplier clock, Consumer<HistoryNote> notes) {
     return List.of(
@@ -48,6 +51,7 @@ public record HistoryNote(long at, String type, List<String> names, String text)
         bus.listen(addresses.conflict(), json -> notes.accept(ofConflict(clock.getAsLong(), json))),
         bus.listen(addresses.recovery(), json -> notes.accept(of(Recovery.ofJson(json)))),
         bus.listen(addresses.sharedData(), json -> notes.accept(of(SharedDataEvent.ofJson(json)))),
+        bus.listen(addresses.state(), json -> OverlapNotes.in(json).forEach(notes)),
         bus.listen(addresses.partition(), json -> notes.accept(of(PartitionJson.decode(json)))));
   }
 

@@ -67,7 +67,7 @@ public record History(
               .words(" had failed before this period and had not come back by its end."));
     }
     summary.addAll(FindingFacts.summary(notes));
-    for (Kind kind : List.of(Kind.DATA_DISCARDED, Kind.RECOVERY)) {
+    for (Kind kind : List.of(Kind.DATA_DISCARDED, Kind.RECOVERY, Kind.SINGLETON_OVERLAP)) {
       steps.stream()
           .filter(step -> step.kind() == kind)
           .reduce((first, second) -> second)
@@ -149,6 +149,7 @@ public record History(
             facts.add(Fact.of(Kind.DATA_DISCARDED, note.at(), Sentence.of(note.text())));
         case HistoryNote.RECOVERY, HistoryNote.DATA_KEPT ->
             facts.add(Fact.of(Kind.RECOVERY, note.at(), Sentence.of(note.text())));
+        case HistoryNote.SINGLETON_OVERLAP -> OverlapFacts.of(note).ifPresent(facts::add);
         default -> {} // a finding, or written by a later release
       }
     }

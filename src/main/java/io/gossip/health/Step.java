@@ -45,6 +45,8 @@ public record Step(
     RECOVERY,
     DATA_CONFLICT,
     DATA_DISCARDED,
+    /** A singleton stopped running on two members at once. */
+    SINGLETON_OVERLAP,
     /** A critical finding began or changed. */
     CRITICAL,
     /** A warning began or changed. */

@@ -56,6 +56,7 @@ public final class Candidate {
   private final long retryMillis;
   private final Service service;
   private final MinorityWait minorityWait;
+  private final Overlaps overlaps;
   private final Markers markers;
   private final Vacancy vacancy;
 
@@ -103,7 +104,8 @@ public final class Candidate {
     this.retryMillis = retryMillis;
     this.service = service;
     this.minorityWait = new MinorityWait(takeoverDelayMillis, host::seedSearch);
-    this.markers = new Markers(host, name, minorityWait, this::update);
+    this.overlaps = new Overlaps(name, warning -> host.log(Level.WARNING, warning, null));
+    this.markers = new Markers(host, name, minorityWait, overlaps, this::update);
     this.vacancy =
         new Vacancy(
             host, host.calls().series(CallKind.SINGLETON_START, name), markers::inTransition);
@@ -201,7 +203,7 @@ public final class Candidate {
     }
     if (admitted) {
       boolean exclusive = turn != null && turn.mandate.agreed();
-      markers.publish(new Marker(phase(), term, exclusive));
+      markers.publish(new Marker(phase(), term, exclusive, overlaps.evidence()));
     }
     vacancy.update(candidate && deploymentID == null && markers.running().isEmpty());
     if (turn == null && election == null && !withdrawing) {
@@ -308,6 +310,7 @@ public final class Candidate {
           vacancy.started(begun.start);
           failures = 0;
           startedAt = host.now();
+          overlaps.started(startedAt);
           deploymentID = begun.revoked ? null : id;
           update();
         },
@@ -315,6 +318,7 @@ public final class Candidate {
   }
 
   private void ended(Turn ended, @Nullable Throwable startFailure) {
+    overlaps.ended(host.now());
     turn = null;
     deploymentID = null;
     withdraw(); // the next instance needs a new mandate, and with it a greater token

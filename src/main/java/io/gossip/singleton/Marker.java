@@ -8,10 +8,16 @@ import java.util.Locale;
  * @param term ranks the instances: higher than any that the member knew of when its own started, or
  *     lower than any if it was in the minority
  * @param exclusive whether the instance has a mandate by consensus
+ * @param evidence affects no decision
  */
-public record Marker(Phase phase, long term, boolean exclusive) {
+public record Marker(Phase phase, long term, boolean exclusive, OverlapEvidence evidence) {
   /** The prefix of the state key and of the leader election's task. The name follows. */
   public static final String PREFIX = "singleton.";
+
+  /** Creates a marker without evidence of an overlap. */
+  public Marker(Phase phase, long term, boolean exclusive) {
+    this(phase, term, exclusive, OverlapEvidence.NONE);
+  }
 
   /** The phases of a candidate. */
   public enum Phase {

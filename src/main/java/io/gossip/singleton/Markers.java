@@ -14,6 +14,7 @@ final class Markers {
   private final Host host;
   private final String key;
   private final LiveKey entries;
+  private final Overlaps overlaps;
   private final Runnable changed;
   private final Map<String, Marker> live = new TreeMap<>();
   private final Moves moves = new Moves();
@@ -23,9 +24,10 @@ final class Markers {
   private boolean closed;
   private volatile @Nullable String running;
 
-  Markers(Host host, String name, MinorityWait minorityWait, Runnable changed) {
+  Markers(Host host, String name, MinorityWait minorityWait, Overlaps overlaps, Runnable changed) {
     this.host = host;
     this.key = Marker.PREFIX + name;
+    this.overlaps = overlaps;
     this.changed = changed;
     this.entries = new LiveKey(host, key, minorityWait, this::update);
   }
@@ -45,9 +47,12 @@ final class Markers {
                 lowestTerm = Math.min(lowestTerm, marker.term());
                 if (entries.live(entry.peer())) {
                   live.put(entry.peer(), marker);
+                  overlaps.read(
+                      host.now(), entries.self(), entry.peer(), entry.since(), marker.evidence());
                 }
               });
     }
+    overlaps.retain(member -> entries.live(member) || entries.departed(member));
     running =
         live.entrySet().stream()
             .filter(each -> each.getValue().phase() == Phase.RUNNING)

@@ -45,7 +45,8 @@ public final class SingletonMarker implements Encoding {
         .put(TransientKeys.FIELD, true)
         .put("phase", marker.phase().text())
         .put("term", marker.term())
-        .put("exclusive", marker.exclusive());
+        .put("exclusive", marker.exclusive())
+        .mergeIn(OverlapJson.encode(marker.evidence()));
   }
 
   /** Reads an entry. The result is empty if it is not a marker, such as an application's key. */
@@ -61,6 +62,6 @@ public final class SingletonMarker implements Encoding {
     return Arrays.stream(Phase.values())
         .filter(phase -> phase.text().equals(json.getValue("phase")))
         .findFirst()
-        .map(phase -> new Marker(phase, term.longValue(), exclusive));
+        .map(phase -> new Marker(phase, term.longValue(), exclusive, OverlapJson.decode(json)));
   }
 }

@@ -14,6 +14,9 @@ public final class RecentNotes {
   private final Map<String, HistoryNote> latest = new HashMap<>();
 
   public void add(HistoryNote note) {
+    if (note.type().equals(HistoryNote.SINGLETON_OVERLAP) && notes.contains(note)) {
+      return;
+    }
     if (notes.size() == HistoryNote.MAX_LISTED) {
       notes.removeFirst();
     }
