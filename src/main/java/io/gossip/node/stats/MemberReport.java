@@ -39,7 +39,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * The one path of a member's problems: it reads those that the layers have registered, applies the
- * {@link CatchUp} rule and shortages, logs and publishes them, and assembles {@code gossip.stats}.
+ * {@link CatchUpRule} and shortages, logs and publishes them, and assembles {@code gossip.stats}.
  * Every member lists the shared problems of all, so monitoring needs to reach only one. Used on the
  * node's context only.
  */
@@ -71,7 +71,7 @@ public final class MemberReport {
   private final PresentMembers present = new PresentMembers();
   private final ProblemLog log = new ProblemLog(LOG);
   private final Map<String, List<Problem>> others = new TreeMap<>();
-  private final CatchUp catchUp;
+  private final CatchUpRule catchUp;
   private LongSupplier silentMillis = () -> 0;
   private Shortages shortages = Shortages.NONE;
 
@@ -85,7 +85,7 @@ public final class MemberReport {
     this.monitoring = monitoring;
     this.clock = clock;
     this.published = new PublishedReport(value -> writer.apply(KEY, value), WORDING_MILLIS);
-    this.catchUp = new CatchUp(monitoring, present, this::reportsCatchUp);
+    this.catchUp = new CatchUpRule(monitoring, present, this::reportsCatchUp);
     this.quorum = new QuorumReports(clock, present, catchUp, recovered, dataEvents);
   }
 

@@ -46,7 +46,7 @@ public final class QuorumReports {
   private final Consumer<Recovery> recovered;
   private final Consumer<SharedDataEvent> dataEvents;
   private final PresentMembers present;
-  private final CatchUp catchUp;
+  private final CatchUpRule catchUp;
   private final Set<String> nodes = new HashSet<>();
   private final Set<String> announcers = new HashSet<>();
   private final Map<String, QuorumLoss> losses = new TreeMap<>();
@@ -65,7 +65,7 @@ public final class QuorumReports {
   QuorumReports(
       LongSupplier clock,
       PresentMembers present,
-      CatchUp catchUp,
+      CatchUpRule catchUp,
       Consumer<Recovery> recovered,
       Consumer<SharedDataEvent> dataEvents) {
     this.present = present;
@@ -155,7 +155,7 @@ public final class QuorumReports {
     }
   }
 
-  /** Passes all reports to the {@link CatchUp} rule, which dates them. */
+  /** Passes all reports to the {@link CatchUpRule}, which dates them. */
   void check() {
     dataReports(losses(null));
   }
@@ -181,15 +181,20 @@ public final class QuorumReports {
    * every operator to run a recovery, which can lose writes.
    */
   private boolean contradicted(QuorumLoss loss) {
+    // A node that knows no group names no voters.
+    List<String> voters =
+        loss.voters().isEmpty()
+            ? announcers.stream().filter(present::contains).toList()
+            : loss.voters();
     long working =
-        loss.voters().stream()
+        voters.stream()
             .distinct()
             .filter(voter -> nodes.contains(voter) && catchUp.responds(voter))
             .filter(voter -> !voter.equals(loss.reportedBy()) && !losses.containsKey(voter))
             .filter(voter -> !loss.idle().contains(voter))
             .count();
     // In a conflict, the same members may serve other data.
-    return 2 * working > loss.voters().size() && conflict().isEmpty();
+    return 2 * working > voters.size() && conflict().isEmpty();
   }
 
   private static Problem ofOneNode(QuorumLoss loss) {
@@ -198,7 +203,10 @@ public final class QuorumReports {
         DataProblems.CALLS,
         true,
         List.of(node),
-        "The node " + node + " cannot use the Raft group, although most voters report no fault",
+        "The node "
+            + node
+            + " cannot use the Raft group, although most voters report no fault"
+            + (loss.cause().isEmpty() ? "" : ". In its view, " + loss.cause()),
         "Check the log of " + node + ", and test its links to the voters with 'gossip doctor'.");
   }
 

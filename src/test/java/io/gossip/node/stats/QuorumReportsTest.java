@@ -35,7 +35,7 @@ class QuorumReportsTest {
       new QuorumReports(
           () -> STARTED_AT,
           present,
-          new CatchUp(new Monitoring(), present, member -> false),
+          new CatchUpRule(new Monitoring(), present, member -> false),
           events::add,
           event -> dataEvents.add(event.type() + " " + event.id()));
 

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.gossip.bus.QuorumLoss;
 import io.gossip.bus.VertxNode;
+import io.gossip.bus.internal.DataProblems;
 import io.gossip.bus.internal.Monitoring;
 import io.gossip.member.Bytes;
 import io.gossip.member.Dialect;
@@ -30,7 +31,7 @@ class QuorumStatusReportsTest {
       new QuorumReports(
           () -> 1_000,
           present,
-          new CatchUp(new Monitoring(), present, member -> false),
+          new CatchUpRule(new Monitoring(), present, member -> false),
           recovery -> {},
           event -> {});
 
@@ -70,6 +71,30 @@ class QuorumStatusReportsTest {
     assertEquals(0, stats().getJsonObject("counters").getInteger("recoveries"));
     lose("b");
     assertEquals(0, stats().getJsonObject("gauges").getInteger("voting.quorum"));
+  }
+
+  @Test
+  void aLossThatMostVotersContradictIsTheProblemOfOneNode() {
+    List<String> voters = List.of("b", "c", "d");
+    for (String voter : voters) {
+      see(voter, MemberState.ALIVE, false);
+      write(voter, VertxNode.KEY, "{}");
+    }
+    write("c", VertxNode.VOTERS_KEY, "{}");
+    write(
+        "b",
+        QuorumLoss.KEY,
+        new QuorumLoss("b", voters, List.of("c", "d"), "lost").toJson().encode());
+
+    assertEquals(QuorumStatus.AVAILABLE, reports.status());
+    assertEquals(1, stats().getJsonObject("gauges").getInteger("voting.quorum"));
+    assertEquals(
+        List.of("calls [b]"),
+        DataProblems.in(stats()).stream().map(each -> each.code() + " " + each.members()).toList());
+
+    write("c", QuorumLoss.KEY, new QuorumLoss("c", voters, List.of(), "lost").toJson().encode());
+    assertEquals(QuorumStatus.LOST, reports.status());
+    assertEquals(List.of(), DataProblems.in(stats()));
   }
 
   private JsonObject stats() {

@@ -30,7 +30,7 @@ import org.jspecify.annotations.Nullable;
  * to those that it receives, because a report can arrive before its author has noticed the return.
  */
 @NullMarked
-final class CatchUp {
+final class CatchUpRule {
   /** The time for the member lists and the reports of both sides to be exchanged. */
   private static final long EXCHANGE_MILLIS = 2_000;
 
@@ -55,6 +55,7 @@ final class CatchUp {
   private final Monitoring monitoring;
   private final PresentMembers present;
   private final OwnAbsence standing;
+  private final long startedAt;
   private final Predicate<String> reportsCatchUp;
   private final Map<String, Long> silentSince = new HashMap<>();
   private final Map<String, Absence> returned = new HashMap<>();
@@ -66,9 +67,10 @@ final class CatchUp {
   private long suspectedAt = Long.MIN_VALUE;
   private boolean unannounced;
 
-  CatchUp(Monitoring monitoring, PresentMembers present, Predicate<String> reportsCatchUp) {
+  CatchUpRule(Monitoring monitoring, PresentMembers present, Predicate<String> reportsCatchUp) {
     this.monitoring = monitoring;
     this.present = present;
+    this.startedAt = monitoring.now();
     this.reportsCatchUp = reportsCatchUp;
     this.standing = new OwnAbsence(monitoring, this::begin);
   }
@@ -91,6 +93,10 @@ final class CatchUp {
         suspectedAt = now;
       }
       return;
+    }
+    if (event.type() == MemberEventType.JOIN && now - startedAt > Absence.CATCH_UP_MILLIS) {
+      // It may have been seeking. To a member that has just started, all others seem to join.
+      returned.put(name, new Absence(startedAt, now));
     }
     Long since = silentSince.remove(name);
     if (since != null && state == MemberState.ALIVE && now - since >= REFUTATION_MILLIS) {
