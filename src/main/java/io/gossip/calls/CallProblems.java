@@ -63,7 +63,7 @@ public final class CallProblems {
               "Requests to the keyed service %s fail",
               failing.cause().text().startsWith("no member serves")
                   ? "Start a member that serves it, or end the maintenance of one with 'gossip away off'."
-                  : "See the other findings and the log of the server.");
+                  : "Check that its servers are running, have enough capacity and can be reached from %s. 'gossip services' lists them.");
       case KEYED_HANDLER ->
           wording(
               "keyed-requests",
@@ -95,7 +95,7 @@ public final class CallProblems {
               "singleton",
               "starts",
               "The singleton %s runs nowhere",
-              "See the other findings and the log of %s. The members keep trying to start it.");
+              "Correct the cause that the log of %s names. The members keep trying to start it.");
     };
   }
 

@@ -29,6 +29,8 @@ final class PeerFindings {
   static final long SPREADING_MILLIS = 10_000;
 
   private static final int LISTED = 4;
+  private static final String NOT_READY =
+      "This is normal during a start. If it lasts, test the way to the other members with 'gossip doctor'.";
   private static final String RENAME =
       "Give one of the two members a different name and restart it.";
 
@@ -79,7 +81,8 @@ final class PeerFindings {
         && findings.stream().noneMatch(each -> each.severity() == Severity.CRITICAL)) {
       String title = "This peer is not ready";
       findings.add(
-          Finding.of(new Problem("not-ready", "", false, title, notReady, "", List.of(), 0)));
+          Finding.of(
+              new Problem("not-ready", "", false, title, notReady, NOT_READY, List.of(), 0)));
     }
     return findings;
   }

@@ -88,7 +88,7 @@ final class SharedDataFindings {
               Severity.CRITICAL,
               "Maps, locks and counters are unavailable",
               Words.sentence(report.getString("reason", "")),
-              "",
+              "Start the missing nodes, or correct the options dataId and expectNodes.",
               List.of(),
               0));
     }

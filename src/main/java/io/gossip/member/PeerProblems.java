@@ -36,16 +36,30 @@ public final class PeerProblems {
   private static final Map<String, Kind> KINDS =
       Map.ofEntries(
           entry(Condition.ISOLATED, critical("This peer is isolated", UNRELIABLE)),
-          entry(Condition.NOT_JOINED, critical("This peer cannot join the cluster", "")),
+          entry(
+              Condition.NOT_JOINED,
+              critical(
+                  "This peer cannot join the cluster",
+                  "Check that a seed is running at that address, and test the way to it with 'gossip doctor'.")),
           entry(Condition.REFUSED, critical("The cluster refuses this peer", UNRELIABLE)),
-          entry(Condition.ADDRESS, critical("This peer has no reachable address", "")),
+          entry(
+              Condition.ADDRESS,
+              critical(
+                  "This peer has no reachable address",
+                  "Check the host's network interfaces, and the options host and advertiseHost.")),
           entry(Condition.CONFLICT, critical("Name conflict", "")),
           entry(Condition.STATE_FULL, critical("Shared state is full", "")),
           entry(Condition.PARTITION, critical("A partition is suspected", "")),
-          entry(Condition.SEED, warning("A seed cannot be resolved")),
+          entry(
+              Condition.SEED,
+              warning("A seed cannot be resolved", "Check the seed's name and the DNS server.")),
           entry(Condition.SIGNING_KEY, warning("A member has a new signing key")),
           entry(PREVIOUS_CLUSTER, warning("This peer has rejoined its previous cluster")),
-          entry(STORAGE, warning("Storage problem")),
+          entry(
+              STORAGE,
+              warning(
+                  "Storage problem",
+                  "Check the store's disk or database. This peer's log has the details.")),
           entry(Condition.FIREWALL, path("A firewall rejects this peer", "")),
           entry(
               Condition.UDP_BLOCKED,
@@ -73,7 +87,11 @@ public final class PeerProblems {
   }
 
   private static Kind warning(String title) {
-    return new Kind(title, false, "", false, "");
+    return warning(title, "");
+  }
+
+  private static Kind warning(String title, String advice) {
+    return new Kind(title, false, "", false, advice);
   }
 
   private static Kind path(String title, String effect) {

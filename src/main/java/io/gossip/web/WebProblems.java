@@ -16,6 +16,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class WebProblems {
   static final long CHECK_MILLIS = 2_000;
+  private static final String ADVICE = "Correct or replace the file. The server reloads it.";
 
   private final @Nullable Login login;
   private @Nullable TlsReload certificate;
@@ -40,7 +41,9 @@ final class WebProblems {
   List<Problem> current() {
     Optional<String> tls = Optional.ofNullable(certificate).flatMap(TlsReload::validityProblem);
     return Stream.concat(usersFile.stream(), tls.stream())
-        .map(text -> new Problem("web", "", false, "HTTP server problem", text, "", List.of(), 0))
+        .map(
+            text ->
+                new Problem("web", "", false, "HTTP server problem", text, ADVICE, List.of(), 0))
         .toList();
   }
 

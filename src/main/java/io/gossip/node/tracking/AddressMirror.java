@@ -70,7 +70,12 @@ public final class AddressMirror {
                         : most.getValue().size() + " members see")
                     + " it at "
                     + most.getKey())
-        .map(text -> PeerProblems.other("Members see this peer at another address", text, ""));
+        .map(
+            text ->
+                PeerProblems.other(
+                    "Members see this peer at another address",
+                    text,
+                    "Set advertiseHost and advertisePort to the address that they can reach."));
   }
 
   private static int ipBytes(MemberAddress address) {

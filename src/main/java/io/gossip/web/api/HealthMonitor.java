@@ -75,7 +75,10 @@ public final class HealthMonitor {
   private Future<Health> evaluate(List<Member> members, JsonObject stats, JsonObject drift) {
     List<Finding> own = new ArrayList<>(serverFindings());
     if (!watch.nameLost().isEmpty()) {
-      own.add(Finding.of(PeerProblems.of(Condition.CONFLICT, watch.nameLost())));
+      own.add(
+          Finding.of(
+              PeerProblems.of(Condition.CONFLICT, watch.nameLost())
+                  .withAdvice("Restart this peer under a name that no other member has.")));
     }
     List<HistoryNote> latest = notes.latest();
     Set<String> refusing = watch.refusing();

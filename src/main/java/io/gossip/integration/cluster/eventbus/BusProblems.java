@@ -25,7 +25,8 @@ final class BusProblems {
 
   private static final String OPEN_PORT =
       "Check for a blocked event loop on %s, for a proxy in front of the event bus ports, and that"
-          + " all nodes have the same TLS settings in EventBusOptions.";
+          + " all nodes have the same TLS settings in EventBusOptions. A firewall may also have"
+          + " forgotten the connection, which Vert.x replaces after its clusterPingReplyInterval.";
 
   private final String self;
   private final String name;
@@ -143,7 +144,7 @@ final class BusProblems {
     } else if (expired.isPresent()) {
       advice = renew(VertxNode.member(expired.get()));
     } else {
-      advice = "See the finding or the log of " + members.get(0) + " for the likely cause.";
+      advice = "Check the log of " + members.get(0) + ", which names the likely cause.";
     }
     return new Problem(
         PORT,

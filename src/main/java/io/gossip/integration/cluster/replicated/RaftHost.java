@@ -159,7 +159,10 @@ public final class RaftHost implements Host, NodeListener {
     }
     return List.of(
         text.equals(conflict)
-            ? PeerProblems.other("The data directory is not in use", text, "")
+            ? PeerProblems.other(
+                "The data directory is not in use",
+                text,
+                "Restart this node after correcting dataDirectory.")
             : DataProblems.of(DataProblems.DISK_FAILED, false, List.of(peer.name()), text, ""));
   }
 

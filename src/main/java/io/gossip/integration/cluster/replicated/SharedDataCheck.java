@@ -187,7 +187,9 @@ public final class SharedDataCheck {
                             failing.kind().text(),
                             self(),
                             withNames(failing.cause().text(), status)),
-                    "See the other findings and the log of " + self() + " for the cause."));
+                    "Check that "
+                        + self()
+                        + " reaches the Raft voters or the database, and that these have enough capacity. Its log has the full error."));
   }
 
   private Optional<Problem> link(ConsensusStatus status) {
