@@ -192,6 +192,12 @@ class PlantedFaultsTest {
   }
 
   @Test
+  void failuresThatOutliveAReturn() throws Exception {
+    plant("calls/CallSeries", "latestFailedStart < outdatedBefore", "false");
+    assertReports(Rule.NO_FALSE_FINDING, 0, run -> true);
+  }
+
+  @Test
   void aMinorityThatCreatesARaftGroup() throws Exception {
     plant("raft/Bootstrap", "minority().isPresent()", "false");
     assertReports(Scenario.FIRST_LOOKUP_OF_A_NODE_FAILS);

@@ -56,6 +56,10 @@ enum Rule {
   HEALTH_SHOWS_SERVICES,
   /** After the accidents, health reports only the faults that are still in place. */
   HEALTH_CLEARS,
+  /**
+   * No finding blames a healthy member, outlives a return or claims an outage that calls refute.
+   */
+  NO_FALSE_FINDING,
 
   /** No layer throws. */
   NO_EXCEPTION

@@ -96,6 +96,7 @@ final class StackRun {
 
   private void deploy() {
     new HealthOracle(cluster);
+    new FalseFindingOracle(cluster);
     new AvailabilityOracle(cluster);
     if (!selfHealing && setup.exclusive() && setup.raft()) {
       cluster.carts.oracle.allowDataOutages();

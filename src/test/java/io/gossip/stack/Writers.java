@@ -39,6 +39,10 @@ final class Writers {
     waitingSince.clear();
   }
 
+  boolean writing() {
+    return writing;
+  }
+
   boolean wasServed(AppProcess process) {
     return served.contains(process);
   }

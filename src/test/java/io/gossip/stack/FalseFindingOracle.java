@@ -1,0 +1,132 @@
+package io.gossip.stack;
+
+import io.gossip.health.Finding;
+import io.gossip.health.Severity;
+import io.gossip.stack.Faults.Fault;
+import io.gossip.stack.Faults.Kind;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/** Watches that health reports nothing that the injected faults and the real calls rule out. */
+final class FalseFindingOracle {
+  /** The time for the first packets after a repair, and for the news that they carry. */
+  private static final long CONTACT_MILLIS = 3_000;
+
+  /** The manual allows a catch-up of 10 s. */
+  private static final long CATCH_UP_MILLIS = CONTACT_MILLIS + 10_000;
+
+  /** Without further calls, a failure is reported for a minute. It may be a timeout. */
+  private static final long AFTERMATH_MILLIS = 75_000;
+
+  private static final long STARTING_MILLIS = 45_000;
+  private static final long CHECK_MILLIS = 1_000;
+
+  private final Cluster cluster;
+  private final Map<AppProcess, Long> unservedAt = new HashMap<>();
+
+  FalseFindingOracle(Cluster cluster) {
+    this.cluster = cluster;
+    cluster.every(CHECK_MILLIS, () -> cluster.running().forEach(this::check));
+    cluster.journal.coverage.add(Rule.NO_FALSE_FINDING, process -> separated(CONTACT_MILLIS));
+  }
+
+  private void check(AppProcess observer) {
+    if (!cluster.writers.writing()
+        || !cluster.writers.wasServed(observer)
+        || cluster.writers.waited(observer) >= CHECK_MILLIS
+        || observer.paused()) {
+      unservedAt.put(observer, observer.now());
+    }
+    if (observer.ready() && !observer.paused()) {
+      observer
+          .health()
+          .onSuccess(health -> health.findings().forEach(each -> check(observer, each)));
+    }
+  }
+
+  private void check(AppProcess observer, Finding finding) {
+    List<AppProcess> named =
+        cluster.processes.stream()
+            .filter(
+                each ->
+                    finding.members().contains(each.name())
+                        && each.endedAt() > each.now() - AFTERMATH_MILLIS)
+            .toList();
+    boolean possible =
+        switch (finding.code()) {
+          case "quorum" ->
+              !served(observer)
+                  || cluster.groups.diverged()
+                  || otherFaults(CONTACT_MILLIS)
+                  || restarts(CATCH_UP_MILLIS);
+          case "catching-up" -> named.stream().allMatch(this::mayCatchUp);
+          case "failed", "partition", "outage" ->
+              separated(CONTACT_MILLIS) || named.stream().allMatch(each -> !steady(each));
+          case "udp-blocked", "tcp-blocked", "firewall", "leader-link" ->
+              separated(CONTACT_MILLIS) || restarts(CATCH_UP_MILLIS);
+          case "keyed-requests", "calls" ->
+              separated(CONTACT_MILLIS)
+                  || otherFaults(AFTERMATH_MILLIS)
+                  || restarts(AFTERMATH_MILLIS)
+                  || failedSinceRepair();
+          default -> true;
+        };
+    if (!possible) {
+      cluster.journal.broken(Rule.NO_FALSE_FINDING, observer + " reports: " + finding.line());
+    }
+    if (finding.advice().isEmpty() && finding.severity() != Severity.NOTICE) {
+      cluster.journal.broken(Rule.NO_FALSE_FINDING, "no advice for: " + finding.line());
+    }
+  }
+
+  private boolean served(AppProcess process) {
+    return unservedAt.getOrDefault(process, 0L) < process.now() - CONTACT_MILLIS;
+  }
+
+  private boolean mayCatchUp(AppProcess process) {
+    return !steady(process)
+        || cluster.faults.recently(
+            AFTERMATH_MILLIS,
+            fault ->
+                clean(fault)
+                    ? fault.affected.contains(process.machine)
+                        && fault.end > process.now() - CATCH_UP_MILLIS
+                    : fault.kind.separates());
+  }
+
+  private static boolean steady(AppProcess process) {
+    return process.active() && process.startedAt < process.now() - STARTING_MILLIS;
+  }
+
+  /** After a pause or a short cut, members meet at once. After other faults, they retry slowly. */
+  private static boolean clean(Fault fault) {
+    return fault.kind == Kind.PAUSE
+        || (fault.kind == Kind.CUT && fault.millis() <= Faults.SHORT_CUT_MILLIS);
+  }
+
+  private boolean separated(long millis) {
+    return cluster.faults.recently(millis, FalseFindingOracle::clean)
+        || cluster.faults.recently(STARTING_MILLIS, each -> each.kind.separates() && !clean(each));
+  }
+
+  private boolean otherFaults(long millis) {
+    return cluster.faults.recently(millis, fault -> !fault.kind.separates());
+  }
+
+  /** Whether a process has begun to stop, or has ended. */
+  private boolean restarts(long millis) {
+    return cluster.processes.stream()
+        .anyMatch(each -> !each.active() && each.endedAt() > each.now() - millis);
+  }
+
+  private boolean failedSinceRepair() {
+    long repair =
+        cluster.faults.recent(AFTERMATH_MILLIS).stream()
+            .mapToLong(each -> each.end)
+            .max()
+            .orElse(cluster.time.now() - AFTERMATH_MILLIS);
+    return cluster.calls.ended.stream()
+        .anyMatch(call -> call.failure != null && call.start >= repair);
+  }
+}
