@@ -8,13 +8,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.assertions.LocatorAssertions;
 import com.microsoft.playwright.options.RequestOptions;
-import io.gossip.cli.Jar;
 import io.vertx.core.json.JsonObject;
-import java.io.BufferedReader;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -29,32 +25,17 @@ class DemoPageIT extends InTheBrowser {
       new LocatorAssertions.ContainsTextOptions().setTimeout(60_000);
 
   @TempDir private Path folder;
-  private Process demo;
-  private String url;
+  private DemoProcess demo;
 
   private Dashboard open(String... options) throws Exception {
-    List<String> all = new ArrayList<>(List.of(options));
-    all.add("--web=127.0.0.1:0");
-    ProcessBuilder builder = Jar.process(folder, "demo", all.toArray(String[]::new));
-    builder.command().add(1, "-Djava.io.tmpdir=" + folder);
-    demo = builder.redirectError(ProcessBuilder.Redirect.DISCARD).start();
-    BufferedReader out = demo.inputReader();
-    out.readLine();
-    url = out.readLine().replace("dashboard ", "");
-    assertTrue(out.readLine().contains("started"));
-    Dashboard page = new Dashboard(chromium, url).at("");
-    assertThat(page.find(".demo-keys i")).hasCount(40);
-    assertThat(page.find(".demo-singleton")).hasCount(1);
-    return page;
+    demo = new DemoProcess(folder, folder.resolve("demo.log"), options);
+    return demo.open(chromium);
   }
 
   @AfterEach
   void stop() throws Exception {
     if (demo != null) {
-      demo.destroy();
-      if (!demo.waitFor(20, TimeUnit.SECONDS)) {
-        demo.destroyForcibly();
-      }
+      demo.stop();
     }
   }
 
@@ -77,7 +58,7 @@ class DemoPageIT extends InTheBrowser {
             .setHeader("content-type", "application/json")
             .setData(JsonObject.of("service", "carts", "key", key).encode());
     return new JsonObject(
-        page.page.request().post(url + "/api/v1/services/locate", request).text());
+        page.page.request().post(demo.url() + "/api/v1/services/locate", request).text());
   }
 
   @Test

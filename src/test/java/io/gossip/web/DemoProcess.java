@@ -1,0 +1,48 @@
+package io.gossip.web;
+
+import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.gossip.cli.Jar;
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.concurrent.TimeUnit;
+
+/** {@code gossip demo} in a process of its own, with its dashboard on a free port. */
+final class DemoProcess {
+  private final Process process;
+  private String url;
+
+  DemoProcess(Path folder, Path log, String... options) throws IOException {
+    ProcessBuilder builder = Jar.process(folder, "demo", options);
+    builder.command().add("--web=127.0.0.1:0");
+    builder.command().add(1, "-Djava.io.tmpdir=" + folder);
+    Files.createDirectories(log.getParent());
+    process = builder.redirectError(log.toFile()).start();
+  }
+
+  /** Opens the overview, and waits until the application runs. */
+  Dashboard open(SystemChromium chromium) throws IOException {
+    BufferedReader out = process.inputReader();
+    out.readLine();
+    url = out.readLine().replace("dashboard ", "");
+    assertTrue(out.readLine().contains("started"));
+    Dashboard page = new Dashboard(chromium, url).at("");
+    assertThat(page.find(".demo-keys i")).hasCount(40);
+    assertThat(page.find(".demo-singleton")).hasCount(1);
+    return page;
+  }
+
+  String url() {
+    return url;
+  }
+
+  void stop() throws InterruptedException {
+    process.destroy();
+    if (!process.waitFor(20, TimeUnit.SECONDS)) {
+      process.destroyForcibly();
+    }
+  }
+}
