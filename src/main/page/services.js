@@ -46,6 +46,9 @@ const Time = (at) => h("time", { title: exact(at) }, longTime(at));
 const ErrorText = ({ at, member, kind, text }) =>
   [Time(at), ` ${FAILED_STEPS[kind] ?? "Failed"} on `, h(Names, { names: [member] }), ": ", h("bdi", visible(text))];
 
+/** @param {NonNullable<Keyed["lastErrorResponse"]>} response */
+const ResponseText = ({ at, member, text }) => [Time(at), " Handler on ", h(Names, { names: [member] }), ` returned ${visible(text)}. Its log has the message.`];
+
 /** @param {Singleton} singleton */
 function SingletonState({ instances, reports }) {
   return instances.total === 1 ? State(instances.items[0].state, reports)
@@ -87,8 +90,8 @@ function Figures({ calls, work }) {
   ]);
 }
 
-/** @type {(done: number, failed: number) => Vue.Child} */
-const WithFailures = (done, failed) => [number(done), failed ? h("span", { class: "failures" }, ` (${number(failed)} failed)`) : null];
+/** @type {(done: number, failed: number, label?: string) => Vue.Child} */
+const WithFailures = (done, failed, label = "failed") => [number(done), failed ? h("span", { class: "failures" }, ` (${number(failed)} ${label})`) : null];
 
 /** @type {(cell: (work: NonNullable<Server["work"]>) => Vue.Child) => (server: Server) => Vue.Child} */
 const ofWork = (cell) => ({ work }) => work ? cell(work) : h(Dash);
@@ -100,7 +103,7 @@ const Servers = ({ name, members, reports }) => Table(`Servers of ${name}`, memb
   ["Share", ({ share }) => percent(share), true],
   ["Active keys", ({ activeKeys }) => number(activeKeys), true],
   ["Requests", ofWork(({ rate, history }) => Trend(rateText(rate), history.rate)), true],
-  ["Errors", ofWork(({ errors }) => number(errors)), true],
+  ["Errors", ofWork(({ errors, errorResponses = 0 }) => WithFailures(errors + errorResponses, errors, "unexpected")), true],
   ["Handler time", ofWork(({ meanMillis }) => meanMillis == null ? h(Dash) : millisText(meanMillis)), true],
   ["Waiting", ofWork(({ waiting }) => number(waiting)), true],
   ["Loads", ofWork(({ loads, loadFailures }) => WithFailures(loads, loadFailures)), true],
@@ -112,11 +115,12 @@ const Servers = ({ name, members, reports }) => Table(`Servers of ${name}`, memb
  *
  * @param {Keyed} service
  */
-function LastErrors({ lastError, members }) {
+function LastErrors({ lastError, lastErrorResponse, members }) {
   const others = members.items.flatMap((server) => server.lastError ?? [])
     .filter(({ at, member }) => at !== lastError?.at || member !== lastError.member).sort((a, b) => b.at - a.at).slice(0, SERVER_ERRORS);
-  return lastError ? h("div", { class: "last-errors" }, [
-    h("strong", others.length ? "Last errors" : "Last error"), h("div", [lastError, ...others].map((error) => h("p", { class: "last-error" }, ErrorText(error)))),
+  const lines = [...lastError ? [lastError, ...others].map(ErrorText) : [], ...lastErrorResponse ? [ResponseText(lastErrorResponse)] : []];
+  return lines.length ? h("div", { class: "last-errors" }, [
+    h("strong", lines.length > 1 ? "Last errors" : "Last error"), h("div", lines.map((line) => h("p", { class: "last-error" }, line))),
   ]) : null;
 }
 

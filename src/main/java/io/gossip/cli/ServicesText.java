@@ -97,9 +97,18 @@ final class ServicesText {
         decimal(work, "meanMillis"),
         whole(work, "p99Millis"),
         whole(work, "waiting"),
-        whole(work, "errors"),
+        handlerErrors(work),
         withFailures(work, "loads", "loadFailures"),
         withFailures(work, "releases", "releaseFailures"));
+  }
+
+  private static String handlerErrors(JsonObject work) {
+    Long unexpected = work.getLong("errors");
+    if (unexpected == null) {
+      return NONE;
+    }
+    long all = unexpected + work.getLong("errorResponses", 0L);
+    return all + (unexpected == 0 ? "" : " (" + unexpected + " unexpected)");
   }
 
   private static List<String> singletonRow(JsonObject singleton) {
@@ -121,17 +130,22 @@ final class ServicesText {
   }
 
   private static void addErrors(List<String> notes, JsonObject service) {
-    String name = service.getString("name");
     for (JsonObject report : objects(service.getJsonArray("reports", new JsonArray()))) {
       notes.add(Printable.of(report.getString("title") + ": " + report.getString("text")));
     }
-    JsonObject error = service.getJsonObject("lastError");
+    addError(notes, service, "lastError", "last error");
+    addError(notes, service, "lastErrorResponse", "last error response");
+  }
+
+  private static void addError(List<String> notes, JsonObject service, String field, String label) {
+    JsonObject error = service.getJsonObject(field);
     if (error != null) {
       notes.add(
           Printable.of(
-              "last error of %s (%s on %s, %s): %s"
+              "%s of %s (%s on %s, %s): %s"
                   .formatted(
-                      name,
+                      label,
+                      service.getString("name"),
                       error.getString("kind"),
                       error.getString("member"),
                       time(error.getLong("at")),

@@ -28,6 +28,7 @@ public final class Activity {
     HANDLED,
     HANDLER_MILLIS,
     HANDLER_FAILURES,
+    ERROR_RESPONSES,
     LOADS,
     LOAD_FAILURES,
     RELEASES,

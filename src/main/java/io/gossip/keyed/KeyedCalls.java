@@ -2,10 +2,12 @@ package io.gossip.keyed;
 
 import io.gossip.calls.CallKind;
 import io.gossip.calls.CallSeries;
+import io.gossip.calls.CallSeries.LastFailure;
 import io.gossip.calls.Cause;
 import io.gossip.keyed.Activity.Figure;
 import java.util.EnumMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -24,6 +26,8 @@ final class KeyedCalls {
   private final Map<Result.Kind, Long> errors = new EnumMap<>(Result.Kind.class);
   private final Activity activity;
   private final KeySample keys;
+  private long errorResponses;
+  private @Nullable LastFailure lastErrorResponse;
 
   KeyedCalls(String service, KeyedHost host) {
     this.host = host;
@@ -54,6 +58,7 @@ final class KeyedCalls {
         .with(Figure.HANDLED, handlers.totals().calls())
         .with(Figure.HANDLER_MILLIS, handlers.totals().millis())
         .with(Figure.HANDLER_FAILURES, handlers.totals().failed())
+        .with(Figure.ERROR_RESPONSES, errorResponses)
         .with(Figure.LOADS, loads.totals().calls())
         .with(Figure.LOAD_FAILURES, loads.totals().failed())
         .with(Figure.RELEASES, releases.totals().calls())
@@ -62,6 +67,10 @@ final class KeyedCalls {
 
   Activity.Report activity() {
     return activity.report();
+  }
+
+  Optional<LastFailure> lastErrorResponse() {
+    return Optional.ofNullable(lastErrorResponse);
   }
 
   /** Notes that a request for this key is passed to its handler. */
@@ -107,6 +116,12 @@ final class KeyedCalls {
     }
     if (failure == null || answers(task, failure)) {
       seriesOf(task).succeeded(task.dispatched, host.now());
+      if (failure != null && seriesOf(task) == handlers) {
+        errorResponses++;
+        // The message is meant for the caller, and may quote its data.
+        Cause code = Cause.of("error " + failure.code());
+        lastErrorResponse = new LastFailure(CallKind.KEYED_HANDLER, code, host.now());
+      }
     } else {
       Throwable exception = failure.cause();
       Cause cause = exception == null ? Cause.of("error " + failure.code()) : Cause.of(exception);

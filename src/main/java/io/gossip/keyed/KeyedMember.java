@@ -1,5 +1,6 @@
 package io.gossip.keyed;
 
+import io.gossip.calls.CallSeries.LastFailure;
 import io.gossip.keyed.Timers.Timer;
 import io.gossip.member.Bytes;
 import io.gossip.member.Member;
@@ -12,6 +13,7 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
@@ -111,6 +113,11 @@ public final class KeyedMember implements Departure.Service {
   /** The counts of the last two minutes, up to the last full second. */
   public Activity.Report activity() {
     return calls.activity();
+  }
+
+  /** The latest error that a handler has returned on purpose, which health ignores. */
+  public Optional<LastFailure> lastErrorResponse() {
+    return calls.lastErrorResponse();
   }
 
   /** The estimated requests per second of a sample of the keys that this member serves. */

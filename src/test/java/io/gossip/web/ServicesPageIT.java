@@ -3,13 +3,20 @@ package io.gossip.web;
 import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
 import static io.gossip.Futures.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.gossip.bus.Schemas;
 import io.gossip.bus.internal.LocalMember;
 import io.gossip.bus.internal.Monitoring;
 import io.gossip.calls.CallKind;
 import io.gossip.calls.CallSeries;
 import io.gossip.calls.Cause;
+import io.gossip.cli.Console;
 import io.gossip.client.GossipClient;
+import io.gossip.client.KeyedException;
+import io.gossip.client.KeyedInstance;
 import io.gossip.client.KeyedService;
 import io.gossip.client.SingletonDeployment;
 import io.gossip.client.SingletonOptions;
@@ -17,6 +24,8 @@ import io.gossip.node.LoopbackPeers;
 import io.gossip.node.Waiting;
 import io.vertx.core.Deployable;
 import io.vertx.core.Future;
+import io.vertx.core.json.JsonObject;
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -105,6 +114,39 @@ class ServicesPageIT extends InTheBrowser {
       dashboard.isAccessibleInEveryLayout();
       dashboard.shots("overview-singleton-down");
     }
+  }
+
+  @Test
+  void theServersExplainTheErrorsFromTheHandler() throws Exception {
+    peers.group("shop-1", "shop-2");
+    KeyedInstance cart =
+        request ->
+            "save".equals(request.body())
+                ? Future.failedFuture(new IOException("disk full"))
+                : Future.failedFuture("alice has no credit");
+    await(peers.client("shop-2").keyed("carts").serve(key -> Future.succeededFuture(cart)));
+    for (String body : List.of("save", "pay", "pay")) {
+      assertThrows(
+          KeyedException.class,
+          () -> await(peers.client("shop-1").keyed("carts").request("cart-1", body)));
+    }
+    Site site = Site.on(peers.vertx(), "shop-1");
+    try (Dashboard dashboard = new Dashboard(chromium, site).at("?page=services")) {
+      assertThat(dashboard.find(".is-errors .detail")).hasText("3 from the handler");
+      assertThat(dashboard.find(".is-servers [data-label=Errors]")).hasText("3 (1 unexpected)");
+      assertThat(dashboard.find(".last-error"))
+          .containsText(
+              new String[] {
+                "Handler failed on shop-2: disk full", "Handler on shop-2 returned error 500"
+              });
+      dashboard.shots("services-errors");
+    }
+    JsonObject json = site.get("/api/v1/services?activity=true").json();
+    Schemas.assertValid("services", json);
+    assertFalse(json.encode().contains("alice"), json.encode());
+    String text = Console.run("services", "carts", "--web=" + site.verticle.url()).out();
+    assertTrue(text.contains("3 (1 unexpected)"), text);
+    assertTrue(text.contains("last error response of carts (handler on shop-2"), text);
   }
 
   @Test

@@ -103,6 +103,7 @@ public final class KeyedFigures {
             handlerMillis)
         .put("waiting", waiting)
         .put("errors", total(Figure.HANDLER_FAILURES))
+        .put("errorResponses", total(Figure.ERROR_RESPONSES))
         .put("loads", total(Figure.LOADS))
         .put("loadFailures", total(Figure.LOAD_FAILURES))
         .put("releases", total(Figure.RELEASES))

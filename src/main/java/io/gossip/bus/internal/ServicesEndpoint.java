@@ -128,6 +128,7 @@ public final class ServicesEndpoint implements MemberCalls.Endpoint {
             .put("waiting", member.endpoint().waitingRequests())
             .put("pending", member.endpoint().pendingRequests());
     lastError(KEYED_KINDS, service).ifPresent(error -> json.put("lastError", error));
+    member.lastErrorResponse().ifPresent(last -> json.put("lastErrorResponse", encode(last)));
     return json;
   }
 
@@ -151,17 +152,19 @@ public final class ServicesEndpoint implements MemberCalls.Endpoint {
     return json;
   }
 
-  /** Only the text of a cause may leave this member: its detail can quote a key. */
   private Optional<JsonObject> lastError(List<CallKind> kinds, String subject) {
     return kinds.stream()
         .flatMap(kind -> calls.find(kind, subject).flatMap(CallSeries::lastFailure).stream())
         .max(Comparator.comparingLong(CallSeries.LastFailure::at))
-        .map(
-            last ->
-                new JsonObject()
-                    .put("ageMillis", clock.getAsLong() - last.at())
-                    .put("kind", last.kind().text().replaceFirst("\\w+-", ""))
-                    .put("text", last.cause().text()));
+        .map(this::encode);
+  }
+
+  /** Only the text of a cause may leave this member: its detail can quote a key. */
+  private JsonObject encode(CallSeries.LastFailure last) {
+    return new JsonObject()
+        .put("ageMillis", clock.getAsLong() - last.at())
+        .put("kind", last.kind().text().replaceFirst("\\w+-", ""))
+        .put("text", last.cause().text());
   }
 
   private static JsonObject busiestKeys(KeyedMember member) {

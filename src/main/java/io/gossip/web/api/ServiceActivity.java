@@ -90,7 +90,7 @@ final class ServiceActivity {
     if (servers.stream().anyMatch(server -> reports.containsKey(server.member()))) {
       service.put("work", sum.work());
     }
-    addLastError(service, reports);
+    addLastErrors(service, reports);
     long activeKeys = 0;
     for (KeyedAnnouncement server : servers) {
       JsonObject report = reports.get(server.member());
@@ -103,7 +103,7 @@ final class ServiceActivity {
       if (report != null) {
         server.put("activeKeys", report.getLong("activeKeys"));
         server.put("work", new KeyedFigures().add(report).work());
-        addLastError(server, Map.of(name, report));
+        addLastErrors(server, Map.of(name, report));
       }
     }
   }
@@ -122,7 +122,7 @@ final class ServiceActivity {
       }
     }
     lastMove(reports, running).ifPresent(move -> singleton.put("lastMove", move));
-    addLastError(singleton, reports);
+    addLastErrors(singleton, reports);
   }
 
   /**
@@ -163,12 +163,15 @@ final class ServiceActivity {
     return move.put("reason", reason).put("text", text);
   }
 
-  private void addLastError(JsonObject target, Map<String, JsonObject> reports) {
-    reports.entrySet().stream()
-        .filter(report -> report.getValue().containsKey("lastError"))
-        .map(report -> error(report.getKey(), report.getValue().getJsonObject("lastError")))
-        .max(BY_TIME)
-        .ifPresent(error -> target.put("lastError", error));
+  /** Error responses have their own field, because frequent ones would hide a rare fault. */
+  private void addLastErrors(JsonObject target, Map<String, JsonObject> reports) {
+    for (String field : List.of("lastError", "lastErrorResponse")) {
+      reports.entrySet().stream()
+          .filter(report -> report.getValue().containsKey(field))
+          .map(report -> error(report.getKey(), report.getValue().getJsonObject(field)))
+          .max(BY_TIME)
+          .ifPresent(error -> target.put(field, error));
+    }
   }
 
   private JsonObject error(String member, JsonObject reported) {
