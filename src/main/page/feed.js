@@ -305,3 +305,16 @@ export async function get(path, retry = true) {
   }
   return response.json();
 }
+
+/**
+ * Reads a resource of a member. Browsers resolve `.` and `..` in a path, and proxies may decode a slash, so such names go into the query.
+ *
+ * @param {string} name
+ * @param {string} resource
+ * @param {Record<string, string>} [parameters]
+ */
+export function getOfMember(name, resource, parameters = {}) {
+  const inQuery = /^\.\.?$|[/\\]/.test(name);
+  const query = String(new URLSearchParams(inQuery ? { ...parameters, name } : parameters));
+  return get(`members/${inQuery ? "-" : encodeURIComponent(name)}/${resource}${query && `?${query}`}`);
+}

@@ -5,7 +5,7 @@ import { editTag } from "./actions.js";
 import { causeOf, lastOf } from "./causes.js";
 import { copied } from "./clipboard.js";
 import { cluster, members } from "./cluster.js";
-import { get, link, whileLookedAt } from "./feed.js";
+import { get, getOfMember, link, whileLookedAt } from "./feed.js";
 import { Export } from "./exports.js";
 import { addressOf, filter, tabOf, turn, rttOf } from "./filter.js";
 import { LANGUAGE } from "./language.js";
@@ -36,16 +36,15 @@ function toldOf(name) {
       told.value = { why: { sentences: [], events: pastOf(name) }, problem: "", entries: [] };
       return;
     }
-    const path = encodeURIComponent(name);
     if (clock.past != null) {
       const at = Math.floor(clock.past);
-      const why = await get(`members/${path}/why?at=${at}`).catch(() => ({ sentences: [], events: pastOf(name) }));
+      const why = await getOfMember(name, "why", { at: String(at) }).catch(() => ({ sentences: [], events: pastOf(name) }));
       if (!closed && clock.past != null) {
         told.value = { why, problem: "", entries: [] };
       }
       return;
     }
-    const [why, state] = await Promise.allSettled([get(`members/${path}/why`), get(`state?peer=${path}`)]);
+    const [why, state] = await Promise.allSettled([getOfMember(name, "why"), get(`state?peer=${encodeURIComponent(name)}`)]);
     if (!closed && clock.past == null) {
       told.value = {
         why: why.value ?? null,

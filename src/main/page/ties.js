@@ -2,7 +2,7 @@
 // Who watches and probes whom: asked for the member that is pointed at, and drawn as lines over the map.
 import { h, nextTick, onMounted, onUnmounted, reactive, ref, watch } from "./lib/vue.js";
 import { members, self } from "./cluster.js";
-import { get, whileLookedAt } from "./feed.js";
+import { getOfMember, whileLookedAt } from "./feed.js";
 import { rows, rttOf } from "./filter.js";
 import { LANGUAGE } from "./language.js";
 import { rttText } from "./rtts.js";
@@ -83,7 +83,7 @@ export function pointing() {
     draw();
   };
   const ask = async (name) => {
-    const answer = await get(`members/${encodeURIComponent(name)}/watches`).catch((failure) => ({ problem: failure.message }));
+    const answer = await getOfMember(name, "watches").catch((failure) => ({ problem: failure.message }));
     if (wanted === name) {
       show(name, answer);
     }

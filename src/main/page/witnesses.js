@@ -2,7 +2,7 @@
 import { h, onUnmounted, shallowRef, watch } from "./lib/vue.js";
 import { causeIn } from "./causes.js";
 import { members } from "./cluster.js";
-import { get } from "./feed.js";
+import { getOfMember } from "./feed.js";
 import { MemberLink, Names } from "./links.js";
 import { Mark } from "./marks.js";
 import { sentence } from "./signals.js";
@@ -62,7 +62,7 @@ export const Witnesses = {
     let open = false;
     let closed = false;
     async function ask() {
-      const answer = await get(`members/${encodeURIComponent(props.name)}/why/others`).catch((problem) => ({ problem: problem.message }));
+      const answer = await getOfMember(props.name, "why/others").catch((problem) => ({ problem: problem.message }));
       if (!closed) {
         told.value = answer;
       }

@@ -1,6 +1,6 @@
 // What one member runs: its keyed services, singletons, locks and event bus addresses.
 import { defineComponent, h } from "./lib/vue.js";
-import { get } from "./feed.js";
+import { getOfMember } from "./feed.js";
 import { number, percent } from "./figures.js";
 import { nameCell, Part, ServiceState } from "./parts.js";
 import { polled } from "./polling.js";
@@ -34,7 +34,7 @@ const Parts = ({ keyed, singletons, locks, addresses }) => [
 export const Workload = defineComponent({
   props: { name: { type: String, required: true } },
   setup(props) {
-    const workload = polled(/** @returns {Promise<Api.MemberServices>} */ () => get(`members/${encodeURIComponent(props.name)}/services`), REFRESH_MILLIS);
+    const workload = polled(/** @returns {Promise<Api.MemberServices>} */ () => getOfMember(props.name, "services"), REFRESH_MILLIS);
     return () => {
       const { data, problem } = workload.value;
       return problem ? h("p", { class: "footnote", role: "status" }, `Cannot load the services of this member. ${problem}`)

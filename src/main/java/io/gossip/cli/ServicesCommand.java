@@ -4,8 +4,6 @@ import io.gossip.cli.common.AgentApi;
 import io.gossip.cli.common.Answer;
 import io.gossip.cli.common.WrongUsage;
 import io.vertx.core.json.JsonObject;
-import java.net.URLEncoder;
-import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.NullMarked;
@@ -65,8 +63,7 @@ final class ServicesCommand implements Callable<Integer> {
       throw new WrongUsage("--member and NAME cannot be combined");
     }
     if (member != null) {
-      String segment = URLEncoder.encode(member, StandardCharsets.UTF_8).replace("+", "%20");
-      JsonObject json = agent.get("members/" + segment + "/services", Map.of());
+      JsonObject json = agent.getOfMember(member, "services", Map.of());
       answer.print(json, ServicesText.member(json));
     } else if (name != null && key != null) {
       JsonObject json = agent.post("services/locate", JsonObject.of("service", name, "key", key));

@@ -6,8 +6,6 @@ import io.gossip.cli.common.Answer;
 import io.gossip.cli.common.MomentText;
 import io.gossip.member.Printable;
 import io.vertx.core.json.JsonObject;
-import java.net.URLEncoder;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -43,15 +41,14 @@ final class WhyCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws Exception {
-    String path =
-        "members/" + URLEncoder.encode(name, StandardCharsets.UTF_8).replace("+", "%20") + "/why";
-    JsonObject why = agent.get(path, at == null ? Map.of() : Map.of("at", Long.toString(at)));
+    JsonObject why =
+        agent.getOfMember(name, "why", at == null ? Map.of() : Map.of("at", Long.toString(at)));
     List<String> sentences =
         why.getJsonArray("sentences").stream()
             .map(String::valueOf)
             .collect(Collectors.toCollection(ArrayList::new));
     if (others) {
-      JsonObject told = agent.get(path + "/others", Map.of());
+      JsonObject told = agent.getOfMember(name, "why/others", Map.of());
       why.put("others", told);
       sentences.addAll(OthersAnswer.ofJson(told).sentences());
     }

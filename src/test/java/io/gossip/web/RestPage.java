@@ -71,7 +71,8 @@ final class RestPage {
       To authenticate, obtain a session cookie from `POST /api/v1/login`, or send HTTP Basic credentials or a bearer token
       in each request, such as the xref:security.adoc#owner[owner token] for `$TOKEN` above. Bodies have a xref:limits.adoc[size limit], which is 8 KiB for a login.
 
-      Operations:: Parameters belong in the query unless noted. In a path, `+{name}+` is a member name. Bodies are
+      Operations:: Parameters belong in the query unless noted. In a path, `+{name}+` is a member name. For a name that a path
+      cannot hold, such as `..`, write `-` and pass the name in the query: `+members/-/why?name=..+`. Bodies are
       `application/json` unless another type is given. Where a `POST` lists no body or no response, it takes or returns
       <<empty,an empty object>>, with status 200.
 
@@ -191,7 +192,7 @@ final class RestPage {
 
   private static boolean isMemberInPath(JsonObject parameter) {
     return parameter.getString("in").equals("path")
-        && parameter.getString("description").equals("Member name");
+        && parameter.getString("description").startsWith("Member name");
   }
 
   private void content(JsonObject said, String term) {

@@ -19,6 +19,7 @@ import java.net.UnknownHostException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Base64;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -100,6 +101,20 @@ public final class AgentApi {
             .map(each -> each.getKey() + "=" + encoded(each.getValue()))
             .collect(Collectors.joining("&"));
     return answer(query.isEmpty() ? path : path + "?" + query, "", ANSWER);
+  }
+
+  /**
+   * Reads a resource of a member. The name stays in the path if a path can hold it, because agents
+   * up to release 0.5.0 do not read it from the query.
+   */
+  public JsonObject getOfMember(String name, String resource, Map<String, String> parameters)
+      throws CommandFailed, InterruptedException {
+    if (!name.equals(".") && !name.equals("..")) {
+      return get("members/" + encoded(name).replace("+", "%20") + "/" + resource, parameters);
+    }
+    Map<String, String> withName = new HashMap<>(parameters);
+    withName.put("name", name);
+    return get("members/-/" + resource, withName);
   }
 
   /** Asks the agent to do something and gives its answer. */

@@ -7,8 +7,6 @@ import io.gossip.isolation.JsonFormat;
 import io.vertx.core.json.DecodeException;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
-import java.net.URLEncoder;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
@@ -99,9 +97,8 @@ final class SupportBundle {
             .toList();
     JsonArray all = new JsonArray();
     for (String name : names) {
-      String encoded = URLEncoder.encode(name, StandardCharsets.UTF_8).replace("+", "%20");
       try {
-        all.add(agent.get("members/" + encoded + "/why", Map.of()));
+        all.add(agent.getOfMember(name, "why", Map.of()));
       } catch (CommandFailed e) {
         all.add(new JsonObject().put("name", name).put("error", e.getMessage()));
       }

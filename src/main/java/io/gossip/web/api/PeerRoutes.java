@@ -39,7 +39,7 @@ public final class PeerRoutes {
 
   public void mount(Router router, String api) {
     router.get(api + "/members").handler(this::members);
-    router.get(api + "/members/:name").handler(rc -> answer(rc, member(rc.pathParam("name"))));
+    router.get(api + "/members/:name").handler(rc -> answer(rc, member(PathParameters.member(rc))));
     router.get(api + "/members/:name/why").handler(rc -> shared.answer(rc, () -> why(rc)));
     router.get(api + "/stats").handler(rc -> answer(rc, stats()));
     router.get(api + "/rtts").handler(rc -> answer(rc, rtts.get(tag(rc))));
@@ -68,7 +68,7 @@ public final class PeerRoutes {
         request.put(name, value);
       }
     }
-    route.pathParameters().forEach(name -> request.put(name, rc.pathParam(name)));
+    route.pathParameters().forEach(name -> request.put(name, PathParameters.get(rc, name)));
     return request;
   }
 
@@ -100,7 +100,7 @@ public final class PeerRoutes {
 
   private Future<JsonObject> why(RoutingContext rc) {
     String at = rc.request().getParam("at");
-    JsonObject body = new JsonObject().put("name", rc.pathParam("name"));
+    JsonObject body = new JsonObject().put("name", PathParameters.member(rc));
     try {
       WhyRequest request = WhyRequest.of(at == null ? body : body.put("at", Long.valueOf(at)));
       return peer.why(request).recover(problem -> withoutStore(rc, request, problem));

@@ -47,7 +47,7 @@ public final class ServiceRoutes {
     router.get(api + "/services").handler(rc -> shared.answer(rc, () -> services(rc)));
     router
         .get(api + "/members/:name/services")
-        .handler(rc -> shared.answer(rc, () -> ofMember(rc.pathParam("name"))));
+        .handler(rc -> shared.answer(rc, () -> ofMember(PathParameters.member(rc))));
   }
 
   private Future<JsonObject> services(RoutingContext rc) {
