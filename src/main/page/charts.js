@@ -14,6 +14,7 @@ const HEIGHT = 150;
 const TOP = 6;
 const GAP_MILLIS = 16_000;
 const LEAST_MILLIS = 30_000; // that a zoom shows
+const DEFAULT_MILLIS = 900_000;
 const LINES_AT_MOST = 6;
 const SPANS = [["5 min", 300_000], ["15 min", 900_000], ["1 h", 3_600_000]];
 
@@ -78,7 +79,11 @@ const CHARTS = [
   { id: "drops", title: "Drops by reason", unit: "/s", lines: kinds("rates:drops."), optional: true },
 ];
 
-const span = ref(SPANS[1][1]);
+const chosenSpan = ref(0);
+
+/** Until the user chooses a span, it grows with the samples, so that those of a new process fill the charts. */
+const span = computed(() => chosenSpan.value || Math.max(LEAST_MILLIS, Math.min(DEFAULT_MILLIS, peerNow() - (samples.value.times[0] ?? 0))));
+
 const pointed = shallowRef(null); // one moment, read in all charts
 
 const zoomed = shallowRef(null); // where a drag over a chart has begun, and where it is
@@ -273,7 +278,7 @@ export const Charts = {
         h("span", { class: "gap" }),
         h("div", { class: "choices", role: "group", "aria-label": "Chart time range" }, SPANS.map(([label, millis]) => h("button", {
           type: "button", key: label, class: "choice", "aria-pressed": String(!filter.from && span.value === millis),
-          onClick: () => { span.value = millis; Object.assign(filter, { from: 0, until: 0 }); },
+          onClick: () => { chosenSpan.value = millis; Object.assign(filter, { from: 0, until: 0 }); },
         }, label))),
       ]),
       elsewhere() ? h(NotKept, { what: "metrics" }) : samples.value.times.length ? h("div", { class: "charts" }, CHARTS.map(Chart)) : h("p", { class: "empty" }, samples.value.problem || "No samples yet."),

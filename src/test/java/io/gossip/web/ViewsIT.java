@@ -58,6 +58,24 @@ class ViewsIT extends NineOnThePage {
   }
 
   @Test
+  void theSamplesOfANewProcessFillTheCharts() {
+    long now = System.currentTimeMillis();
+    JsonObject samples =
+        JsonObject.of(
+            "times", JsonArray.of(now - 40_000, now - 30_000, now - 20_000, now - 10_000, now),
+            "rates", JsonObject.of("packets.out", JsonArray.of(4, 9, 5, 8, 6)));
+    look.page.route(
+        Pattern.compile(".*/api/v1/samples.*"),
+        route -> route.fulfill(new Route.FulfillOptions().setBody(samples.encode())));
+    look.at("?page=charts");
+    Locator line = chart("packets").locator(".plot path.line-0");
+    assertThat(line).hasAttribute("d", Pattern.compile("^M0[. ]"));
+    look.shots("charts-new-process");
+    look.find(".charts-part .choice", "15 min").click();
+    assertThat(line).hasAttribute("d", Pattern.compile("^M5\\d\\d"));
+  }
+
+  @Test
   void theViewOfViewsLightsWhatContradictsAndNothingElse() throws Exception {
     agreeing("store-9", 60);
     look.at("?view=views");
