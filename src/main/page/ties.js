@@ -1,17 +1,20 @@
 // @ts-nocheck
-// Who watches and probes whom: asked for the member that is pointed at, and drawn as lines over the map.
+// Who watches and probes whom: asked for the member that is pointed at, or else for this peer, and drawn as lines over the map.
 import { h, nextTick, onMounted, onUnmounted, reactive, ref, watch } from "./lib/vue.js";
 import { members, self } from "./cluster.js";
 import { getOfMember, whileLookedAt } from "./feed.js";
-import { rows, rttOf } from "./filter.js";
+import { filter, rows, rttOf } from "./filter.js";
+import { groupKey } from "./groups.js";
 import { LANGUAGE } from "./language.js";
-import { rttText } from "./rtts.js";
+import { rtts, rttText } from "./rtts.js";
 import { clock } from "./time.js";
 
 const REST_MILLIS = 80; // a pointer that only passes by asks nothing
 const REFRESH_MILLIS = 5000;
 const BEND = { watches: 0.12, watched: 0.12, probed: -0.2 }; // so that lines between the same members are several
 const SHORT = 10; // ends at the ring around a mark
+
+const HINT = "Hover over or focus a member to see its monitoring connections.";
 
 const NONE = { of: "", watchers: 0, watches: [], watchedBy: [], problem: "" };
 
@@ -88,14 +91,15 @@ export function pointing() {
       show(name, answer);
     }
   };
-  const want = (name) => {
+  const want = (pointed) => {
+    const name = clock.past == null ? pointed || (self.value?.name ?? "") : "";
     if (name !== wanted) {
       wanted = name;
       clearTimeout(timer);
       timer = setTimeout(() => name ? ask(name) : show("", {}), REST_MILLIS);
     }
   };
-  const nameAt = (element) => clock.past == null ? element?.closest?.(".map [data-member]")?.dataset.member ?? "" : "";
+  const nameAt = (element) => element?.closest?.(".map [data-member]")?.dataset.member ?? "";
   const point = (event) => want(nameAt(event.target) || nameAt(document.activeElement));
   whileLookedAt(() => wanted && ask(wanted), REFRESH_MILLIS);
   onMounted(() => addEventListener("resize", draw));
@@ -105,8 +109,8 @@ export function pointing() {
     clearTimeout(timer);
     show("", {});
   });
-  watch(rows, draw);
-  watch(() => clock.past, () => want(""));
+  watch([rows, groupKey, () => filter.by, () => rtts.names], draw);
+  watch([() => clock.past, () => self.value?.name], () => want(""), { immediate: true });
   const all = {
     ref: root, onMouseover: point, onFocusin: point, onMouseleave: () => want(nameAt(document.activeElement)), onFocusout: () => want(""),
     onTransitionend: draw, // dots that glide to their places have arrived
@@ -127,7 +131,7 @@ function probes(member) {
 function told() {
   const member = members.value.get(ties.of);
   if (!member) {
-    return "Hover over or focus a member to see its monitoring connections.";
+    return HINT;
   }
   if (ties.problem) {
     return ties.problem;
@@ -136,10 +140,10 @@ function told() {
   const streams = watches.length || watchedBy.length
     ? `${of} monitors ${listed(watches) || "no member"} and is monitored by ${listed(watchedBy) || "no member"}.`
     : watchers === 0 ? "Monitoring connections are disabled (watchers is 0)." : `${of} has no monitoring connections. Only live vertx-gossip peers have them.`;
-  return `${streams} All members also probe each other in turn. ${probes(member)}`;
+  return `${streams} All members also probe each other in turn. ${probes(member)}${member.self ? ` ${HINT}` : ""}`;
 }
 
-const Sample = (kind, text) => h("span", { class: "key line", key: kind }, [
+const Sample = (kind, text) => !pairs().some((pair) => pair.kind === kind) ? null : h("span", { class: "key line", key: kind }, [
   h("svg", { width: 26, height: 8, "aria-hidden": "true" }, h("path", { class: `tie is-${kind}`, d: "M0 4h26" })), text,
 ]);
 

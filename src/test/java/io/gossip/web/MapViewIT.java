@@ -87,7 +87,7 @@ class MapViewIT extends InTheBrowser {
     assertThat(look.find(".ties .tie.is-probed[data-from='api-1']")).hasCount(1);
     assertThat(look.find(".ties .ring")).hasCount(5);
     look.page.mouse().move(1, 1);
-    assertThat(look.find(".ties .tie")).hasCount(0);
+    assertThat(look.find(".ties .tie[data-from='api-3']")).hasCount(0);
     spot("api-3").locator("a").focus();
     assertThat(look.find(".ties .tie")).hasCount(5);
     assertThat(look.find(".unseen tbody tr", "api-3").locator("td").nth(2))
@@ -99,6 +99,21 @@ class MapViewIT extends InTheBrowser {
     spot("api-3").locator("a").focus();
     assertThat(look.find(".ties .tie")).hasCount(4); // api-11 has no place
     look.shots("space-watches");
+  }
+
+  @Test
+  void theConnectionsOfThisPeerAreDrawnWithoutAPointer() {
+    peer.answers(
+        "watches",
+        new WatchesAnswer("api-1", 2, List.of("api-5", "api-3"), List.of("api-11"), List.of())
+            .toJson());
+    look.at("?page=map");
+    assertThat(look.find(".ties .is-watches[data-from='api-1']")).hasCount(2);
+    assertThat(look.find(".ties .is-watched[data-to='api-1']")).hasCount(1);
+    assertThat(look.find(".caption .key")).hasText(new String[] {"monitors", "monitored by"});
+    look.shots("map-own-connections");
+    look.find(".by select").selectOption("~rtt");
+    assertThat(look.find(".ties .tie")).hasCount(2); // api-11 has no coordinates
   }
 
   @Test
