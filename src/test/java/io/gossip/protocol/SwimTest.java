@@ -299,7 +299,7 @@ class SwimTest {
     MemberChange last = out.changes.get(out.changes.size() - 1);
     assertEquals(MemberEventType.FAILED, last.type());
     assertEquals(
-        "declared failed by self: suspected by n2 30.0 s earlier, confirmed by n3, not refuted",
+        "declared failed by self: suspected by n2 for 30.0 s, confirmed by n3, not refuted",
         last.reason());
   }
 

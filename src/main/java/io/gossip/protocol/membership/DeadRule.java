@@ -217,7 +217,7 @@ public final class DeadRule {
             ? ""
             : ", confirmed by " + String.join(", ", suspicion.confirmers());
     return String.format(
-        "declared failed by %s: suspected by %s %.1f s earlier%s, not refuted",
+        "declared failed by %s: suspected by %s for %.1f s%s, not refuted",
         claim.from(), suspicion.accuser(), (now - suspicion.started()) / 1000.0, confirmed);
   }
 }
