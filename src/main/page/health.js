@@ -12,6 +12,7 @@ import { MemberLink, Names } from "./links.js";
 import { machine } from "./machine.js";
 import { Mark } from "./marks.js";
 import { tagsText, visible } from "./names.js";
+import { prose } from "./prose.js";
 import { signals } from "./signals.js";
 import { askSession, refusalOf } from "./session.js";
 import { Ago, clock, exact, peerNow, shortTime } from "./time.js";
@@ -73,7 +74,7 @@ const CONTROLS = {
  *
  * @param {string} text
  */
-export const withCommands = (text) => visible(text).split(/'(gossip [^']+)'/).map((part, i) => i % 2 ? h("code", part) : part);
+export const withCommands = (text) => visible(text).split(/'(gossip [^']+)'/).flatMap((part, i) => i % 2 ? h("code", part) : prose(part));
 
 /** @param {Finding} finding */
 const Advice = ({ code, advice }) => advice ? h("p", { class: "next" }, [
@@ -105,9 +106,9 @@ function Concerned({ members: names, count: total, since }) {
 
 /** @type {(finding: Finding & { tone: string }, i: number) => Vue.Node} */
 const FindingItem = (finding, i) => h("li", { key: `${finding.code} ${i}`, class: ["finding", `is-${finding.code}`, `tone-${finding.tone}`] }, [
-  i ? h("h3", [h(Mark, { shape: finding.tone }), h("span", finding.title)]) : null,
+  i ? h("h3", [h(Mark, { shape: finding.tone }), h("span", prose(finding.title))]) : null,
   finding.code === "failed" ? FailedMembers(finding) : Concerned(finding),
-  finding.text ? h("p", { class: "say" }, finding.text) : null,
+  finding.text ? h("p", { class: "say" }, h("span", prose(finding.text))) : null,
   Advice(finding),
 ]);
 
@@ -118,7 +119,7 @@ export const HealthLine = {
     return () => {
       const { tone, text } = verdict.value;
       return h("a", { class: ["health-line", `tone-${tone}`], href: location.pathname, onClick: (/** @type {MouseEvent} */ event) => turn(event, "") },
-        [h(Mark, { shape: tone }), h("span", { class: "verdict", role: "status" }, text), moreFindings.value ? h("span", { class: "more-findings" }, moreFindings.value) : null]);
+        [h(Mark, { shape: tone }), h("span", { class: "verdict", role: "status" }, prose(text)), moreFindings.value ? h("span", { class: "more-findings" }, moreFindings.value) : null]);
     };
   },
 };
@@ -134,7 +135,7 @@ export const Health = {
       return h("section", { class: ["health", `tone-${tone}`, { quiet: !list.length }], "aria-label": "Health" }, [
         h("div", { class: "headline" }, [
           h(Mark, { shape: tone }),
-          h("h2", h("span", { class: "verdict", role: "status" }, text)),
+          h("h2", h("span", { class: "verdict", role: "status" }, prose(text))),
           list.length && last && clock.past == null ? h("a", { class: "last", href: "?page=history", onClick: (/** @type {MouseEvent} */ event) => turn(event, "history") }, "What happened?") : null,
           !list.length && last ? h("p", { class: "last" }, ["Last change ", h(Ago, { at: last.at }), peerNow() - last.at < 1000 ? "" : " ago"]) : null,
         ]),

@@ -10,6 +10,7 @@ import { About, Names } from "./links.js";
 import { elsewhere, machine, recording } from "./machine.js";
 import { Mark } from "./marks.js";
 import { tagsText, visible } from "./names.js";
+import { prose } from "./prose.js";
 import { askSession, getAsOperator, session } from "./session.js";
 import { clock, dayOf, exact, longTime, peerNow } from "./time.js";
 
@@ -58,7 +59,7 @@ const Moment = (label, at, begin, put) => h("label", { class: "moment-field" }, 
 
 /** @param {Api.Sentence} sentence */
 const Sentence = ({ parts }) => /** @type {SentencePart[]} */ (parts).map((part, i) => Array.isArray(part) ? h(Names, { key: i, names: part, most: 5 })
-  : typeof part === "string" ? part : h("strong", { key: i }, h("bdi", part.tags ? tagsText(part.tags) : visible(part.quote))));
+  : typeof part === "string" ? prose(part) : h("strong", { key: i }, h("bdi", part.tags ? tagsText(part.tags) : visible(part.quote))));
 
 /** @param {Api.Sentence[]} list */
 const Sentences = (list) => list.flatMap((sentence) => [Sentence(sentence), " "]);

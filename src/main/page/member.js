@@ -13,6 +13,7 @@ import { elsewhere, pastOf } from "./machine.js";
 import { eventLook, Mark } from "./marks.js";
 import { Name, visible } from "./names.js";
 import { MemberActions } from "./panel.js";
+import { prose } from "./prose.js";
 import { besideKeys, changeable, isInternal, SharedKeys, written } from "./shared.js";
 import { differing, signals } from "./signals.js";
 import { Ago, clock, Dash, exact, isoOf, longTime, peerNow, shortTime, timeOfDay } from "./time.js";
@@ -147,10 +148,10 @@ function Step(event, sentence) {
     h(Mark, { shape: look.shape, tone: look.tone }),
     h("div", { class: "what" }, [
       h("span", { class: "verb" }, look.verb), seenBy ? h("span", { class: "seen" }, [" · ", seenBy]) : null,
-      event.reason && event.reason !== look.verb ? h("div", { class: "reason" }, event.reason) : null,
+      event.reason && event.reason !== look.verb ? h("div", { class: "reason" }, prose(event.reason)) : null,
       sentence || attempts.length ? h("details", [
         h("summary", attempts.length ? `${attempts.length} probe attempt${attempts.length > 1 ? "s" : ""}` : "Details"),
-        sentence ? h("p", sentence) : null,
+        sentence ? h("p", prose(sentence)) : null,
         attempts.length ? [Attempts(attempts), saveAttempts(attempts)] : null,
       ]) : null,
     ]),

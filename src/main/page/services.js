@@ -9,6 +9,7 @@ import { About, MemberLink, Names } from "./links.js";
 import { NotKept } from "./machine.js";
 import { visible } from "./names.js";
 import { nameCell, Notice, Part, ServiceState, StateLabel, Table } from "./parts.js";
+import { prose } from "./prose.js";
 import { askSession, session } from "./session.js";
 import { clock, Dash, exact, longTime, timeOfDay } from "./time.js";
 import { Coverage, millisText, rateText, Sparkline, Traffic, Trend } from "./traffic.js";
@@ -34,7 +35,7 @@ function State(state, reports = []) {
 const withPeriod = (text) => visible(text).replace(/[^.]$/, "$&.");
 
 /** @param {Api.Report} report */
-const Report = ({ critical, title, text, advice }) => Notice(critical ? "lost" : "warning", visible(title), withPeriod(text), " ", ...withCommands(advice));
+const Report = ({ critical, title, text, advice }) => Notice(critical ? "lost" : "warning", visible(title), ...prose(withPeriod(text)), " ", ...withCommands(advice));
 
 /** @param {string[]} names */
 const Members = (names) => names.length ? h(Names, { names }) : h(Dash);
@@ -44,7 +45,7 @@ const Time = (at) => h("time", { title: exact(at) }, longTime(at));
 
 /** @param {NonNullable<Keyed["lastError"]>} error */
 const ErrorText = ({ at, member, kind, text }) =>
-  [Time(at), ` ${FAILED_STEPS[kind] ?? "Failed"} on `, h(Names, { names: [member] }), ": ", h("bdi", visible(text))];
+  [Time(at), ` ${FAILED_STEPS[kind] ?? "Failed"} on `, h(Names, { names: [member] }), ": ", h("bdi", prose(visible(text)))];
 
 /** @param {NonNullable<Keyed["lastErrorResponse"]>} response */
 const ResponseText = ({ at, member, text }) => [Time(at), " Handler on ", h(Names, { names: [member] }), ` returned ${visible(text)}. Its log has the message.`];
@@ -57,7 +58,7 @@ function SingletonState({ instances, reports }) {
 
 /** @param {Singleton} singleton */
 const Changes = ({ lastMove, lastError, failed }) => !lastMove && !lastError && !failed.total ? h(Dash) : [
-  lastMove ? h("p", { class: "last-move" }, [Time(lastMove.at), ` ${lastMove.to == null ? "Stopped" : "Moved"} because ${visible(lastMove.text)}`]) : null,
+  lastMove ? h("p", { class: "last-move" }, [Time(lastMove.at), prose(` ${lastMove.to == null ? "Stopped" : "Moved"} because ${visible(lastMove.text)}`)]) : null,
   lastError ? h("p", { class: "last-error" }, ErrorText(lastError)) : null,
   failed.total ? h("p", ["Waiting to retry on ", Members(failed.items)]) : null,
 ];

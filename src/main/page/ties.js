@@ -6,6 +6,7 @@ import { getOfMember, whileLookedAt } from "./feed.js";
 import { filter, rows, rttOf } from "./filter.js";
 import { groupKey } from "./groups.js";
 import { LANGUAGE } from "./language.js";
+import { prose } from "./prose.js";
 import { rtts, rttText } from "./rtts.js";
 import { clock } from "./time.js";
 
@@ -148,7 +149,7 @@ const Sample = (kind, text) => !pairs().some((pair) => pair.kind === kind) ? nul
 ]);
 
 export const Caption = () => clock.past != null ? null : h("div", { class: "caption" }, [
-  h("p", { class: "told", role: "status" }, told()),
+  h("p", { class: "told", role: "status" }, prose(told())),
   h("p", { class: "scale" }, [Sample("watches", "monitors"), Sample("watched", "monitored by"), Sample("probed", "probed by this peer")]),
 ]);
 

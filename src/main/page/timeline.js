@@ -8,6 +8,7 @@ import { About, rowLink } from "./links.js";
 import { eventLook, Mark } from "./marks.js";
 import { Search } from "./members.js";
 import { Name } from "./names.js";
+import { prose } from "./prose.js";
 import { Ago, clock, exact, isoOf, peerNow, shortTime, timeOfDay } from "./time.js";
 
 const SLOTS = 60;
@@ -82,7 +83,7 @@ const Line = {
           title: event.member.host ? addressOf(event.member) : null,
         }, rowLink(event.member.name)),
         ` ${look.verb}`,
-        event.reason && event.reason !== look.verb ? h("div", { class: "reason" }, event.reason) : null,
+        event.reason && event.reason !== look.verb ? h("div", { class: "reason" }, prose(event.reason)) : null,
       ]),
       h("span", { class: "when", title: exact(event.at) }, [h(Ago, { at: event.at })]),
     ]);

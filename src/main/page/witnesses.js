@@ -5,6 +5,7 @@ import { members } from "./cluster.js";
 import { getOfMember } from "./feed.js";
 import { MemberLink, Names } from "./links.js";
 import { Mark } from "./marks.js";
+import { prose } from "./prose.js";
 import { sentence } from "./signals.js";
 import { exact, shortTime } from "./time.js";
 
@@ -20,7 +21,7 @@ const Word = ({ from, state, since, reason, evidence }, Attempts) => h("li", { k
   h(Mark, { shape: state }),
   h("div", { class: "what" }, [
     h("strong", h(MemberLink, { name: from })), ` ${VERBS[state]}`,
-    reason ? h("div", { class: "reason" }, reason) : null,
+    reason ? h("div", { class: "reason" }, prose(reason)) : null,
     evidence?.attempts?.length ? Attempts(evidence.attempts) : null,
   ]),
   h("span", { class: "when", title: `${exact(since)}, by the reporting member's clock` }, `since ${shortTime(since)}`),

@@ -113,6 +113,37 @@ class NamesAndLocalesIT extends NineOnThePage {
   }
 
   @Test
+  void linesDoNotBreakInsideNamesOrDurations() {
+    peer.happens(
+        MemberEventType.FAILED,
+        FakePeer.changed(peer.known("api-5"), MemberState.DEAD),
+        "declared failed by api-2: suspected by store-3 for 4.0 s, confirmed by api-4, api-7");
+    String brokenAtAnyWidth =
+        """
+        element => {
+          const broken = new Set();
+          for (let width = 120; width < 400; width += 4) {
+            element.style.width = `${width}px`;
+            const texts = document.createTreeWalker(element, NodeFilter.SHOW_TEXT);
+            while (texts.nextNode()) {
+              for (const match of texts.currentNode.data.matchAll(/\\w+-\\d|4.0 s/g)) {
+                const range = document.createRange();
+                range.setStart(texts.currentNode, match.index);
+                range.setEnd(texts.currentNode, match.index + match[0].length);
+                if (range.getClientRects().length > 1) broken.add(match[0]);
+              }
+            }
+          }
+          return [...broken];
+        }
+        """;
+    for (String page : List.of("", "?page=events", "?member=api-5")) {
+      assertEquals(
+          List.of(), look.at(page).find(".event .what", "4.0 s").evaluate(brokenAtAnyWidth), page);
+    }
+  }
+
+  @Test
   void aLongNameIsCopiedInOneLine() {
     comes(FakePeer.member(LONG, 20, MemberState.ALIVE, 60));
     look.page.context().grantPermissions(List.of("clipboard-read", "clipboard-write"));
