@@ -38,9 +38,47 @@ final class Measurements {
 
   private final Set<String> singletons = new HashSet<>();
   private @Nullable Effect effect;
-  private long requests;
-  private long failures;
-  private long longestMillis;
+  private Period total = new Period(Long.MIN_VALUE);
+
+  /** The parts of the total: the end of a pause or cut begins a second one. */
+  private final List<Period> periods = new ArrayList<>(List.of(new Period(Long.MIN_VALUE)));
+
+  /** The requests that were sent in a time range. A fault's timeouts can arrive after its end. */
+  private final class Period {
+    final long from;
+    long until = Long.MAX_VALUE;
+    long requests;
+    long failures;
+    long longestMillis;
+
+    Period(long from) {
+      this.from = from;
+    }
+
+    boolean includes(long start) {
+      return start >= from && start < until;
+    }
+
+    void count(long start, boolean failed) {
+      if (includes(start)) {
+        requests++;
+        failures += failed ? 1 : 0;
+        longestMillis = Math.max(longestMillis, now() - start);
+      }
+    }
+
+    JsonObject toJson() {
+      long latest = now() - WAITING_MILLIS;
+      long waiting =
+          unanswered.values().stream()
+              .flatMap(List::stream)
+              .filter(start -> includes(start) && start <= latest)
+              .count();
+      return JsonObject.of(
+              "requests", requests, "failures", failures, "longestMillis", longestMillis)
+          .put("waiting", waiting);
+    }
+  }
 
   /** The effect of one action. Each time is in {@link #json} once it has been measured. */
   private static final class Effect {
@@ -52,6 +90,7 @@ final class Measurements {
     boolean awaitsDeparture;
     boolean awaitsSingleton;
     boolean keysDue;
+    boolean heals;
     @Nullable Long returningSince;
 
     Effect(String peer, long start, JsonObject json, Set<String> keys) {
@@ -80,19 +119,31 @@ final class Measurements {
     // Nothing can be measured about a failure that the others have already declared.
     begun.awaitsDeparture = running && !allSee(peer, state -> !state.present());
     begun.awaitsSingleton = singletons.size() == 1 && singletons.contains(peer);
+    begun.heals = action == Action.PAUSE || action == Action.CUT;
     effect = begun;
-    requests = 0;
-    failures = 0;
-    longestMillis = 0;
+    // The action also affects the requests in progress, except those of a fault that has ended.
+    total = new Period(lastPeriod().from);
+    periods.clear();
+    periods.add(new Period(total.from));
     intact(peer, false);
   }
 
   /** Notes that a peer starts, resumes or is reconnected now. */
   synchronized void returning(String peer) {
     if (effect != null && effect.peer.equals(peer)) {
-      effect.returningSince = now();
+      long now = now();
+      effect.returningSince = now;
+      effect.json.put("returnMillis", now - effect.start);
+      if (effect.heals) {
+        lastPeriod().until = now;
+        periods.add(new Period(now));
+      }
       checkViews();
     }
+  }
+
+  private Period lastPeriod() {
+    return periods.get(periods.size() - 1);
   }
 
   synchronized void intact(String peer, boolean value) {
@@ -175,13 +226,8 @@ final class Measurements {
     return unanswered.computeIfAbsent(caller, any -> new ArrayList<>());
   }
 
-  private long waiting() {
-    long latest = now() - WAITING_MILLIS;
-    return unanswered.values().stream().flatMap(List::stream).filter(at -> at <= latest).count();
-  }
-
   synchronized void answered(String caller, String key, String server, long start) {
-    if (!count(caller, start)) {
+    if (!count(caller, start, false)) {
       return;
     }
     servers.put(key, server);
@@ -194,17 +240,15 @@ final class Measurements {
   }
 
   synchronized void failed(String caller, long start) {
-    if (count(caller, start)) {
-      failures++;
-    }
+    count(caller, start, true);
   }
 
-  private boolean count(String caller, long start) {
+  private boolean count(String caller, long start, boolean failed) {
     boolean counts = start >= intact.getOrDefault(caller, Long.MAX_VALUE);
     if (counts) {
       unansweredOf(caller).remove(Long.valueOf(start));
-      requests++;
-      longestMillis = Math.max(longestMillis, now() - start);
+      total.count(start, failed);
+      periods.forEach(period -> period.count(start, failed));
     }
     return counts;
   }
@@ -235,8 +279,7 @@ final class Measurements {
   /** The requests since the last action, and that action's effect. */
   synchronized JsonObject toJson() {
     JsonObject json =
-        JsonObject.of("requests", requests, "failures", failures, "longestMillis", longestMillis)
-            .put("waiting", waiting());
+        total.toJson().put("periods", new JsonArray(periods.stream().map(Period::toJson).toList()));
     if (effect != null) {
       json.put(
           "effect",

@@ -91,6 +91,35 @@ class MeasurementsTest {
   }
 
   @Test
+  void aRequestCountsInThePeriodInWhichItWasSent() {
+    measurements.begin(Action.CUT, "a");
+    long duringCut = now;
+    List.of("b", "b", "b").forEach(measurements::sent);
+    measurements.failed("b", duringCut);
+    now += 15_000;
+    measurements.returning("a");
+    long afterCut = measurements.sent("b");
+    now += 5;
+    measurements.failed("b", duringCut);
+    measurements.answered("b", "one", "a", afterCut);
+    assertEquals(15_000, effect("returnMillis"));
+    assertEquals(List.of(2L, 1L), byPeriod("requests"));
+    assertEquals(List.of(2L, 0L), byPeriod("failures"));
+    assertEquals(List.of(1L, 0L), byPeriod("waiting"));
+    assertEquals(List.of(15_005L, 5L), byPeriod("longestMillis"));
+
+    measurements.begin(Action.CRASH, "c");
+    measurements.failed("b", duringCut);
+    assertEquals(List.of(0L), byPeriod("failures"));
+  }
+
+  private List<Long> byPeriod(String field) {
+    return measurements.toJson().getJsonArray("periods").stream()
+        .map(period -> ((JsonObject) period).getLong(field))
+        .toList();
+  }
+
+  @Test
   void withoutAWitnessNothingIsKnownToAll() {
     measurements.intact("b", false);
     measurements.intact("c", false);
