@@ -4,6 +4,7 @@ import { get } from "./feed.js";
 import { count, number } from "./figures.js";
 import { MemberLink } from "./links.js";
 import { Mark } from "./marks.js";
+import { prose } from "./prose.js";
 import { askSession, post, refusalOf } from "./session.js";
 
 /** @typedef {"crash" | "pause" | "cut" | "restart" | "add"} Action */
@@ -28,6 +29,7 @@ import { askSession, post, refusalOf } from "./session.js";
  * @property {number} elapsedMillis
  * @property {boolean} awaitsDeparture
  * @property {number} [goneMillis] until all other peers saw it as failed or left
+ * @property {number} [returnMillis] until it started, resumed or was reconnected
  * @property {number} [aliveMillis] from its return until all other peers saw it as alive
  * @property {number} keys
  * @property {number} [keysMillis]
@@ -36,26 +38,34 @@ import { askSession, post, refusalOf } from "./session.js";
  */
 
 /**
+ * The requests that were sent in a time range.
+ * @typedef {object} Period
+ * @property {number} requests
+ * @property {number} failures
+ * @property {number} waiting requests that have had no response for some time
+ * @property {number} longestMillis of the requests that have ended
+ */
+
+/** @typedef {{ millis: number, text: string, tone: string }} Step */
+
+/**
  * @typedef {object} Status
  * @property {Peer[]} peers
  * @property {boolean} canAdd
  * @property {{ text: string, peer?: string }} suggestion
- * @property {number} requests since the last action
- * @property {number} failures
- * @property {number} waiting requests that have had no response for some time
- * @property {number} longestMillis of the requests that have ended
+ * @property {Period[]} periods since the last action; the end of a pause or cut begins a second one
  * @property {Effect} [effect]
  */
 
 const REFRESH_MILLIS = 400;
 
-/** @type {Record<Action, { label: string, done: string, returned: string }>} */
+/** @type {Record<Action, { label: string, done: string, tone: string, during?: string, returned?: string }>} */
 const ACTIONS = {
-  crash: { label: "Crash", done: "crashed", returned: "" },
-  pause: { label: "Pause", done: "was paused", returned: "it resumed" },
-  cut: { label: "Cut off", done: "was cut off", returned: "it was reconnected" },
-  restart: { label: "Restart", done: "was restarted", returned: "its start" },
-  add: { label: "Add a peer", done: "was added", returned: "its start" },
+  crash: { label: "Crash", done: "crashed", tone: "failed" },
+  pause: { label: "Pause", done: "paused", tone: "suspect", during: "During the pause", returned: "Resumed" },
+  cut: { label: "Cut off", done: "cut off", tone: "suspect", during: "During the cut", returned: "Reconnected" },
+  restart: { label: "Restart", done: "restarted", tone: "leaving" },
+  add: { label: "Add a peer", done: "added", tone: "leaving" },
 };
 
 /** @type {Action[]} */
@@ -67,42 +77,68 @@ const TONES = { starting: "leaving", running: "alive", paused: "suspect", "cut o
 /** @param {number} millis */
 const duration = (millis) => millis < 1000 ? `${millis} ms` : `${(millis / 1000).toFixed(1)} s`;
 
-/** @param {number} millis */
-const Measured = (millis) => h("strong", duration(millis));
+/** @type {(millis: number | undefined, text: string, tone?: string) => Step[]} */
+const measured = (millis, text, tone = "left") => millis == null ? [] : [{ millis, text, tone }];
 
 /**
- * The measurements that are complete. They change rarely, so a screen reader can announce them.
+ * The completed steps of each period.
  * @param {Effect} effect
  */
-function results({ action, peer, goneMillis, aliveMillis, keys, keysMillis, singletonPeer, singletonMillis }) {
-  return [
-    [h("strong", peer), ` ${ACTIONS[action].done}. `],
-    goneMillis == null ? [] : [action === "restart" ? "Its leave was known to all after " : "Known to all after ", Measured(goneMillis), ". "],
-    keysMillis == null ? [] : [`Other peers served its ${count(keys, "cart")} within `, Measured(keysMillis), ". "],
-    singletonMillis == null ? [] : [`The singleton billing started on ${singletonPeer} after `, Measured(singletonMillis), ". "],
-    aliveMillis == null ? [] : ["Alive to all ", Measured(aliveMillis), ` after ${ACTIONS[action].returned}. `],
-  ].flat();
+function stepsOf({ action, peer, goneMillis, returnMillis, aliveMillis, keys, keysMillis, singletonPeer, singletonMillis }) {
+  const { done, tone, returned } = ACTIONS[action];
+  const steps = [
+    measured(0, `${peer} ${done}`, tone),
+    measured(goneMillis, action === "restart" ? "Leave known to all" : "Known to all"),
+    measured(keysMillis, `${count(keys, "cart")} moved`),
+    measured(singletonMillis, `billing on ${singletonPeer}`, "said"),
+    returned ? measured(returnMillis, returned, "leaving") : [],
+    returnMillis == null || aliveMillis == null ? [] : measured(returnMillis + aliveMillis, "Alive to all", "alive"),
+  ].flat().sort((a, b) => a.millis - b.millis);
+  const second = steps.findIndex(({ text }) => text === returned);
+  return second < 0 ? [steps] : [steps.slice(0, second), steps.slice(second)];
 }
+
+/**
+ * Steps are evenly spaced, because their distances range from milliseconds to seconds. Those after a return count from it.
+ * @param {Step[]} steps
+ * @param {number} [pendingMillis] for how long the departure has not been known to all
+ */
+const Timeline = (steps, pendingMillis) => h("ol", { class: "demo-timeline" }, [
+  ...steps.map(({ millis, text, tone }, i) => h("li", { key: text, class: `tone-${tone}` }, [
+    h("strong", i && steps[0].millis ? `+${duration(millis - steps[0].millis)}` : millis ? duration(millis) : "0 s"), " ", h("span", prose(text)), " ",
+  ])),
+  pendingMillis == null ? null : h("li", { key: "pending", class: "is-pending tone-left", "aria-live": "off" }, [
+    h("strong", duration(pendingMillis)), " ", h("span", "Not yet known to all"), " ",
+  ]),
+]);
 
 /**
  * While requests wait, the slowest completed one would understate the delay.
- * @param {Status} status
+ * @param {string} when
+ * @param {Period} period
  */
-function requestsText({ effect, requests, failures, waiting, longestMillis }) {
-  const delay = waiting ? `${number(waiting)} ${waiting === 1 ? "is" : "are"} waiting` : `the slowest took ${duration(longestMillis)}`;
-  return requests + waiting ? `${effect ? "Since then" : "So far"}, ${number(failures)} of ${count(requests + waiting, "cart request")} failed, and ${delay}. ` : "";
+function Requests(when, { requests, failures, waiting, longestMillis }) {
+  const delay = waiting ? `${number(waiting)} waiting` : `slowest ${duration(longestMillis)}`;
+  return h("span", { class: ["demo-requests", { "has-failures": failures > 0 }] },
+    requests + waiting ? prose(`${when}: ${number(failures)} of ${count(requests + waiting, "request")} failed, ${delay}. `) : []);
 }
 
-/** @param {Status} status */
-function Outcome(status) {
-  const { effect, peers, failures } = status;
+/**
+ * A screen reader announces the steps, but not the figures that keep changing.
+ * @param {Status} status
+ */
+function Outcome({ effect, peers, periods }) {
+  const steps = effect ? stepsOf(effect) : [];
   const witnesses = peers.some(({ name, state }) => name !== effect?.peer && state === "running");
-  return h("p", { class: "demo-outcome" }, [
-    h("span", { role: "status" }, effect ? results(effect) : []),
-    effect?.awaitsDeparture && witnesses ? `Not yet known to all after ${duration(effect.elapsedMillis)}. ` : null,
-    h("span", { class: ["demo-requests", { "has-failures": failures > 0 }] }, requestsText(status)),
-    effect ? h(MemberLink, { name: effect.peer, "aria-label": `See the evidence on ${effect.peer}` }, () => "See the evidence") : null,
-  ]);
+  const pendingMillis = effect?.awaitsDeparture && witnesses ? effect.elapsedMillis : undefined;
+  const first = (effect && ACTIONS[effect.action].during) ?? "So far";
+  return h("div", { class: "demo-outcome", "aria-live": "polite" }, periods.map((period, i) => h("div", { key: i, class: "demo-period" }, [
+    steps[i] ? Timeline(steps[i], i ? undefined : pendingMillis) : null,
+    h("p", { "aria-live": "off" }, [
+      Requests(i ? "Since then" : first, period),
+      effect && !i ? h(MemberLink, { name: effect.peer, "aria-label": `See the evidence on ${effect.peer}` }, () => "See the evidence") : null,
+    ]),
+  ])));
 }
 
 /**
@@ -201,7 +237,7 @@ const Controls = {
       const trouble = problem.value || (chosen.problem && `${chosen.name}: ${chosen.problem}`);
       return h("section", { class: "demo", "aria-label": "Demo controls" }, [
         h("div", { class: "demo-head" }, [
-          h("p", { class: "demo-suggestion" }, [h("strong", "Try it: "), refusal || suggestion.text]),
+          h("p", { class: "demo-suggestion" }, [h("strong", "Try it: "), prose(refusal || suggestion.text)]),
           h("div", { class: "demo-actions", role: "group", "aria-label": `Actions on ${chosen.name}` }, [
             ...OF_A_PEER.map((action) => Button(action, chosen.actions.includes(action))),
             Button("add", canAdd),

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** A viewer breaks the peers of {@code gossip demo} from its page. */
 @Timeout(300)
 class DemoPageIT extends InTheBrowser {
-  private static final String TIME = "[\\d.]+ m?s";
+  private static final String TIME = "\\+?[\\d.]+ m?s";
   private static final LocatorAssertions.ContainsTextOptions AFTER_A_FAULT =
       new LocatorAssertions.ContainsTextOptions().setTimeout(60_000);
 
@@ -51,6 +51,13 @@ class DemoPageIT extends InTheBrowser {
     assertThat(page.find(".demo-outcome")).containsText(Pattern.compile(pattern), AFTER_A_FAULT);
   }
 
+  /** The timeline is sorted by time, so these steps have no fixed order. */
+  private static void awaitTakeover(Dashboard page, String fault) {
+    for (String step : List.of("Known to all", "\\d+ carts moved", "billing on \\S+")) {
+      awaitOutcome(page, "^0 s " + fault + " .*" + TIME + " " + step);
+    }
+  }
+
   /** Asks the servers, and not the demo's own record. */
   private JsonObject locate(Dashboard page, Object key) {
     RequestOptions request =
@@ -73,10 +80,7 @@ class DemoPageIT extends InTheBrowser {
       assertFalse(keys.isEmpty());
 
       page.find("button", "Crash " + victim).click();
-      awaitOutcome(
-          page,
-          "%s crashed. Known to all after %s. Other peers served its \\d+ carts within %2$s. The singleton billing started on \\S+ after %2$s"
-              .formatted(victim, TIME));
+      awaitTakeover(page, victim + " crashed");
       assertThat(tile(page, victim).locator("i")).hasCount(0);
       assertThat(page.find(".demo-keys i")).hasCount(40);
       String successor = singletonPeer(page);
@@ -105,14 +109,14 @@ class DemoPageIT extends InTheBrowser {
 
       // Nothing else on this page asks what the viewer may do.
       page.at("?page=charts").find("button", "Restart").click();
-      awaitOutcome(page, victim + " was restarted. Alive to all " + TIME);
+      awaitOutcome(page, victim + " restarted " + TIME + " Alive to all");
       assertThat(tile(page, victim).locator("i")).not().hasCount(0);
 
       // The page outlasts the peer whose view it shows.
       String shown = page.at("").find("header .self").innerText();
       tile(page, shown).click();
       page.find("button", "Crash " + shown).click();
-      awaitOutcome(page, shown + " crashed. Known to all");
+      awaitOutcome(page, shown + " crashed .*Known to all");
       assertThat(page.find("header .self")).not().hasText(shown);
       assertThat(page.find("header .word")).hasText("live");
       assertThat(page.find(".events"))
@@ -124,7 +128,7 @@ class DemoPageIT extends InTheBrowser {
       String second = last.getAttribute("data-peer");
       last.click();
       page.find("button", "Crash " + second).click();
-      awaitOutcome(page, second + " crashed. Known to all");
+      awaitOutcome(page, second + " crashed .*Known to all");
       String selected = page.find(".demo-peer[aria-pressed=true]").getAttribute("data-peer");
       assertThat(page.find(".demo-suggestion")).containsText("Restart " + selected);
     }
@@ -138,18 +142,18 @@ class DemoPageIT extends InTheBrowser {
         String victim = singletonPeer(page);
         tile(page, victim).click();
         page.find(".demo-actions button", action).click();
-        awaitOutcome(page, "and \\d+ are waiting");
+        awaitOutcome(page, "\\d+ waiting");
+        awaitTakeover(page, victim + (action.equals("Pause") ? " paused" : " cut off"));
+        page.shots("demo-clustered");
         awaitOutcome(
             page,
-            victim
-                + " was "
-                + (action.equals("Pause") ? "paused" : "cut off")
-                + ". Known to all after .* served its .* singleton");
-        page.shots("demo-clustered");
-        awaitOutcome(page, "Alive to all " + TIME);
+            "During the (pause|cut): [1-9]\\d* of .* (Resumed|Reconnected) "
+                + TIME
+                + " Alive to all Since then: \\d+ of");
+        page.shots("demo-returned");
       }
       page.find("button", "Add a peer").click();
-      awaitOutcome(page, "shop-4 was added. Alive to all " + TIME);
+      awaitOutcome(page, "shop-4 added " + TIME + " Alive to all");
       assertThat(tile(page, "shop-4").locator("i")).not().hasCount(0);
       page.isAccessible();
     }
@@ -162,7 +166,7 @@ class DemoPageIT extends InTheBrowser {
       for (String victim : List.of("shop-2", "shop-3")) {
         tile(page, victim).click();
         page.find("button", "Crash " + victim).click();
-        awaitOutcome(page, victim + " crashed. Known to all");
+        awaitOutcome(page, victim + " crashed .*Known to all");
       }
       assertThat(page.find(".health")).containsText("calls on shop-1 fail", AFTER_A_FAULT);
       assertThat(page.find(".health"))
