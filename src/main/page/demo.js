@@ -65,7 +65,7 @@ const ACTIONS = {
   pause: { label: "Pause", done: "paused", tone: "suspect", during: "During the pause", returned: "Resumed" },
   cut: { label: "Cut off", done: "cut off", tone: "suspect", during: "During the cut", returned: "Reconnected" },
   restart: { label: "Restart", done: "restarted", tone: "leaving" },
-  add: { label: "Add a peer", done: "added", tone: "leaving" },
+  add: { label: "Add", done: "added", tone: "leaving" },
 };
 
 /** @type {Action[]} */
@@ -224,6 +224,9 @@ const Controls = {
       const chosen = peers.find(({ name }) => name === (choice.value || suggestion.peer || broken?.name)) ?? peers[0];
       const refusal = refusalOf({ forOwner: false });
 
+      /** @type {Partial<Record<Action, string>>} */
+      const objects = { crash: ` ${chosen.name}`, add: " a peer" };
+
       /** @type {(action: Action, possible: boolean) => Vue.Node} */
       const Button = (action, possible) => h("button", {
         key: action,
@@ -232,7 +235,7 @@ const Controls = {
         // A disabled button would lose the keyboard's focus.
         "aria-disabled": !possible || refusal !== "",
         onClick: () => possible && !refusal && run(action, chosen.name),
-      }, action === "crash" ? `Crash ${chosen.name}` : ACTIONS[action].label);
+      }, h("span", [ACTIONS[action].label, h("span", { class: "demo-object" }, objects[action])]));
 
       const trouble = problem.value || (chosen.problem && `${chosen.name}: ${chosen.problem}`);
       return h("section", { class: "demo", "aria-label": "Demo controls" }, [

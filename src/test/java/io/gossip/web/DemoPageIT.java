@@ -160,6 +160,21 @@ class DemoPageIT extends InTheBrowser {
   }
 
   @Test
+  void theControlsLeaveMostOfAPhoneToThePage() throws Exception {
+    try (Dashboard page = open()) {
+      page.page.setViewportSize(390, 844);
+      double idle = page.find(".demo").boundingBox().height;
+      assertTrue(idle < 200, idle + " px");
+      page.find(".demo-cut").click();
+      awaitOutcome(page, "Alive to all Since then");
+      double withTimeline = page.find(".demo").boundingBox().height;
+      assertTrue(withTimeline < 350, withTimeline + " px");
+      page.isAccessibleInEveryLayout();
+      page.shotsOfWindow("demo-timeline");
+    }
+  }
+
+  @Test
   void theOverviewExplainsALostQuorumByMemberNames() throws Exception {
     try (Dashboard page = open("--clustered", "--peers=3")) {
       assertThat(page.find(".is-tolerance")).containsText("1 more voter can fail", AFTER_A_FAULT);
