@@ -12,6 +12,8 @@ const RENEWAL_MILLIS = 3000; // a connection that is only renewed is back by the
 const REFRESH_MILLIS = 15_000;
 const PATIENCE_MILLIS = 35_000; // the server itself gives up after 30 s
 const HEALTH_GAP_MILLIS = 250; // between health requests during a burst of events
+const SETTLING_MILLIS = 10_000; // after a membership change
+const SETTLING_REFRESH_MILLIS = 1000;
 const REFRESHED_AT_MOST = 1000; // members
 const LEAST_WAIT_MILLIS = 1000;
 const LONGEST_WAIT_MILLIS = 10_000;
@@ -48,12 +50,14 @@ let startedAt = 0;
 let starts = 0;
 let assessing = false;
 let assessAgain = false;
+let changedAt = 0;
 let openedAt = 0;
 let caught = false; // all that was missed has come
 
 export function follow() {
   setInterval(watchSilence, 2000);
   setInterval(refresh, REFRESH_MILLIS);
+  setInterval(assessWhileSettling, SETTLING_REFRESH_MILLIS);
   document.addEventListener("visibilitychange", lookAgain);
   return start();
 }
@@ -134,6 +138,7 @@ function open() {
     if (!happened(JSON.parse(message.data))) {
       relist();
     }
+    changedAt = Date.now();
     assess();
   };
   stream.addEventListener("relist", relist);
@@ -243,6 +248,13 @@ export async function assess() {
     await new Promise((next) => { setTimeout(next, HEALTH_GAP_MILLIS); });
   }
   assessing = false;
+}
+
+/** No event announces the end of the findings that follow a membership change. */
+function assessWhileSettling() {
+  if (link.open && !document.hidden && signals.health?.findings?.length && Date.now() - changedAt < SETTLING_MILLIS) {
+    assess();
+  }
 }
 
 /** Nothing was asked for while nobody looked. */

@@ -18,6 +18,7 @@ import io.vertx.core.json.JsonObject;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -399,6 +400,18 @@ class PagesIT extends NineOnThePage {
         assertEquals(List.of(), look.page.evaluate(BESIDE), width + " " + address);
       }
     }
+  }
+
+  @Test
+  void findingsAreRefreshedEverySecondAfterAMembershipChange() {
+    assertThat(look.at("?page=events").find("header .word")).hasText("live");
+    changes("api-5", MemberEventType.FAILED, MemberState.DEAD, "", 0);
+    assertThat(look.find(".health-line")).containsText("failed");
+    AtomicInteger requests = new AtomicInteger();
+    look.page.onRequest(request -> requests.addAndGet(request.url().endsWith("/health") ? 1 : 0));
+    // The regular refresh accounts for two requests in this time.
+    look.page.waitForCondition(
+        () -> requests.get() >= 5, new Page.WaitForConditionOptions().setTimeout(9_000));
   }
 
   @Test
