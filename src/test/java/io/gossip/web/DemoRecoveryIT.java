@@ -52,7 +52,7 @@ class DemoRecoveryIT extends InTheBrowser {
 
   /** Says where the fault had an effect, as in "requests sent on web-1 fail: api-1 was cut off". */
   private static final Pattern AFFECTED =
-      Pattern.compile("(?i)\\b(sent|calls|ran|runs) on \\w+-\\d((, | and )\\w+-\\d)*");
+      Pattern.compile("(?i)\\b(sent|calls|ran|runs) on( both)? \\w+-\\d((, | and )\\w+-\\d)*");
 
   @TempDir private Path folder;
   private final Set<String> disturbed = new HashSet<>();
@@ -164,6 +164,7 @@ class DemoRecoveryIT extends InTheBrowser {
     screenshot(role + "-3-recovered");
     recovery.checkPageIsOk();
     recovery.checkLog();
+    recovery.checkExplained(action);
     recovery.found.forEach(
         (text, times) ->
             violations.add(
@@ -181,6 +182,8 @@ class DemoRecoveryIT extends InTheBrowser {
     final Map<String, LongSummaryStatistics> found = new LinkedHashMap<>();
     private final String victim;
     private final long returnedAt;
+    private final Set<String> titles = new HashSet<>();
+    private long lastFindingAt;
 
     Recovery(String victim, long returnedAt) {
       this.victim = victim;
@@ -194,6 +197,8 @@ class DemoRecoveryIT extends InTheBrowser {
     void watchUntil(long millis) {
       for (long at = elapsed(); at < millis; at = elapsed()) {
         for (Finding finding : Health.ofJson(get("health")).findings()) {
+          titles.add(finding.title());
+          lastFindingAt = at;
           String source = "finding " + finding.code();
           check(at, source, finding.title() + ". " + finding.text(), finding.members());
           if (at >= OK_WITHIN_MILLIS && finding.severity() != Severity.OK) {
@@ -205,6 +210,17 @@ class DemoRecoveryIT extends InTheBrowser {
         }
         page.page.waitForTimeout(SAMPLE_MILLIS);
       }
+    }
+
+    void checkExplained(String action) {
+      String expected =
+          victim
+              + (action.equals("cut") ? " was cut off" : " was paused")
+              + " for 1\\d s and is catching up";
+      if (titles.stream().noneMatch(title -> title.matches(expected))) {
+        note(elapsed(), "no finding says what happened: " + titles);
+      }
+      System.out.printf("%s of %s: last finding after %d ms%n", scenario, victim, lastFindingAt);
     }
 
     void checkPageIsOk() {
