@@ -124,7 +124,8 @@ public final class PeerProblems {
 
   /** The line that {@code gossip.stats} lists for a problem, without a final period. */
   public static String line(Problem problem) {
-    return problem.advice().isEmpty()
+    // Readers cannot separate the advice from a line that has no code.
+    return problem.advice().isEmpty() || problem.code().equals(OTHER)
         ? problem.text()
         : problem.text() + ". " + problem.advice().replaceFirst("\\.$", "");
   }
