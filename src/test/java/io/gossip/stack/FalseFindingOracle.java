@@ -19,6 +19,9 @@ final class FalseFindingOracle {
   /** Without further calls, a failure is reported for a minute. It may be a timeout. */
   private static final long AFTERMATH_MILLIS = 75_000;
 
+  /** Within this time, the others suspect an absent member. */
+  private static final long NOTICED_MILLIS = 5_000;
+
   private static final long STARTING_MILLIS = 45_000;
   private static final long CHECK_MILLIS = 1_000;
 
@@ -99,10 +102,14 @@ final class FalseFindingOracle {
     return process.active() && process.startedAt < process.now() - STARTING_MILLIS;
   }
 
-  /** After a pause or a short cut, members meet at once. After other faults, they retry slowly. */
+  /**
+   * Whether the fault is an absence after which the members meet at once. After other faults they
+   * retry slowly, or have not noticed any absence.
+   */
   private static boolean clean(Fault fault) {
-    return fault.kind == Kind.PAUSE
-        || (fault.kind == Kind.CUT && fault.millis() <= Faults.SHORT_CUT_MILLIS);
+    return fault.millis() >= NOTICED_MILLIS
+        && (fault.kind == Kind.PAUSE
+            || (fault.kind == Kind.CUT && fault.millis() <= Faults.SHORT_CUT_MILLIS));
   }
 
   private boolean separated(long millis) {
