@@ -59,6 +59,12 @@ public final class OwnAbsence {
     }
   }
 
+  /** Notes that all other members have left or were removed, so that none can return. */
+  public void alone() {
+    cutSince = NEVER;
+    contactAt = NEVER;
+  }
+
   /** Whether it receives nothing, or most members do not respond. */
   public boolean cutOff() {
     return cutSince != NEVER && (silent || minority);

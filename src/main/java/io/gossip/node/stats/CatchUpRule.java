@@ -109,6 +109,9 @@ final class CatchUpRule {
 
   /** Updates this member's standing, and returns whether it has returned since the last check. */
   boolean advance(long silentMillis) {
+    if (!present.accompanied() && silentSince.isEmpty()) {
+      standing.alone();
+    }
     standing.advance(silentMillis, present.accompanied(), suspectedSince);
     monitoring.cutOff(standing.cutOff());
     if (own != null

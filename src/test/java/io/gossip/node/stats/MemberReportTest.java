@@ -147,6 +147,20 @@ class MemberReportTest {
   }
 
   @Test
+  void aMemberIsNoLongerCutOffOnceTheOthersAreMarkedAsLeft() {
+    see(SampleMembers.plain("b", MemberState.ALIVE, 1));
+    reports.watchSilence(() -> now);
+    IntStream.range(0, 5).forEach(second -> check(second * 1_000L));
+    see(SampleMembers.plain("b", MemberState.DEAD, 1));
+    check(5_000);
+    assertThat(monitoring.cutOff()).isTrue();
+
+    see(SampleMembers.plain("b", MemberState.LEFT, 1));
+    check(6_000);
+    assertThat(monitoring.cutOff()).isFalse();
+  }
+
+  @Test
   void aFailedWriteIsRepeated() {
     own = List.of(problem("carts", true, "all fail"));
     writable = false;
