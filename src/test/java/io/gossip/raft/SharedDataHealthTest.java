@@ -80,7 +80,8 @@ class SharedDataHealthTest {
     assertEquals(
         "Start "
             + name(stopped)
-            + " with its data directory. Do not stop another voter until then.",
+            + " with its data directory. If it is already running, restore the network."
+            + " Do not stop another voter until then.",
         worst().advice());
 
     cluster.startOn(stopped.disk);

@@ -57,6 +57,10 @@ record VoterCheck(Host host, UnaryOperator<String> names) {
                       list(stopped),
                       stopped.size() == 1 ? "its data directory" : "their data directories")
               : "Restart " + list(stopped) + ", or add a node.");
+      advice.add(
+          "If "
+              + (stopped.size() == 1 ? "it is" : "they are")
+              + " already running, restore the network.");
     }
     if (view.voters().size() < status.intendedVoters()) {
       advice.add(
