@@ -1,6 +1,7 @@
 package io.gossip.health;
 
 import io.gossip.bus.HistoryNote;
+import io.gossip.member.PeerProblems;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -60,7 +61,9 @@ public final class FindingChanges {
           && old.members().equals(finding.members())) {
         continue;
       }
-      Change earlier = unconfirmed.get(finding.id());
+      // A catch-up rarely lasts for two results, and stands for an absence that did.
+      boolean returned = old == null && finding.code().equals(PeerProblems.CATCHING_UP);
+      Change earlier = returned ? new Change(finding, now) : unconfirmed.get(finding.id());
       if (earlier == null || earlier.finding().severity() != finding.severity()) {
         changes.put(finding.id(), new Change(finding, now));
       } else {

@@ -108,6 +108,12 @@ class DemoRecoveryIT extends InTheBrowser {
       }
       awaitHealthy();
       disturb(action, ordinaryMember(), "ordinary");
+      Locator history = page.at("?page=history").find("main");
+      assertThat(history).containsText("is catching up");
+      if (!clustered) {
+        assertThat(history).containsText(Pattern.compile("billing.? ran on both .*" + host));
+      }
+      screenshot("history");
     } finally {
       violations.forEach(System.out::println);
     }
