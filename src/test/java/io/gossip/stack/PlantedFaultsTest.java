@@ -194,7 +194,17 @@ class PlantedFaultsTest {
   @Test
   void failuresThatOutliveAReturn() throws Exception {
     plant("calls/CallSeries", "latestFailedStart < outdatedBefore", "false");
-    assertReports(Rule.NO_FALSE_FINDING, 0, run -> true);
+    plant("node/stats/CatchUpRule", "began <= absentSince(member)", "true");
+    assertReports(Scenario.EACH_NODE_RETURNS_FROM_A_CUT);
+  }
+
+  @Test
+  void aHealthyMemberThatClaimsToHaveBeenCutOff() throws Exception {
+    plant(
+        "node/stats/CatchUpRule",
+        "standing.contact();",
+        "begin(new Return(\"was cut off\", absence));");
+    assertReports(Scenario.EACH_NODE_RETURNS_FROM_A_CUT);
   }
 
   @Test

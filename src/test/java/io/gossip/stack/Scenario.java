@@ -284,6 +284,15 @@ enum Scenario {
           cluster.time.run(millis + 20_000);
         }
       }),
+  EACH_NODE_RETURNS_FROM_A_CUT(
+      Rule.NO_FALSE_FINDING,
+      Setup.ofDefaults(Backend.MEMORY, 3, false),
+      (accidents, cluster) -> {
+        for (Machine machine : cluster.machines) {
+          accidents.cut(List.of(machine), 15_000);
+          cluster.time.run(45_000);
+        }
+      }),
   NETWORK_WITHOUT_UDP(
       Rule.HEALTH_CLEARS,
       Setup.of(Backend.MEMORY, 5).asPods(0),
