@@ -347,15 +347,17 @@ final class Fencing {
 
   /**
    * With a quorum, the lease of a silent server runs out before its failure is detected. A failure
-   * from a time without a quorum proves nothing: the repair may have renewed the leases of both.
-   * Neither does that of a server that has returned too late to refute its suspicion.
+   * from a time without a quorum, or just after it, proves nothing: the repair may have renewed the
+   * leases of both. Neither does that of a server that has returned too late to refute its
+   * suspicion.
    */
   private boolean mayHaveLease(long now, Status server) {
     Peer peer = peers.find(server.session());
     return !roster.quorum()
         || (peer != null
             && peers.missing().contains(peer)
-            && (peer.missingSince <= resumedAt || peer.heardAt > now - LEASE_MILLIS));
+            && (peer.missingSince <= resumedAt + LEASE_MILLIS
+                || peer.heardAt > now - LEASE_MILLIS));
   }
 
   private void followApplication(long now, boolean interrupted) {

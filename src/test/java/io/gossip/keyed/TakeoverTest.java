@@ -283,6 +283,20 @@ class TakeoverTest {
   }
 
   @Test
+  void aServerThatFailsJustAfterTheQuorumHasReturnedKeepsItsLease() {
+    cluster.rosterHasQuorum = true;
+    form(EXCLUSIVE);
+    cluster.rosterAvailable = false;
+    List.of(a, b).forEach(other -> cluster.setLink(other, c, false));
+    cluster.run(Fencing.LEASE_MILLIS);
+    cluster.rosterAvailable = true;
+    cluster.run(1_000);
+    declareFailedByTheOthers();
+    assertEquals("pending", outcome(a, ofC.get(0), Fencing.LEASE_MILLIS - 100));
+    assertServedByTheMajority(ofC.get(0), 500);
+  }
+
+  @Test
   void aQuorumThatNeverStoppedTakesOverAtOnce() {
     cluster.rosterHasQuorum = true;
     form(EXCLUSIVE);
