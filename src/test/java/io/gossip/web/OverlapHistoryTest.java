@@ -44,7 +44,7 @@ class OverlapHistoryTest {
     awaitOwn(marker -> marker.phase() == Phase.RUNNING);
     gossip.join("api-1");
     publish(Phase.RUNNING, List.of(), List.of());
-    long ended = awaitOwn(marker -> marker.phase() == Phase.STANDBY).ended().orElseThrow();
+    long ended = awaitOwn(marker -> marker.evidence().ended().isPresent()).ended().orElseThrow();
 
     publish(Phase.RUNNING, List.of(new Outlived(FakeGossip.SELF, ended, 600_000)), List.of());
 
