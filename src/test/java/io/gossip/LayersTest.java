@@ -54,10 +54,11 @@ class LayersTest {
           health: vertx bus member
           web: vertx client health bus singleton member
           config: vertx node storage bus member
+          composition: vertx node storage web bus
           integration: vertx client bus member
-          integration.cluster: vertx config node storage web bus raft singleton keyed calls member
+          integration.cluster: vertx composition config node storage web bus raft singleton keyed calls member
           bench: vertx integration.cluster node client bus member
-          cli: vertx bench integration.cluster config node storage web health client remote sim bus member
+          cli: vertx bench integration.cluster composition config node storage web health client remote sim bus member
           """);
 
   /** Each part of a layer may use only those after it. See partOf for TOP and BASE. */

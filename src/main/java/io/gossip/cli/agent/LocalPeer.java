@@ -1,29 +1,22 @@
 package io.gossip.cli.agent;
 
 import io.gossip.cli.common.Tty;
+import io.gossip.composition.Composition;
 import io.gossip.member.HostAndPort;
 import io.gossip.member.MemberAddress;
 import io.gossip.node.GossipVerticle;
-import io.gossip.storage.StorageVerticle;
 import io.gossip.web.WebOptions;
-import io.gossip.web.WebVerticle;
-import io.vertx.core.Deployable;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
-import java.util.ArrayDeque;
-import java.util.Deque;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /** The verticles of one peer, started and stopped in an order that loses nothing. */
 public final class LocalPeer {
-  private static final Future<String> NOTHING = Future.succeededFuture("");
 
   private final Vertx vertx;
   private final AgentSettings settings;
   private final GossipVerticle gossip;
-  private final Optional<WebVerticle> web;
-  private final Deque<String> deployed = new ArrayDeque<>();
+  private final Composition parts;
   private QueryScripts scripts;
   private volatile Future<Void> started = Future.succeededFuture();
 
@@ -31,32 +24,18 @@ public final class LocalPeer {
     this.vertx = vertx;
     this.settings = settings;
     this.gossip = new GossipVerticle(settings.gossip());
-    this.web = settings.web().map(at -> new WebVerticle(webOptions(at)));
+    this.parts =
+        new Composition(vertx, settings.gossip().getAddress())
+            .store(settings.db().isPresent() ? settings.storage() : null)
+            .peer(gossip)
+            .dashboard(settings.web().map(this::webOptions).orElse(null))
+            .dashboardFirst();
   }
 
-  /**
-   * Store and dashboard at once, then the peer, as it asks the store for its name. What started
-   * before a failure is stopped.
-   */
+  /** If a part fails to start, the others are stopped. */
   public Future<Void> start() {
-    Future<String> stored = settings.db().isPresent() ? deploy(storage()) : NOTHING;
-    Future<String> shown = web.isPresent() ? deploy(web.get()) : NOTHING;
-    started = started(stored, shown);
+    started = parts.start().onSuccess(done -> answerQueries());
     return started;
-  }
-
-  private Future<Void> started(Future<String> stored, Future<String> shown) {
-    return Future.join(stored, shown)
-        .onComplete(
-            done ->
-                Stream.of(stored, shown)
-                    .filter(one -> one.succeeded() && !one.result().isEmpty())
-                    .forEach(one -> deployed.add(one.result())))
-        .compose(done -> deploy(gossip))
-        .onSuccess(deployed::add)
-        .onSuccess(done -> answerQueries())
-        .<Void>mapEmpty()
-        .recover(problem -> undeploy().transform(stopped -> Future.failedFuture(problem)));
   }
 
   /**
@@ -71,10 +50,7 @@ public final class LocalPeer {
     if (scripts != null) {
       scripts.close();
     }
-    String last = deployed.pollLast();
-    return last == null
-        ? Future.succeededFuture()
-        : vertx.undeploy(last).transform(undeployed -> undeploy());
+    return parts.stop();
   }
 
   public String name() {
@@ -91,7 +67,7 @@ public final class LocalPeer {
    * a journal has other readers.
    */
   public Optional<String> dashboard() {
-    return web.map(page -> Tty.interactive() ? page.ownerUrl() : page.url());
+    return parts.webVerticle().map(page -> Tty.interactive() ? page.ownerUrl() : page.url());
   }
 
   private void answerQueries() {
@@ -103,18 +79,7 @@ public final class LocalPeer {
     }
   }
 
-  private Future<String> deploy(Deployable verticle) {
-    return vertx.deployVerticle(verticle);
-  }
-
-  private StorageVerticle storage() {
-    return new StorageVerticle(settings.storage());
-  }
-
   private WebOptions webOptions(HostAndPort at) {
-    return new WebOptions(settings.access())
-        .setHost(at.host())
-        .setPort(at.port())
-        .setAddress(settings.gossip().getAddress());
+    return new WebOptions(settings.access()).setHost(at.host()).setPort(at.port());
   }
 }

@@ -1,11 +1,10 @@
 package io.gossip.cli.demo;
 
 import io.gossip.cli.common.SmallVertx;
+import io.gossip.composition.Composition;
 import io.gossip.node.GossipOptions;
 import io.gossip.node.GossipVerticle;
 import io.gossip.storage.StorageOptions;
-import io.gossip.storage.StorageVerticle;
-import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.nio.file.Path;
 import java.util.List;
@@ -40,22 +39,11 @@ final class DemoPeers implements PeerKind {
     Vertx vertx = Vertx.builder().with(SmallVertx.options(1)).withTransport(machine).build();
     String file = folder.resolve(options.getName() + ".db").toString();
     GossipVerticle peer = new GossipVerticle(options.setProfile(PROFILE));
-    Future<String> store =
-        vertx.deployVerticle(new StorageVerticle(new StorageOptions().setFile(file)));
-    String id =
-        store
-            .compose(stored -> vertx.deployVerticle(peer))
-            .onFailure(cause -> vertx.close())
-            .await(START_SECONDS, TimeUnit.SECONDS);
-    // The peer is undeployed first, so that the store records its leave. The result has no context,
-    // because all contexts end with the Vert.x instance.
-    return new Run(
-        machine,
-        vertx,
-        peer.node(),
-        () ->
-            Future.future(
-                done -> vertx.undeploy(id).onComplete(left -> vertx.close().onComplete(done))),
-        () -> vertx.undeploy(store.result()));
+    Composition parts =
+        new Composition(vertx, options.getAddress())
+            .store(new StorageOptions().setFile(file))
+            .peer(peer);
+    parts.start().onFailure(cause -> vertx.close()).await(START_SECONDS, TimeUnit.SECONDS);
+    return new Run(machine, vertx, peer.node(), vertx::close, parts::closeStore);
   }
 }

@@ -5,6 +5,7 @@ import io.gossip.bus.internal.LocalMember;
 import io.gossip.bus.internal.Monitoring;
 import io.gossip.bus.internal.Shutdown.PeerSteps;
 import io.gossip.bus.internal.Shutdown.Reason;
+import io.gossip.composition.Composition;
 import io.gossip.integration.cluster.calls.ObservedCalls;
 import io.gossip.integration.cluster.eventbus.BusProbe;
 import io.gossip.integration.cluster.eventbus.BusTls;
@@ -17,12 +18,9 @@ import io.gossip.integration.cluster.replicated.RaftHost;
 import io.gossip.isolation.Workers;
 import io.gossip.node.GossipNode;
 import io.gossip.node.process.ProcessWatch;
-import io.gossip.web.WebOptions;
-import io.gossip.web.WebVerticle;
 import io.vertx.core.Completable;
 import io.vertx.core.Context;
 import io.vertx.core.Deployable;
-import io.vertx.core.DeploymentOptions;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.VerticleBase;
@@ -439,14 +437,10 @@ public final class GossipClusterManager implements ClusterManager {
   }
 
   private static void deployDashboard(Vertx vertx, InnerPeer peer) {
-    WebOptions web = peer.options().getWeb();
-    if (web != null) {
-      vertx
-          .deployVerticle(
-              () -> new WebVerticle(new WebOptions(web).setAddress(peer.addresses().prefix())),
-              new DeploymentOptions())
-          .onFailure(cause -> startFailed(vertx, "Cannot start the dashboard (option web)", cause));
-    }
+    new Composition(vertx, peer.addresses().prefix())
+        .dashboard(peer.options().getWeb())
+        .start()
+        .onFailure(cause -> startFailed(vertx, "Cannot start the dashboard (option web)", cause));
   }
 
   @Override

@@ -5,6 +5,7 @@ import io.gossip.bus.RecoverRequest;
 import io.gossip.bus.Recovery;
 import io.gossip.bus.VertxNode;
 import io.gossip.bus.internal.LocalMember;
+import io.gossip.composition.Composition;
 import io.gossip.integration.cluster.GossipClusterOptions;
 import io.gossip.isolation.PrivateVertx;
 import io.gossip.member.Bytes;
@@ -16,7 +17,6 @@ import io.gossip.node.GossipOptions;
 import io.gossip.node.GossipVerticle;
 import io.gossip.node.NodeListener;
 import io.gossip.node.SharedDataAdmin;
-import io.gossip.storage.StorageOptions;
 import io.gossip.storage.StorageVerticle;
 import io.vertx.core.Context;
 import io.vertx.core.Deployable;
@@ -78,17 +78,11 @@ public final class InnerPeer {
 
   /** Starts the peer and waits until it has caught up with the cluster. */
   public Future<Void> start(List<Deployable> before) {
-    StorageOptions storage = options.getStorage();
-    Future<String> deployed =
-        storage == null
-            ? Future.succeededFuture()
-            : vertx.deployVerticle(
-                new StorageVerticle(new StorageOptions(storage).setAddress(addresses().prefix())));
-    for (Deployable each : before) {
-      deployed = deployed.compose(done -> vertx.deployVerticle(each, deployment(each, before)));
-    }
-    return deployed
-        .compose(done -> vertx.deployVerticle(peer))
+    Composition parts =
+        new Composition(vertx, addresses().prefix()).store(options.getStorage()).peer(peer);
+    before.forEach(each -> parts.beforePeer(each, deployment(each, before)));
+    return parts
+        .start()
         .compose(done -> joined())
         .onSuccess(
             done -> {

@@ -1,0 +1,180 @@
+package io.gossip.composition;
+
+import io.gossip.bus.internal.Contexts;
+import io.gossip.node.GossipVerticle;
+import io.gossip.storage.StorageOptions;
+import io.gossip.storage.StorageVerticle;
+import io.gossip.web.WebOptions;
+import io.gossip.web.WebVerticle;
+import io.vertx.core.Context;
+import io.vertx.core.Deployable;
+import io.vertx.core.DeploymentOptions;
+import io.vertx.core.Future;
+import io.vertx.core.Vertx;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Deploys the store, the peer and the dashboard of one member in this order, and undeploys them in
+ * reverse, even if Vert.x closes. The peer reads its name from the store, and the store must record
+ * its leave. Each part is optional. Add the parts and start once, outside any verticle.
+ */
+public final class Composition {
+  /** One verticle that never stops must not prevent the leave or the store's last write. */
+  private static final long MAX_WAIT_SECONDS = 10;
+
+  private final Vertx vertx;
+  private final String address;
+  private final List<Supplier<Future<String>>> beforePeer = new ArrayList<>();
+  private final List<Context> contexts = new CopyOnWriteArrayList<>();
+  private @Nullable StorageVerticle store;
+  private @Nullable GossipVerticle peer;
+  private @Nullable WebVerticle dashboard;
+  private boolean dashboardFirst;
+  private Supplier<Future<?>> users = Future::succeededFuture;
+  private volatile Future<Void> started = Future.succeededFuture();
+
+  /** All parts use the peer's event bus address, whatever their own options say. */
+  public Composition(Vertx vertx, String address) {
+    this.vertx = vertx;
+    this.address = address;
+  }
+
+  public Composition store(@Nullable StorageOptions options) {
+    store =
+        options == null
+            ? null
+            : new StorageVerticle(new StorageOptions(options).setAddress(address));
+    return this;
+  }
+
+  /** Adds a verticle between the store and the peer. */
+  public Composition beforePeer(Deployable verticle, DeploymentOptions options) {
+    beforePeer.add(() -> vertx.deployVerticle(new Part(verticle), options));
+    return this;
+  }
+
+  public Composition peer(GossipVerticle verticle) {
+    peer = verticle;
+    return this;
+  }
+
+  public Composition dashboard(@Nullable WebOptions options) {
+    dashboard =
+        options == null ? null : new WebVerticle(new WebOptions(options).setAddress(address));
+    return this;
+  }
+
+  /**
+   * Starts the dashboard together with the store. A process that has no other HTTP server must
+   * answer its liveness check while a slow store opens.
+   */
+  public Composition dashboardFirst() {
+    dashboardFirst = true;
+    return this;
+  }
+
+  /** Makes a closing Vert.x wait for the users of the member. The caller limits that wait. */
+  public Composition closeAfter(Supplier<Future<?>> usersEnded) {
+    users = usersEnded;
+    return this;
+  }
+
+  public Optional<WebVerticle> webVerticle() {
+    return Optional.ofNullable(dashboard);
+  }
+
+  /** If a part fails to start, the result fails once the other parts have stopped. */
+  public Future<Void> start() {
+    Future<?> deployed = Future.join(deploy(store), deploy(dashboardFirst ? dashboard : null));
+    for (Supplier<Future<String>> part : beforePeer) {
+      deployed = deployed.compose(previous -> part.get());
+    }
+    started =
+        deployed
+            .compose(previous -> deploy(peer))
+            .compose(previous -> deploy(dashboardFirst ? null : dashboard))
+            .recover(cause -> undeployAll().transform(ended -> Future.failedFuture(cause)));
+    return started;
+  }
+
+  /** Waits for a start in progress, and then stops all parts. May be called again. */
+  public Future<Void> stop() {
+    return started.transform(ended -> undeployAll());
+  }
+
+  /** Stops only the store, as a crash would. Stopping the peer would wait for its services. */
+  public Future<Void> closeStore() {
+    return store == null ? Future.succeededFuture() : vertx.undeploy(store.deploymentID());
+  }
+
+  private Future<Void> deploy(@Nullable Deployable verticle) {
+    return verticle == null
+        ? Future.succeededFuture()
+        : vertx.deployVerticle(new Part(verticle)).mapEmpty();
+  }
+
+  private Future<Void> undeployAll() {
+    Future<Void> ended = Future.succeededFuture();
+    for (int i = contexts.size() - 1; i >= 0; i--) {
+      Context part = contexts.get(i);
+      ended = ended.transform(previous -> undeploy(part));
+    }
+    return ended.otherwiseEmpty();
+  }
+
+  /** A closing Vert.x undeploys each part itself, and logs an error if it is not the first to. */
+  private Future<Void> undeploy(Context part) {
+    return Contexts.closing(vertx) || Contexts.ended(part)
+        ? Future.succeededFuture()
+        : vertx.undeploy(part.deploymentID());
+  }
+
+  /** A closing Vert.x stops all its verticles at once, so each part waits for the later ones. */
+  private final class Part implements Deployable {
+    private final Deployable verticle;
+
+    Part(Deployable verticle) {
+      this.verticle = verticle;
+    }
+
+    @Override
+    public Future<?> deploy(Context context) throws Exception {
+      if (Contexts.closing(vertx)) {
+        // Vert.x may already have listed the verticles that it will stop.
+        throw new IllegalStateException("Vert.x was closed while the member started");
+      }
+      contexts.add(context);
+      return verticle.deploy(context);
+    }
+
+    @Override
+    public Future<?> undeploy(Context context) {
+      return Contexts.closing(vertx)
+          ? Contexts.after(context, users.get())
+              .compose(unused -> laterPartsEnded(context))
+              .transform(ended -> stopVerticle(context))
+          : stopVerticle(context);
+    }
+
+    private Future<Void> laterPartsEnded(Context context) {
+      List<Future<Void>> later =
+          contexts.stream().skip(contexts.indexOf(context) + 1L).map(Contexts::undeployed).toList();
+      return Contexts.after(context, Future.join(later))
+          .timeout(MAX_WAIT_SECONDS, TimeUnit.SECONDS);
+    }
+
+    private Future<?> stopVerticle(Context context) {
+      try {
+        return verticle.undeploy(context);
+      } catch (Exception e) {
+        return Future.failedFuture(e);
+      }
+    }
+  }
+}
