@@ -69,7 +69,7 @@ class LayersTest {
           bus: TOP internal
           node: TOP tracking transport stats process
           storage: TOP sqlite file store
-          integration.cluster: TOP replicated postgres eventbus encoding calls BASE
+          integration.cluster: TOP config replicated postgres eventbus encoding calls BASE
           raft: TOP rules client leader engine store message data model
           web: TOP auth tls BASE metrics api http
           """);

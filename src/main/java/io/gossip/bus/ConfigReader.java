@@ -135,7 +135,8 @@ public final class ConfigReader {
     }
   }
 
-  private static JsonObject withoutComments(JsonObject document) {
+  /** Removes the fields that a file may use for comments, and returns the same object. */
+  public static JsonObject withoutComments(JsonObject document) {
     document.remove(SCHEMA);
     removeComments(document);
     return document;

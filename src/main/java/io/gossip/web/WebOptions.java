@@ -148,6 +148,15 @@ public final class WebOptions {
     return reading;
   }
 
+  /**
+   * Whether {@code actions} was set, even if to its default.
+   *
+   * @hidden
+   */
+  public boolean actionsChosen() {
+    return actionsChosen;
+  }
+
   /** Whether a mounted dashboard would trust local addresses only because of a default value. */
   boolean trustsAddressesByDefault() {
     return switch (actions) {

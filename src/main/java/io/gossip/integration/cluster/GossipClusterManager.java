@@ -7,6 +7,9 @@ import io.gossip.bus.internal.Shutdown.PeerSteps;
 import io.gossip.bus.internal.Shutdown.Reason;
 import io.gossip.composition.Composition;
 import io.gossip.integration.cluster.calls.ObservedCalls;
+import io.gossip.integration.cluster.config.ClusterVariables;
+import io.gossip.integration.cluster.config.ConfigFile;
+import io.gossip.integration.cluster.config.Configuration;
 import io.gossip.integration.cluster.eventbus.BusProbe;
 import io.gossip.integration.cluster.eventbus.BusTls;
 import io.gossip.integration.cluster.eventbus.ContextualNodeListener;
@@ -43,6 +46,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -71,7 +75,7 @@ public final class GossipClusterManager implements ClusterManager {
   /** The limit for a custom agreement to leave, and the margin on top of {@code handoverMillis}. */
   private static final long HAND_OVER_MILLIS = 3_000;
 
-  private final @Nullable GossipClusterOptions given;
+  private final Supplier<Configuration> configuration;
   private final List<Deployable> before = new ArrayList<>();
   private final LocalMember member = new LocalMember();
   private final Monitoring monitoring = member.monitoring();
@@ -91,12 +95,18 @@ public final class GossipClusterManager implements ClusterManager {
    * defaults if there is no such file. The {@code GOSSIP_*} environment variables override both.
    */
   public GossipClusterManager() {
-    given = null;
+    configuration = () -> ConfigFile.read(System.getenv());
   }
 
   /** Uses a copy of the given options, and ignores the environment. */
   public GossipClusterManager(GossipClusterOptions options) {
-    given = new GossipClusterOptions(options);
+    GossipClusterOptions copy = new GossipClusterOptions(options);
+    configuration =
+        () -> {
+          ClusterVariables.warnIfIgnored(
+              copy, System.getenv(), "new GossipClusterManager() without arguments");
+          return Configuration.of(copy);
+        };
   }
 
   /**
@@ -278,8 +288,8 @@ public final class GossipClusterManager implements ClusterManager {
   public void join(Completable<Void> done) {
     RegistrationListener updated = Objects.requireNonNull(selector, "registrationListener");
     Future.succeededFuture()
-        .map(start -> options())
-        .compose(options -> join(options, updated))
+        .map(start -> configuration.get())
+        .compose(settings -> join(settings, updated))
         .map(
             joined -> {
               node = joined;
@@ -300,18 +310,11 @@ public final class GossipClusterManager implements ClusterManager {
         .onComplete(done);
   }
 
-  private Future<ClusterNode> join(GossipClusterOptions options, RegistrationListener updated) {
-    member.registerIn(
-        Objects.requireNonNull(application, "init"), options.getGossip().getAddress());
-    return ClusterNode.join(options, before, updated, member, peerTransport);
-  }
-
-  private GossipClusterOptions options() {
-    if (given == null) {
-      return ConfigFile.read(System.getenv());
-    }
-    ClusterVariables.warnIfIgnored(given, System.getenv());
-    return given;
+  private Future<ClusterNode> join(Configuration configuration, RegistrationListener updated) {
+    Vertx vertx = Objects.requireNonNull(application, "init");
+    member.registerIn(vertx, configuration.address());
+    configuration.registerForManager(vertx);
+    return ClusterNode.join(configuration.options(), before, updated, member, peerTransport);
   }
 
   private Future<Void> reportProblems(ClusterNode joined) {

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 
 import io.gossip.config.Logged;
 import io.gossip.config.Variable;
+import io.gossip.integration.cluster.config.ClusterVariables;
+import io.gossip.integration.cluster.config.ConfigFile;
 import io.gossip.node.GossipOptions;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
@@ -161,7 +163,8 @@ class ClusterVariablesTest {
   void warnsOnlyIfVariablesContradictOptionsFromCode() {
     GossipClusterOptions options =
         new GossipClusterOptions().setGossip(new GossipOptions().setName("a"));
-    Runnable start = () -> ClusterVariables.warnIfIgnored(options, environment);
+    Runnable start =
+        () -> ClusterVariables.warnIfIgnored(options, environment, "new GossipClusterManager()");
     environment.put("GOSSIP_NAME", "a");
     assertThat(Logged.during(start)).doesNotContain("GOSSIP_NAME");
     environment.put("GOSSIP_NAME", "b");
@@ -191,7 +194,7 @@ class ClusterVariablesTest {
     try {
       Path file = Files.writeString(folder.resolve("cluster.yaml"), text);
       System.setProperty(ConfigFile.PROPERTY, file.toString());
-      return ConfigFile.read(environment);
+      return ConfigFile.read(environment).options();
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     } finally {

@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gossip.bus.TextFile;
+import io.gossip.integration.cluster.config.ConfigFile;
 import io.gossip.node.GossipOptions;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -200,7 +201,7 @@ class ConfigFileTest {
     Path file = Files.writeString(folder.resolve("config"), text);
     System.setProperty(ConfigFile.PROPERTY, file.toString());
     try {
-      assertEquals(5, ConfigFile.read(Map.of()).getVoters());
+      assertEquals(5, ConfigFile.read(Map.of()).options().getVoters());
     } finally {
       System.clearProperty(ConfigFile.PROPERTY);
     }
@@ -218,7 +219,7 @@ class ConfigFileTest {
     try (URLClassLoader application = new URLClassLoader(new URL[] {folder.toUri().toURL()})) {
       thread.setContextClassLoader(application);
       assertTrue(ConfigFile.exists());
-      return ConfigFile.read(Map.of());
+      return ConfigFile.read(Map.of()).options();
     } finally {
       thread.setContextClassLoader(previous);
     }

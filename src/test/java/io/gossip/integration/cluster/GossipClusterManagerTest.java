@@ -13,6 +13,7 @@ import io.gossip.bus.LocalBus;
 import io.gossip.bus.QueryRequest;
 import io.gossip.bus.Schemas;
 import io.gossip.client.GossipClient;
+import io.gossip.integration.cluster.config.ConfigFile;
 import io.gossip.member.Bytes;
 import io.gossip.node.GossipNode;
 import io.gossip.node.GossipOptions;

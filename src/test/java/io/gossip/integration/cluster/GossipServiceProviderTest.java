@@ -3,6 +3,7 @@ package io.gossip.integration.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossip.config.Logged;
+import io.gossip.integration.cluster.config.ConfigFile;
 import io.vertx.core.internal.VertxBootstrap;
 import io.vertx.core.spi.VertxServiceProvider;
 import io.vertx.test.fakecluster.FakeClusterManager;

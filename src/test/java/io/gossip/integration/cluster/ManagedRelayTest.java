@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.gossip.OnNewestVertx;
 import io.gossip.Slow;
 import io.gossip.client.GossipClient;
+import io.gossip.integration.cluster.config.ConfigFile;
 import io.gossip.interop.LoopbackPorts;
 import io.gossip.node.GossipVerticle;
 import io.gossip.node.Waiting;

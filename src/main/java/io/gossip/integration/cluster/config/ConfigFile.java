@@ -1,8 +1,9 @@
-package io.gossip.integration.cluster;
+package io.gossip.integration.cluster.config;
 
 import io.gossip.bus.ConfigReader;
 import io.gossip.config.Expansion;
 import io.gossip.config.MissingKey;
+import io.gossip.integration.cluster.GossipClusterOptions;
 import io.vertx.core.json.JsonObject;
 import java.net.URL;
 import java.nio.file.Path;
@@ -14,24 +15,25 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
 
 /**
- * Options for a manager that the application does not construct: the file named by the system
- * property {@value #PROPERTY}, or else the first of {@link #RESOURCES} on the class path. Without a
- * file the manager does not register itself, so it never displaces another cluster manager.
+ * Options that the application does not pass in code: the file named by the system property {@value
+ * #PROPERTY}, or else the first of {@link #RESOURCES} on the class path. Without a file the manager
+ * does not register itself, so it never displaces another cluster manager.
  */
-final class ConfigFile {
-  static final String PROPERTY = "vertx.gossip.config";
+public final class ConfigFile {
+  public static final String PROPERTY = "vertx.gossip.config";
 
+  private static final String NO_FILE = "the defaults";
   private static final List<String> RESOURCES =
       List.of("vertx-gossip.json", "vertx-gossip.yaml", "vertx-gossip.yml");
 
   private ConfigFile() {}
 
-  static boolean exists() {
+  public static boolean exists() {
     return System.getProperty(PROPERTY) != null || !resources().isEmpty();
   }
 
   /** Returns the path or URL of the file, which must {@linkplain #exists exist}. */
-  static String location() {
+  public static String location() {
     String file = System.getProperty(PROPERTY);
     return file != null ? file : resources().get(0).toString();
   }
@@ -42,7 +44,7 @@ final class ConfigFile {
    *
    * @throws IllegalArgumentException with the file or variable, and the cause
    */
-  static GossipClusterOptions read(Map<String, String> environment) {
+  public static Configuration read(Map<String, String> environment) {
     ConfigReader reader = ConfigReader.of(GossipClusterOptions.class);
     String file = System.getProperty(PROPERTY);
     if (file != null) {
@@ -50,17 +52,23 @@ final class ConfigFile {
     }
     List<URL> found = resources();
     if (found.isEmpty()) {
-      return options("the defaults", new JsonObject(), environment);
+      return options(NO_FILE, new JsonObject(), environment);
     }
     URL used = found.get(0);
     for (URL ignored : found.subList(1, found.size())) {
-      LoggerFactory.getLogger(ConfigFile.class)
+      LoggerFactory.getLogger("io.gossip.integration.cluster.ConfigFile")
           .warn("Ignoring {} because {} takes precedence; remove one of them", ignored, used);
     }
     return options(used.toString(), reader.read(used), environment);
   }
 
-  private static GossipClusterOptions options(
+  /** Like {@link #read(Map)}, for JSON that takes the place of the file. */
+  public static Configuration read(JsonObject json, Map<String, String> environment) {
+    return options(
+        "the JSON configuration", ConfigReader.withoutComments(json.copy()), environment);
+  }
+
+  private static Configuration options(
       String file, JsonObject written, Map<String, String> environment) {
     ClusterVariables.warnIfMisnamed(written, environment);
     JsonObject json =
@@ -74,7 +82,16 @@ final class ConfigFile {
     }
     GossipClusterOptions options = ClusterVariables.apply(fromFile, environment);
     MissingKey.warnIfEmpty(json, environment, options.getGossip());
-    return options;
+    List<String> managerOnly =
+        json.fieldNames().stream()
+            .filter(
+                field -> !Configuration.SECTIONS.contains(field) && json.getValue(field) != null)
+            .toList();
+    return new Configuration(
+        options,
+        managerOnly,
+        () -> ClusterVariables.access(fromFile, environment),
+        !file.equals(NO_FILE) || !ClusterVariables.present(environment).isEmpty());
   }
 
   private static List<URL> resources() {

@@ -1,4 +1,4 @@
-package io.gossip.integration.cluster;
+package io.gossip.integration.cluster.config;
 
 import io.gossip.bus.OptionRule;
 import io.gossip.config.DataPaths;
@@ -6,6 +6,7 @@ import io.gossip.config.MisnamedVariables;
 import io.gossip.config.Replacement;
 import io.gossip.config.SettingText;
 import io.gossip.config.Variable;
+import io.gossip.integration.cluster.GossipClusterOptions;
 import io.gossip.member.HostAndPort;
 import io.gossip.node.GossipOptions;
 import io.gossip.storage.StorageOptions;
@@ -29,8 +30,9 @@ import org.slf4j.LoggerFactory;
  * <p>A JSON variable replaces only the fields that it names. The manager's {@code gossip} section
  * also holds the seeds and the key, which a tuning variable must not remove.
  */
-final class ClusterVariables {
-  private static final Logger LOG = LoggerFactory.getLogger(ClusterVariables.class);
+public final class ClusterVariables {
+  private static final Logger LOG =
+      LoggerFactory.getLogger("io.gossip.integration.cluster.ClusterVariables");
 
   private final GossipClusterOptions options;
   private final Map<String, String> environment;
@@ -70,18 +72,34 @@ final class ClusterVariables {
     MisnamedVariables.warnings(environment, file, fileOnly).forEach(LOG::warn);
   }
 
-  /** Warns if the variables contradict options that were set in code, which take precedence. */
-  static void warnIfIgnored(GossipClusterOptions options, Map<String, String> environment) {
-    List<String> set =
-        Arrays.stream(Variable.values())
-            .filter(variable -> variable.isSet(environment))
-            .map(Variable::variable)
-            .toList();
+  /** Returns the dashboard's options with the variables applied, whether or not it has a port. */
+  static WebOptions access(GossipClusterOptions options, Map<String, String> environment) {
+    ClusterVariables variables = new ClusterVariables(options, environment);
+    variables.applyAccess();
+    return variables.webOptions();
+  }
+
+  /** The names of the variables that are set. */
+  public static List<String> present(Map<String, String> environment) {
+    return Arrays.stream(Variable.values())
+        .filter(variable -> variable.isSet(environment))
+        .map(Variable::variable)
+        .toList();
+  }
+
+  /**
+   * Warns if the variables contradict options that were set in code, which take precedence.
+   *
+   * @param reader the call that would read them
+   */
+  public static void warnIfIgnored(
+      GossipClusterOptions options, Map<String, String> environment, String reader) {
+    List<String> set = present(environment);
     if (!set.isEmpty() && !agree(options, environment)) {
       LOG.warn(
-          "Ignoring {} because the application passed its own options; new GossipClusterManager()"
-              + " without arguments reads these variables",
-          String.join(", ", set));
+          "Ignoring {} because the application passed its own options; {} reads these variables",
+          String.join(", ", set),
+          reader);
     }
   }
 
@@ -105,14 +123,18 @@ final class ClusterVariables {
     read(Variable.DB, String.class, this::db);
     read(Variable.WEB, String.class, this::web);
     if (options.getWeb() != null) {
-      read(Variable.WEB_OPTIONS, JsonObject.class, json -> mergeWeb(Variable.webOptions(json)));
-      read(Variable.WEB_ACTIONS, String.class, mode -> mergeWeb(JsonObject.of("actions", mode)));
-      read(
-          Variable.WEB_USERS,
-          String.class,
-          file -> mergeWeb(JsonObject.of("users", SettingText.file(file).toString())));
+      applyAccess();
     }
     return options;
+  }
+
+  private void applyAccess() {
+    read(Variable.WEB_OPTIONS, JsonObject.class, json -> mergeWeb(Variable.webOptions(json)));
+    read(Variable.WEB_ACTIONS, String.class, mode -> mergeWeb(JsonObject.of("actions", mode)));
+    read(
+        Variable.WEB_USERS,
+        String.class,
+        file -> mergeWeb(JsonObject.of("users", SettingText.file(file).toString())));
   }
 
   private void storage(JsonObject fields) {
@@ -145,8 +167,15 @@ final class ClusterVariables {
   }
 
   private void mergeWeb(JsonObject fields) {
-    WebOptions base = Objects.requireNonNullElseGet(options.getWeb(), WebOptions::new);
-    options.setWeb(new WebOptions(base.toJson().mergeIn(fields)));
+    JsonObject base = webOptions().toJson();
+    if (!webOptions().actionsChosen()) {
+      base.remove("actions"); // Its default depends on who starts the dashboard.
+    }
+    options.setWeb(new WebOptions(base.mergeIn(fields)));
+  }
+
+  private WebOptions webOptions() {
+    return Objects.requireNonNullElseGet(options.getWeb(), WebOptions::new);
   }
 
   private <T> void read(Variable variable, Class<T> type, Consumer<T> action) {
