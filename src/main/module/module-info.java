@@ -41,6 +41,7 @@ open module io.gossip {
   requires static io.vertx.codegen.api;
   requires static org.jline.terminal;
 
+  exports io.gossip.app;
   exports io.gossip.bus;
   exports io.gossip.cli;
   exports io.gossip.client;

@@ -25,7 +25,7 @@ public record Configuration(
     boolean given)
     implements Shareable {
   /** The fields of the file that configure the three verticles. */
-  public static final List<String> SECTIONS = List.of("storage", "gossip", "web");
+  static final List<String> SECTIONS = List.of("storage", "gossip", "web");
 
   private static final String MANAGER = "manager";
 

@@ -1,0 +1,45 @@
+package io.gossip.app;
+
+import io.gossip.bus.OptionRule;
+import io.gossip.integration.cluster.config.Configuration;
+import io.gossip.web.WebOptions;
+import io.gossip.web.auth.Login;
+import org.jspecify.annotations.Nullable;
+
+/** The web options of {@link Gossip}, which never trust a client for its address by default. */
+final class DashboardOptions {
+  private static final String TOKEN = "token";
+
+  private DashboardOptions() {}
+
+  /** Returns {@code null} if the dashboard has no port of its own. */
+  static @Nullable WebOptions ownPort(Configuration configuration) {
+    WebOptions web = configuration.options().getWeb();
+    return web == null ? null : withDefaults(web, configuration);
+  }
+
+  /**
+   * Options that leave a private port open must not open the application's public one as well.
+   *
+   * @throws IllegalArgumentException if they would
+   */
+  static WebOptions mounted(Configuration configuration) {
+    WebOptions web = withDefaults(configuration.access().get(), configuration);
+    if (!Login.guardsReading(web, true)) {
+      throw OptionRule.broken(
+          "web.actions",
+          "be token for a mounted dashboard unless web.reading is login",
+          web.getActions());
+    }
+    return web.setHost("0.0.0.0")
+        .setTlsCertificate(null)
+        .setTlsKey(null)
+        .setTlsPasswordFile(null)
+        .setTlsClientAuthorities(null);
+  }
+
+  private static WebOptions withDefaults(WebOptions given, Configuration configuration) {
+    WebOptions web = new WebOptions(given).setAddress(configuration.address());
+    return web.actionsChosen() ? web : web.setActions(TOKEN);
+  }
+}

@@ -1,0 +1,133 @@
+package io.gossip.app;
+
+import io.gossip.bus.internal.Contexts;
+import io.gossip.client.GossipClient;
+import io.gossip.integration.cluster.GossipClusterOptions;
+import io.gossip.integration.cluster.config.Configuration;
+import io.gossip.node.GossipOptions;
+import io.gossip.storage.StorageOptions;
+import io.gossip.web.GossipDashboard;
+import io.gossip.web.WebOptions;
+import io.vertx.core.Context;
+import io.vertx.core.Future;
+import io.vertx.core.Vertx;
+import io.vertx.core.json.JsonObject;
+import io.vertx.ext.web.Router;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Makes an application a member of a cluster, by deploying {@code StorageVerticle}, {@code
+ * GossipVerticle} and {@code WebVerticle} in this order:
+ *
+ * <pre>{@code
+ * Gossip.start(vertx).compose(gossip -> gossip.mount(router, "/gossip"))
+ * }</pre>
+ *
+ * <p>All callers in a Vert.x instance share one member for each event bus address, and must agree
+ * on its options. A caller's share ends after its verticle has stopped, with {@link #close}, or
+ * with Vert.x. After the last share, the verticles are undeployed in reverse order. A member that
+ * the cluster manager runs is shared in the same way, but ends only with Vert.x.
+ *
+ * <p>The dashboard's {@code actions} default to {@code token}. Thread-safe; futures complete on the
+ * caller's context.
+ */
+public final class Gossip {
+  private final Vertx vertx;
+  private final Share share;
+  private final String address;
+
+  private Gossip(Vertx vertx, Share share, String address) {
+    this.vertx = vertx;
+    this.share = share;
+    this.address = address;
+  }
+
+  /**
+   * Starts or shares the member that the cluster manager's configuration describes: the file named
+   * by the system property {@code vertx.gossip.config}, or {@code vertx-gossip.json}, {@code .yaml}
+   * or {@code .yml} on the class path, overridden by the {@code GOSSIP_*} variables. The store
+   * needs {@code storage} or {@code GOSSIP_DB}, and a separate dashboard port needs {@code web} or
+   * {@code GOSSIP_WEB}. Without a file or variables, this call accepts the options of a running
+   * member.
+   *
+   * @return succeeds once all parts run, which can be before the peer has joined its seeds. Fails
+   *     if the options are invalid or conflict with the running member's, or if a part cannot
+   *     start, in which case no part is left running
+   */
+  public static Future<Gossip> start(Vertx vertx) {
+    return start(vertx, new JsonObject());
+  }
+
+  /** Like {@link #start(Vertx)}, with JSON that takes the place of the file unless it is empty. */
+  public static Future<Gossip> start(Vertx vertx, JsonObject config) {
+    JsonObject copy = config.copy();
+    return share(vertx, members -> members.read(copy));
+  }
+
+  /**
+   * Like {@link #start(Vertx)}, with options instead of the file and the variables. The store and
+   * the dashboard use the peer's event bus address.
+   *
+   * @param storage {@code null} for no store
+   * @param web {@code null} for no separate dashboard port
+   */
+  public static Future<Gossip> start(
+      Vertx vertx,
+      @Nullable StorageOptions storage,
+      GossipOptions gossip,
+      @Nullable WebOptions web) {
+    GossipClusterOptions copy =
+        new GossipClusterOptions().setStorage(storage).setGossip(gossip).setWeb(web);
+    return share(vertx, members -> members.accept(copy));
+  }
+
+  private static Future<Gossip> share(
+      Vertx vertx, Function<SharedMembers, Future<Configuration>> settings) {
+    if (Contexts.closing(vertx)) {
+      return Future.failedFuture(
+          new IllegalStateException("Cannot start a member: Vert.x is closed"));
+    }
+    Context caller = vertx.getOrCreateContext();
+    SharedMembers members = SharedMembers.of(vertx);
+    Share share = new Share(members);
+    Future<String> opened = share.open(caller, () -> settings.apply(members));
+    return Contexts.unlessEnded(
+        caller, on(caller, opened).map(address -> new Gossip(vertx, share, address)));
+  }
+
+  /** Creates a client of the member. */
+  public GossipClient client() {
+    return GossipClient.create(vertx, address);
+  }
+
+  /**
+   * Serves the dashboard under a path of the application's router. All callers share one dashboard,
+   * which ends with the member. Add catch-all routes only after the result has completed.
+   *
+   * <p>Every client of the application can reach the dashboard, but only its health checks and
+   * static files are public. The rest requires the owner token or a login. The member's web options
+   * apply, except {@code host}, {@code port} and those for TLS.
+   *
+   * @param path a literal path such as {@code /gossip}
+   * @return fails unless {@code actions} is {@code token} or {@code reading} is {@code login}
+   */
+  public Future<GossipDashboard> mount(Router router, String path) {
+    Context caller = vertx.getOrCreateContext();
+    return Contexts.unlessEnded(
+        caller, on(caller, share.dashboard()).map(dashboard -> dashboard.mount(router, path)));
+  }
+
+  /**
+   * Ends this share. If it is the last, the result completes once the member has left and its store
+   * is closed. Further calls have no effect.
+   */
+  public Future<Void> close() {
+    Future<Void> closed = share.close();
+    return closed.isComplete() ? closed : on(vertx.getOrCreateContext(), closed);
+  }
+
+  private static <T> Future<T> on(Context caller, Future<T> result) {
+    return Contexts.after(caller, result).compose(ended -> result);
+  }
+}

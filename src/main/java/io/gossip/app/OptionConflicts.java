@@ -1,0 +1,61 @@
+package io.gossip.app;
+
+import io.gossip.bus.OptionRule;
+import io.gossip.integration.cluster.config.Configuration;
+import io.gossip.storage.StorageOptions;
+import io.gossip.web.WebOptions;
+import io.vertx.core.json.JsonObject;
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Compares the options of two callers that ask for the same member. */
+final class OptionConflicts {
+  private OptionConflicts() {}
+
+  /** Throws an {@link IllegalStateException} that names every difference, but no key. */
+  static void check(Configuration running, Configuration wanted) {
+    List<String> conflicts = differences("", effective(running), effective(wanted)).toList();
+    if (!conflicts.isEmpty()) {
+      throw new IllegalStateException(
+          "A member with other options already runs at the event bus address %s: %s. Pass the same options, or set gossip.address to start a second member"
+              .formatted(running.address(), String.join("; ", conflicts)));
+    }
+  }
+
+  private static JsonObject effective(Configuration configuration) {
+    StorageOptions storage = configuration.options().getStorage();
+    WebOptions web = DashboardOptions.ownPort(configuration);
+    return new JsonObject()
+        .put(
+            "storage",
+            storage == null ? null : storage.toJson().put("address", configuration.address()))
+        .put("gossip", configuration.options().getGossip().toJson())
+        .put("web", web == null ? null : web.toJson());
+  }
+
+  private static Stream<String> differences(
+      String field, @Nullable Object running, @Nullable Object wanted) {
+    if (running instanceof JsonObject have && wanted instanceof JsonObject want) {
+      String prefix = field.isEmpty() ? "" : field + ".";
+      return Stream.concat(have.fieldNames().stream(), want.fieldNames().stream())
+          .distinct()
+          .flatMap(name -> differences(prefix + name, have.getValue(name), want.getValue(name)));
+    }
+    if (Objects.equals(running, wanted)) {
+      return Stream.empty();
+    }
+    return Stream.of(
+        field.equals("gossip.encrypt")
+            ? field + " differs"
+            : field + " must be " + shown(running) + ", was " + shown(wanted));
+  }
+
+  private static String shown(@Nullable Object value) {
+    if (value == null) {
+      return "unset";
+    }
+    return value instanceof JsonObject ? "set" : OptionRule.shown(value);
+  }
+}

@@ -1,0 +1,66 @@
+package io.gossip.app;
+
+import io.gossip.bus.internal.Contexts;
+import io.gossip.integration.cluster.config.Configuration;
+import io.gossip.web.GossipDashboard;
+import io.vertx.core.Context;
+import io.vertx.core.Future;
+import java.util.Objects;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One caller's use of a member. It can end at any time, even before it has a member. Thread-safe.
+ */
+final class Share {
+  private final SharedMembers members;
+  private @Nullable Future<Void> closed;
+  private volatile Runnable removeHook = () -> {};
+
+  /** Used only on the context of {@link #members}. */
+  private @Nullable SharedMember member;
+
+  Share(SharedMembers members) {
+    this.members = members;
+  }
+
+  /** Returns the event bus address of the member once it runs. */
+  Future<String> open(Context owner, Supplier<Future<Configuration>> settings) {
+    removeHook = Contexts.onEnd(owner, this::close);
+    return members.call(
+        () ->
+            settings
+                .get()
+                .compose(this::acquire)
+                .recover(cause -> close().transform(ended -> Future.failedFuture(cause))));
+  }
+
+  Future<GossipDashboard> dashboard() {
+    return members.call(
+        () -> {
+          requireOpen();
+          return Objects.requireNonNull(member).dashboard();
+        });
+  }
+
+  synchronized Future<Void> close() {
+    if (closed == null) {
+      removeHook.run();
+      closed = members.call(() -> members.release(member));
+    }
+    return closed;
+  }
+
+  private Future<String> acquire(Configuration configuration) {
+    requireOpen();
+    member = members.acquire(configuration);
+    return member.started().map(configuration.address());
+  }
+
+  private synchronized void requireOpen() {
+    if (closed != null) {
+      throw new IllegalStateException(
+          "This share of the member is closed; call Gossip.start again");
+    }
+  }
+}

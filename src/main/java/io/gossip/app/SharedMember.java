@@ -1,0 +1,142 @@
+package io.gossip.app;
+
+import io.gossip.bus.internal.Contexts;
+import io.gossip.bus.internal.LocalMember;
+import io.gossip.composition.Composition;
+import io.gossip.integration.cluster.GossipClusterOptions;
+import io.gossip.integration.cluster.config.Configuration;
+import io.gossip.node.GossipVerticle;
+import io.gossip.web.GossipDashboard;
+import io.gossip.web.WebOptions;
+import io.vertx.core.Context;
+import io.vertx.core.Future;
+import io.vertx.core.Promise;
+import io.vertx.core.Vertx;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** One run of a member, from its first user to its last. Confined to its context. */
+final class SharedMember {
+  private static final Logger LOG = LoggerFactory.getLogger(Gossip.class);
+
+  /** The member must leave before the process is killed, usually 30 s after SIGTERM. */
+  private static final long MAX_USERS_WAIT_SECONDS = 10;
+
+  private final Context context;
+  private final Vertx vertx;
+  private final Configuration configuration;
+  private final Composition parts;
+  private final Promise<Void> unused = Promise.promise();
+  private final Promise<Void> ended = Promise.promise();
+  private Future<Void> started = Future.succeededFuture();
+  private @Nullable Future<GossipDashboard> mounted;
+  private int users;
+
+  SharedMember(Context context, Configuration configuration) {
+    this.context = context;
+    this.vertx = context.owner();
+    this.configuration = configuration;
+    this.parts = new Composition(vertx, configuration.address()).closeAfter(this::awaitUsers);
+  }
+
+  void startAfter(Future<Void> predecessor) {
+    started = Contexts.after(context, predecessor).compose(free -> start());
+  }
+
+  /** Deploys nothing, because the cluster manager runs the verticles. */
+  void useManager() {
+    WebOptions web = configuration.options().getWeb();
+    if (web != null && !web.actionsChosen()) {
+      LOG.warn(
+          "The cluster manager's dashboard on port {} trusts clients that appear to be local, which"
+              + " behind a proxy can be anyone. Set web.actions or GOSSIP_WEB_ACTIONS to token",
+          web.getPort());
+    }
+  }
+
+  Future<Void> started() {
+    return started;
+  }
+
+  Future<Void> ended() {
+    return ended.future();
+  }
+
+  boolean available() {
+    return users > 0 && !started.failed();
+  }
+
+  SharedMember addUser(Configuration wanted) {
+    if (wanted.given()) {
+      OptionConflicts.check(configuration, wanted);
+    }
+    users++;
+    return this;
+  }
+
+  Future<Void> removeUser() {
+    if (--users > 0) {
+      return Future.succeededFuture();
+    }
+    unused.tryComplete();
+    if (Contexts.closing(vertx)) {
+      return Future.succeededFuture(); // Vert.x stops the parts, possibly after this hook.
+    }
+    return Contexts.after(context, started)
+        .compose(running -> closeDashboard())
+        .transform(closed -> parts.stop())
+        .onComplete(ended);
+  }
+
+  Future<GossipDashboard> dashboard() {
+    if (mounted == null || mounted.failed()) {
+      mounted = GossipDashboard.create(vertx, DashboardOptions.mounted(configuration));
+    }
+    return mounted;
+  }
+
+  private Future<Void> start() {
+    // A second store, however briefly it ran, would receive half of that peer's writes.
+    if (LocalMember.of(vertx, configuration.address()).calls() != null) {
+      throw new IllegalStateException(
+          "A GossipVerticle already uses the event bus address "
+              + configuration.address()
+              + "; use either Gossip.start or your own deployment, or set another address");
+    }
+    if (!configuration.managerOnly().isEmpty()) {
+      LOG.warn(
+          "Ignoring settings that only the cluster manager uses: {}",
+          String.join(", ", configuration.managerOnly()));
+    }
+    GossipClusterOptions options = configuration.options();
+    if (options.getStorage() == null && options.getGossip().isStorage()) {
+      LOG.info(
+          "No store is configured; set storage.file or GOSSIP_DB to keep members and their history");
+    }
+    return parts
+        .store(options.getStorage())
+        .peer(new GossipVerticle(options.getGossip()))
+        .dashboard(DashboardOptions.ownPort(configuration))
+        .start();
+  }
+
+  private Future<Void> closeDashboard() {
+    return mounted == null ? Future.succeededFuture() : mounted.compose(GossipDashboard::close);
+  }
+
+  /** Called by each part on its own thread. */
+  private Future<Void> awaitUsers() {
+    return Contexts.after(context, unused.future())
+        .timeout(MAX_USERS_WAIT_SECONDS, TimeUnit.SECONDS)
+        .onFailure(
+            late -> {
+              if (unused.tryComplete()) {
+                LOG.warn(
+                    "Leaving the cluster although a verticle that called Gossip.start has not stopped within {} s",
+                    MAX_USERS_WAIT_SECONDS);
+              }
+            });
+  }
+}

@@ -1,0 +1,118 @@
+package io.gossip.app;
+
+import io.gossip.bus.internal.Contexts;
+import io.gossip.integration.cluster.GossipClusterOptions;
+import io.gossip.integration.cluster.config.ClusterVariables;
+import io.gossip.integration.cluster.config.ConfigFile;
+import io.gossip.integration.cluster.config.Configuration;
+import io.gossip.isolation.Workers;
+import io.vertx.core.Context;
+import io.vertx.core.Future;
+import io.vertx.core.Promise;
+import io.vertx.core.Vertx;
+import io.vertx.core.json.JsonObject;
+import io.vertx.core.shareddata.LocalMap;
+import io.vertx.core.shareddata.Shareable;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The members that {@link Gossip} runs in one Vert.x instance. They are confined to a context that
+ * belongs to no deployment, so that they outlive the verticle that asked first. Use the other
+ * methods only within {@link #call}.
+ */
+final class SharedMembers implements Shareable {
+  private final Vertx vertx;
+  private final Context context;
+  private final Map<String, SharedMember> byAddress = new HashMap<>();
+
+  /** Instances that start together read their configuration, and log its warnings, only once. */
+  private final Map<JsonObject, Future<Configuration>> configurations = new HashMap<>();
+
+  private SharedMembers(Vertx vertx) {
+    this.vertx = vertx;
+    this.context = Contexts.detached(vertx);
+  }
+
+  static SharedMembers of(Vertx vertx) {
+    LocalMap<String, SharedMembers> registry =
+        vertx.sharedData().getLocalMap(SharedMembers.class.getName());
+    return registry.computeIfAbsent("members", first -> new SharedMembers(vertx));
+  }
+
+  /** Runs an action on the members' context. The result has no context. */
+  <T> Future<T> call(Supplier<Future<T>> action) {
+    Promise<T> done = Promise.promise();
+    context.runOnContext(
+        now -> Future.succeededFuture(action).compose(Supplier::get).onComplete(done));
+    return done.future();
+  }
+
+  /** Applies the variables to the JSON or, if that is empty, to the configuration file. */
+  Future<Configuration> read(JsonObject json) {
+    if (!json.isEmpty()) {
+      return once(JsonObject.of("json", json), () -> ConfigFile.read(json, System.getenv()));
+    }
+    return Configuration.ofManager(vertx)
+        .map(Future::succeededFuture)
+        .orElseGet(() -> once(json, () -> ConfigFile.read(System.getenv())));
+  }
+
+  /** Takes options that were set in code. */
+  Future<Configuration> accept(GossipClusterOptions options) {
+    Configuration given = Configuration.of(options);
+    return once(
+            JsonObject.of("options", options.toJson()),
+            () -> {
+              ClusterVariables.warnIfIgnored(options, System.getenv(), "Gossip.start(vertx)");
+              return given;
+            })
+        .map(given);
+  }
+
+  /**
+   * Adds a user to the member with this configuration, and starts it if necessary.
+   *
+   * @throws IllegalStateException if a member with other options has the same address
+   */
+  SharedMember acquire(Configuration wanted) {
+    SharedMember previous = byAddress.get(wanted.address());
+    if (previous != null && previous.available()) {
+      return previous.addUser(wanted);
+    }
+    Optional<Configuration> managed =
+        Configuration.ofManager(vertx)
+            .filter(manager -> manager.address().equals(wanted.address()));
+    SharedMember member = new SharedMember(context, managed.orElse(wanted)).addUser(wanted);
+    byAddress.put(wanted.address(), member);
+    if (managed.isPresent()) {
+      member.useManager();
+    } else {
+      // A member that is still leaving holds the port and the store.
+      member.startAfter(previous == null ? Future.succeededFuture() : previous.ended());
+    }
+    return member;
+  }
+
+  /**
+   * Removes a user. After a failure or the end of a member, the file is read again.
+   *
+   * @param member {@code null} if the user has not received one
+   */
+  Future<Void> release(@Nullable SharedMember member) {
+    Future<Void> released = member == null ? Future.succeededFuture() : member.removeUser();
+    if (member == null || !member.available()) {
+      configurations.clear();
+    }
+    return released.onComplete(
+        done -> byAddress.values().removeIf(each -> each.ended().isComplete()));
+  }
+
+  private Future<Configuration> once(JsonObject source, Callable<Configuration> read) {
+    return configurations.computeIfAbsent(source, first -> Workers.FILES.run(context, read));
+  }
+}
