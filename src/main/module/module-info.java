@@ -68,6 +68,7 @@ open module io.gossip {
   exports io.gossip.web;
   exports io.gossip.wire;
 
+  uses io.vertx.core.spi.VertxServiceProvider;
   provides io.vertx.core.spi.VertxServiceProvider with
       io.gossip.integration.cluster.GossipServiceProvider;
   provides io.vertx.config.spi.ConfigStoreFactory with

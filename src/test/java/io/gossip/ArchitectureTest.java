@@ -37,6 +37,7 @@ class ArchitectureTest {
           // The parameter type of VertxServiceProvider.init.
           "GossipClusterManager uses VertxBootstrap",
           "GossipServiceProvider uses VertxBootstrap",
+          "MissingFileHint uses VertxBootstrap",
           // Vertx has no public way to get its manager.
           "GossipClusterManager uses VertxInternal",
           // NetSocket.close waits for pending writes, which a stalled peer never reads.

@@ -109,6 +109,18 @@ public final class GossipClusterManager implements ClusterManager {
         };
   }
 
+  private GossipClusterManager(Supplier<Configuration> configuration) {
+    this.configuration = configuration;
+  }
+
+  /** Creates a manager whose join fails with this message. */
+  static GossipClusterManager refusing(String message) {
+    return new GossipClusterManager(
+        () -> {
+          throw new IllegalStateException(message);
+        });
+  }
+
   /**
    * Returns the manager of a clustered Vert.x instance, such as one that a launcher has created.
    *

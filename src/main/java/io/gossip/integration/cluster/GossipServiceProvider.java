@@ -38,6 +38,8 @@ public final class GossipServiceProvider implements FileResolverFactory {
     if (ConfigFile.exists()) {
       new GossipClusterManager().init(bootstrap);
       warnIfDisplaced(bootstrap.clusterManager());
+    } else {
+      MissingFileHint.install(bootstrap, System.getenv());
     }
     if (bootstrap.clusterManager() instanceof GossipClusterManager manager) {
       manager.vertxOptions(bootstrap.options());
@@ -52,7 +54,8 @@ public final class GossipServiceProvider implements FileResolverFactory {
     if (!checked.getAndSet(true) && !(selected instanceof GossipClusterManager)) {
       LoggerFactory.getLogger(GossipServiceProvider.class)
           .warn(
-              "Ignoring {} because Vert.x has selected the cluster manager {}. To use vertx-gossip,"
+              "Ignoring {} for clustering because Vert.x has selected the cluster manager {}."
+                  + " To cluster with vertx-gossip,"
                   + " remove that manager's dependency or pass a GossipClusterManager to"
                   + " withClusterManager",
               ConfigFile.location(),

@@ -1,6 +1,7 @@
 package io.gossip.integration.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.gossip.config.Logged;
 import io.gossip.integration.cluster.config.ConfigFile;
@@ -8,6 +9,8 @@ import io.vertx.core.internal.VertxBootstrap;
 import io.vertx.core.spi.VertxServiceProvider;
 import io.vertx.test.fakecluster.FakeClusterManager;
 import java.util.List;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -15,6 +18,7 @@ import org.junit.jupiter.api.Test;
 
 /** The choice between this cluster manager and another one on the class path. */
 class GossipServiceProviderTest {
+  private static final Map<String, String> JOIN = Map.of("GOSSIP_JOIN", "127.0.0.1");
   private static final String FILE = "/etc/shop/cluster.json";
 
   private final GossipServiceProvider gossip = new GossipServiceProvider(new AtomicBoolean());
@@ -55,6 +59,21 @@ class GossipServiceProviderTest {
   void isSilentWithoutAConfigurationFile() {
     removeConfiguration();
     assertThat(log(bootstrap, other, gossip)).isEmpty();
+  }
+
+  @Test
+  void variablesWithoutAFileFailAClusteredStartWithAHint() {
+    removeConfiguration();
+    MissingFileHint.install(bootstrap.serviceProviders(List.of(gossip)), JOIN);
+    assertThatThrownBy(() -> bootstrap.init().clusteredVertx().await(30, TimeUnit.SECONDS))
+        .hasMessageContainingAll("GOSSIP_JOIN", "vertx-gossip.yaml", ConfigFile.PROPERTY);
+  }
+
+  @Test
+  void theHintDisplacesNoManagerThatIsLaterOnTheClassPath() {
+    MissingFileHint.install(bootstrap.serviceProviders(List.of(gossip, other)), JOIN);
+    MissingFileHint.install(bootstrap.serviceProviders(List.of(gossip, other::init)), JOIN);
+    assertThat(bootstrap.clusterManager()).isNull();
   }
 
   private static String log(VertxBootstrap instance, VertxServiceProvider... classPath) {
