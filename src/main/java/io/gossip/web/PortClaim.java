@@ -57,6 +57,11 @@ final class PortClaim {
                     + " in this Vert.x instance; set a different port"));
   }
 
+  /** Whether a dashboard with its own port serves the peer at this event bus address. */
+  static boolean exists(Vertx vertx, String peer) {
+    return vertx.sharedData().getLocalMap(PORTS).containsValue(peer);
+  }
+
   /**
    * The address to bind, under a host name that no other server uses. Vert.x shares servers by host
    * name but binds the IP address, so the operating system rejects whichever server starts second.

@@ -46,6 +46,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Executors;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -171,7 +172,9 @@ final class WebRoutes {
     AuditTrail trail = new AuditTrail(peer, counts, audit);
     boolean closed = Login.guardsReading(options, mounted);
     HealthMonitor monitor = new HealthMonitor(vertx, peer, watch, notes, problems::current);
-    new FindingRecorder(monitor, peer, notes).start(vertx);
+    // A peer that has both kinds of dashboard must not store each finding twice.
+    BooleanSupplier stores = () -> !mounted || !PortClaim.exists(vertx, options.getAddress());
+    new FindingRecorder(monitor, peer, notes, stores).start(vertx);
     HealthRoutes health = new HealthRoutes(peer, watch, monitor, !closed);
     FilmRoute films = new FilmRoute(peer, log, notes);
     ServiceRoutes services = new ServiceRoutes(vertx, options.getAddress(), peer);

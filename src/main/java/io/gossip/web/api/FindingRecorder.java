@@ -4,6 +4,7 @@ import io.gossip.bus.HistoryNote;
 import io.gossip.health.FindingChanges;
 import io.gossip.health.Health;
 import io.vertx.core.Vertx;
+import java.util.function.BooleanSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -21,14 +22,17 @@ public final class FindingRecorder {
   private final HealthMonitor monitor;
   private final PeerRequests peer;
   private final RecentNotes notes;
+  private final BooleanSupplier stores;
   private final FindingChanges changes = new FindingChanges();
   private boolean evaluating;
   private int skips;
 
-  public FindingRecorder(HealthMonitor monitor, PeerRequests peer, RecentNotes notes) {
+  public FindingRecorder(
+      HealthMonitor monitor, PeerRequests peer, RecentNotes notes, BooleanSupplier stores) {
     this.monitor = monitor;
     this.peer = peer;
     this.notes = notes;
+    this.stores = stores;
   }
 
   public void start(Vertx vertx) {
@@ -46,7 +50,9 @@ public final class FindingRecorder {
     skips = health.expected() / MEMBERS_PER_INTERVAL;
     for (HistoryNote note : changes.next(System.currentTimeMillis(), health)) {
       notes.add(note);
-      peer.keep(note).onFailure(cause -> LOG.debug("Finding not stored: {}", cause.getMessage()));
+      if (stores.getAsBoolean()) {
+        peer.keep(note).onFailure(cause -> LOG.debug("Finding not stored: {}", cause.getMessage()));
+      }
     }
   }
 }
