@@ -92,8 +92,7 @@ public final class Gossip {
     SharedMembers members = SharedMembers.of(vertx);
     Share share = new Share(members);
     Future<String> opened = share.open(caller, () -> settings.apply(members));
-    return Contexts.unlessEnded(
-        caller, on(caller, opened).map(address -> new Gossip(vertx, share, address)));
+    return whileDeployed(caller, opened).map(address -> new Gossip(vertx, share, address));
   }
 
   /** Creates a client of the member. */
@@ -114,8 +113,7 @@ public final class Gossip {
    */
   public Future<GossipDashboard> mount(Router router, String path) {
     Context caller = vertx.getOrCreateContext();
-    return Contexts.unlessEnded(
-        caller, on(caller, share.dashboard()).map(dashboard -> dashboard.mount(router, path)));
+    return whileDeployed(caller, share.dashboard()).map(dashboard -> dashboard.mount(router, path));
   }
 
   /**
@@ -124,10 +122,12 @@ public final class Gossip {
    */
   public Future<Void> close() {
     Future<Void> closed = share.close();
-    return closed.isComplete() ? closed : on(vertx.getOrCreateContext(), closed);
+    return closed.isComplete() ? closed : Contexts.after(vertx.getOrCreateContext(), closed);
   }
 
-  private static <T> Future<T> on(Context caller, Future<T> result) {
-    return Contexts.after(caller, result).compose(ended -> result);
+  /** Completes on the caller's context, unless its verticle ends before or during the switch. */
+  private static <T> Future<T> whileDeployed(Context caller, Future<T> result) {
+    return Contexts.after(caller, Contexts.unlessEnded(caller, result))
+        .compose(arrived -> Contexts.unlessEnded(caller, result));
   }
 }

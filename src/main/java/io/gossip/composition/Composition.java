@@ -150,7 +150,7 @@ public final class Composition {
         throw new IllegalStateException("Vert.x was closed while the member started");
       }
       contexts.add(context);
-      return verticle.deploy(context);
+      return Contexts.unlessEnded(context, verticle.deploy(context));
     }
 
     @Override
