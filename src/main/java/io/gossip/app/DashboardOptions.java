@@ -4,6 +4,7 @@ import io.gossip.bus.OptionRule;
 import io.gossip.integration.cluster.config.Configuration;
 import io.gossip.web.WebOptions;
 import io.gossip.web.auth.Login;
+import io.vertx.core.json.JsonObject;
 import org.jspecify.annotations.Nullable;
 
 /** The web options of {@link Gossip}, which never trust a client for its address by default. */
@@ -31,11 +32,9 @@ final class DashboardOptions {
           "be token for a mounted dashboard unless web.reading is login",
           web.getActions());
     }
-    return web.setHost("0.0.0.0")
-        .setTlsCertificate(null)
-        .setTlsKey(null)
-        .setTlsPasswordFile(null)
-        .setTlsClientAuthorities(null);
+    JsonObject json = web.setHost("0.0.0.0").toJson();
+    json.fieldNames().removeIf(name -> name.startsWith("tls")); // The application owns the server.
+    return new WebOptions(json);
   }
 
   private static WebOptions withDefaults(WebOptions given, Configuration configuration) {

@@ -72,7 +72,8 @@ class GossipServiceProviderTest {
   @Test
   void theHintDisplacesNoManagerThatIsLaterOnTheClassPath() {
     MissingFileHint.install(bootstrap.serviceProviders(List.of(gossip, other)), JOIN);
-    MissingFileHint.install(bootstrap.serviceProviders(List.of(gossip, other::init)), JOIN);
+    VertxServiceProvider indirect = instance -> instance.clusterManager(other);
+    MissingFileHint.install(bootstrap.serviceProviders(List.of(gossip, indirect)), JOIN);
     assertThat(bootstrap.clusterManager()).isNull();
   }
 
