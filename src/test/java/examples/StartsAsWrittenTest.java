@@ -4,9 +4,11 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.gossip.LocalHttp;
 import io.gossip.Slow;
 import io.gossip.client.GossipClient;
 import io.gossip.interop.InstalledProgram;
+import io.vertx.core.DeploymentOptions;
 import io.vertx.core.Vertx;
 import java.io.File;
 import java.io.IOException;
@@ -15,43 +17,55 @@ import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Runs "Three verticles in an existing application" as written, in an empty directory and with its
- * own ports and seeds. A network namespace keeps it from reaching other hosts.
+ * Runs the examples of "Getting started" as written, in an empty directory and with their own ports
+ * and seeds. A network namespace keeps them from reaching other hosts.
  */
 @Slow
 class StartsAsWrittenTest {
   private static final int SECONDS = 200;
+  private static final Pattern YAML = Pattern.compile("(?ms)^\\[source,yaml]\\n----\\n(.*?)^----$");
 
   /** Marks the application's line among those of its log. */
   private static final String SAID = "the peer is called ";
 
   @TempDir private Path folder;
 
-  @Test
-  void theExampleStartsInAnEmptyDirectoryAndKeepsItsName() throws Exception {
+  @BeforeEach
+  void requireNamespaces() throws InterruptedException {
     assumeTrue(
         InstalledProgram.succeeds("unshare", "-rn", "ip", "link", "set", "lo", "up"),
         "needs user namespaces, unshare and iproute2");
-    String first = run("here");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"one call", "verticles"})
+  void theExampleStartsInAnEmptyDirectoryAndKeepsItsName(String example) throws Exception {
+    String page = Files.readString(Path.of("src/main/asciidoc/start.adoc"));
+    String yaml = YAML.matcher(page).results().findFirst().orElseThrow().group(1);
+    Files.writeString(folder.resolve("vertx-gossip.yaml"), yaml);
+    String first = run(example, "here");
     assertEquals("here-vertx-7946", first);
     assertTrue(Files.exists(folder.resolve("gossip.db")));
-    assertEquals(first, run("elsewhere"), "the store remembers it");
+    assertEquals(first, run(example, "elsewhere"), "the store remembers it");
   }
 
   /** The name that the peer reports. */
-  private String run(String host) throws Exception {
+  private String run(String example, String host) throws Exception {
     Path out = Files.createTempFile("starts", ".txt");
     try {
       String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
       String alone = "ip link set lo up && exec \"$@\"";
       String main = Application.class.getName();
+      String classPath = folder + File.pathSeparator + classPath();
       ProcessBuilder process =
           new ProcessBuilder(
-              "unshare", "-rn", "sh", "-c", alone, "sh", java, "-cp", classPath(), main);
+              "unshare", "-rn", "sh", "-c", alone, "sh", java, "-cp", classPath, main, example);
       process.environment().put("HOSTNAME", host);
       process.directory(folder.toFile()).redirectErrorStream(true).redirectOutput(out.toFile());
       Process started = process.start();
@@ -95,7 +109,16 @@ class StartsAsWrittenTest {
     public static void main(String[] arguments) throws Exception {
       Vertx vertx = Vertx.vertx();
       try {
-        ExistingApplication.start(vertx).await(150, TimeUnit.SECONDS);
+        if (arguments[0].equals("verticles")) {
+          ExistingApplication.start(vertx).await(150, TimeUnit.SECONDS);
+        } else {
+          vertx
+              .deployVerticle(WebApp::new, new DeploymentOptions().setInstances(4))
+              .await(150, TimeUnit.SECONDS);
+          String page =
+              LocalHttp.body(vertx, 8080, "/gossip/").await(20, TimeUnit.SECONDS).toString();
+          assertTrue(page.contains("<title>"), page);
+        }
         String name =
             GossipClient.create(vertx)
                 .members()
