@@ -6,10 +6,12 @@ import io.gossip.Slow;
 import io.gossip.bus.QueryAnswers;
 import io.gossip.bus.QueryRequest;
 import io.gossip.client.GossipClient;
+import io.gossip.client.MemberView;
 import io.gossip.member.Bytes;
 import io.gossip.node.GossipOptions;
 import io.gossip.node.GossipVerticle;
 import io.gossip.remote.RemoteMembers;
+import io.gossip.testing.FakeGossip;
 import io.vertx.core.Vertx;
 import java.util.List;
 import java.util.concurrent.BlockingQueue;
@@ -83,6 +85,32 @@ class ExamplesTest {
         .deployVerticle(InAPool.plain(second, () -> Bytes.EMPTY, heard::add))
         .await(20, TimeUnit.SECONDS);
     assertEquals(Bytes.ofText("mine"), heard.poll(20, TimeUnit.SECONDS));
+  }
+
+  @Test
+  void aListThatStartsLateFollowsFailuresLeavesAndRestarts() throws Exception {
+    FakeGossip cluster = FakeGossip.create(vertx);
+    cluster.join("a");
+    cluster.join("b");
+    cluster.fail("b");
+    BlockingQueue<List<String>> lists = new LinkedBlockingQueue<>();
+    GossipClient.create(vertx)
+        .follow(
+            new LiveMembers() {
+              @Override
+              public void listed(MemberView view) {
+                super.listed(view);
+                lists.add(names());
+              }
+            });
+    assertEquals(List.of("a", "self"), lists.poll(20, TimeUnit.SECONDS));
+    cluster.join("b");
+    assertEquals(List.of("a", "b", "self"), lists.poll(20, TimeUnit.SECONDS));
+    cluster.leave("a");
+    assertEquals(List.of("a", "b", "self"), lists.poll(20, TimeUnit.SECONDS), "a is leaving");
+    assertEquals(List.of("b", "self"), lists.poll(20, TimeUnit.SECONDS));
+    cluster.fail("b");
+    assertEquals(List.of("self"), lists.poll(20, TimeUnit.SECONDS));
   }
 
   private static GossipOptions loopback(String name) {
