@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import examples.Shop;
+import examples.Storefront;
 import io.gossip.NoRetry;
 import io.gossip.SpeedLimits;
 import io.gossip.interop.InstalledProgram;
@@ -17,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -24,15 +26,16 @@ import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Runs the commands of {@code production.adoc} in one shell, with {@code conf/production} and the
- * page's application. This build's class path replaces the Maven project.
+ * Runs the commands of each example of {@code production.adoc} in one shell, with its configuration
+ * and application. This build's class path replaces the Maven project.
  */
 @NoRetry
 class ProductionChecklistIT {
   private static final Path PAGE = Path.of("src/main/asciidoc/production.adoc");
   private static final Pattern BLOCK = Pattern.compile("(?ms)^\\[source,sh]\\n----\\n(.*?)^----$");
   private static final Pattern ORDER = Pattern.compile("(?m)^order (\\d+) on (shop-\\d)$");
-  private static final String MAIN = "-cp 'target/classes:target/dependency/*' Shop";
+  private static final String CLASS_PATH = "-cp 'target/classes:target/dependency/*'";
+  private static final String MAIN = CLASS_PATH + " Shop";
   private static final int SLOW_START_SECONDS = 20;
 
   /** On a busy machine, an order can time out. It is then repeated, and can skip a number. */
@@ -71,6 +74,20 @@ class ProductionChecklistIT {
       kill ${nodes[1]} ${nodes[2]}; wait
       """;
 
+  /** Successive connections reach different verticle instances, each with its own list. */
+  private static final String LISTS =
+      """
+      lists() {
+        for instance in 1 2 3 4; do
+          SECONDS=0
+          until [ "$(curl -fsS http://127.0.0.1:8080/members)" = "[$1]" ]; do
+            [ $SECONDS -lt 60 ] || { echo "The list did not become $1"; exit 1; }
+            sleep 0.2
+          done
+        done
+      }
+      """;
+
   @TempDir(cleanup = CleanupMode.ON_SUCCESS)
   private Path folder;
 
@@ -84,9 +101,53 @@ class ProductionChecklistIT {
   }
 
   @Test
+  void threeEncryptedMembersFollowEachOtherAndMoveToTheManager() throws Exception {
+    List<String> blocks = blocks("members");
+    assertEquals(3, blocks.size(), "build, start and stop");
+    String start =
+        blocks.get(1).replace(CLASS_PATH, "").replace("Storefront", Storefront.class.getName());
+    String all = "lists 'web-1, web-2, web-3'";
+    String two = "wait $! || true; lists 'web-1, web-2'";
+    String restart = start.replace("in 1 2 3", "in 3");
+    String stop = "kill $(jobs -p); wait";
+
+    String output =
+        run(
+            "conf/member",
+            String.join(
+                "\n",
+                PROLOGUE + ManualLog.NETWORK + LISTS,
+                blocks.get(0).replaceFirst("mvn .*", ""),
+                start + all,
+                blocks.get(2) + two,
+                // On a busy machine, a seed takes seconds to send its first response.
+                "grep -hvE 'INFO io.vertx.launcher|waited for its seeds' web-?.log > first.log",
+                restart + all,
+                "kill -9 $!; " + two,
+                restart + all,
+                stop,
+                start.replace("-instances", "-cluster -instances") + all,
+                "curl -fsS http://127.0.0.1:8081/api/v1/cluster > cluster.json",
+                "curl -fsS http://127.0.0.1:8081/api/v1/film > film.json",
+                stop));
+
+    assertTrue(output.contains("gossip_members{"), output);
+    assertTrue(read("data/1/keyring").contains(read("cluster.key").strip()));
+    assertTrue(read("cluster.json").contains("web-3"), read("cluster.json"));
+    String events =
+        new JsonObject(read("film.json"))
+            .getJsonArray("events").stream()
+                .map(JsonObject.class::cast)
+                .filter(event -> event.getJsonObject("member").getString("name").equals("web-3"))
+                .map(event -> event.getString("type").replace("member-", ""))
+                .collect(Collectors.joining(" "));
+    assertTrue(events.matches("join .*update leave join .*failed alive .*"), events);
+    ManualLog.assertNoWarning(read("first.log"));
+  }
+
+  @Test
   void threeEncryptedNodesKeepTheirDataWhenAllAreKilled() throws Exception {
-    List<String> blocks =
-        BLOCK.matcher(Files.readString(PAGE)).results().map(block -> block.group(1)).toList();
+    List<String> blocks = blocks("example");
     assertEquals(4, blocks.size(), "build, secrets, start and kill");
     assertTrue(blocks.get(2).contains(MAIN), blocks.get(2));
     String start =
@@ -96,6 +157,7 @@ class ProductionChecklistIT {
 
     String output =
         run(
+            "conf/production",
             PROLOGUE
                 + ManualLog.NETWORK
                 + blocks.get(1)
@@ -138,7 +200,14 @@ class ProductionChecklistIT {
     }
   }
 
-  private String run(String script) throws IOException, InterruptedException {
+  /** The commands of the top-level section with this anchor. */
+  private static List<String> blocks(String anchor) throws IOException {
+    String page = Files.readString(PAGE);
+    String section = page.substring(page.indexOf("[#" + anchor + "]")).split("\n== ", -1)[1];
+    return BLOCK.matcher(section).results().map(block -> block.group(1)).toList();
+  }
+
+  private String run(String resources, String script) throws IOException, InterruptedException {
     System.out.println("Node logs and directories: " + folder);
     ProcessBuilder builder =
         new ProcessBuilder("unshare", "-n", "bash", "-c", script)
@@ -147,7 +216,7 @@ class ProductionChecklistIT {
             .redirectOutput(folder.resolve("output").toFile());
     Stream<String> classPath =
         Stream.concat(
-            Stream.of("conf/production"),
+            Stream.of(resources),
             Stream.of(System.getProperty("java.class.path").split(File.pathSeparator)));
     List<String> entries =
         classPath.map(each -> Path.of(each).toAbsolutePath().toString()).toList();
