@@ -78,6 +78,14 @@ class ReadmeTest {
     assertTrue(ours >= 2, "README and start.adoc tell how to add the library");
   }
 
+  @Test
+  void theGradleSnippetHasTheSameDependencies() throws IOException {
+    String page = Files.readString(Path.of("src/main/asciidoc/start.adoc"));
+    for (MatchResult shown : DEPENDENCY.matcher(Files.readString(README)).results().toList()) {
+      assertTrue(page.contains(":" + shown.group(1) + ":" + shown.group(2) + '"'), shown.group());
+    }
+  }
+
   /** src/it/packed runs with it from class path and module path, shaded and in a jar of jars. */
   @Test
   void theLibraryIsTheOnlyDependencyThatAnApplicationNames() throws IOException {
