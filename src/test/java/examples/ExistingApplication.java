@@ -24,13 +24,12 @@ public final class ExistingApplication {
         new GossipOptions()
             .setSeeds(List.of("10.0.0.1", "gossip.example:7946"))
             .setTags(Map.of("role", "web", "zone", "a"));
+    StorageOptions storage = new StorageOptions().setFile("gossip.db");
+    WebOptions web = new WebOptions().setActions("token").setPort(8081);
     return vertx
-        .deployVerticle(new StorageVerticle(new StorageOptions().setFile("gossip.db")))
+        .deployVerticle(new StorageVerticle(storage))
         .compose(id -> vertx.deployVerticle(new GossipVerticle(gossip)))
-        .compose(
-            id ->
-                vertx.deployVerticle(
-                    new WebVerticle(new WebOptions().setActions("token").setPort(8081))));
+        .compose(id -> vertx.deployVerticle(new WebVerticle(web)));
     // end::start[]
   }
 
