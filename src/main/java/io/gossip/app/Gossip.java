@@ -51,9 +51,9 @@ public final class Gossip {
    * {@code GOSSIP_WEB}. Without a file or variables, this call accepts the options of a running
    * member.
    *
-   * @return succeeds once all parts run, which can be before the peer has joined its seeds. Fails
-   *     if the options are invalid or conflict with the running member's, or if a part cannot
-   *     start, in which case no part is left running
+   * @return succeeds once the parts that it deploys run, which can be before the peer has joined
+   *     its seeds. Fails if the options are invalid or conflict with the running member's, or if a
+   *     part cannot start, in which case no part is left running
    */
   public static Future<Gossip> start(Vertx vertx) {
     return start(vertx, new JsonObject());
