@@ -1,5 +1,6 @@
 package alone;
 
+import io.gossip.app.Gossip;
 import io.gossip.client.GossipClient;
 import io.gossip.member.HostAndPort;
 import io.gossip.member.MemberEvent;
@@ -45,7 +46,8 @@ public final class Main {
                 }
               });
       GossipVerticle a = start(vertx, options("a"));
-      start(vertx, options("b").setSeeds(List.of("127.0.0.1:" + a.actualPort())));
+      GossipOptions b = options("b").setSeeds(List.of("127.0.0.1:" + a.actualPort()));
+      await(Gossip.start(vertx, null, b, null));
       String state = await(seen.future()).member().state().text();
       int members =
           await(

@@ -1,11 +1,10 @@
 package packed;
 
+import io.gossip.app.Gossip;
 import io.gossip.bus.ConfigReader;
 import io.gossip.client.GossipClient;
 import io.gossip.node.GossipOptions;
-import io.gossip.node.GossipVerticle;
 import io.gossip.storage.StorageOptions;
-import io.gossip.storage.StorageVerticle;
 import io.gossip.web.WebOptions;
 import io.gossip.web.WebVerticle;
 import io.vertx.core.Vertx;
@@ -47,10 +46,8 @@ public final class Main {
     WebVerticle web =
         new WebVerticle(new WebOptions().setActions("token").setHost("127.0.0.1").setPort(0));
     try {
-      vertx
-          .deployVerticle(new StorageVerticle(new StorageOptions().setFile(file.toString())))
-          .compose(id -> vertx.deployVerticle(new GossipVerticle(gossip)))
-          .compose(id -> vertx.deployVerticle(web))
+      Gossip.start(vertx, new StorageOptions().setFile(file.toString()), gossip, null)
+          .compose(member -> vertx.deployVerticle(web))
           .await(60, TimeUnit.SECONDS);
       HttpClient http = vertx.createHttpClient();
       for (String path : List.of("/", "/lib/vue.js", "/docs/", "/api/v1/members", "/api/v1/film")) {
