@@ -39,7 +39,7 @@ public final class GossipServiceProvider implements FileResolverFactory {
       new GossipClusterManager().init(bootstrap);
       warnIfDisplaced(bootstrap.clusterManager());
     } else {
-      MissingFileHint.install(bootstrap, System.getenv());
+      MissingFileHint.install(bootstrap, System.getenv(), MissingFileHint.providers());
     }
     if (bootstrap.clusterManager() instanceof GossipClusterManager manager) {
       manager.vertxOptions(bootstrap.options());

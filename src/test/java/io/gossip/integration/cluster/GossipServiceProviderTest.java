@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -64,16 +65,17 @@ class GossipServiceProviderTest {
   @Test
   void variablesWithoutAFileFailAClusteredStartWithAHint() {
     removeConfiguration();
-    MissingFileHint.install(bootstrap.serviceProviders(List.of(gossip)), JOIN);
+    MissingFileHint.install(
+        bootstrap, JOIN, MissingFileHint.providers().filter(type -> type != other.getClass()));
     assertThatThrownBy(() -> bootstrap.init().clusteredVertx().await(30, TimeUnit.SECONDS))
         .hasMessageContainingAll("GOSSIP_JOIN", "vertx-gossip.yaml", ConfigFile.PROPERTY);
   }
 
   @Test
   void theHintDisplacesNoManagerThatIsLaterOnTheClassPath() {
-    MissingFileHint.install(bootstrap.serviceProviders(List.of(gossip, other)), JOIN);
+    MissingFileHint.install(bootstrap, JOIN, Stream.of(other.getClass()));
     VertxServiceProvider indirect = instance -> instance.clusterManager(other);
-    MissingFileHint.install(bootstrap.serviceProviders(List.of(gossip, indirect)), JOIN);
+    MissingFileHint.install(bootstrap, JOIN, Stream.of(indirect.getClass()));
     assertThat(bootstrap.clusterManager()).isNull();
   }
 
