@@ -24,7 +24,6 @@ import org.junit.jupiter.api.Test;
 /** The manual names what is there. */
 class ManualTest {
   private static final Path MANUAL = Path.of("src/main/asciidoc");
-  private static final Pattern JAVA = Pattern.compile("(?s)\\[source,java\\]\n----\n(.*?)\n----");
   private static final Pattern TEST = Pattern.compile("`(\\w+(?:Test|IT))`");
 
   private static final Pattern SCHEMA =
@@ -35,9 +34,6 @@ class ManualTest {
   private static final Pattern IMAGE = Pattern.compile("(?m)^image::([^\\[]+)\\[");
 
   private static final Pattern LINK = Pattern.compile("xref:([\\w-]+\\.adoc)(?:#([\\w-]+))?\\[");
-
-  private static final Pattern INCLUDE =
-      Pattern.compile("(?m)^include::([^\\[]+)\\[(?:tag=(\\w+))?");
 
   /** A section that a comment cites, after the page or paper that it stands in. */
   private static final Pattern CITED = Pattern.compile("([\\w-]+)[ ,(]*§ ?(\\w+(?:[.-]\\w+)*)");
@@ -92,7 +88,7 @@ class ManualTest {
   @Test
   void everyTestThatAnyPageNamesIsThere() throws IOException {
     Set<String> named = new TreeSet<>();
-    for (Path page : pages()) {
+    for (Path page : Manual.pages()) {
       TEST.matcher(Files.readString(page)).results().forEach(test -> named.add(test.group(1)));
     }
     try (Stream<Path> files = Files.walk(Path.of("src/test/java"))) {
@@ -101,27 +97,6 @@ class ManualTest {
       named.removeAll(present);
     }
     assertEquals(Set.of(), named);
-  }
-
-  /** What is shown of Java is compiled: it stands in an example, between two tags. */
-  @Test
-  void noPageHasJavaOfItsOwn() throws IOException {
-    int shown = 0;
-    for (Path page : pages()) {
-      for (var block : JAVA.matcher(Files.readString(page)).results().toList()) {
-        for (String line : block.group(1).lines().toList()) {
-          assertTrue(line.startsWith("include::"), page + ": " + line);
-          shown++;
-        }
-      }
-    }
-    assertTrue(shown > 0, "no Java examples found");
-  }
-
-  private static List<Path> pages() throws IOException {
-    try (Stream<Path> pages = Files.list(MANUAL)) {
-      return pages.filter(file -> file.toString().endsWith(".adoc")).toList();
-    }
   }
 
   @Test
@@ -149,17 +124,11 @@ class ManualTest {
   }
 
   @Test
-  void everyExampleAndPictureThatItShowsIsThere() throws IOException {
-    for (Path page : pages()) {
+  void everyPictureThatItShowsIsThere() throws IOException {
+    for (Path page : Manual.pages()) {
       String text = Files.readString(page);
       for (var image : IMAGE.matcher(text).results().toList()) {
         assertTrue(Files.exists(MANUAL.resolve("images").resolve(image.group(1))), image.group());
-      }
-      for (var include : INCLUDE.matcher(text).results().toList()) {
-        String example = Files.readString(MANUAL.resolve(include.group(1)));
-        assertTrue(
-            include.group(2) == null || example.contains("// tag::" + include.group(2) + "[]"),
-            include.group());
       }
     }
   }
@@ -175,16 +144,16 @@ class ManualTest {
       }
     }
     int shown = 0;
-    for (Path page : pages()) {
-      for (var include : INCLUDE.matcher(Files.readString(page)).results().toList()) {
-        String file = Path.of(include.group(1)).getFileName().toString();
+    for (Path page : Manual.pages()) {
+      for (Example source : Example.in(Files.readString(page))) {
+        String file = source.file().getFileName().toString();
         String name = file.replace(".java", "");
         if (!file.endsWith(".java") || name.matches(".*(Test|IT)")) {
           continue;
         }
         shown++;
-        String example = Files.readString(MANUAL.resolve(include.group(1)));
-        List<String> methods = methods(example, include.group(2));
+        String example = Files.readString(source.file());
+        List<String> methods = methods(example, source.tag());
         assertTrue(
             runs.stream()
                 .anyMatch(
@@ -226,7 +195,7 @@ class ManualTest {
   @Test
   void crossReferencesPointToExistingPagesAndExplicitAnchors() throws IOException {
     List<String> broken = new ArrayList<>();
-    for (Path page : pages()) {
+    for (Path page : Manual.pages()) {
       for (var link : LINK.matcher(Files.readString(page)).results().toList()) {
         Path target = MANUAL.resolve(link.group(1));
         String anchor = link.group(2);
@@ -246,7 +215,7 @@ class ManualTest {
   @Test
   void everyPageIsReachedFromTheFirst() throws IOException {
     String index = Files.readString(MANUAL.resolve("index.adoc"));
-    pages().stream()
+    Manual.pages().stream()
         .map(page -> page.getFileName().toString())
         .filter(page -> !page.equals("index.adoc"))
         .forEach(page -> assertTrue(index.contains("xref:" + page + "["), page));

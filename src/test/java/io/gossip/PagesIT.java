@@ -96,12 +96,7 @@ class PagesIT {
   }
 
   static List<Path> pages() throws IOException {
-    try (Stream<Path> manual = Files.list(Path.of("src/main/asciidoc"))) {
-      return Stream.concat(Stream.of(Path.of("README.md")), manual.sorted())
-          .filter(Files::isRegularFile)
-          .filter(page -> !commands(page).isEmpty())
-          .toList();
-    }
+    return Manual.pagesAndReadme().stream().filter(page -> !commands(page).isEmpty()).toList();
   }
 
   @ParameterizedTest

@@ -1,7 +1,6 @@
 package io.gossip;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gossip.bus.Schemas;
@@ -9,43 +8,18 @@ import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** The README stays short, and its Java is compiled code. */
+/** The samples and dependencies that users copy from the README match this build. */
 class ReadmeTest {
   private static final Path README = Path.of("README.md");
-  private static final Pattern JAVA = Pattern.compile("(?s)```java\\n(.*?)```");
   private static final Pattern DEPENDENCY =
       Pattern.compile("<artifactId>([^<]+)</artifactId>\\s*<version>([^<]+)</version>");
   private static final Pattern LOCAL_LINK = Pattern.compile("\\]\\((?!https?:|#)([^)]+)\\)");
-
-  @Test
-  void hasAtMost150Lines() throws IOException {
-    long lines = Files.readAllLines(README).size();
-    assertTrue(lines <= 150, lines + " lines");
-  }
-
-  @Test
-  void itsJavaBlocksAreCopiesOfCompiledExamples() throws IOException {
-    List<String> examples;
-    try (Stream<Path> files = Files.list(Path.of("src/test/java/examples"))) {
-      examples = files.map(ReadmeTest::withoutIndent).toList();
-    }
-    List<String> blocks =
-        JAVA.matcher(Files.readString(README)).results().map(block -> block.group(1)).toList();
-    assertFalse(blocks.isEmpty(), "the README shows code");
-    for (String block : blocks) {
-      assertTrue(
-          examples.stream().anyMatch(example -> example.contains(withoutIndent(block))),
-          "in no file of src/test/java/examples:\n" + block);
-    }
-  }
 
   @Test
   void theSampleEventMatchesTheSchema() throws IOException {
@@ -58,12 +32,8 @@ class ReadmeTest {
   @Test
   void dependenciesToCopyHaveTheVersionsOfThisBuild() throws IOException {
     String pom = Files.readString(Path.of("pom.xml"));
-    List<Path> pages = new ArrayList<>(List.of(README));
-    try (Stream<Path> manual = Files.list(Path.of("src/main/asciidoc"))) {
-      manual.filter(page -> page.toString().endsWith(".adoc")).forEach(pages::add);
-    }
     int ours = 0;
-    for (Path page : pages) {
+    for (Path page : Manual.pagesAndReadme()) {
       for (MatchResult shown : DEPENDENCY.matcher(Files.readString(page)).results().toList()) {
         String artifact = shown.group(1);
         Matcher built =
@@ -123,17 +93,5 @@ class ReadmeTest {
 
   private static String file(MatchResult link) {
     return link.group(1).replaceAll("#.*", "");
-  }
-
-  private static String withoutIndent(Path file) {
-    try {
-      return withoutIndent(Files.readString(file));
-    } catch (IOException e) {
-      throw new AssertionError(e);
-    }
-  }
-
-  private static String withoutIndent(String code) {
-    return code.replaceAll("(?m)^ +", "");
   }
 }

@@ -3,6 +3,7 @@ package io.gossip.cli;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.gossip.Manual;
 import io.gossip.cli.common.Numbers;
 import io.gossip.protocol.ProtocolConfig;
 import io.gossip.sim.Prediction;
@@ -30,15 +31,11 @@ class CommandsInTextTest {
 
   static Stream<String> commands() throws IOException {
     TreeSet<String> found = new TreeSet<>();
-    try (Stream<Path> manual = Files.list(MANUAL)) {
-      for (Path page : Stream.concat(manual, Stream.of(Path.of("README.md"))).toList()) {
-        if (Files.isRegularFile(page)) {
-          COMMAND
-              .matcher(Files.readString(page).replace('\n', ' '))
-              .results()
-              .forEach(command -> found.add(command.group(1)));
-        }
-      }
+    for (Path page : Manual.pagesAndReadme()) {
+      COMMAND
+          .matcher(Files.readString(page).replace('\n', ' '))
+          .results()
+          .forEach(command -> found.add(command.group(1)));
     }
     assertTrue(found.size() > 50, found.toString());
     return found.stream();
