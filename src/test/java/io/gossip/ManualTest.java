@@ -33,8 +33,6 @@ class ManualTest {
           "(?m)^  (?:(?:public|private|static|final) )*[\\w<>\\[\\], ?.]+ (\\w+)\\([^;{]*\\{");
   private static final Pattern IMAGE = Pattern.compile("(?m)^image::([^\\[]+)\\[");
 
-  private static final Pattern LINK = Pattern.compile("xref:([\\w-]+\\.adoc)(?:#([\\w-]+))?\\[");
-
   /** A section that a comment cites, after the page or paper that it stands in. */
   private static final Pattern CITED = Pattern.compile("([\\w-]+)[ ,(]*§ ?(\\w+(?:[.-]\\w+)*)");
 
@@ -44,7 +42,7 @@ class ManualTest {
           "SWIM", "Lifeguard", "Rapid", "CSL-89-1", "4120", "LHA-Probe", "LHA-Suspicion", "System");
 
   private static String wire() throws IOException {
-    return Files.readString(MANUAL.resolve("wire.adoc"));
+    return Files.readString(MANUAL.resolve("internals/wire.adoc"));
   }
 
   @Test
@@ -80,8 +78,10 @@ class ManualTest {
     assertFalse(cited.isEmpty(), "no citations found");
     for (String section : cited) {
       String[] parts = section.split(" ");
+      String folder = parts[0].equals("contract") ? "" : "internals/";
       String anchor = "s" + parts[1].replace('.', '-');
-      assertTrue(hasAnchor(MANUAL.resolve(parts[0] + ".adoc"), anchor), "no section " + section);
+      assertTrue(
+          Manual.hasAnchor(WrittenPage.file(folder + parts[0]), anchor), "no section " + section);
     }
   }
 
@@ -190,34 +190,5 @@ class ManualTest {
 
   private static boolean has(String text, String word) {
     return Pattern.compile("\\b" + word + "\\b").matcher(text).find();
-  }
-
-  @Test
-  void crossReferencesPointToExistingPagesAndExplicitAnchors() throws IOException {
-    List<String> broken = new ArrayList<>();
-    for (Path page : Manual.pages()) {
-      for (var link : LINK.matcher(Files.readString(page)).results().toList()) {
-        Path target = MANUAL.resolve(link.group(1));
-        String anchor = link.group(2);
-        if (!Files.exists(target) || (anchor != null && !hasAnchor(target, anchor))) {
-          broken.add(page.getFileName() + ": " + link.group());
-        }
-      }
-    }
-    assertEquals(List.of(), broken);
-  }
-
-  private static boolean hasAnchor(Path page, String anchor) throws IOException {
-    String text = Files.readString(page);
-    return text.contains("[#" + anchor + "]") || text.contains("[[" + anchor + "]]");
-  }
-
-  @Test
-  void everyPageIsReachedFromTheFirst() throws IOException {
-    String index = Files.readString(MANUAL.resolve("index.adoc"));
-    Manual.pages().stream()
-        .map(page -> page.getFileName().toString())
-        .filter(page -> !page.equals("index.adoc"))
-        .forEach(page -> assertTrue(index.contains("xref:" + page + "["), page));
   }
 }

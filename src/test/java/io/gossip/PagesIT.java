@@ -53,15 +53,16 @@ class PagesIT {
           new Elsewhere("security-tests.adoc", "./mvnw verify", "each of its tests runs by itself"),
           new Elsewhere("working.adoc", "./mvnw verify", "ClientIncidentsIT runs by itself"),
           new Elsewhere("working.adoc", "./mvnw test", "StackTest runs by itself"),
-          new Elsewhere("deploy.adoc", "kubectl", KUBERNETES),
+          new Elsewhere("kubernetes.adoc", "kubectl", KUBERNETES),
           new Elsewhere("upgrading.adoc", "kubectl", KUBERNETES),
           new Elsewhere("upgrading.adoc", "deploy/kubernetes", KUBERNETES),
-          new Elsewhere("clustering.adoc", "kubectl exec", "needs a container runtime"),
-          new Elsewhere("deploy.adoc", "deploy/kubernetes", KUBERNETES),
+          new Elsewhere("kubernetes.adoc", "deploy/kubernetes", KUBERNETES),
           new Elsewhere("security.adoc", "gossip why b --web https", TLS),
           new Elsewhere("security.adoc", "gossip tags --web https", TLS),
           new Elsewhere("durability.adoc", "", "needs a cluster: DurabilityProceduresIT runs it"),
           new Elsewhere("production.adoc", "", "needs one shell: ProductionChecklistIT runs it"),
+          new Elsewhere(
+              "cluster-production.adoc", "", "needs one shell: ProductionChecklistIT runs it"),
           new Elsewhere(
               "operate.adoc", "gossip why", "its members failed in ways that WhyTest makes"));
 

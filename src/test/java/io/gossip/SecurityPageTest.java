@@ -27,7 +27,7 @@ class SecurityPageTest {
 
   @BeforeEach
   void read() throws IOException {
-    page = Files.readString(WrittenPage.file("security-tests"));
+    page = Files.readString(WrittenPage.file("internals/security-tests"));
   }
 
   @Test

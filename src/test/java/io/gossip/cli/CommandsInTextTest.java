@@ -105,7 +105,7 @@ class CommandsInTextTest {
 
   private static String cell(String row, int column) throws IOException {
     String line =
-        Files.readAllLines(MANUAL.resolve("tuning.adoc")).stream()
+        Files.readAllLines(MANUAL.resolve("operate.adoc")).stream()
             .filter(each -> each.startsWith("|" + row + " |"))
             .findFirst()
             .orElseThrow();

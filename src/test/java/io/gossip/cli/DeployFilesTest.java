@@ -278,7 +278,7 @@ class DeployFilesTest {
 
   /** The manual lists every metric; MetricsRouteTest holds it against what a peer says. */
   private static void known(List<String> expressions) throws IOException {
-    String manual = Files.readString(Path.of("src/main/asciidoc/deploy.adoc"));
+    String manual = Files.readString(Path.of("src/main/asciidoc/metrics.adoc"));
     for (String expression : expressions) {
       List<String> names =
           METRIC

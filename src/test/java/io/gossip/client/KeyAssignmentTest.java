@@ -52,7 +52,8 @@ class KeyAssignmentTest {
     assertEquals(equal, String.join(" ", names(unweighted.owners(key, 3))));
     assertEquals(weighted, String.join(" ", names(assign(members).owners(key, 3))));
     String row = "|`%s` |`%s` |`%s` |%s |%s".formatted(key, hash, draw, equal, weighted);
-    assertTrue(Files.readString(Path.of("src/main/asciidoc/wire.adoc")).contains(row), row);
+    assertTrue(
+        Files.readString(Path.of("src/main/asciidoc/internals/wire.adoc")).contains(row), row);
   }
 
   @Test

@@ -113,7 +113,7 @@ class PlatformsIT {
     InstalledProgram.assume("openssl");
     String commands =
         Pattern.compile("(?ms)^mkdir -m 700 secrets$.*?(?=^----$)")
-            .matcher(Files.readString(Path.of("src/main/asciidoc/production.adoc")))
+            .matcher(Files.readString(Path.of("src/main/asciidoc/cluster-production.adoc")))
             .results()
             .findFirst()
             .orElseThrow()

@@ -336,7 +336,7 @@ class KubernetesIT {
     try {
       KeyRotation pods = new KeyRotation(peers, folder);
       pods.rollOut(keyring);
-      for (String line : Files.readAllLines(Path.of("src/main/asciidoc/deploy.adoc"))) {
+      for (String line : Files.readAllLines(Path.of("src/main/asciidoc/kubernetes.adoc"))) {
         if (line.startsWith("kubectl patch secret")) {
           run(
               line.replace("\"NEW\\", "\"" + newKey + "\\")

@@ -103,7 +103,7 @@ class SuitesTest {
 
   @Test
   void theManualListsThePackagesOfEachSuite() throws Exception {
-    List<String> page = Files.readAllLines(Path.of("src/main/asciidoc/working.adoc"));
+    List<String> page = Files.readAllLines(Path.of("src/main/asciidoc/internals/working.adoc"));
     suites()
         .forEach(
             (suite, names) -> {

@@ -8,6 +8,7 @@ import examples.Shop;
 import examples.Storefront;
 import io.gossip.NoRetry;
 import io.gossip.SpeedLimits;
+import io.gossip.WrittenPage;
 import io.gossip.interop.InstalledProgram;
 import io.vertx.core.json.JsonObject;
 import java.io.File;
@@ -26,12 +27,11 @@ import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Runs the commands of each example of {@code production.adoc} in one shell, with its configuration
- * and application. This build's class path replaces the Maven project.
+ * Runs the commands of each production example in one shell, with its configuration and
+ * application. This build's class path replaces the Maven project.
  */
 @NoRetry
 class ProductionChecklistIT {
-  private static final Path PAGE = Path.of("src/main/asciidoc/production.adoc");
   private static final Pattern BLOCK = Pattern.compile("(?ms)^\\[source,sh]\\n----\\n(.*?)^----$");
   private static final Pattern ORDER = Pattern.compile("(?m)^order (\\d+) on (shop-\\d)$");
   private static final String CLASS_PATH = "-cp 'target/classes:target/dependency/*'";
@@ -102,7 +102,7 @@ class ProductionChecklistIT {
 
   @Test
   void threeEncryptedMembersFollowEachOtherAndMoveToTheManager() throws Exception {
-    List<String> blocks = blocks("members");
+    List<String> blocks = blocks("production");
     assertEquals(3, blocks.size(), "build, start and stop");
     String start =
         blocks.get(1).replace(CLASS_PATH, "").replace("Storefront", Storefront.class.getName());
@@ -147,7 +147,7 @@ class ProductionChecklistIT {
 
   @Test
   void threeEncryptedNodesKeepTheirDataWhenAllAreKilled() throws Exception {
-    List<String> blocks = blocks("example");
+    List<String> blocks = blocks("cluster-production");
     assertEquals(4, blocks.size(), "build, secrets, start and kill");
     assertTrue(blocks.get(2).contains(MAIN), blocks.get(2));
     String start =
@@ -184,7 +184,7 @@ class ProductionChecklistIT {
   }
 
   private void assertLogs() throws IOException {
-    ManualLog manual = new ManualLog("production.adoc");
+    ManualLog manual = new ManualLog("cluster-production.adoc");
     int seconds = read("start-seconds").lines().mapToInt(Integer::parseInt).max().orElseThrow();
     SpeedLimits.assertWithin(SLOW_START_SECONDS * 1_000L, seconds * 1_000L, "The slower start");
     if (seconds > SLOW_START_SECONDS) {
@@ -200,11 +200,12 @@ class ProductionChecklistIT {
     }
   }
 
-  /** The commands of the top-level section with this anchor. */
-  private static List<String> blocks(String anchor) throws IOException {
-    String page = Files.readString(PAGE);
-    String section = page.substring(page.indexOf("[#" + anchor + "]")).split("\n== ", -1)[1];
-    return BLOCK.matcher(section).results().map(block -> block.group(1)).toList();
+  private static List<String> blocks(String page) throws IOException {
+    return BLOCK
+        .matcher(Files.readString(WrittenPage.file(page)))
+        .results()
+        .map(block -> block.group(1))
+        .toList();
   }
 
   private String run(String resources, String script) throws IOException, InterruptedException {

@@ -100,7 +100,7 @@ class ServicesTest {
           3,
           registry.get("gossip.keyed.handled").tag("service", "carts").functionCounter().count());
     }
-    String manual = Files.readString(Path.of("src/main/asciidoc/deploy.adoc"));
+    String manual = Files.readString(Path.of("src/main/asciidoc/metrics.adoc"));
     for (MetricValue value : MetricValue.of(stats)) {
       if (value.metric().name().matches("gossip\\.(keyed|singleton)\\..*")) {
         String name = value.metric().name().replace('.', '_') + (value.counter() ? "_total" : "");

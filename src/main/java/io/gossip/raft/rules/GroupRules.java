@@ -34,7 +34,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Every decision to create, follow, replace or delete a Raft group or a replica. The table in
- * {@code raft.adoc} lists the rules in the same order.
+ * {@code internals/raft.adoc} lists the rules in the same order.
  */
 public final class GroupRules {
   /** The smallest group that tolerates a failure. */

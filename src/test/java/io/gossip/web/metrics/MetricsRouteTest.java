@@ -159,7 +159,7 @@ class MetricsRouteTest {
 
   @Test
   void theManualKnowsEveryName() throws IOException {
-    String manual = Files.readString(Path.of("src/main/asciidoc/deploy.adoc"));
+    String manual = Files.readString(Path.of("src/main/asciidoc/metrics.adoc"));
     TreeSet<String> missing = new TreeSet<>();
     for (String name : Metric.names()) {
       if (!manual.contains("`" + name.replace('.', '_') + "`")

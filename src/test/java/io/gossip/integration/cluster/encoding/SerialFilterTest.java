@@ -23,7 +23,7 @@ class SerialFilterTest {
   void allowsNumbersAndRejectsOtherClasses() throws Exception {
     Matcher filter = FILTER.matcher(Files.readString(WrittenPage.file("security")));
     assertTrue(filter.find());
-    assertTrue(Files.readString(WrittenPage.file("production")).contains(filter.group()));
+    assertTrue(Files.readString(WrittenPage.file("cluster-production")).contains(filter.group()));
 
     ProcessBuilder java =
         new ProcessBuilder(
