@@ -595,6 +595,7 @@
             <configuration>
               <sourceDirectory>${project.basedir}/src/main/asciidoc</sourceDirectory>
               <outputDirectory>${project.build.outputDirectory}/io/gossip/web/docs</outputDirectory>
+              <preserveDirectories>true</preserveDirectories>
               <backend>html5</backend>
               <attributes>
                 <toc>left</toc>

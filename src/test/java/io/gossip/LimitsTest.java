@@ -85,7 +85,7 @@ class LimitsTest {
     "Queued writes,storage.StorageOptions,DEFAULT_QUEUE_LIMIT",
     "Recording sent to `film/explain`,web.Explanation,MAX_DISAGREEMENTS",
     "Retained departed members,storage.store.PeerStore,MAX_PEERS",
-    "Connections for xref:detection.adoc#tcp[packets over TCP],node.transport.PacketLinks,MAX_LINKS",
+    "Connections for xref:internals/detection.adoc#tcp[packets over TCP],node.transport.PacketLinks,MAX_LINKS",
     "'User event, name and payload',wire.WireLimits,SERF_TEXT",
     "Requests in progress at a member,node.transport.Endpoints,CALL_BYTES",
     "Unanswered keyed requests of a sender,keyed.Settings,MAX_BYTES",
@@ -135,7 +135,8 @@ class LimitsTest {
   void theLimitOfInboundPacketLinksMatches() throws Exception {
     Object kind = staticField("node.transport.LinkKind", "PACKETS");
     int limit = (int) field(kind.getClass(), "maxAccepted").get(kind);
-    assertListed("Connections for xref:detection.adoc#tcp[packets over TCP]", limit, " inbound");
+    assertListed(
+        "Connections for xref:internals/detection.adoc#tcp[packets over TCP]", limit, " inbound");
   }
 
   @Test

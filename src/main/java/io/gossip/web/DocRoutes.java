@@ -26,7 +26,7 @@ final class DocRoutes {
 
   /** What Asciidoctor writes. */
   private static final Pattern FILE =
-      Pattern.compile(ROOT + "/((?:images/)?[\\w-]+\\.(?:html|css|svg|png))");
+      Pattern.compile(ROOT + "/((?:images/|internals/)?[\\w-]+\\.(?:html|css|svg|png))");
 
   /** Asciidoctor sets the widths of columns by attributes; there is no script at all. */
   private static final String POLICY =
@@ -46,9 +46,14 @@ final class DocRoutes {
       rc.response().setStatusCode(SEE).putHeader(HttpHeaders.LOCATION, "docs/").end();
       return;
     }
-    Matcher file = FILE.matcher(path.equals(ROOT + "/") ? ROOT + "/index.html" : path);
+    Matcher file = FILE.matcher(path.endsWith("/") ? path + "index.html" : path);
     if (!file.matches()) {
       missing(rc);
+      return;
+    }
+    String moved = MovedPages.location(file.group(1));
+    if (moved != null) {
+      rc.response().setStatusCode(SEE).putHeader(HttpHeaders.LOCATION, moved).end();
       return;
     }
     Workers.FILES
