@@ -1,6 +1,7 @@
 package io.gossip;
 
 import io.gossip.node.GossipOptions;
+import io.gossip.node.StateDefaults;
 import io.gossip.protocol.Setting;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -26,8 +27,8 @@ final class OptionsPage {
       configuration file (`--config`). An invalid value is rejected with an error that names the option, the value and
       the rule.
 
-      In the Default column, a dash means that the option is not set. Options that depend on `profile` show the `lan`
-      value, followed by the `wan` and `local` values where they differ.
+      In the Default column, a dash means that there is no fixed value; see the description. Options that depend on
+      `profile` show the `lan` value, followed by the `wan` and `local` values where they differ.
 
       The guides list xref:keyed.adoc#options[`KeyedOptions`], xref:singletons.adoc#failures[`SingletonOptions`] and
       xref:ownership.adoc#_weights[`OwnershipOptions`], which are set only in code.
@@ -88,6 +89,7 @@ final class OptionsPage {
       if (setting.isPresent()) {
         return ofProfiles(setting.get());
       }
+      value = StateDefaults.byOption().get(name);
     }
     String text = value == null ? "" : value.toString();
     return text.isEmpty() || text.equals("[]") || text.equals("{}") || text.contains("@")

@@ -248,8 +248,8 @@ public final class GossipOptions extends ProtocolOptions<GossipOptions> {
 
   /**
    * How packets travel: {@code auto} uses UDP, and also TCP to vertx-gossip peers that UDP does not
-   * reach. {@code tcp} sends no datagram and ignores those that arrive, so Serf agents and peers
-   * before release 0.5.0 cannot gossip with this peer.
+   * reach. {@code tcp} sends no datagram and ignores those that arrive, so Serf and memberlist
+   * members cannot gossip with this peer.
    */
   public GossipOptions setTransport(String value) {
     transport = Rule.oneOf("transport", value, List.of("auto", "tcp"));

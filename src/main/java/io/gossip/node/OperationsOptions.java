@@ -91,11 +91,7 @@ public class OperationsOptions<T extends OperationsOptions<T>> extends StateOpti
     return canaryIntervalMillis;
   }
 
-  /**
-   * Has no effect and is accepted for compatibility, from 0 ms to one hour. Earlier versions
-   * delayed refutations on lossy links by this time. A peer now always refutes a suspicion or
-   * failure immediately.
-   */
+  /** Has no effect and is accepted for compatibility, from 0 ms to one hour. */
   public T setSteadyMillis(Long value) {
     steadyMillis = Rule.checked(Setting.STEADY, value);
     return self();

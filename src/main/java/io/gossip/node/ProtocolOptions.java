@@ -232,7 +232,8 @@ public class ProtocolOptions<T extends ProtocolOptions<T>> extends OperationsOpt
 
   /**
    * Initial delay before retrying seeds and failed members, from 1 ms to one day. A shorter delay
-   * finds the cluster sooner. Must not exceed {@code rejoinMaxMillis}.
+   * finds the cluster sooner. Must not exceed {@code rejoinMaxMillis}. The cluster manager lowers
+   * the default to 100.
    */
   public T setRejoinMinMillis(Long value) {
     rejoinMinMillis = Rule.checked(Setting.REJOIN_MIN, value);

@@ -133,10 +133,7 @@ public final class StorageOptions {
     return historyMaxEvents;
   }
 
-  /**
-   * Maximum number of stored events, from 0 to 100,000,000. An event takes about 800 bytes.
-   * Defaults to 100,000.
-   */
+  /** Maximum number of stored events, from 0 to 100,000,000. Defaults to 100,000. */
   public StorageOptions setHistoryMaxEvents(int historyMaxEvents) {
     this.historyMaxEvents = OptionRule.range("historyMaxEvents", historyMaxEvents, 0, 100_000_000);
     return this;

@@ -237,7 +237,7 @@ public final class WebOptions {
 
   /**
    * Number of recent events to retain, 1 to 100,000. A client that misses more events while
-   * disconnected must fetch the member list again. Each event uses about 500 bytes.
+   * disconnected must fetch the member list again.
    */
   public WebOptions setEventsKept(int value) {
     eventsKept = OptionRule.range("eventsKept", value, 1, 100_000);

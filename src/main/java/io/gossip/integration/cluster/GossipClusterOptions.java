@@ -306,10 +306,10 @@ public final class GossipClusterOptions {
   }
 
   /**
-   * How long a failed voter keeps its seat if no node can replace it and at least three voters
-   * remain, 100 to 3,600,000 ms. A voter that has left or has been replaced is removed at once.
-   * With a {@code dataDirectory}, it is how long a stopped voter keeps its seat if another node
-   * could take it.
+   * How long a failed in-memory voter keeps its seat if no node can replace it, 100 to 3,600,000
+   * ms. The group then shrinks: three voters become one. A voter that has left or has been replaced
+   * is removed at once. With a {@code dataDirectory}, it is how long a stopped voter keeps its seat
+   * if another node could take it.
    */
   public GossipClusterOptions setReplaceMillis(int value) {
     replaceMillis = OptionRule.range("replaceMillis", value, 100, 3_600_000);

@@ -1,0 +1,27 @@
+package io.gossip.node;
+
+import io.gossip.state.StateConfig;
+import java.util.Map;
+
+/** The values that a peer uses for unset state options, for the Options page. */
+public final class StateDefaults {
+  private StateDefaults() {}
+
+  public static Map<String, Object> byOption() {
+    StateOptions<?> unset = new GossipOptions();
+    StateConfig config = unset.toStateConfig();
+    return Map.of(
+        "state",
+        config.enabled(),
+        "stateRepairIntervalMillis",
+        config.repairMillis(),
+        "stateKeepAbsentMillis",
+        config.keepAbsentMillis(),
+        "stateTombstoneMillis",
+        config.tombstoneMillis(),
+        "stateMaxBytes",
+        config.maxBytes(),
+        "stateViewIntervalMillis",
+        unset.toViewInterval());
+  }
+}
