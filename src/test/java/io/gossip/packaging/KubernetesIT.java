@@ -233,7 +233,8 @@ class KubernetesIT {
     await(ORDERS, () -> names("upgrade", "pods"));
     setReady(true, "orders-0", "orders-1", "orders-2");
     List<String> steps =
-        Files.readAllLines(Path.of("src/main/asciidoc/upgrading.adoc")).stream()
+        Files.readAllLines(Path.of("CHANGELOG.md")).stream()
+            .map(String::strip)
             .filter(line -> line.matches("(kubectl|deploy/kubernetes).*"))
             .toList();
     assertEquals(3, steps.size(), "patch, apply and roll out: " + steps);
