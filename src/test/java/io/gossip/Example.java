@@ -9,24 +9,23 @@ import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Code that a page copies from a file, because repository browsers do not follow {@code include::}.
- * A comment above the block names its sources: {@code example: FILE} or {@code example: FILE#TAG}.
+ * A comment above the block names its source: {@code example: FILE} or {@code example: FILE#TAG}.
  *
  * @param tag the marked region, or null for the whole file without its package declaration
  */
 record Example(Path file, @Nullable String tag) {
-  /** A block with its comment, in AsciiDoc or Markdown. The groups are head, sources and end. */
+  /** A block with its comment, in AsciiDoc or Markdown. The groups are head, source and end. */
   static final Pattern BLOCK =
       Pattern.compile(
-          "(?m)^((?://|<!--) example: (.+?)(?: -->)?\\n(?:\\[source.*]\\n----|```\\w+)\\n)"
+          "(?m)^((?://|<!--) example: (\\S+)(?: -->)?\\n(?:\\[source.*]\\n----|```\\w+)\\n)"
               + "(?s:.*?)^(----|```)$");
 
   static List<Example> in(String page) {
-    return BLOCK.matcher(page).results().flatMap(Example::sources).toList();
+    return BLOCK.matcher(page).results().map(Example::of).toList();
   }
 
   /** The page with the current code in each block. */
@@ -34,16 +33,12 @@ record Example(Path file, @Nullable String tag) {
     return BLOCK
         .matcher(page)
         .replaceAll(
-            block -> {
-              String code = sources(block).map(Example::code).collect(Collectors.joining());
-              return Matcher.quoteReplacement(block.group(1) + code + block.group(3));
-            });
+            block -> Matcher.quoteReplacement(block.group(1) + of(block).code() + block.group(3)));
   }
 
-  private static Stream<Example> sources(MatchResult block) {
-    return Stream.of(block.group(2).split(" "))
-        .map(source -> source.split("#", 2))
-        .map(parts -> new Example(Path.of(parts[0]), parts.length > 1 ? parts[1] : null));
+  private static Example of(MatchResult block) {
+    String[] parts = block.group(2).split("#", 2);
+    return new Example(Path.of(parts[0]), parts.length > 1 ? parts[1] : null);
   }
 
   private String code() {

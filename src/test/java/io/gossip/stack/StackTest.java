@@ -52,7 +52,7 @@ class StackTest {
   void theManualNamesEveryExcuse() throws IOException {
     String manual =
         Files.readString(Path.of("src/main/asciidoc/durability.adoc"))
-            + Files.readString(Path.of("src/main/asciidoc/internals/working.adoc"));
+            + Files.readString(Path.of("src/main/asciidoc/internals/simulation.adoc"));
     for (Fate fate : Fate.values()) {
       if (fate.excused()) {
         assertThat(manual.toUpperCase(Locale.ROOT).replaceAll("[ -]", "_"))
