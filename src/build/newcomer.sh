@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
-# Follows the README as a new user would: runs its code blocks in order, unmodified, in an empty directory with an
-# empty Maven repository. Prints the duration of each step and fails if a result differs from the README.
+# Follows the README and Getting started as a new user would: runs their code blocks, unmodified, in an empty directory
+# with an empty Maven repository. Prints the duration of each step and fails if a result differs from the text.
 # When run as root, uses a private network namespace to avoid port conflicts.
 # usage: src/build/newcomer.sh [--from DIRECTORY]
 #   --from: takes the library from the Maven repository in that directory instead of building it
@@ -9,11 +9,15 @@ here=$(cd "$(dirname "$0")/../.." && pwd)
 patience=300 # timeout of each step in seconds; generous, for slow machines
 running=()
 
-block() { # block LANGUAGE NUMBER: that block of the README
-  awk -v fence="\`\`\`$1" -v wanted="$2" '
-    $0 == fence { inside = ++seen == wanted; next }
-    $0 == "```" { inside = 0 }
-    inside' "$here/README.md"
+readme() { # readme LINE: that line of the README's commands
+  grep -m 1 -A "$1" -x '```sh' "$here/README.md" | tail -n 1
+}
+
+block() { # block LANGUAGE NUMBER: that block of Getting started
+  awk -v style="[source,$1]" -v wanted="$2" '
+    $0 == style { inside = ++seen == wanted; getline; next }
+    $0 == "----" { inside = 0 }
+    inside' "$here/src/main/asciidoc/start.adoc"
 }
 
 line() { # line LANGUAGE NUMBER LINE
@@ -66,7 +70,7 @@ printed() { # printed TYPE PORT FILE: the file has an event of that type for the
 
 see_the_demo() {
   cd "$folder/vertx-gossip"
-  start demo.log "$(line sh 1 2)"
+  start demo.log "$(readme 2)"
   await 'dashboard at 127.0.0.1:8080' demo.log answers 127.0.0.1 8080
 }
 
@@ -119,28 +123,14 @@ tar -C "$here" --exclude=./target --exclude=./.git -c . | tar -C "$folder/vertx-
 
 cd "$folder/vertx-gossip"
 if [ -z "$release" ]; then
-  timed "$(line sh 1 1)" bash -c "$(line sh 1 1)"
-  timed "$(line sh 1 2)" alone see_the_demo
+  timed "$(readme 1)" bash -c "$(readme 1)"
+  timed "$(readme 2)" alone see_the_demo
 fi
 
 mkdir -p "$folder/app/src/main/java"
 cd "$folder/app"
-cat >pom.xml <<POM
-<project xmlns="http://maven.apache.org/POM/4.0.0">
-  <modelVersion>4.0.0</modelVersion>
-  <groupId>app</groupId>
-  <artifactId>app</artifactId>
-  <version>1</version>
-  <properties>
-    <maven.compiler.release>17</maven.compiler.release>
-    <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
-  </properties>
-  <dependencies>
-$(block xml 1)
-  </dependencies>
-  ${release:+<repositories><repository><id>release</id><url>file://$release</url></repository></repositories>}
-</project>
-POM
+repositories=${release:+<repositories><repository><id>release</id><url>file://$release</url></repository></repositories>}
+block xml 1 | sed "s|</project>|$repositories&|" >pom.xml
 block java 1 >src/main/java/App.java
 printf '#!/bin/sh\nexec "%s/vertx-gossip/mvnw" "$@"\n' "$folder" >"$folder/bin/mvn"
 chmod +x "$folder/bin/mvn"

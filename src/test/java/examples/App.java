@@ -9,6 +9,7 @@ import java.util.List;
 
 public class App {
   public static void main(String[] args) {
+    // tag::main[]
     int port = Integer.parseInt(args[0]);
     var storage = new StorageOptions().setFile("gossip-" + port + ".db");
     var gossip = new GossipOptions().setPort(port).setSeeds(List.of("127.0.0.1:7946"));
@@ -20,5 +21,6 @@ public class App {
     Gossip.start(vertx, storage, gossip, web)
         .onFailure(Throwable::printStackTrace)
         .onFailure(cause -> vertx.close());
+    // end::main[]
   }
 }

@@ -26,10 +26,12 @@ public final class ExistingApplication {
             .setTags(Map.of("role", "web", "zone", "a"));
     StorageOptions storage = new StorageOptions().setFile("gossip.db");
     WebOptions web = new WebOptions().setActions("token").setPort(8081);
+    // tag::deploy[]
     return vertx
         .deployVerticle(new StorageVerticle(storage))
         .compose(id -> vertx.deployVerticle(new GossipVerticle(gossip)))
         .compose(id -> vertx.deployVerticle(new WebVerticle(web)));
+    // end::deploy[]
     // end::start[]
   }
 

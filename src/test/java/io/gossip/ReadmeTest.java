@@ -14,7 +14,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
-/** The samples and dependencies that users copy from the README match this build. */
+/** The samples and dependencies that users copy from the documentation match this build. */
 class ReadmeTest {
   private static final Path README = Path.of("README.md");
   private static final Pattern DEPENDENCY =
@@ -23,7 +23,9 @@ class ReadmeTest {
 
   @Test
   void theSampleEventMatchesTheSchema() throws IOException {
-    Matcher sample = Pattern.compile("(?s)```json\\n(.*?)```").matcher(Files.readString(README));
+    Matcher sample =
+        Pattern.compile("(?s)\\[source,json]\\n----\\n(.*?)----")
+            .matcher(Files.readString(WrittenPage.file("start")));
     assertTrue(sample.find());
     Schemas.assertValid("event", new JsonObject(sample.group(1)));
   }
@@ -39,8 +41,9 @@ class ReadmeTest {
         Matcher built =
             DEPENDENCY.matcher(pom.substring(pom.indexOf("<artifactId>" + artifact + "<")));
         boolean library = artifact.equals("vertx-gossip");
-        assertTrue(library || built.find(), page + ": " + artifact);
-        String version = library ? projectVersion(pom) : resolved(pom, built.group(2));
+        // Without a version of its own, a dependency has that of the Vert.x BOM.
+        String declared = built.lookingAt() ? built.group(2) : "${vertx.version}";
+        String version = library ? projectVersion(pom) : resolved(pom, declared);
         assertEquals(version, shown.group(2), page + ": " + artifact);
         ours += library ? 1 : 0;
       }

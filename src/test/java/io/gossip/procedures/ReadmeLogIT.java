@@ -15,7 +15,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Runs the README's example from the packaged jar, with no logging configuration. */
+/**
+ * Runs the example of the README and Getting started from the packaged jar, with no logging
+ * configuration.
+ */
 class ReadmeLogIT {
   /** The processes start one after the other, as in three terminals, and the first stops first. */
   private static final String SCRIPT =
