@@ -136,7 +136,8 @@ public interface GossipClient {
   /**
    * Like {@link #singleton(String, Supplier, SingletonOptions)}, but deploys the verticle only by
    * consensus, which requires the cluster manager's shared data. Without it, this member logs an
-   * error and deploys nothing.
+   * error and deploys nothing. An instance that is paused or cut off can still overlap with its
+   * successor, so the store must check the fencing token.
    *
    * @param verticle creates a verticle from its fencing token, which is greater than that of every
    *     earlier instance

@@ -5,7 +5,9 @@ import org.jspecify.annotations.NullMarked;
 
 /**
  * The application's object for one key of a {@link KeyedService}. Its methods and timers run one at
- * a time on the context that called {@code serve}: each waits for the future of the previous one.
+ * a time on the context that called {@code serve}: each waits for the future of the previous one. A
+ * call that exceeds its {@linkplain KeyedOptions#setTimeoutMillis time limit} may overlap with
+ * later ones, including {@link #release}.
  */
 @NullMarked
 @FunctionalInterface
@@ -13,7 +15,10 @@ public interface KeyedInstance {
   /** Runs one request. The result is the response. */
   Future<?> handle(KeyedRequest request);
 
-  /** Ends this instance. The key is loaded again only after the future has completed. */
+  /**
+   * Ends this instance. The key's next load waits until the future has completed or timed out,
+   * unless another member has taken the key over.
+   */
   default Future<?> release(ReleaseReason reason) {
     return Future.succeededFuture();
   }

@@ -13,8 +13,9 @@ import org.jspecify.annotations.Nullable;
  * request}. Thread-safe.
  *
  * <p>When a server joins or stops in order, requests wait until the old owner has released the key
- * and the new one has loaded it. During a network partition, each side can have an instance of the
- * same key, unless the service is {@linkplain KeyedOptions#setExclusive exclusive}.
+ * and the new one has loaded it. During a network partition or a long pause, a key can have two
+ * instances, even if the service is {@linkplain KeyedOptions#setExclusive exclusive}. Only a
+ * version or a {@linkplain ActiveKey#token fencing token} that the store checks protects its data.
  *
  * @see GossipClient#keyed
  */
@@ -48,8 +49,9 @@ public interface KeyedService {
 
   /**
    * Serves a share of the keys on the caller's context. If several verticle instances call this,
-   * each key is assigned to one of them. The functions never run concurrently for the same key:
-   * each call waits for the future of the previous one.
+   * each key is assigned to one of them. Each call for a key waits for the future of the previous
+   * one. A call that exceeds its {@linkplain KeyedOptions#setTimeoutMillis time limit} cannot be
+   * stopped, and may overlap with later calls for the key.
    *
    * <p>The keys are released and handed over when the registration is closed, before the calling
    * verticle's {@code stop} method, and when Vert.x closes. The member also gives up its keys while
