@@ -118,7 +118,7 @@ spec:
             # Append no port: an IPv6 address would then need brackets.
             - name: GOSSIP_ADVERTISE
               valueFrom: {fieldRef: {fieldPath: status.podIP}}
-            # Kubernetes 1.35 and later set this label. See "Zones" on the deployment page of the manual.
+            # Kubernetes 1.35 and later set this label. See "Zones" on the Kubernetes page of the manual.
             - name: ZONE
               valueFrom: {fieldRef: {fieldPath: "metadata.labels['topology.kubernetes.io/zone']"}}
             - name: GOSSIP_ENCRYPT

@@ -1,4 +1,4 @@
-# Three pods of a clustered Vert.x application. See the cluster manager page of the manual.
+# Three pods of a clustered Vert.x application. See the Kubernetes page of the manual.
 # Create the cluster key once, then apply the manifest:
 #   kubectl create secret generic shop-gossip \
 #     --from-literal=keyring="[\"$(java -jar target/gossip.jar keygen)\"]"
@@ -96,7 +96,7 @@ spec:
             # Append no port: an IPv6 address would then need brackets.
             - name: GOSSIP_ADVERTISE
               valueFrom: {fieldRef: {fieldPath: status.podIP}}
-            # Kubernetes 1.35 and later set this label. See "Zones" on the deployment page of the manual.
+            # Kubernetes 1.35 and later set this label. See "Zones" on the Kubernetes page of the manual.
             - name: ZONE
               valueFrom: {fieldRef: {fieldPath: "metadata.labels['topology.kubernetes.io/zone']"}}
             - name: HOST

@@ -27,13 +27,15 @@ import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Follows the procedures of {@code durability.adoc} on real processes, with default options and one
- * seed. Every node writes from the moment it starts, and each procedure ends with a check of all
- * acknowledged writes. A failed test keeps the node logs.
+ * Follows the procedures of {@code durability.adoc} and {@code kubernetes.adoc} on real processes,
+ * with default options and one seed. Every node writes from the moment it starts, and each
+ * procedure ends with a check of all acknowledged writes. A failed test keeps the node logs.
  */
 @Timeout(600)
 @NoRetry
 class DurabilityProceduresIT {
+  private static final Path DURABILITY = Path.of("src/main/asciidoc/durability.adoc");
+  private static final Path KUBERNETES = Path.of("src/main/asciidoc/kubernetes.adoc");
   private static final Path MANIFEST = Path.of("deploy/kubernetes/clustered/statefulset.yaml");
   private static final Pattern CONFIG_MAP = Pattern.compile("(?s)cluster\\.json: \\|(.*?)\\n---");
   private static final Pattern PRINTED_ID = Pattern.compile("Data ID: (\\d+)");
@@ -61,8 +63,8 @@ class DurabilityProceduresIT {
   @Test
   void thePageHasNoUntestedCommands() throws IOException {
     assertEquals(
-        "decommission remove-voter backup export recover survivor data-conflict kubernetes",
-        String.join(" ", ManualSection.anchorsWithCommands()));
+        "decommission remove-voter backup export recover survivor data-conflict",
+        String.join(" ", ManualSection.anchorsWithCommands(DURABILITY)));
   }
 
   @Test
@@ -99,7 +101,7 @@ class DurabilityProceduresIT {
     cluster.verify(seed, second, third, fourth);
     setDataId();
 
-    try (ManualSection section = section("kubernetes")) {
+    try (ManualSection section = new ManualSection(KUBERNETES, "durable", cluster)) {
       section.runNext(fourth);
       fourth.stop();
       verifyThreeVoters(true);
@@ -384,6 +386,6 @@ class DurabilityProceduresIT {
   }
 
   private ManualSection section(String anchor) throws IOException {
-    return new ManualSection(anchor, cluster);
+    return new ManualSection(DURABILITY, anchor, cluster);
   }
 }

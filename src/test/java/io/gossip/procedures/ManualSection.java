@@ -16,9 +16,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** Runs the commands of one section of the durability page, as they are written and in order. */
+/** Runs the commands of one section of the manual, as they are written and in order. */
 final class ManualSection implements AutoCloseable {
-  private static final Path PAGE = Path.of("src/main/asciidoc/durability.adoc");
   private static final Pattern SECTION =
       Pattern.compile("(?ms)^\\[#([\\w-]+)]\\n(.*?)(?=^\\[#|\\z)");
   private static final Pattern BLOCK = Pattern.compile("(?ms)^\\[source,sh]\\n----\\n(.*?)^----$");
@@ -27,22 +26,22 @@ final class ManualSection implements AutoCloseable {
   private final Deployment deployment;
   private final Deque<String> commands = new ArrayDeque<>();
 
-  ManualSection(String anchor, Deployment deployment) throws IOException {
+  ManualSection(Path page, String anchor, Deployment deployment) throws IOException {
     this.deployment = deployment;
     String text =
         SECTION
-            .matcher(Files.readString(PAGE))
+            .matcher(Files.readString(page))
             .results()
             .filter(section -> section.group(1).equals(anchor))
             .findFirst()
-            .orElseThrow(() -> new AssertionError(PAGE + " has no section " + anchor))
+            .orElseThrow(() -> new AssertionError(page + " has no section " + anchor))
             .group(2);
     BLOCK.matcher(text).results().flatMap(block -> block.group(1).lines()).forEach(commands::add);
   }
 
-  static List<String> anchorsWithCommands() throws IOException {
+  static List<String> anchorsWithCommands(Path page) throws IOException {
     return SECTION
-        .matcher(Files.readString(PAGE))
+        .matcher(Files.readString(page))
         .results()
         .filter(section -> BLOCK.matcher(section.group(2)).find())
         .map(section -> section.group(1))
