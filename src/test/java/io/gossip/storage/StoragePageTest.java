@@ -32,7 +32,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The manual's page of the storage schema, beside a database that the migrations have made. */
+/** The manual's pages on the storage schema, beside a database that the migrations have made. */
 class StoragePageTest {
   private static final Pattern QUERY = Pattern.compile("(?s)\\[source,sql]\n----\n(.*?)\n----");
   private static final Pattern COLUMN =
@@ -60,8 +60,9 @@ class StoragePageTest {
   void itNamesEachColumnOfEachTableAndView() throws Exception {
     Map<String, List<String>> tables = present("table");
     assertEquals(tables.get("events"), tables.remove("baseline"), "as the page says");
-    assertEquals(tables, said("== Tables"));
-    assertEquals(present("view"), said("== Views"));
+    String internals = Files.readString(WrittenPage.file("internals/store"));
+    assertEquals(tables, said(internals, "== Tables"));
+    assertEquals(present("view"), said(page, "== Views"));
   }
 
   @Test
@@ -106,9 +107,9 @@ class StoragePageTest {
     return present;
   }
 
-  private Map<String, List<String>> said(String heading) {
+  private static Map<String, List<String>> said(String text, String heading) {
     Map<String, List<String>> said = new TreeMap<>();
-    String part = page.split("\n" + heading + "\n", 2)[1].split("\n== ", 2)[0];
+    String part = text.split("\n" + heading + "\n", 2)[1].split("\n== ", 2)[0];
     for (String each : part.split("\n=== `")) {
       List<String> columns = COLUMN.matcher(each).results().map(match -> match.group(1)).toList();
       if (!columns.isEmpty()) {
