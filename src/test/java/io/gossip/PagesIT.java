@@ -57,6 +57,10 @@ class PagesIT {
           new Elsewhere("kubernetes.adoc", "deploy/kubernetes", KUBERNETES),
           new Elsewhere("security.adoc", "gossip why b --web https", TLS),
           new Elsewhere("security.adoc", "gossip tags --web https", TLS),
+          new Elsewhere(
+              "kubernetes.adoc",
+              "java -jar gossip.jar snapshot restore",
+              "needs a cluster: DurabilityProceduresIT runs it"),
           new Elsewhere("durability.adoc", "", "needs a cluster: DurabilityProceduresIT runs it"),
           new Elsewhere("production.adoc", "", "needs one shell: ProductionChecklistIT runs it"),
           new Elsewhere(
