@@ -596,6 +596,8 @@
               <sourceDirectory>${project.basedir}/src/main/asciidoc</sourceDirectory>
               <outputDirectory>${project.build.outputDirectory}/io/gossip/web/docs</outputDirectory>
               <preserveDirectories>true</preserveDirectories>
+              <!-- Each directory has its own docinfo files, with relative links. -->
+              <relativeBaseDir>true</relativeBaseDir>
               <backend>html5</backend>
               <attributes>
                 <toc>left</toc>
