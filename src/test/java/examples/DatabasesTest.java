@@ -77,4 +77,6 @@ class DatabasesTest {
         .deployVerticle(new Databases())
         .onComplete(test.succeeding(deployed -> gossip.event("prices", prices)));
   }
+  // tag::test[]
 }
+// end::test[]
