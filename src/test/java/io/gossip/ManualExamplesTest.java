@@ -1,6 +1,7 @@
 package io.gossip;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import java.io.IOException;
@@ -37,6 +38,11 @@ class ManualExamplesTest {
                     line.matches("(include::|\\[source, ?java\\b|```java\\b|(//|<!--) example:).*"))
             .toList();
     assertEquals(List.of(), unchecked, page.toString());
+  }
+
+  @Test
+  void theReadmeShowsCode() throws IOException {
+    assertFalse(Example.in(Files.readString(Manual.README)).isEmpty());
   }
 
   @Test
