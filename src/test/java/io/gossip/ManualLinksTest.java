@@ -14,14 +14,14 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Links work in a repository browser. ManualIT checks those of the rendered pages. */
+/** Links work in a repository browser. ManualAddressesIT checks those of the rendered pages. */
 class ManualLinksTest {
   /** The groups are the file, which is empty within a page, and the anchor. */
   private static final List<Pattern> LINKS =
       List.of(
           Pattern.compile("xref:([^#\\[]+)(?:#([^\\[]+))?\\["),
           Pattern.compile("<<()([a-z_][\\w-]*)[,>]"),
-          Pattern.compile("]\\((src/main/asciidoc/[^#)]+)(?:#([^)]+))?\\)"));
+          Pattern.compile("]\\((?!https?:)([^#)]+)(?:#([^)]+))?\\)"));
 
   static Stream<Path> documents() throws IOException {
     return Stream.concat(

@@ -19,7 +19,6 @@ class ReadmeTest {
   private static final Path README = Path.of("README.md");
   private static final Pattern DEPENDENCY =
       Pattern.compile("<artifactId>([^<]+)</artifactId>\\s*<version>([^<]+)</version>");
-  private static final Pattern LOCAL_LINK = Pattern.compile("\\]\\((?!https?:|#)([^)]+)\\)");
 
   @Test
   void theSampleEventMatchesTheSchema() throws IOException {
@@ -83,18 +82,5 @@ class ReadmeTest {
     }
     String tag = version.substring(2, version.length() - 1) + ">";
     return pom.substring(pom.indexOf("<" + tag) + tag.length() + 1, pom.indexOf("</" + tag));
-  }
-
-  @Test
-  void itsFilesExist() throws IOException {
-    List<String> files =
-        LOCAL_LINK.matcher(Files.readString(README)).results().map(ReadmeTest::file).toList();
-    for (String file : files) {
-      assertTrue(Files.exists(Path.of(file)), file);
-    }
-  }
-
-  private static String file(MatchResult link) {
-    return link.group(1).replaceAll("#.*", "");
   }
 }
