@@ -1,12 +1,10 @@
 package io.gossip.bench;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.gossip.member.Bytes;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import java.io.IOException;
-import java.io.PrintStream;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.Arrays;
@@ -19,8 +17,7 @@ import java.util.concurrent.atomic.AtomicLong;
 /** Runs all memberlist members of a cluster in one Go process, and drives it through pipes. */
 final class MemberlistHost implements PeerHost {
   private final Sightings sightings;
-  private final Process process;
-  private final PrintStream requests;
+  private final ChildProcess process;
   private final AtomicLong lastId = new AtomicLong();
   private final Map<String, Promise<String>> pending = new ConcurrentHashMap<>();
 
@@ -28,16 +25,13 @@ final class MemberlistHost implements PeerHost {
     this.sightings = sightings;
     try {
       process =
-          new ProcessBuilder(program.toString())
-              .redirectError(ProcessBuilder.Redirect.INHERIT)
-              .start();
+          new ChildProcess(
+              new ProcessBuilder(program.toString()).redirectError(ProcessBuilder.Redirect.INHERIT),
+              ChildProcess.NO_ANSWERS,
+              this::read);
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
-    requests = new PrintStream(process.getOutputStream(), true, UTF_8);
-    Thread reader = new Thread(() -> process.inputReader(UTF_8).lines().forEach(this::read));
-    reader.setDaemon(true);
-    reader.start();
   }
 
   long pid() {
@@ -59,15 +53,18 @@ final class MemberlistHost implements PeerHost {
 
   @Override
   public void close() {
-    requests.close();
-    process.onExit().join();
+    process.close();
   }
 
   private Future<String> request(String text) {
     String id = Long.toString(lastId.incrementAndGet());
     Promise<String> answer = Promise.promise();
     pending.put(id, answer);
-    requests.println(id + " " + text);
+    try {
+      process.send(id + " " + text);
+    } catch (IOException e) {
+      pending.remove(id).fail(e);
+    }
     return answer.future();
   }
 

@@ -28,9 +28,6 @@ public final class MembersBench implements Callable<Integer> {
   private static final Pattern SCALECUBE_JARS =
       Pattern.compile("/(io/scalecube|io/projectreactor|io/netty|org/reactivestreams)/");
 
-  /** A worker bounds its own waits, which depend on the options. */
-  private static final Duration PATIENCE = Duration.ofDays(1);
-
   private enum Part {
     IDLE,
     FAILURE,
@@ -38,7 +35,7 @@ public final class MembersBench implements Callable<Integer> {
     SPREAD
   }
 
-  private record Cluster(Comparison.Trial trial, Worker worker) {}
+  private record Cluster(Comparison.Trial trial, ChildProcess worker) {}
 
   @SuppressWarnings("UnusedVariable") // picocli reads it
   @Option(names = "--help", usageHelp = true, description = "Show this help.")
@@ -111,12 +108,12 @@ public final class MembersBench implements Callable<Integer> {
   private void alone(Comparison.Trial trial) throws Exception {
     // In its own process, so that the remains of a failed join cannot slow the next cluster.
     if (parts.contains(Part.JOIN)) {
-      try (Worker worker = launch(trial, "join")) {
+      try (ChildProcess worker = launch(trial, "join")) {
         inTurn(List.of(new Cluster(trial, worker)), "join " + joins);
       }
     }
     if (parts.contains(Part.SPREAD)) {
-      try (Worker worker = launch(trial, "spread")) {
+      try (ChildProcess worker = launch(trial, "spread")) {
         List<Cluster> cluster = List.of(new Cluster(trial, worker));
         inTurn(cluster, "start", "grow");
         sleep(pause / 2);
@@ -157,11 +154,11 @@ public final class MembersBench implements Callable<Integer> {
     }
   }
 
-  private Worker launch(Comparison.Trial trial, String part) throws IOException {
+  private ChildProcess launch(Comparison.Trial trial, String part) throws IOException {
     List<String> command =
         MembersWorker.command(classPath(trial.system), trial.system, out.resolve("memberlist"));
     command.add(Integer.toString(members));
-    return new Worker(new ProcessBuilder(command), trial.file(part + ".log"), PATIENCE, line -> {});
+    return ChildProcess.answering(command, trial.file(part + ".log"));
   }
 
   /** Leaves out the other products, because the index of every open jar takes heap. */
@@ -190,7 +187,7 @@ public final class MembersBench implements Callable<Integer> {
     for (Cluster cluster : running(clusters)) {
       cluster.trial.progress(step);
       try {
-        cluster.worker.begin(step);
+        cluster.worker.send(step);
       } catch (IOException e) {
         fail(cluster, e);
       }
@@ -198,7 +195,7 @@ public final class MembersBench implements Callable<Integer> {
     }
     for (Cluster cluster : running(clusters)) {
       try {
-        save(cluster.trial, cluster.worker.answer());
+        save(cluster.trial, cluster.worker.answer(ChildProcess.UNLIMITED));
       } catch (IOException e) {
         fail(cluster, e);
       }

@@ -2,7 +2,10 @@ package io.gossip.bench;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.gossip.isolation.JsonFormat;
+import io.vertx.core.json.JsonObject;
 import java.io.BufferedReader;
+import java.io.File;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -19,11 +22,16 @@ import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 
 /** A process that a benchmark talks to in lines of text. It ends with this JVM at the latest. */
 @NullMarked
-final class ChildProcess implements AutoCloseable {
-  static final Pattern NO_ANSWERS = Pattern.compile("(?!)");
+public final class ChildProcess implements AutoCloseable {
+  public static final Pattern NO_ANSWERS = Pattern.compile("(?!)");
+  public static final Pattern JSON_ANSWERS = Pattern.compile("^(\\{.*)");
+
+  /** For a process that bounds its own waits. */
+  public static final Duration UNLIMITED = Duration.ofMillis(Long.MAX_VALUE);
 
   private static final String RAFT_LOG_LEVEL = "org.slf4j.simpleLogger.log.io.microraft";
   private static final int SIGNAL_SECONDS = 10;
@@ -35,6 +43,8 @@ final class ChildProcess implements AutoCloseable {
   }
 
   private final Process process;
+  private final @Nullable File log;
+  private final Thread reader;
 
   /** An empty element marks the end of the output. */
   private final BlockingQueue<Optional<String>> answers = new LinkedBlockingQueue<>();
@@ -48,32 +58,77 @@ final class ChildProcess implements AutoCloseable {
    * @param answer finds the lines that {@link #next} waits for; its first group is the answer
    * @param lines receives every line, on a thread of this object
    */
-  ChildProcess(ProcessBuilder command, Pattern answer, Consumer<String> lines) throws IOException {
+  public ChildProcess(ProcessBuilder command, Pattern answer, Consumer<String> lines)
+      throws IOException {
     process = command.start();
+    log = command.redirectError().file();
     OPEN.add(this);
-    Thread reader = new Thread(() -> read(answer, lines), "output-of-" + process.pid());
+    reader = new Thread(() -> read(answer, lines), "output-of-" + process.pid());
     reader.setDaemon(true);
     reader.start();
   }
 
+  /** Starts a process that answers in lines of JSON, and writes its errors to a log. */
+  public static ChildProcess answering(List<String> command, Path log) throws IOException {
+    return new ChildProcess(
+        new ProcessBuilder(command).redirectError(log.toFile()), JSON_ANSWERS, line -> {});
+  }
+
+  /** Runs a process, kills it when the time is up, and returns its exit code. */
+  public static int run(ProcessBuilder command, Duration patience, Consumer<String> lines)
+      throws IOException, InterruptedException {
+    try (ChildProcess child = new ChildProcess(command, NO_ANSWERS, lines)) {
+      if (child.endsWithin(patience)) {
+        child.reader.join(patience.toMillis());
+      } else {
+        child.kill();
+      }
+      return child.ended().join();
+    }
+  }
+
   /** The command line of a JVM like this one, with the same class path and MicroRaft log level. */
-  static List<String> java(List<String> flags, Class<?> main, List<?> arguments) {
+  public static List<String> java(List<String> flags, Class<?> main, List<?> arguments) {
+    return java(flags, System.getProperty("java.class.path"), main, arguments);
+  }
+
+  public static List<String> java(
+      List<String> flags, String classPath, Class<?> main, List<?> arguments) {
     List<String> line = new ArrayList<>();
     line.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
     line.add("-D" + RAFT_LOG_LEVEL + "=" + System.getProperty(RAFT_LOG_LEVEL, "error"));
     line.addAll(flags);
-    line.addAll(List.of("-cp", System.getProperty("java.class.path"), main.getName()));
+    line.addAll(List.of("-cp", classPath, main.getName()));
     arguments.forEach(argument -> line.add(argument.toString()));
     return line;
   }
 
-  long pid() {
+  public long pid() {
     return process.pid();
   }
 
-  void send(String line) throws IOException {
-    process.getOutputStream().write((line + "\n").getBytes(UTF_8));
-    process.getOutputStream().flush();
+  public void send(String line) throws IOException {
+    try {
+      process.getOutputStream().write((line + "\n").getBytes(UTF_8));
+      process.getOutputStream().flush();
+    } catch (IOException e) {
+      throw new IOException(failure("read its input"), e);
+    }
+  }
+
+  /** Waits for the next answer of a process with {@link #JSON_ANSWERS}. */
+  public JsonObject answer(Duration patience) throws IOException {
+    return next(patience)
+        .map(JsonFormat::object)
+        .orElseThrow(() -> new IOException(failure("answer")));
+  }
+
+  private String failure(String verb) {
+    return "process "
+        + pid()
+        + " did not "
+        + verb
+        + (log != null && log.isFile() ? "; see " + log : ": " + lastLine);
   }
 
   /** Waits for the next answer. Empty if the output ends first, or the time is up. */
@@ -118,9 +173,13 @@ final class ChildProcess implements AutoCloseable {
     process.destroyForcibly();
   }
 
-  /** Sends SIGTERM. {@link Process#destroy} would also close the input, which ends a worker. */
-  void terminate() {
+  /** Sends SIGTERM, and waits for the orderly shutdown. */
+  public void stop(Duration patience) throws IOException, InterruptedException {
+    // Process.destroy would also close the input, which ends a worker at once.
     process.toHandle().destroy();
+    if (!endsWithin(patience)) {
+      throw new IOException(failure("stop"));
+    }
   }
 
   /** Sends SIGSTOP. The kernel still accepts the process's packets and connections. */

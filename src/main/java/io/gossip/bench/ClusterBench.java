@@ -11,6 +11,8 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Random;
 import java.util.UUID;
 import java.util.function.Consumer;
@@ -103,40 +105,46 @@ public final class ClusterBench {
    */
   private void round(List<String> order, ClusterResults results)
       throws IOException, InterruptedException {
-    Deque<ClusterProcess> running = new ArrayDeque<>();
+    Deque<Map.Entry<String, ChildProcess>> running = new ArrayDeque<>();
     try {
       for (String manager : order) {
-        Consumer<String> steps = step -> progress.accept("  " + manager + ": " + step);
+
         if (manager.equals(EtcdCluster.NAME)) {
-          results.add(manager, plan, EtcdCluster.measure(inNewDirectory(), steps));
+          results.add(manager, plan, EtcdCluster.measure(inNewDirectory(), steps(manager)));
         } else {
-          running.add(started(manager, steps));
+          running.add(Map.entry(manager, started(manager)));
         }
       }
       while (!running.isEmpty()) {
-        ClusterProcess next = running.getFirst();
-        if (next.turn()) {
-          running.add(next);
+        String manager = running.getFirst().getKey();
+        ChildProcess node = running.getFirst().getValue();
+        Optional<JsonObject> figures = Turns.grant(node, manager, steps(manager));
+        if (figures.isEmpty()) {
+          running.add(running.getFirst());
         } else {
-          results.add(next.manager(), plan, next.figures());
-          next.close();
+          results.add(manager, plan, figures.get());
+          node.close();
         }
         running.removeFirst();
       }
     } finally {
-      running.forEach(ClusterProcess::close);
+      running.forEach(cluster -> cluster.getValue().close());
     }
   }
 
+  private Consumer<String> steps(String manager) {
+    return step -> progress.accept("  " + manager + ": " + step);
+  }
+
   /** Starts a cluster, again if its caller has become the leader, and runs its first turn. */
-  private ClusterProcess started(String manager, Consumer<String> steps) throws IOException {
+  private ChildProcess started(String manager) throws IOException {
     for (int start = 0; start < MAX_STARTS; start++) {
-      ClusterProcess process = new ClusterProcess(manager, command(manager), steps);
-      if (process.turn()) {
-        return process;
+      ChildProcess node = Turns.launch(command(manager));
+      if (Turns.grant(node, manager, steps(manager)).isEmpty()) {
+        return node;
       }
-      process.figures(); // throws if the run has failed
-      steps.accept("starting again, because the calling node is the leader");
+      node.close();
+      steps(manager).accept("starting again, because the calling node is the leader");
     }
     throw new IOException(
         "the calling node of " + manager + " became the leader in " + MAX_STARTS + " starts");
@@ -156,7 +164,7 @@ public final class ClusterBench {
   }
 
   /** Below the ephemeral range, so that no outgoing connection takes one before its node starts. */
-  static List<Integer> freePorts(int count) throws IOException {
+  public static List<Integer> freePorts(int count) throws IOException {
     List<ServerSocket> sockets = new ArrayList<>();
     try {
       for (int port = new Random().nextInt(10_000, 30_000); sockets.size() < count; port++) {

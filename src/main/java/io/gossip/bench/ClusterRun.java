@@ -31,7 +31,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.IntFunction;
-import java.util.regex.Pattern;
 
 /**
  * One process of a three-node benchmark cluster on this machine. The first node starts the others,
@@ -59,8 +58,6 @@ public final class ClusterRun {
   private static final long MAX_OUTAGE_MILLIS = 60_000;
   private static final long TIMEOUT_MILLIS = 2_000;
 
-  private static final Pattern STARTED = Pattern.compile("^(\\{.*)");
-
   private final String kind;
   private final List<Integer> ports;
   private final List<ChildProcess> others = new ArrayList<>();
@@ -82,7 +79,7 @@ public final class ClusterRun {
     int number = Integer.parseInt(arguments[1]);
     Thread.currentThread().setUncaughtExceptionHandler(ClusterRun::fail);
     if (number == 0) {
-      System.out.println(ClusterProcess.FIGURES + JsonFormat.text(run.measure(Turns.start())));
+      System.out.println(Turns.FIGURES + JsonFormat.text(run.measure(Turns.start())));
     } else {
       run.serve(number);
     }
@@ -197,7 +194,7 @@ public final class ClusterRun {
     // After the outages, because Hazelcast would still be busy with the departure of the clients.
     if (plan.has(Row.CLIENTS)) {
       // Prints the figures so far, because this many nodes can overload a small machine.
-      System.out.println(ClusterProcess.FIGURES + JsonFormat.text(figures));
+      System.out.println(Turns.FIGURES + JsonFormat.text(figures));
       clients(load(vertx, store), figures);
     }
     // Last, because the addresses would slow down every later step.
@@ -237,7 +234,7 @@ public final class ClusterRun {
   }
 
   private static void progress(String step) {
-    System.out.println(ClusterProcess.PROGRESS + step);
+    System.out.println(Turns.PROGRESS + step);
   }
 
   static ClusterLoad.Store store(Vertx vertx) throws TimeoutException {
@@ -371,7 +368,7 @@ public final class ClusterRun {
     ProcessBuilder command =
         new ProcessBuilder(command(kind, number, ports, plan))
             .redirectError(ProcessBuilder.Redirect.DISCARD);
-    ChildProcess process = new ChildProcess(command, STARTED, line -> {});
+    ChildProcess process = new ChildProcess(command, ChildProcess.JSON_ANSWERS, line -> {});
     others.add(process);
     return process
         .next(Duration.ofMinutes(5))

@@ -1,10 +1,15 @@
 package io.gossip.bench;
 
+import io.gossip.isolation.JsonFormat;
+import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.Semaphore;
+import java.util.function.Consumer;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -13,7 +18,16 @@ import org.jspecify.annotations.NullMarked;
  */
 @NullMarked
 final class Turns {
-  static final String WAITING = "WAITING";
+  static final String FIGURES = "FIGURES ";
+  static final String PROGRESS = "PROGRESS ";
+  private static final String WAITING = "WAITING";
+
+  /** How Java reports an uncaught exception. */
+  private static final String PROBLEM = "Exception in thread \"main\" ";
+
+  private static final Pattern REPORTS =
+      Pattern.compile(
+          "^(" + WAITING + "$|(" + String.join("|", FIGURES, PROGRESS, PROBLEM) + ").*)");
 
   private final Semaphore granted = new Semaphore(0);
 
@@ -24,6 +38,41 @@ final class Turns {
     List<String> order = new ArrayList<>(systems);
     Collections.rotate(order, 1 - round);
     return order;
+  }
+
+  /** Starts a measuring node, whose first turn begins at once. */
+  static ChildProcess launch(List<String> command) throws IOException {
+    return new ChildProcess(
+        new ProcessBuilder(command).redirectErrorStream(true), REPORTS, line -> {});
+  }
+
+  /** Lets a node take one turn. Returns its figures if that was its last. */
+  static Optional<JsonObject> grant(ChildProcess node, String manager, Consumer<String> progress)
+      throws IOException {
+    if (node.lastAnswer().equals(WAITING) && node.alive()) {
+      node.send("");
+    }
+    String figures = "";
+    String problem = "no output";
+    while (node.next(ChildProcess.UNLIMITED).isPresent()) {
+      String line = node.lastAnswer();
+      if (line.equals(WAITING)) {
+        return Optional.empty();
+      } else if (line.startsWith(PROGRESS)) {
+        progress.accept(line.substring(PROGRESS.length()));
+      } else if (line.startsWith(FIGURES)) {
+        figures = line.substring(FIGURES.length());
+      } else {
+        problem = line.substring(PROBLEM.length());
+      }
+    }
+    if (figures.isEmpty()) {
+      throw new IOException("the benchmark with " + manager + " did not finish: " + problem);
+    }
+    if (node.ended().join() != 0) {
+      progress.accept("keeping only the figures so far, because the run failed: " + problem);
+    }
+    return Optional.of(JsonFormat.object(figures));
   }
 
   /** Starts to read the standard input. */

@@ -1,7 +1,8 @@
 package io.gossip.bench.keyed;
 
+import io.gossip.bench.ChildProcess;
+import io.gossip.bench.ClusterBench;
 import io.gossip.bench.Comparison;
-import io.gossip.bench.Worker;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -22,7 +23,7 @@ final class Run implements AutoCloseable {
   /** The time between the steps of a rolling update. */
   private static final long STEP_MILLIS = 500;
 
-  private final List<Worker> members = new ArrayList<>();
+  private final List<ChildProcess> members = new ArrayList<>();
   private final Comparison.Trial trial;
   private final Path directory;
   private int seedPort;
@@ -34,47 +35,53 @@ final class Run implements AutoCloseable {
 
   /** Three servers, and a member that owns no key, sends all requests and is everyone's seed. */
   void measureCluster(long warmUpMillis, long millis, int rate) throws Exception {
-    Worker sender = ready(launch(false));
-    List<Worker> servers = new ArrayList<>();
+    ChildProcess sender = ready(launch(false));
+    List<ChildProcess> servers = new ArrayList<>();
     // Pekko's oldest server is replaced last, so that its shard coordinator moves only once.
-    List<Worker> last = trial.system.equals("pekko") ? List.of(ready(launch(true))) : List.of();
+    List<ChildProcess> last =
+        trial.system.equals("pekko") ? List.of(ready(launch(true))) : List.of();
     for (int i = last.size(); i < SERVERS; i++) {
       servers.add(launch(true));
     }
-    for (Worker server : servers) {
+    for (ChildProcess server : servers) {
       ready(server);
     }
     servers.addAll(last);
-    sender.run("await " + SERVERS);
+    run(sender, "await " + SERVERS);
     if (rate == 0) {
-      save(sender.run("throughput " + warmUpMillis + " " + millis));
-      save(sender.run("burst"));
+      save(run(sender, "throughput " + warmUpMillis + " " + millis));
+      save(run(sender, "burst"));
     } else {
       // Full load reaches the thresholds of the JIT compilers sooner.
-      sender.run("throughput 0 " + warmUpMillis);
-      sender.run("latency " + rate + " " + SETTLE_MILLIS);
-      save(sender.run("latency " + rate + " " + millis));
+      run(sender, "throughput 0 " + warmUpMillis);
+      run(sender, "latency " + rate + " " + SETTLE_MILLIS);
+      save(run(sender, "latency " + rate + " " + millis));
     }
 
-    sender.run("steady " + (rate == 0 ? DEFAULT_UPDATE_RATE : rate));
+    run(sender, "steady " + (rate == 0 ? DEFAULT_UPDATE_RATE : rate));
     for (int i = 0; i < SERVERS; i++) {
       servers.add(ready(launch(true)));
       Thread.sleep(STEP_MILLIS);
-      servers.remove(0).stop();
+      servers.remove(0).stop(PATIENCE);
       Thread.sleep(STEP_MILLIS);
     }
-    save(sender.run("stop"));
+    save(run(sender, "stop"));
 
     // Not the oldest server, whose loss would also cost Pekko its shard coordinator.
-    Worker victim = servers.get(1);
-    save(sender.run("kill " + members.indexOf(victim) + " " + victim.pid()));
+    ChildProcess victim = servers.get(1);
+    save(run(sender, "kill " + members.indexOf(victim) + " " + victim.pid()));
   }
 
   /** One server that sends requests to itself. */
   void measureMemory() throws Exception {
-    Worker server = ready(launch(true));
-    save(server.run("memory"));
-    save(server.answer());
+    ChildProcess server = ready(launch(true));
+    save(run(server, "memory"));
+    save(server.answer(PATIENCE));
+  }
+
+  private static JsonObject run(ChildProcess member, String step) throws IOException {
+    member.send(step);
+    return member.answer(PATIENCE);
   }
 
   private void save(JsonObject figures) throws IOException {
@@ -85,29 +92,29 @@ final class Run implements AutoCloseable {
     }
   }
 
-  private Worker launch(boolean serves) throws IOException {
+  private ChildProcess launch(boolean serves) throws IOException {
     int number = members.size();
-    int port = Worker.freePort();
+    int port = ClusterBench.freePorts(1).get(0);
     if (number == 0) {
       seedPort = port;
     }
     MemberSetup setup =
         new MemberSetup(trial.system, number, port, seedPort, serves, directory.resolve("store"));
-    ProcessBuilder command = Worker.java(JVM_FLAGS, MemberMain.class, setup.arguments());
+    List<String> command = ChildProcess.java(JVM_FLAGS, MemberMain.class, setup.arguments());
     Path log = directory.resolve("member-" + number + ".log");
-    Worker member = new Worker(command, log, PATIENCE, line -> {});
+    ChildProcess member = ChildProcess.answering(command, log);
     members.add(member);
     return member;
   }
 
-  private static Worker ready(Worker member) throws Exception {
-    member.answer();
+  private static ChildProcess ready(ChildProcess member) throws Exception {
+    member.answer(PATIENCE);
     return member;
   }
 
   @Override
   public void close() throws IOException {
-    members.forEach(Worker::close);
+    members.forEach(ChildProcess::close);
     Files.deleteIfExists(directory.resolve("store"));
   }
 }

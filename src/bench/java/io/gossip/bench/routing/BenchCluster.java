@@ -1,7 +1,7 @@
 package io.gossip.bench.routing;
 
+import io.gossip.bench.ChildProcess;
 import io.gossip.bench.Comparison;
-import io.gossip.bench.Worker;
 import io.gossip.faults.FaultyNetwork;
 import io.gossip.harness.Poll;
 import java.io.IOException;
@@ -38,7 +38,7 @@ final class BenchCluster implements AutoCloseable {
 
   private final Comparison.Trial trial;
   private final int pingMillis;
-  private final Map<String, Worker> nodes = new HashMap<>();
+  private final Map<String, ChildProcess> nodes = new HashMap<>();
   private final FaultyNetwork network;
   private final Queue<Report> reports = new ConcurrentLinkedQueue<>();
   private int victims;
@@ -52,7 +52,7 @@ final class BenchCluster implements AutoCloseable {
   void configureKernels(String setting) throws IOException, InterruptedException {
     for (String host : List.of(BenchNode.SENDER, HEALTHY, VICTIM)) {
       ProcessBuilder command = network.on(host, new ProcessBuilder("sysctl", "-qw", setting));
-      if (command.inheritIO().start().waitFor() != 0) {
+      if (ChildProcess.run(command.redirectErrorStream(true), PATIENCE, System.err::println) != 0) {
         throw new IOException("the kernel does not accept " + setting);
       }
     }
@@ -78,10 +78,13 @@ final class BenchCluster implements AutoCloseable {
   private void launch(String host, String name) throws IOException {
     List<?> arguments =
         List.of(trial.system, name, network.address(host), network.address(HEALTHY), pingMillis);
-    ProcessBuilder command = network.on(host, Worker.java(JVM_FLAGS, BenchNode.class, arguments));
-    Worker node = new Worker(command, trial.file(name + ".log"), PATIENCE, this::read);
+    ProcessBuilder command =
+        network
+            .on(host, new ProcessBuilder(ChildProcess.java(JVM_FLAGS, BenchNode.class, arguments)))
+            .redirectError(trial.file(name + ".log").toFile());
+    ChildProcess node = new ChildProcess(command, ChildProcess.JSON_ANSWERS, this::read);
     nodes.put(name, node);
-    node.answer();
+    node.answer(PATIENCE);
   }
 
   void await(String what, Poll.Condition condition) throws InterruptedException {
@@ -110,7 +113,7 @@ final class BenchCluster implements AutoCloseable {
   }
 
   void shutDownVictim() throws IOException, InterruptedException {
-    nodes.get(victim()).stop();
+    nodes.get(victim()).stop(PATIENCE);
   }
 
   private Stream<Report> reports(String kind, long since) {
@@ -136,7 +139,7 @@ final class BenchCluster implements AutoCloseable {
 
   @Override
   public void close() throws IOException {
-    nodes.values().forEach(Worker::close);
+    nodes.values().forEach(ChildProcess::close);
     network.close();
   }
 }

@@ -1,7 +1,7 @@
 package io.gossip.bench.start;
 
+import io.gossip.bench.ChildProcess;
 import io.gossip.bench.Comparison;
-import io.gossip.bench.Worker;
 import io.vertx.core.json.JsonObject;
 import java.io.File;
 import java.io.IOException;
@@ -57,15 +57,15 @@ public final class StartBench implements Callable<Integer> {
   }
 
   private JsonObject start(Comparison.Trial trial) throws IOException {
-    ProcessBuilder command =
-        Worker.java(List.of(), StartedApplication.class, List.of(trial.file("gossip.db")));
+    List<String> words =
+        ChildProcess.java(List.of(), StartedApplication.class, List.of(trial.file("gossip.db")));
     // Vert.x would load the service providers of the other products on the class path.
     String[] entries = System.getProperty("java.class.path").split(File.pathSeparator, 3);
     String jar = trial.system.equals(BASELINE) ? baseline.toString() : entries[0];
-    List<String> words = command.command();
+
     words.set(words.indexOf("-cp") + 1, jar + File.pathSeparator + entries[1]);
-    try (Worker worker = new Worker(command, trial.file("start.log"), PATIENCE, line -> {})) {
-      return worker.answer();
+    try (ChildProcess worker = ChildProcess.answering(words, trial.file("start.log"))) {
+      return worker.answer(PATIENCE);
     }
   }
 }

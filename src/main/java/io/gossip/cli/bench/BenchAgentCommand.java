@@ -1,6 +1,7 @@
 package io.gossip.cli.bench;
 
 import io.gossip.bench.AgentBench;
+import io.gossip.bench.ChildProcess;
 import io.gossip.cli.common.CommandFailed;
 import io.gossip.cli.common.DurationText;
 import io.gossip.cli.common.Numbers;
@@ -10,7 +11,6 @@ import io.gossip.cli.common.ThisProgram;
 import io.gossip.cli.common.WrongUsage;
 import io.gossip.isolation.JsonFormat;
 import io.vertx.core.json.JsonObject;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -19,7 +19,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
-import java.util.concurrent.TimeUnit;
 import java.util.function.DoubleFunction;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
@@ -120,19 +119,14 @@ final class BenchAgentCommand implements Callable<Integer> {
   static List<String> deployed(Path archive) throws Exception {
     List<String> flags = new ArrayList<>(List.of(BenchIdleCommand.DEPLOYED.split(" ")));
     flags.add("-XX:ArchiveClassesAtExit=" + archive);
-    Process process =
-        new ProcessBuilder(ThisProgram.launchWith(flags, "warm-up"))
-            .redirectErrorStream(true)
-            .redirectOutput(ProcessBuilder.Redirect.DISCARD)
-            .start();
-    if (!process.waitFor(WARM_UP_SECONDS, TimeUnit.SECONDS)) {
-      process.destroyForcibly().waitFor();
-    }
+    ProcessBuilder warmUp =
+        new ProcessBuilder(ThisProgram.launchWith(flags, "warm-up")).redirectErrorStream(true);
+    int status = ChildProcess.run(warmUp, Duration.ofSeconds(WARM_UP_SECONDS), line -> {});
     if (!Files.isRegularFile(archive)) {
       // Java would silently start without the archive, and the result would be mislabeled.
       throw new CommandFailed(
           "cannot create the CDS archive (java exited with status "
-              + process.exitValue()
+              + status
               + "); run this benchmark from gossip.jar");
     }
     flags.set(flags.size() - 1, "-XX:SharedArchiveFile=" + archive);
@@ -141,7 +135,7 @@ final class BenchAgentCommand implements Callable<Integer> {
 
   private JsonObject join(List<String> flags) throws Exception {
     progress(peers + " peers are joining sequentially in a new JVM " + String.join(" ", flags));
-    Process process =
+    ProcessBuilder join =
         new ProcessBuilder(
                 ThisProgram.launchWith(
                     flags,
@@ -151,19 +145,13 @@ final class BenchAgentCommand implements Callable<Integer> {
                     "--repeat=1",
                     "--patience=5m",
                     "--peers=" + peers))
-            .redirectError(ProcessBuilder.Redirect.DISCARD)
-            .start();
-    process.onExit().orTimeout(JOIN_SECONDS, TimeUnit.SECONDS).exceptionally(late -> end(process));
-    String said = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-    if (process.waitFor() != 0) {
-      throw new CommandFailed(
-          "the sequential join benchmark exited with status " + process.exitValue());
+            .redirectError(ProcessBuilder.Redirect.DISCARD);
+    List<String> lines = new ArrayList<>();
+    int status = ChildProcess.run(join, Duration.ofSeconds(JOIN_SECONDS), lines::add);
+    if (status != 0) {
+      throw new CommandFailed("the sequential join benchmark exited with status " + status);
     }
-    return JsonFormat.object(said);
-  }
-
-  private static Process end(Process process) {
-    return process.destroyForcibly();
+    return JsonFormat.object(String.join("\n", lines));
   }
 
   private String table(JsonObject report) {

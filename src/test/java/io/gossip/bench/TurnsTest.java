@@ -1,49 +1,50 @@
 package io.gossip.bench;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 @Timeout(60)
-class ClusterProcessTest {
+class TurnsTest {
   private final List<String> progress = new ArrayList<>();
 
   @Test
   void eachTurnRunsOneStep() throws Exception {
-    try (ClusterProcess process = start("7")) {
-      assertTrue(process.turn());
+    try (ChildProcess process = start("7")) {
+      assertEquals(Optional.empty(), turn(process));
       assertEquals(List.of("warming up"), progress);
-      assertTrue(process.turn());
+      assertEquals(Optional.empty(), turn(process));
       assertEquals(List.of("warming up", "measuring"), progress);
-      assertFalse(process.turn());
-      assertEquals(JsonObject.of("time", 7), process.figures());
+      assertEquals(Optional.of(JsonObject.of("time", 7)), turn(process));
     }
   }
 
   @Test
   void aFailedRunReportsItsException() throws Exception {
-    try (ClusterProcess process = start("x")) {
-      assertEquals(
-          List.of(true, true, false), List.of(process.turn(), process.turn(), process.turn()));
+    try (ChildProcess process = start("x")) {
+      assertEquals(Optional.empty(), turn(process));
+      assertEquals(Optional.empty(), turn(process));
 
       assertEquals(
           "the benchmark with test did not finish: java.lang.NumberFormatException: For input"
               + " string: \"x\"",
-          assertThrows(IOException.class, process::figures).getMessage());
+          assertThrows(IOException.class, () -> turn(process)).getMessage());
     }
   }
 
-  private ClusterProcess start(String time) throws IOException {
-    return new ClusterProcess(
-        "test", ChildProcess.java(List.of(), Node.class, List.of(time)), progress::add);
+  private static ChildProcess start(String time) throws IOException {
+    return Turns.launch(ChildProcess.java(List.of(), Node.class, List.of(time)));
+  }
+
+  private Optional<JsonObject> turn(ChildProcess node) throws IOException {
+    return Turns.grant(node, "test", progress::add);
   }
 
   /** Takes three turns, and reports its argument as a figure. */
@@ -52,12 +53,12 @@ class ClusterProcessTest {
 
     public static void main(String[] arguments) {
       Turns turns = Turns.start();
-      System.out.println(ClusterProcess.PROGRESS + "warming up");
+      System.out.println(Turns.PROGRESS + "warming up");
       turns.await();
-      System.out.println(ClusterProcess.PROGRESS + "measuring");
+      System.out.println(Turns.PROGRESS + "measuring");
       turns.await();
       int time = Integer.parseInt(arguments[0]);
-      System.out.println(ClusterProcess.FIGURES + JsonObject.of("time", time).encode());
+      System.out.println(Turns.FIGURES + JsonObject.of("time", time).encode());
     }
   }
 }
