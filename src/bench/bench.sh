@@ -1,115 +1,174 @@
 #!/usr/bin/env bash
-# Runs every membership scenario for vertx-gossip and ScaleCube, writes the JSON results to
-# target/bench and prints a table of medians. Use an otherwise idle machine. A full run takes about
-# two hours; --quick uses fewer repetitions and takes about 11 minutes.
-# usage: src/bench/bench.sh [--quick] [--list] [--only REGEX]
-#   --only selects benchmarks by name; --list prints the names and commands without running them.
-# Benchmarks with Serf agents are skipped unless serf is on the PATH or named by SERF.
+# Measures the tables of the Benchmarks page. Use an otherwise idle machine.
+# usage: src/bench/bench.sh BENCHMARK [OPTION...]   run it, and save the results in target/bench/BENCHMARK
+#        src/bench/bench.sh show BENCHMARK          print the saved results
+#        src/bench/bench.sh publish BENCHMARK...    write them into the Benchmarks page
+#        src/bench/bench.sh classpath DIRECTORY     build into DIRECTORY, and print the class path
+# Benchmarks with options, which BENCHMARK --help lists:
+#   members agent start cluster durable overhead network routing keyed scale
+# Benchmarks that run tests, without options:
+#   zones platforms partition faults
+# If BENCH_CLASSPATH holds the output of "classpath", the benchmarks with options use that build.
 set -euo pipefail
-cd "$(dirname "$0")/../.."
+root=$(realpath "$(dirname "$0")/../..")
+bin=${JAVA_HOME:+$JAVA_HOME/bin/}
+main=io.gossip.bench.Benchmarks
 
-quick=0 list=0 only=.
-while [ $# -gt 0 ]; do
-  case "$1" in
-    --quick) quick=1 ;;
-    --list) list=1 ;;
-    --only) only="${2:?--only needs a regular expression}"; shift ;;
-    *) sed -n '2,9s/^# //p' "$0" >&2; exit 2 ;;
-  esac
-  shift
-done
-
-rules=(--config conf/memberlist-rules.json) # configurable protocol extensions disabled
-theirs=(--peer scalecube)
-out=target/bench
-classpath=
-skipped=()
-
-# run NAME QUICK-OPTIONS FULL-OPTIONS SCENARIO OPTION...: "-" as the options skips the run
-run() {
-  local name="$1" options="$3"
-  [ "$quick" = 0 ] || options="$2"
-  shift 3
-  [[ "$name" =~ $only ]] || return 0
-  [ "$options" != - ] || return 0
-  # shellcheck disable=SC2206 # word splitting is intended
-  local command=("$@" $options)
-  if [ "$list" = 1 ]; then
-    echo "$name: bench ${command[*]}"
-    return 0
-  fi
-  echo "== $name" >&2
-  if ! java -cp "$classpath" io.gossip.cli.Main bench "${command[@]}" >"$out/$name.part"; then
-    echo "$name FAILED" >&2
-    skipped+=("$name")
-    rm -f "$out/$name.part"
-    return 0
-  fi
-  mv "$out/$name.part" "$out/$name.json"
+usage() {
+  sed -n '2,11s/^# //p' "$0" >&2
+  exit 2
 }
 
-if [ "$list" = 0 ]; then
-  rm -rf "$out"
-  mkdir -p "$out"
-  classpath=$(src/bench/bench-classpath.sh "$out")
+# A changed manual does not count, because publishing a table changes it.
+commit() {
+  local changes
+  changes=$(git status --porcelain -- pom.xml src ':!src/main/asciidoc')
+  echo "$(git rev-parse --short=8 HEAD)${changes:+-dirty}"
+}
+
+# build DIRECTORY: sets classpath. It names copies, so that a later build cannot change a running benchmark.
+build() {
+  classpath=${BENCH_CLASSPATH:-}
+  [ -z "$classpath" ] || return 0
+  mkdir -p "$1"
+  commit >"$1/commit"
+  if [ ! -f target/gossip.jar ] ||
+    [ -n "$(find pom.xml src/main -name asciidoc -prune -o -newer target/gossip.jar -print -quit)" ]; then
+    ./mvnw -q -B -DskipTests -Dasciidoctor.skip package >&2
+  fi
+  cp target/gossip.jar "$1"
+  rm -rf target/bench-build # Maven would not notice a changed test fixture
+  local netty
+  netty=$(sed -n 's:.*<netty.version>\(.*\)</netty.version>.*:\1:p' pom.xml | head -1)
+  ./mvnw -q -B -f src/bench/pom.xml "-Dnetty.version=$netty" \
+    compile org.apache.maven.plugins:maven-dependency-plugin:3.9.0:build-classpath \
+    -DexcludeScope=system "-Dmdep.outputFile=$1/libraries" >&2
+  # Class data sharing accepts only jars.
+  "${bin}jar" --create --file "$1/bench.jar" -C target/bench-build/classes .
+  classpath=$1/gossip.jar:$1/bench.jar:$(cat "$1/libraries")
+}
+
+# The version of a Maven artifact on the class path.
+artifact() { grep -oP "/$1/\K\d+(\.\d+)*" <<<"$classpath"; }
+
+# The upstream version of the Debian package that installed a file.
+packaged() {
+  local owner
+  owner=$(dpkg-query -S "$1" 2>/dev/null) && dpkg-query -W "${owner%%:*}" | grep -oP '\t(\d+:)?\K\d+(\.\d+)*'
+}
+
+# Prints the name and version of another product, and nothing for a variant of vertx-gossip.
+product() {
+  local name version path
+  case $1 in
+    hazelcast) name=Hazelcast version=$(artifact hazelcast) ;;
+    infinispan) name=Infinispan version=$(artifact 'infinispan-core[^/]*') ;;
+    scalecube) name=ScaleCube version=$(artifact scalecube-cluster) ;;
+    pekko) name=Pekko version=$(artifact 'pekko-cluster-sharding[^/]*') ;;
+    etcd) name=etcd version=$("${ETCD:-etcd}" --version | sed -n 's/^etcd Version: //p') ;;
+    SIDECAR) name=HAProxy version=$(haproxy -v | grep -oP '^HAProxy version \K[\d.]+') ;;
+    memberlist)
+      path=$GOPATH/src/github.com/hashicorp/memberlist
+      name=memberlist version=$(packaged "$path" || git -C "$path" describe --tags)
+      ;;
+    serf) # Some releases report the version of an earlier one, so the package comes first.
+      path=$(command -v "${SERF:-serf}")
+      name=Serf version=$(packaged "$path" || "$path" version | sed -n '1s/^[^0-9]*//p')
+      ;;
+    *) return 0 ;;
+  esac
+  printf ', %s %s' "$name" "${version:?cannot determine the version of $name}"
+}
+
+# The first line becomes the caption of the published tables.
+describe_run() {
+  local system
+  printf '%s' "\`bench.sh $benchmark${options[*]:+ ${options[*]}}\`: commit $measured"
+  grep -oP '"system":"\K[^"]+' "$BENCH_RESULTS/samples.jsonl" | sort -u | while read -r system; do
+    product "$system"
+  done
+  echo ", Java $("${bin}java" --version | awk 'NR == 1 { print $2 }')${JAVA_TOOL_OPTIONS:+ with \`$JAVA_TOOL_OPTIONS\`}, $(nproc) cores"
+  [ -z "$baseline" ] || echo "Baseline: $("${bin}java" -jar "$baseline" --version)"
+}
+
+build_memberlist() (
+  cd src/bench/go/memberlist && GO111MODULE=off "${GO:-go}" build -o "$BENCH_RESULTS/memberlist"
+)
+
+integration_test() {
+  ./mvnw -q -B -Dasciidoctor.skip verify -Dtest=none -Dsurefire.failIfNoSpecifiedTests=false \
+    "-Dit.test=$1" -Dfull -Dlong
+}
+
+measure() {
+  local java=(src/build/namespace/bin/java)
+  case $benchmark in
+    zones) integration_test ZoneLossIT; return ;;
+    platforms) integration_test PlatformCostsIT; return ;;
+    partition) src/build/faults.sh --times 3 'partition 4|3 for 45'; return ;;
+    faults) ./mvnw -q -B test -Dtest=BesideSerfTest,SmallSideTest; return ;;
+    members) [[ ${options[*]} == *--systems* && ${options[*]} != *memberlist* ]] || build_memberlist || return ;;
+    network | keyed) java=(src/bench/with-delay.sh "${bin}java") ;;
+  esac
+  case $benchmark in
+    # By default, a full collection leaves some garbage in place, which would count as used heap.
+    scale) java+=(-XX:+UseSerialGC -XX:MarkSweepDeadRatio=0 -Xms4g -Xmx16g -Xmn1g) ;;
+    durable) ;; # This JVM is the client of etcd, and must be as fast as the others.
+    *) java+=(-XX:+UseSerialGC -XX:TieredStopAtLevel=1) ;;
+  esac
+  "${java[@]}" -cp "$classpath" $main "$benchmark" "${options[@]}" ${baseline:+"--baseline=$baseline"}
+}
+
+benchmark=${1:-} options=() baseline='' measured=''
+case $benchmark in
+  members | agent | start | cluster | durable | overhead | network | routing | keyed | scale | show | publish) ;;
+  zones | platforms | partition | faults)
+    [ $# = 1 ] || usage
+    measured=$(cd "$root" && commit)
+    ;;
+  classpath)
+    [ $# = 2 ] || usage
+    directory=$(realpath -m "$2")
+    cd "$root"
+    build "$directory"
+    exec echo "$classpath"
+    ;;
+  *) usage ;;
+esac
+while shift && [ $# -gt 0 ]; do
+  case $1 in
+    --baseline) baseline=$(realpath -e "${2:?--baseline needs a jar}"); shift ;;
+    --baseline=*) baseline=$(realpath -e "${1#*=}") ;;
+    *) options+=("$1") ;;
+  esac
+done
+
+cd "$root"
+directory=$(mktemp -d)
+trap 'rm -rf "$directory"' EXIT
+build "$directory"
+if [[ $benchmark == show || $benchmark == publish || " ${options[*]} " =~ \ (-h|--help)\  ]]; then
+  "${bin}java" -cp "$classpath" $main "$benchmark" "${options[@]}"
+  exit
 fi
 
-# Propagation, joins and idle cost.
-for who in ours rules; do
-  set_up=()
-  [ $who = ours ] || set_up=("${rules[@]}")
-  run "update-100-$who" "--repeat 10 --settle 5s --every 1500ms" "" update --peers 100 "${set_up[@]}"
-  # Wait until the initial broadcasts of the new cluster have finished.
-  few="--repeat 5 --settle 45s --idle 10s --every 2s"
-  [ $who = ours ] || few=-
-  run "event-100-$who" "$few" "--settle 45s" event --peers 100 "${set_up[@]}"
-  few="--repeat 3"
-  [ $who = ours ] || few=-
-  run "join-100-sequential-$who" "$few" "" join --peers 100 "${set_up[@]}"
-  run "join-100-concurrent-$who" "$few" "" join --peers 100 --concurrent "${set_up[@]}"
-  # Wait for JIT compilation, which initially uses more CPU than the peers.
-  few="--settle 150s --duration 30s"
-  [ $who = ours ] || few=-
-  run "idle-100-$who" "$few" "--settle 150s --repeat 3" idle --peers 100 "${set_up[@]}"
-done
-run join-50-concurrent-ours "--repeat 10" "--repeat 100" join --peers 50 --concurrent
-run join-1000-concurrent-ours "--repeat 1" "--repeat 10" \
-  join --peers 1000 --concurrent --patience 60s
-run idle-1000-ours - "--settle 150s" idle --peers 1000
-run update-100-serf-dialect - "" update --peers 100 --dialect serf
-run event-100-serf-dialect - "" event --peers 100 --dialect serf
-
-# Failure detection.
-run crash-50-ours "--repeat 3 --settle 5s" "" crash --peers 50
-run crash-50-rules "--repeat 2 --settle 5s" "" crash --peers 50 "${rules[@]}"
-run crash-50-silent-ours "--repeat 2 --settle 5s" "" crash --peers 50 --silent
-run crash-50-silent-rules - "" crash --peers 50 --silent "${rules[@]}"
-if [ -n "${SERF:-}" ] || command -v serf >/dev/null; then
-  run crash-50-half-serf "--repeat 2 --settle 5s" "" crash --peers 50 --dialect serf --serf 25
-else
-  echo "serf not found; skipping benchmarks with Serf agents" >&2
+export BENCH_RESULTS=$root/target/bench/$benchmark GOPATH=${GOPATH:-/usr/share/gocode}
+# A run can take half an hour, so a mistyped option must not delete the last results.
+if [ -f "$BENCH_RESULTS/run.txt" ]; then
+  rm -rf "$BENCH_RESULTS.previous"
+  mv "$BENCH_RESULTS" "$BENCH_RESULTS.previous"
 fi
-for seconds in 3 30; do
-  few="--repeat 2 --settle 5s"
-  [ $seconds = 3 ] || few=-
-  run "pause-${seconds}s-50-ours" "$few" "" pause --peers 50 --pause "${seconds}s"
-  run "pause-${seconds}s-50-rules" - "" pause --peers 50 --pause "${seconds}s" "${rules[@]}"
-done
-run storm-60-ours "--repeat 2 --settle 5s" "" storm --peers 60
-run storm-60-rules - "" storm --peers 60 "${rules[@]}"
-
-# ScaleCube, which did not form 100 peers on two cores.
-run join-50-sequential-scalecube "--repeat 1" "" \
-  join --peers 50 --patience 60s "${theirs[@]}"
-run join-50-concurrent-scalecube - "" join --peers 50 --concurrent --patience 60s "${theirs[@]}"
-run update-50-scalecube "--repeat 10 --settle 5s --every 1500ms" "" \
-  update --peers 50 "${theirs[@]}"
-run event-50-scalecube - "" event --peers 50 "${theirs[@]}"
-run idle-50-scalecube - "" idle --peers 50 "${theirs[@]}"
-run crash-50-scalecube - "" crash --peers 50 "${theirs[@]}"
-run pause-3s-50-scalecube - "" pause --peers 50 --pause 3s "${theirs[@]}"
-run storm-60-scalecube - "" storm --peers 60 "${theirs[@]}"
-
-[ "$list" = 0 ] || exit 0
-java -cp "$classpath" io.gossip.cli.Main bench table "$out"/*.json
-[ ${#skipped[@]} = 0 ] || { echo "failed: ${skipped[*]}" >&2; exit 1; }
+rm -rf "$BENCH_RESULTS"
+mkdir -p "$BENCH_RESULTS"
+measured=${measured:-$(cat "$(dirname "${classpath%%:*}")/commit")}
+status=0
+measure >&2 || status=$?
+if [ ! -f "$BENCH_RESULTS/samples.jsonl" ]; then
+  echo "$benchmark measured nothing" >&2
+  exit $((status ? status : 1))
+fi
+describe_run | tee "$directory/run.txt"
+"${bin}java" -cp "$classpath" $main show "$benchmark"
+# Only a run that succeeded can be published.
+[ "$status" != 0 ] || mv "$directory/run.txt" "$BENCH_RESULTS"
+exit "$status"

@@ -13,6 +13,6 @@ fi
 
 rm -rf target/jmh
 mkdir -p target/jmh
-classpath=$(src/bench/bench-classpath.sh target/jmh)
+classpath=$(src/bench/bench.sh classpath target/jmh)
 java -cp "$classpath" org.openjdk.jmh.Main "${effort[@]}" -prof gc -jvmArgs "-Xms1g -Xmx1g" \
   -rf json -rff target/jmh/result.json "$@"

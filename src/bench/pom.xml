@@ -1,5 +1,5 @@
 <?xml version="1.0" encoding="UTF-8"?>
-<!-- The benchmarks, and the products that they compare with. src/bench/bench-classpath.sh builds this project. -->
+<!-- The benchmarks, and the products that they compare with. src/bench/bench.sh builds this project. -->
 <project xmlns="http://maven.apache.org/POM/4.0.0">
   <modelVersion>4.0.0</modelVersion>
   <groupId>io.gossip.build</groupId>
@@ -9,7 +9,7 @@
   <properties>
     <maven.compiler.release>17</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
-    <!-- src/bench/bench-classpath.sh passes the version that the library is built with. -->
+    <!-- src/bench/bench.sh passes the version that the library is built with. -->
     <netty.version>4.2.21.Final</netty.version>
     <jmh.version>1.37</jmh.version>
     <scalecube.version>2.7.10</scalecube.version>

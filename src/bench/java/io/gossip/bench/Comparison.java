@@ -1,29 +1,21 @@
 package io.gossip.bench;
 
 import io.gossip.cli.common.Numbers;
-import io.gossip.cli.common.TextRows;
-import io.vertx.core.json.JsonObject;
-import java.io.IOException;
-import java.nio.file.Files;
+import io.gossip.cli.common.WrongUsage;
+import java.io.File;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.Collections;
-import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
+import java.util.concurrent.Callable;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import picocli.CommandLine.Option;
 
-/**
- * Runs systems in alternating rounds, and pools their samples in a table. Saves the samples and the
- * table as they change, so that an aborted run keeps its results.
- */
-public final class Comparison {
-  /** The sample of something that did not happen in time. It counts as the slowest. */
-  public static final double TIMEOUT = Double.POSITIVE_INFINITY;
-
-  private static final int SAMPLES_FOR_P99 = 100;
+/** A subcommand of {@code src/bench/bench.sh} that measures systems in alternating rounds. */
+public abstract class Comparison implements Callable<Integer> {
+  /** The system that runs the jar of {@code --baseline}. */
+  public static final String BASELINE = "baseline";
 
   /** What is measured in each trial. */
   public interface Measurement {
@@ -42,30 +34,23 @@ public final class Comparison {
 
     /** A file of this trial, such as a log. */
     public Path file(String name) {
-      return directory.resolve(system + "-" + round + "-" + name);
+      return directory().resolve(system + "-" + round + "-" + name);
     }
 
-    public void add(String row, double sample) throws IOException {
-      progress(row + ": " + figure(sample));
-      add(row, List.of(sample));
+    /** The library, the benchmarks, and those jars of other products that the filter accepts. */
+    public String classPath(Predicate<String> others) {
+      List<String> all = Comparison.classPath();
+      return Stream.concat(Stream.of(jar(system), all.get(1)), all.stream().skip(2).filter(others))
+          .collect(Collectors.joining(File.pathSeparator));
     }
 
-    void add(String row, List<Double> samples) throws IOException {
-      List<Double> cell =
-          rows.computeIfAbsent(row, first -> new HashMap<>())
-              .computeIfAbsent(system, first -> new ArrayList<>());
-      cell.addAll(samples);
-      Collections.sort(cell);
-      JsonObject line =
-          JsonObject.of("system", system, "round", round, "row", row, "values", samples);
-      Files.writeString(
-          directory.resolve("samples.jsonl"), line.encode() + "\n", StandardOpenOption.APPEND);
-      Files.writeString(directory.resolve("table.txt"), table());
+    public void add(String name, double sample) {
+      progress(name + ": " + Numbers.digits(sample, 2));
+      samples().add(system, name, sample);
     }
 
     void progress(String text) {
-      long seconds = Duration.ofNanos(System.nanoTime() - startNanos).toSeconds();
-      System.err.println(seconds + " s: " + system + " " + round + ": " + text);
+      Comparison.this.progress(system + " " + round + ": " + text);
     }
 
     void fail(Throwable cause) {
@@ -74,26 +59,61 @@ public final class Comparison {
     }
   }
 
-  private final List<String> columns;
-  private final Path directory;
-  private final Map<String, Map<String, List<Double>>> rows = new LinkedHashMap<>();
+  @Option(
+      names = "--systems",
+      split = ",",
+      paramLabel = "NAME",
+      description = "The systems to measure.")
+  private List<String> systems;
+
+  @Option(names = "--rounds", description = "Rounds; each starts with another system.")
+  private int rounds;
+
+  @Option(
+      names = "--baseline",
+      paramLabel = "JAR",
+      description = "Another gossip.jar to measure in the same run.")
+  private Path baseline;
+
+  private final List<String> known;
   private final long startNanos = System.nanoTime();
   private boolean failed;
 
-  /** Replaces the results in the directory. The flags of the workers are saved with them. */
-  public Comparison(List<String> systems, Path directory, List<String> jvmFlags)
-      throws IOException {
-    this.columns = List.copyOf(systems);
-    this.directory = Files.createDirectories(directory);
-    JsonObject head = JsonObject.of("machine", Machine.describe(), "jvm", jvmFlags);
-    Files.writeString(directory.resolve("samples.jsonl"), head.encode() + "\n");
-    Files.writeString(directory.resolve("table.txt"), table());
+  protected Comparison(int rounds, String... systems) {
+    this.rounds = rounds;
+    this.known = List.of(systems);
+    this.systems = known;
+  }
+
+  /** Measures the selected systems, which are followed by the baseline if there is one. */
+  protected abstract void measure(List<String> selected) throws Exception;
+
+  @Override
+  public final Integer call() throws Exception {
+    Numbers.inRange("--rounds", rounds, 1, 100);
+    if (!known.containsAll(systems)) {
+      throw new WrongUsage("--systems must be among " + known + ", was " + systems);
+    }
+    if (baseline != null && !takesBaseline()) {
+      throw new WrongUsage("this benchmark does not support --baseline");
+    }
+    measure(
+        baseline == null ? systems : Stream.concat(systems.stream(), Stream.of(BASELINE)).toList());
+    return failed ? 1 : 0;
+  }
+
+  protected boolean takesBaseline() {
+    return true;
+  }
+
+  protected final int rounds() {
+    return rounds;
   }
 
   /** A failed trial keeps its samples so far, and does not prevent the others. */
-  public void run(List<String> systems, int rounds, Measurement measurement) {
-    for (int round = 1; round <= rounds; round++) {
-      for (String system : Turns.order(systems, round)) {
+  protected final void run(List<String> selected, int times, Measurement measurement) {
+    for (int round = 1; round <= times; round++) {
+      for (String system : Turns.order(selected, round)) {
         Trial trial = new Trial(system, round);
         try {
           measurement.run(trial);
@@ -104,37 +124,27 @@ public final class Comparison {
     }
   }
 
-  /** Prints the table, and returns the exit code. */
-  public int finish() {
-    System.out.print(table());
-    return failed ? 1 : 0;
+  final void progress(String text) {
+    System.err.println(
+        Duration.ofNanos(System.nanoTime() - startNanos).toSeconds() + " s: " + text);
   }
 
-  private String table() {
-    List<String> head = new ArrayList<>(List.of("median (range)"));
-    head.addAll(columns);
-    TextRows table = new TextRows().add(head.toArray(String[]::new));
-    rows.forEach(
-        (title, samples) -> {
-          List<String> cells = new ArrayList<>(List.of(title));
-          columns.forEach(system -> cells.add(cell(samples.getOrDefault(system, List.of()))));
-          table.add(cells.toArray(String[]::new));
-        });
-    return table.text() + "\n";
+  /** The {@code gossip.jar} that a system runs. */
+  final String jar(String system) {
+    return system.equals(BASELINE) ? baseline.toString() : classPath().get(0);
   }
 
-  private static String cell(List<Double> sorted) {
-    int n = sorted.size();
-    if (n == 0) {
-      return "-";
-    }
-    String median = figure((sorted.get((n - 1) / 2) + sorted.get(n / 2)) / 2);
-    String range = figure(sorted.get(0)) + " to " + figure(sorted.get(n - 1));
-    String p99 = n < SAMPLES_FOR_P99 ? "" : ", p99 " + figure(sorted.get((99 * n - 1) / 100));
-    return median + " (" + range + ")" + p99 + ", n=" + n;
+  /** The script lists the library's jar first, and that of the benchmarks second. */
+  private static List<String> classPath() {
+    return List.of(System.getProperty("java.class.path").split(File.pathSeparator));
   }
 
-  private static String figure(double value) {
-    return Double.isInfinite(value) ? "timeout" : Numbers.digits(value, value < 100 ? 1 : 0);
+  /** The empty directory that the script has created for this run. */
+  static Path directory() {
+    return Path.of(System.getenv(Samples.DIRECTORY_VARIABLE));
+  }
+
+  static Samples samples() {
+    return new Samples(directory());
   }
 }

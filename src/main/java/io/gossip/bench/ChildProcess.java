@@ -164,7 +164,7 @@ public final class ChildProcess implements AutoCloseable {
   }
 
   /** Waits for the process to end, and returns whether it has. */
-  boolean endsWithin(Duration patience) throws InterruptedException {
+  public boolean endsWithin(Duration patience) throws InterruptedException {
     return process.waitFor(patience.toMillis(), TimeUnit.MILLISECONDS);
   }
 

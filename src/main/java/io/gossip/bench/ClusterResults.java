@@ -51,9 +51,7 @@ final class ClusterResults {
     BenchReport report = report(saved.getString("manager")).with("plan", saved.getValue("plan"));
     for (Map.Entry<String, Object> field : saved) {
       if (field.getValue() instanceof JsonObject series && series.containsKey("values")) {
-        for (Object value : series.getJsonArray("values")) {
-          report.field(field.getKey()).add(((Number) value).doubleValue());
-        }
+        report.field(field.getKey()).addAll(series);
       }
     }
   }

@@ -20,6 +20,20 @@ final class Series {
     missed++;
   }
 
+  /** Adds the values and the missed repetitions of another series, from its {@link #toJson}. */
+  void addAll(JsonObject other) {
+    other.getJsonArray("values").forEach(value -> add(((Number) value).doubleValue()));
+    missed += other.getInteger("missed", 0);
+  }
+
+  /** The values in ascending order, followed by infinity for each missed repetition. */
+  List<Double> sorted() {
+    List<Double> sorted = new ArrayList<>(values);
+    sorted.addAll(Collections.nCopies(missed, Double.POSITIVE_INFINITY));
+    Collections.sort(sorted);
+    return sorted;
+  }
+
   /** Adds a time in milliseconds. */
   void addMillis(long nanos) {
     add(nanos / 1e6);

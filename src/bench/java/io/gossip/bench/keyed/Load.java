@@ -49,15 +49,16 @@ final class Load {
     return responses.stream().map(CompletableFuture::join).toList();
   }
 
-  /** Keeps a fixed number of small requests in flight, and counts those that succeed. */
+  /** Keeps a fixed number of small requests in flight, and counts their outcomes. */
   static Map<Row, Double> throughput(Counters counters, long warmUpMillis, long millis)
       throws InterruptedException {
     read(counters, KEYS);
     AtomicLong succeeded = new AtomicLong();
+    AtomicInteger failed = new AtomicInteger();
     AtomicBoolean running = new AtomicBoolean(true);
     CountDownLatch ended = new CountDownLatch(IN_FLIGHT);
     for (int sender = 0; sender < IN_FLIGHT; sender++) {
-      sendInTurn(counters, sender * KEYS / IN_FLIGHT, succeeded, running, ended);
+      sendInTurn(counters, sender * KEYS / IN_FLIGHT, succeeded, failed, running, ended);
     }
     Thread.sleep(warmUpMillis);
     long before = succeeded.get();
@@ -66,11 +67,16 @@ final class Load {
     double rate = (succeeded.get() - before) * 1_000 / millisSince(start);
     running.set(false);
     ended.await();
-    return Map.of(Row.THROUGHPUT, rate);
+    return Map.of(Row.THROUGHPUT, rate, Row.THROUGHPUT_FAILED, failed.doubleValue());
   }
 
   private static void sendInTurn(
-      Counters counters, int key, AtomicLong succeeded, AtomicBoolean on, CountDownLatch ended) {
+      Counters counters,
+      int key,
+      AtomicLong succeeded,
+      AtomicInteger failed,
+      AtomicBoolean on,
+      CountDownLatch ended) {
     counters
         .add(key, 1, Counters.MIN_BYTES, TIMEOUT_MILLIS)
         .whenComplete(
@@ -78,8 +84,9 @@ final class Load {
               if (failure == null) {
                 succeeded.incrementAndGet();
               }
+              count(failure, failed);
               if (on.get()) {
-                sendInTurn(counters, (key + 1) % KEYS, succeeded, on, ended);
+                sendInTurn(counters, (key + 1) % KEYS, succeeded, failed, on, ended);
               } else {
                 ended.countDown();
               }

@@ -12,6 +12,7 @@ enum Row {
   UPDATE_SLOWEST("Rolling update: slowest response, ms"),
   KILL("Keys of a killed process served again after, ms"),
   THROUGHPUT("Requests per second to remote keys"),
+  THROUGHPUT_FAILED("Requests that failed at that rate"),
   MEMORY_100K("Bytes per key at 100,000 active keys"),
   MEMORY_1M("Bytes per key at 1,000,000 active keys");
 

@@ -13,11 +13,11 @@ import java.util.List;
 
 /** One cluster of one system, and the measurements on it. */
 final class Run implements AutoCloseable {
-  static final List<String> JVM_FLAGS = List.of("-Xms256m", "-Xmx6g", "-XX:+UseParallelGC");
+  private static final List<String> JVM_FLAGS = List.of("-Xms256m", "-Xmx6g", "-XX:+UseParallelGC");
 
-  private static final Duration PATIENCE = Duration.ofSeconds(Integer.getInteger("patience", 100));
+  private static final Duration PATIENCE = Duration.ofMinutes(10);
   static final int SERVERS = 3;
-  private static final int DEFAULT_UPDATE_RATE = 1_000;
+
   private static final long SETTLE_MILLIS = 2_000;
 
   /** The time between the steps of a rolling update. */
@@ -48,17 +48,12 @@ final class Run implements AutoCloseable {
     }
     servers.addAll(last);
     run(sender, "await " + SERVERS);
-    if (rate == 0) {
-      save(run(sender, "throughput " + warmUpMillis + " " + millis));
-      save(run(sender, "burst"));
-    } else {
-      // Full load reaches the thresholds of the JIT compilers sooner.
-      run(sender, "throughput 0 " + warmUpMillis);
-      run(sender, "latency " + rate + " " + SETTLE_MILLIS);
-      save(run(sender, "latency " + rate + " " + millis));
-    }
+    save(run(sender, "throughput " + warmUpMillis + " " + millis));
+    run(sender, "latency " + rate + " " + SETTLE_MILLIS);
+    save(run(sender, "latency " + rate + " " + millis));
+    save(run(sender, "burst"));
 
-    run(sender, "steady " + (rate == 0 ? DEFAULT_UPDATE_RATE : rate));
+    run(sender, "steady " + rate);
     for (int i = 0; i < SERVERS; i++) {
       servers.add(ready(launch(true)));
       Thread.sleep(STEP_MILLIS);
@@ -84,7 +79,7 @@ final class Run implements AutoCloseable {
     return member.answer(PATIENCE);
   }
 
-  private void save(JsonObject figures) throws IOException {
+  private void save(JsonObject figures) {
     for (Row row : Row.values()) {
       if (figures.containsKey(row.name())) {
         trial.add(row.title, figures.getDouble(row.name()));
@@ -98,9 +93,12 @@ final class Run implements AutoCloseable {
     if (number == 0) {
       seedPort = port;
     }
+    String system = trial.system.equals(Comparison.BASELINE) ? "exclusive" : trial.system;
     MemberSetup setup =
-        new MemberSetup(trial.system, number, port, seedPort, serves, directory.resolve("store"));
-    List<String> command = ChildProcess.java(JVM_FLAGS, MemberMain.class, setup.arguments());
+        new MemberSetup(system, number, port, seedPort, serves, directory.resolve("store"));
+    List<String> command =
+        ChildProcess.java(
+            JVM_FLAGS, trial.classPath(jar -> true), MemberMain.class, setup.arguments());
     Path log = directory.resolve("member-" + number + ".log");
     ChildProcess member = ChildProcess.answering(command, log);
     members.add(member);

@@ -16,7 +16,7 @@ import java.util.stream.Stream;
 
 /** A sender and two consumers, each a process in its own network namespace. */
 final class BenchCluster implements AutoCloseable {
-  static final List<String> JVM_FLAGS =
+  private static final List<String> JVM_FLAGS =
       List.of(
           "-Xmx256m",
           "-XX:+UseSerialGC",
@@ -76,11 +76,16 @@ final class BenchCluster implements AutoCloseable {
   }
 
   private void launch(String host, String name) throws IOException {
+    String system = trial.system.equals(Comparison.BASELINE) ? "gossip" : trial.system;
     List<?> arguments =
-        List.of(trial.system, name, network.address(host), network.address(HEALTHY), pingMillis);
+        List.of(system, name, network.address(host), network.address(HEALTHY), pingMillis);
     ProcessBuilder command =
         network
-            .on(host, new ProcessBuilder(ChildProcess.java(JVM_FLAGS, BenchNode.class, arguments)))
+            .on(
+                host,
+                new ProcessBuilder(
+                    ChildProcess.java(
+                        JVM_FLAGS, trial.classPath(jar -> true), BenchNode.class, arguments)))
             .redirectError(trial.file(name + ".log").toFile());
     ChildProcess node = new ChildProcess(command, ChildProcess.JSON_ANSWERS, this::read);
     nodes.put(name, node);

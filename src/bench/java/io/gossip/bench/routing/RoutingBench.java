@@ -1,37 +1,27 @@
 package io.gossip.bench.routing;
 
 import io.gossip.bench.Comparison;
-import io.gossip.bench.Comparison.Trial;
+import io.gossip.bench.Samples;
+import io.gossip.cli.common.WrongUsage;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.Callable;
-import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
 /** Measures failed event bus requests during an outage, its end, shutdowns and overload. */
 @Command(
-    name = "src/bench/bench-routing.sh",
-    mixinStandardHelpOptions = true,
-    showDefaultValues = true,
+    name = "routing",
     description =
         "Sends 500 event bus requests a second to two consumers, one of which has faults.")
-public final class RoutingBench implements Callable<Integer> {
+public final class RoutingBench extends Comparison {
   /** Lets the requests of one phase time out before it is evaluated. */
   private static final long SETTLE_MILLIS = BenchNode.TIMEOUT_MILLIS + 500;
 
   private static final long MAX_RECOVERY_MILLIS = 30_000;
 
   private static final long WARM_UP_MILLIS = 3_000;
-
-  @Option(names = "--managers", split = ",", description = "gossip, hazelcast or both.")
-  private List<String> managers = List.of("gossip", "hazelcast");
-
-  @Option(names = "--rounds", description = "Runs per manager, in alternating order.")
-  private int rounds = 3;
 
   @Option(names = "--outage", description = "Seconds for which one host is silent.")
   private int outageSeconds = 10;
@@ -54,30 +44,20 @@ public final class RoutingBench implements Callable<Integer> {
   @Option(names = "--sysctl", description = "A kernel setting for each host, as net.NAME=VALUE.")
   private List<String> kernelSettings = new ArrayList<>();
 
-  @Option(names = "--logs", description = "Directory for the results and the node logs.")
-  private Path logs = Path.of("target", "bench-routing");
-
-  public static void main(String[] args) {
-    System.exit(new CommandLine(new RoutingBench()).execute(args));
+  RoutingBench() {
+    super(3, "gossip", "hazelcast");
   }
 
   @Override
-  public Integer call() throws IOException {
-    if (!List.of("gossip", "hazelcast").containsAll(managers)) {
-      System.err.println("--managers must list only gossip and hazelcast, was " + managers);
-      return 2;
-    }
+  protected void measure(List<String> selected) {
     // Other settings are not confined to a network namespace, and would change the machine.
     if (!kernelSettings.stream().allMatch(setting -> setting.startsWith("net."))) {
-      System.err.println("--sysctl must start with net., was " + kernelSettings);
-      return 2;
+      throw new WrongUsage("--sysctl must start with net., was " + kernelSettings);
     }
-    Comparison comparison = new Comparison(managers, logs, BenchCluster.JVM_FLAGS);
-    comparison.run(managers, rounds, this::run);
-    return comparison.finish();
+    run(selected, rounds(), this::measureFaults);
   }
 
-  private void run(Trial trial) throws IOException, InterruptedException {
+  private void measureFaults(Trial trial) throws IOException, InterruptedException {
     try (BenchCluster cluster = new BenchCluster(trial, pingMillis)) {
       for (String setting : kernelSettings) {
         cluster.configureKernels(setting);
@@ -86,7 +66,7 @@ public final class RoutingBench implements Callable<Integer> {
       Thread.sleep(WARM_UP_MILLIS);
       outage(trial, cluster);
       trial.add("Load average", loadAverage());
-      if (trial.system.equals("gossip") && trial.round == rounds && overloadSeconds > 0) {
+      if (trial.system.equals("gossip") && trial.round == rounds() && overloadSeconds > 0) {
         overload(trial, cluster);
       }
       shutdowns(trial, cluster);
@@ -121,8 +101,7 @@ public final class RoutingBench implements Callable<Integer> {
         cluster.failed(healed).asDoubleStream().map(at -> at - healed).max().orElse(0));
     trial.add(
         "Host serves requests again after, ms",
-        cluster.answeredByVictim(healed).asDoubleStream().min().orElse(Comparison.TIMEOUT)
-            - healed);
+        cluster.answeredByVictim(healed).asDoubleStream().min().orElse(Samples.TIMEOUT) - healed);
   }
 
   private void shutdowns(Trial trial, BenchCluster cluster)
