@@ -25,6 +25,7 @@ import java.util.Optional;
 import java.util.Queue;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.Executor;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
@@ -44,6 +45,7 @@ public final class ClusterRun {
   private static final List<Integer> ADDRESSES = List.of(1_000, 10_000);
   private static final int REGISTRATIONS = 100;
   private static final int LOCKS = 1_000;
+  private static final int COUNTERS = 30;
   private static final int OPERATIONS = 500;
 
   /** The time from the first put to the measurement of memory. */
@@ -170,17 +172,7 @@ public final class ClusterRun {
     boolean kills = plan.has(Row.KILL) || plan.has(Row.OUTAGES);
     if (kills) {
       progress("killing a node");
-      Thread.sleep(AGAIN_MILLIS);
-      WriteGaps writes =
-          new WriteGaps(
-              vertx.sharedData().getCounter("kill").await(30, TimeUnit.SECONDS),
-              plan.rate() == 0
-                  ? Runnable::run
-                  : next -> vertx.setTimer(intervalMillis(), due -> next.run()));
-      writes.begin();
-      figures.put("lastLost", lastLost(vertx, () -> others.get(1).kill()));
-      figures.put("withoutWrites", writes.longestNanos() / 1e6);
-      writes.end();
+      kill(vertx, figures);
     }
     if (plan.has(Row.OUTAGES)) {
       progress("closing and killing nodes");
@@ -202,6 +194,35 @@ public final class ClusterRun {
       registrations(vertx, figures);
     }
     return figures;
+  }
+
+  /**
+   * A partitioned store keeps a single counter on the killed node only by chance, whereas the Raft
+   * leader has all of them. The pause is therefore also measured for a writer of many counters.
+   */
+  private void kill(Vertx vertx, JsonObject figures) throws Exception {
+    List<Counter> counters = new ArrayList<>();
+    for (int i = 0; i < COUNTERS; i++) {
+      counters.add(vertx.sharedData().getCounter("kill " + i).await(30, TimeUnit.SECONDS));
+    }
+    Executor paced = next -> vertx.setTimer(intervalMillis(), due -> next.run());
+    // Otherwise the first increment, which loads classes, could be the longest pause.
+    WriteGaps warmUp = new WriteGaps(counters, paced);
+    warmUp.begin();
+    Thread.sleep(AGAIN_MILLIS);
+    warmUp.end();
+    WriteGaps one =
+        new WriteGaps(
+            List.of(vertx.sharedData().getCounter("kill").await(30, TimeUnit.SECONDS)),
+            plan.rate() == 0 ? Runnable::run : paced);
+    WriteGaps many = new WriteGaps(counters, paced);
+    one.begin();
+    many.begin();
+    figures.put("lastLost", lastLost(vertx, () -> others.get(1).kill()));
+    figures.put("withoutWrites", one.longestNanos() / 1e6);
+    figures.put("withoutWritesToManyCounters", many.longestNanos() / 1e6);
+    one.end();
+    many.end();
   }
 
   /** Registrations mostly wait, so they are repeated throughout the warm-up of the other calls. */

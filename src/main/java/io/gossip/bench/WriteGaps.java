@@ -1,24 +1,28 @@
 package io.gossip.bench;
 
 import io.vertx.core.shareddata.Counter;
+import java.util.List;
 import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicInteger;
 
-/** Increments a counter continuously, and records the longest time without a successful write. */
+/** Increments counters in turn, and records the longest time without a successful write. */
 final class WriteGaps {
-  private final Counter counter;
+  private final List<Counter> counters;
+  private final AtomicInteger writes = new AtomicInteger();
   private final Executor pace;
   private volatile long last = System.nanoTime();
   private volatile long longest;
   private volatile boolean enough;
 
   /** The executor starts each write after the first. */
-  WriteGaps(Counter counter, Executor pace) {
+  WriteGaps(List<Counter> counters, Executor pace) {
     this.pace = pace;
-    this.counter = counter;
+    this.counters = counters;
   }
 
   void begin() {
-    counter
+    counters
+        .get(Math.floorMod(writes.getAndIncrement(), counters.size()))
         .incrementAndGet()
         .onComplete(
             ended -> {
