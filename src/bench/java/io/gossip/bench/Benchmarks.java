@@ -11,13 +11,13 @@ import java.nio.file.Path;
 import java.util.List;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** The Java part of {@code src/bench/bench.sh}. */
 @Command(
     name = "src/bench/bench.sh",
     scope = CommandLine.ScopeType.INHERIT,
-    mixinStandardHelpOptions = true,
     showDefaultValues = true,
     subcommands = {
       MembersBench.class,
@@ -34,6 +34,14 @@ import picocli.CommandLine.Parameters;
 public final class Benchmarks {
   private static final Path PAGE = Path.of("src/main/asciidoc/bench.adoc");
   private static final Path RESULTS = Path.of("target/bench");
+
+  @SuppressWarnings("UnusedVariable") // picocli reads it
+  @Option(
+      names = {"-h", "--help"},
+      usageHelp = true,
+      scope = CommandLine.ScopeType.INHERIT,
+      description = "Show this help.")
+  private boolean help;
 
   private Benchmarks() {}
 
