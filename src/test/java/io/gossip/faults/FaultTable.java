@@ -1,5 +1,6 @@
 package io.gossip.faults;
 
+import io.gossip.bench.Samples;
 import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -44,6 +45,8 @@ public final class FaultTable {
             TimeUnit.SECONDS.sleep(REST_SECONDS);
             FaultLab.Result result = lab.hit(fault, PATIENCE);
             results.add(result);
+            report("gossip", result.ours());
+            report("serf", result.serf());
             out.println(row(result));
           }
         }
@@ -108,6 +111,15 @@ public final class FaultTable {
         seconds(result.serf().backMillis()),
         wrong(result.ours()),
         wrong(result.serf()));
+  }
+
+  private static void report(String system, FaultLab.Outcome outcome) {
+    Samples.report(system, "detection", sample(outcome.noticedMillis()));
+    Samples.report(system, "recovery", sample(outcome.backMillis()));
+  }
+
+  private static double sample(OptionalLong millis) {
+    return millis.isEmpty() ? Samples.TIMEOUT : (double) millis.getAsLong();
   }
 
   /** Whether more healthy members were declared failed than in the Serf cluster. */

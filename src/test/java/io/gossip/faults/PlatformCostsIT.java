@@ -3,17 +3,16 @@ package io.gossip.faults;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.gossip.bench.Samples;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.assertj.core.api.SoftAssertions;
@@ -25,8 +24,8 @@ import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Prints what each {@link Platform} costs, for the Benchmarks page. The clusters of all platforms
- * run at the same time, so that other load on the machine affects them equally.
+ * Measures what each {@link Platform} costs, for {@code src/bench/bench.sh platforms}. The clusters
+ * of all platforms run at the same time, so that other load on the machine affects them equally.
  */
 @Timeout(value = 1_800, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class PlatformCostsIT {
@@ -36,7 +35,7 @@ class PlatformCostsIT {
   private static final int IDLE_SECONDS = 600;
 
   private final Map<Layout, Pods> clusters = new HashMap<>();
-  private final Map<String, List<Double>> millis = new TreeMap<>();
+  private boolean warmingUp;
   private FaultyNetwork network;
 
   @TempDir(cleanup = CleanupMode.ON_SUCCESS)
@@ -45,6 +44,10 @@ class PlatformCostsIT {
   private record Layout(Platform platform, int processes, int nodesPerProcess) {
     int members() {
       return processes * nodesPerProcess;
+    }
+
+    void report(String what, double sample) {
+      Samples.report(platform.name(), what + " of " + members(), sample);
     }
 
     List<String> hosts() {
@@ -88,14 +91,11 @@ class PlatformCostsIT {
         Stream.of(Platform.values()).map(platform -> new Layout(platform, 5, 1)).toList();
     start(layouts);
     for (int round = -WARM_UP_ROUNDS; round < ROUNDS; round++) {
-      if (round == 0) {
-        millis.clear();
-      }
+      warmingUp = round < 0;
       for (Layout layout : layouts) {
         update(layout, layout.hosts().get(Math.floorMod(round, 5)), "v" + round);
       }
     }
-    printTimes();
   }
 
   @Test
@@ -110,18 +110,6 @@ class PlatformCostsIT {
         crash(layout, victim);
       }
     }
-    printTimes();
-  }
-
-  private void printTimes() {
-    millis.forEach(
-        (what, times) -> {
-          List<Double> sorted = times.stream().sorted().toList();
-          int n = sorted.size();
-          System.out.printf(
-              "%s: median %.1f ms, 90th percentile %.1f, range %.1f to %.1f%n",
-              what, sorted.get(n / 2), sorted.get(n * 9 / 10), sorted.get(0), sorted.get(n - 1));
-        });
   }
 
   private void update(Layout layout, String origin, String news) throws Exception {
@@ -159,7 +147,9 @@ class PlatformCostsIT {
   }
 
   private void record(String what, Layout layout, long nanos) {
-    millis.computeIfAbsent(what + " " + layout.platform(), k -> new ArrayList<>()).add(nanos / 1e6);
+    if (!warmingUp) {
+      layout.report(what, nanos / 1e6);
+    }
   }
 
   @Test
@@ -184,7 +174,7 @@ class PlatformCostsIT {
     Thread.sleep(IDLE_SECONDS * 1_000L);
 
     for (Layout layout : layouts) {
-      print(layout, before.get(layout), usage(clusters.get(layout)));
+      report(layout, before.get(layout), usage(clusters.get(layout)));
     }
     SoftAssertions all = new SoftAssertions();
     for (Layout layout : layouts) {
@@ -200,7 +190,7 @@ class PlatformCostsIT {
     all.assertAll();
   }
 
-  private void print(Layout layout, Usage before, Usage after) throws IOException {
+  private void report(Layout layout, Usage before, Usage after) throws IOException {
     int members = layout.members();
     double memberSeconds = members * (after.nanos() - before.nanos()) / 1e9;
     // The traffic between the nodes of one process does not cross the interface.
@@ -209,13 +199,9 @@ class PlatformCostsIT {
     for (String host : layout.hosts()) {
       connections += connections(clusters.get(layout).process(host));
     }
-    System.out.printf(
-        "%s, per member of %d: %.0f B/s sent, %.1f connections, %.2f ms/s of CPU time%n",
-        layout.platform(),
-        members,
-        (after.sentBytes() - before.sentBytes()) * toAllPairs / memberSeconds,
-        (double) connections / members,
-        (after.cpuMillis() - before.cpuMillis()) / memberSeconds);
+    layout.report("traffic", (after.sentBytes() - before.sentBytes()) * toAllPairs / memberSeconds);
+    layout.report("connections", (double) connections / members);
+    layout.report("cpu", (after.cpuMillis() - before.cpuMillis()) / memberSeconds);
   }
 
   private static Usage usage(Pods pods) throws IOException {

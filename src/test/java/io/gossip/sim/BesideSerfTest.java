@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gossip.LongSimulation;
+import io.gossip.bench.Samples;
 import io.gossip.protocol.ProtocolConfig;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -69,6 +70,11 @@ class BesideSerfTest {
   }
 
   private record Sum(long backMillis, List<String> wrongDeaths) {
+    void report(String system, String fault) {
+      Samples.report(system + "-recovery", fault, backMillis / 1_000.0 / SEEDS);
+      Samples.report(system + "-false", fault, wrongDeaths.size());
+    }
+
     @Override
     public String toString() {
       double seconds = backMillis / 1_000.0 / SEEDS;
@@ -98,6 +104,8 @@ class BesideSerfTest {
     Sum ours = sum(ProtocolConfig.lan(), busy, fault);
     String what = name + (busy ? ", busy: " : ", idle: ") + ours + "; Serf " + theirs;
     System.out.println(what);
+    ours.report(busy ? "gossip-busy" : "gossip", name);
+    theirs.report(busy ? "serf-busy" : "serf", name);
     long chance = SEEDS * (busy ? BUSY_NO_MATTER_MILLIS : NO_MATTER_MILLIS);
     assertTrue(ours.backMillis() <= theirs.backMillis() + chance, what);
     if (busy) {
@@ -158,15 +166,24 @@ class BesideSerfTest {
   @ParameterizedTest
   @ValueSource(strings = {"1500/2000", "1900/2000", "3000/5000", "4000/6000", "overload"})
   void lostHostsAreDetectedUnderLoadInAtMostTwiceSerfsTime(String load) {
+    int oursWrong = 0;
+    int theirsWrong = 0;
     for (int[] size : new int[][] {{3, 1}, {PEERS, 1}, {PEERS, FEWER}}) {
       Detected theirs = detected(ProtocolConfig.lan().memberlistRules(), size[0], size[1], load);
       Detected ours = detected(ProtocolConfig.lan(), size[0], size[1], load);
       String what =
           "%d of %d lost, %s: %s; Serf %s".formatted(size[1], size[0], load, ours, theirs);
       System.out.println(what);
+      String lost = size[1] + "/" + size[0];
+      Samples.report("gossip-" + lost, load, ours.millis() / 1_000.0 / SEEDS);
+      Samples.report("serf-" + lost, load, theirs.millis() / 1_000.0 / SEEDS);
+      oursWrong += ours.wrongDeaths();
+      theirsWrong += theirs.wrongDeaths();
       assertTrue(ours.millis() <= 2 * theirs.millis(), what);
       assertTrue(ours.wrongDeaths() == 0 || ours.wrongDeaths() < theirs.wrongDeaths(), what);
     }
+    Samples.report("gossip-false", load, oursWrong);
+    Samples.report("serf-false", load, theirsWrong);
   }
 
   /** The model reproduces real overload: with Serf's rules, healthy members are declared failed. */

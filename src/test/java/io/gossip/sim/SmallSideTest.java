@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gossip.LongSimulation;
+import io.gossip.bench.Samples;
 import io.gossip.member.MemberState;
 import io.gossip.protocol.ProtocolConfig;
 import java.util.List;
@@ -37,6 +38,11 @@ class SmallSideTest {
       List.of(new Sides(2, 5), new Sides(2, 7), new Sides(3, 7), new Sides(3, 20));
 
   private record Noticed(long firstMillis, long meanMillis, long longestMillis) {
+    void report(String system, Sides sides) {
+      Samples.report(system + "-first", sides.toString(), firstMillis / 1_000.0);
+      Samples.report(system + "-all", sides.toString(), meanMillis / 1_000.0);
+    }
+
     @Override
     public String toString() {
       return "first after %.1f s, all after %.1f s, at most %.1f s"
@@ -90,6 +96,8 @@ class SmallSideTest {
                       Noticed serf = noticed(sides, ProtocolConfig.lan().memberlistRules());
                       String what = sides + ": " + ours + "; Serf " + serf;
                       System.out.println(what);
+                      ours.report("gossip", sides);
+                      serf.report("serf", sides);
                       long longestSuspicion = (long) (24_000 * Math.max(1, Math.log10(sides.all)));
                       assertTrue(ours.firstMillis >= serf.firstMillis, what);
                       assertTrue(ours.meanMillis < longestSuspicion + PROBING_MILLIS, what);

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.gossip.NoRetry;
 import io.gossip.Seeds;
+import io.gossip.bench.Samples;
 import io.gossip.health.Finding;
 import io.gossip.health.Health;
 import io.vertx.core.json.JsonArray;
@@ -196,6 +197,9 @@ class ZoneLossIT {
     double data = workload.longestWait(others);
     Cluster.log("  the longest wait for a map or counter was %.2f s", data);
 
+    Samples.report("gossip", "failed", (failedAt - cutAt) / 1e3);
+    Samples.report("gossip", "keys", keyed);
+    Samples.report("gossip", zone.equals(zoneOf(leader)) ? "data, leader lost" : "data", data);
     for (NodeProcess caller : callers(others)) {
       assertAvoided(zone, caller, cutAt, failedAt);
     }
@@ -225,6 +229,7 @@ class ZoneLossIT {
       }
     }
     double seconds = (lostAt - cutAt) / 1e3;
+    Samples.report("gossip", "last request", seconds);
     Cluster.log(
         "  %s sent its last unanswered request after %.2f s, and %d in a row avoided the zone"
             + " before a failure",
