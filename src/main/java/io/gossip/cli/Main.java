@@ -93,6 +93,8 @@ public final class Main implements Runnable {
     Security.setProperty("networkaddress.cache.negative.ttl", "0");
     // HttpURLConnection would resend an unanswered POST, which could run an action twice.
     System.setProperty("sun.net.http.retryPost", "false");
+    // Netty's first buffer would initialize Flight Recorder, which loads about 100 classes.
+    System.getProperties().putIfAbsent("io.netty.jfr.enabled", "false");
     String[] words = meant(List.of(args)).toArray(new String[0]);
     System.exit(written(commandLine(words).execute(words)));
   }
