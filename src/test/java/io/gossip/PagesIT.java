@@ -62,6 +62,7 @@ class PagesIT {
               "java -jar gossip.jar snapshot restore",
               "needs a cluster: DurabilityProceduresIT runs it"),
           new Elsewhere("durability.adoc", "", "needs a cluster: DurabilityProceduresIT runs it"),
+          new Elsewhere("deploy.adoc", "java -cp", "needs an application: StartupIT runs it"),
           new Elsewhere("production.adoc", "", "needs one shell: ProductionChecklistIT runs it"),
           new Elsewhere(
               "cluster-production.adoc", "", "needs one shell: ProductionChecklistIT runs it"),
