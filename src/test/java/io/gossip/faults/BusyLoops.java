@@ -1,5 +1,6 @@
 package io.gossip.faults;
 
+import io.gossip.harness.OnHost;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;

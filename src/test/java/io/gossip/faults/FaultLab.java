@@ -1,5 +1,6 @@
 package io.gossip.faults;
 
+import io.gossip.harness.OnHost;
 import io.gossip.interop.SerfProgram;
 import java.io.IOException;
 import java.nio.file.Path;

@@ -1,6 +1,7 @@
 package io.gossip.faults;
 
 import io.gossip.cli.Jar;
+import io.gossip.harness.OnHost;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.io.BufferedReader;

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.gossip.ChildJvm;
 import io.gossip.cli.NetworkNamespaces;
+import io.gossip.harness.OnHost;
 import io.gossip.integration.cluster.GossipClusterOptions;
 import io.gossip.interop.InstalledProgram;
 import io.gossip.node.GossipOptions;

@@ -1,5 +1,7 @@
 package io.gossip.faults;
 
+import io.gossip.harness.OnHost;
+
 /** An agent of either kind on one of the hosts, which a test starts, disturbs and observes. */
 interface Watched extends AutoCloseable {
   void start() throws Exception;

@@ -6,7 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gossip.ChildJvm;
-import io.gossip.faults.OnHost;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.io.InterruptedIOException;
@@ -131,7 +130,7 @@ public class ChildProcess {
   /** Waits for a process that is expected to exit by itself. */
   public void awaitExit(int seconds) throws InterruptedException {
     running = false;
-    assertTrue(process.waitFor(seconds, SECONDS), name + " is still running");
+    Processes.awaitExit(process, seconds, name);
   }
 
   /** Sends a command to the application without waiting for it. */

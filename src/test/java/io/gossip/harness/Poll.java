@@ -2,6 +2,8 @@ package io.gossip.harness;
 
 import java.io.IOException;
 import java.time.Duration;
+import java.util.concurrent.Callable;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
@@ -32,5 +34,27 @@ public record Poll(Duration timeout, long intervalMillis) {
     }
     throw new AssertionError(
         "Waited " + timeout.toSeconds() + " s for " + what + details.get(), last);
+  }
+
+  /** Returns the first value that fits. Unlike in {@link #until}, any exception ends the wait. */
+  public <T> T untilValue(
+      String what, Callable<T> probe, Predicate<T> fits, Callable<String> details)
+      throws Exception {
+    long start = System.nanoTime();
+    T value = probe.call();
+    while (!fits.test(value)) {
+      if (System.nanoTime() - start >= timeout.toNanos()) {
+        throw new AssertionError(
+            "Waited %d s for: %s; last value: %s%s"
+                .formatted(timeout.toSeconds(), what, value, details.call()));
+      }
+      Thread.sleep(intervalMillis);
+      value = probe.call();
+    }
+    return value;
+  }
+
+  public void untilEqual(String what, Object expected, Callable<?> probe) throws Exception {
+    untilValue(what, probe, expected::equals, () -> "; expected: " + expected);
   }
 }
