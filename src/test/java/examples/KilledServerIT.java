@@ -3,6 +3,7 @@ package examples;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.gossip.harness.Processes;
 import io.gossip.member.MemberState;
 import io.gossip.node.GossipOptions;
 import io.gossip.node.GossipVerticle;
@@ -38,7 +39,7 @@ class KilledServerIT {
   @AfterEach
   void close() throws Exception {
     for (Process process : processes) {
-      process.destroyForcibly().waitFor(10, TimeUnit.SECONDS);
+      Processes.kill(process, 10);
     }
     peers.close();
   }
@@ -95,7 +96,7 @@ class KilledServerIT {
                 "examples.WebPeer"));
     command.addAll(Arrays.asList(arguments));
     Process process =
-        new ProcessBuilder(command).redirectError(ProcessBuilder.Redirect.DISCARD).start();
+        Processes.start(new ProcessBuilder(command).redirectError(ProcessBuilder.Redirect.DISCARD));
     processes.add(process);
     CompletableFuture<Matcher> ready = new CompletableFuture<>();
     Thread reader = new Thread(() -> read(process, ready));

@@ -7,11 +7,11 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import io.gossip.LocalHttp;
 import io.gossip.Slow;
 import io.gossip.client.GossipClient;
+import io.gossip.harness.Processes;
 import io.gossip.interop.InstalledProgram;
 import io.vertx.core.DeploymentOptions;
 import io.vertx.core.Vertx;
 import java.io.File;
-import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
@@ -57,33 +57,22 @@ class StartsAsWrittenTest {
 
   /** The name that the peer reports. */
   private String run(String example, String host) throws Exception {
-    Path out = Files.createTempFile("starts", ".txt");
-    try {
-      String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
-      String alone = "ip link set lo up && exec \"$@\"";
-      String main = Application.class.getName();
-      String classPath = folder + File.pathSeparator + classPath();
-      ProcessBuilder process =
-          new ProcessBuilder(
-              "unshare", "-rn", "sh", "-c", alone, "sh", java, "-cp", classPath, main, example);
-      process.environment().put("HOSTNAME", host);
-      process.directory(folder.toFile()).redirectErrorStream(true).redirectOutput(out.toFile());
-      Process started = process.start();
-      try {
-        assertTrue(started.waitFor(SECONDS, TimeUnit.SECONDS), () -> "no end: " + text(out));
-      } finally {
-        started.destroyForcibly();
-      }
-      assertEquals(0, started.exitValue(), () -> text(out));
-      return text(out)
-          .lines()
-          .filter(line -> line.startsWith(SAID))
-          .map(line -> line.substring(SAID.length()))
-          .findFirst()
-          .orElseThrow(() -> new AssertionError(text(out)));
-    } finally {
-      Files.delete(out);
-    }
+
+    String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
+    String alone = "ip link set lo up && exec \"$@\"";
+    String main = Application.class.getName();
+    String classPath = folder + File.pathSeparator + classPath();
+    ProcessBuilder process =
+        new ProcessBuilder(
+            "unshare", "-rn", "sh", "-c", alone, "sh", java, "-cp", classPath, main, example);
+    process.environment().put("HOSTNAME", host);
+    String output = Processes.runChecked(process.directory(folder.toFile()), SECONDS);
+    return output
+        .lines()
+        .filter(line -> line.startsWith(SAID))
+        .map(line -> line.substring(SAID.length()))
+        .findFirst()
+        .orElseThrow(() -> new AssertionError(output));
   }
 
   /** Uses absolute paths, because the application runs in its own directory. */
@@ -92,14 +81,6 @@ class StartsAsWrittenTest {
         .splitAsStream(System.getProperty("java.class.path"))
         .map(entry -> Path.of(entry).toAbsolutePath().toString())
         .collect(Collectors.joining(File.pathSeparator));
-  }
-
-  private static String text(Path file) {
-    try {
-      return Files.readString(file);
-    } catch (IOException e) {
-      throw new AssertionError(e);
-    }
   }
 
   /** The application around the example. It starts, prints the peer's name and exits. */

@@ -1,17 +1,18 @@
 package io.gossip;
 
-import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.junit.jupiter.api.Assertions.fail;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.gossip.harness.Poll;
+import io.gossip.harness.Processes;
 import io.gossip.interop.InstalledProgram;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -84,16 +85,7 @@ class PagesIT {
 
   @AfterEach
   void end() throws Exception {
-    for (Process process : running) {
-      process.descendants().forEach(ProcessHandle::destroy);
-      process.destroy();
-    }
-    for (Process process : running) {
-      if (!process.waitFor(30, TimeUnit.SECONDS)) {
-        process.descendants().forEach(ProcessHandle::destroyForcibly);
-        process.destroyForcibly().waitFor();
-      }
-    }
+    Processes.stop(running, 30);
     for (String shared : SHARED) {
       Files.deleteIfExists(folder.resolve(shared));
     }
@@ -223,10 +215,7 @@ class PagesIT {
     if (lasting) {
       await(said, process, output -> !output.isBlank() && output.contains(sign(command)), command);
     } else {
-      if (!process.waitFor(PATIENCE_SECONDS, TimeUnit.SECONDS)) {
-        fail(command + " does not end:\n" + Files.readString(said));
-      }
-      assertEquals(0, process.exitValue(), command + "\n" + Files.readString(said));
+      assertDoesNotThrow(() -> Processes.awaitSuccess(process, PATIENCE_SECONDS, said), command);
     }
   }
 
@@ -257,18 +246,17 @@ class PagesIT {
     // keeps agents from creating a CDS archive
     builder.environment().put("XDG_CACHE_HOME", "/dev/null");
     builder.environment().merge("PATH", folder + "/bin", (path, ours) -> ours + ":" + path);
-    Process process = builder.start();
+    Process process = Processes.start(builder);
     running.add(process);
     return process;
   }
 
   private static void await(Path output, Process process, Predicate<String> fits, String what)
       throws Exception {
-    long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(PATIENCE_SECONDS);
-    while (!fits.test(Files.readString(output))) {
-      if (process.waitFor(100, TimeUnit.MILLISECONDS) || System.nanoTime() > end) {
-        fail(what + " does not do its work:\n" + Files.readString(output));
-      }
-    }
+    String text =
+        new Poll(Duration.ofSeconds(PATIENCE_SECONDS), 100)
+            .untilValue(
+                what, () -> Files.readString(output), fits.or(any -> !process.isAlive()), () -> "");
+    assertTrue(fits.test(text), what + " has exited:\n" + Files.readString(output));
   }
 }

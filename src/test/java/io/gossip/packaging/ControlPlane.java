@@ -1,11 +1,14 @@
 package io.gossip.packaging;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.gossip.harness.Poll;
+import io.gossip.harness.Processes;
 import io.gossip.interop.InstalledProgram;
 import io.gossip.interop.LoopbackPorts;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.GeneralSecurityException;
 import java.security.KeyPair;
 import java.security.KeyPairGenerator;
 import java.time.Duration;
@@ -14,7 +17,6 @@ import java.util.ArrayList;
 import java.util.Base64;
 import java.util.Deque;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 
 /**
  * A Kubernetes control plane without nodes, on free loopback ports. It validates and stores objects
@@ -42,18 +44,18 @@ final class ControlPlane implements AutoCloseable {
     return InstalledProgram.find(SERVER).isPresent() && InstalledProgram.find("etcd").isPresent();
   }
 
-  ControlPlane(Path folder) throws IOException, InterruptedException, GeneralSecurityException {
+  ControlPlane(Path folder) throws Exception {
     this.folder = folder;
     programs = InstalledProgram.find(SERVER).orElseThrow().getParent();
     try {
       start();
-    } catch (IOException | InterruptedException | GeneralSecurityException | Error e) {
+    } catch (Exception | Error e) {
       close();
       throw e;
     }
   }
 
-  private void start() throws IOException, InterruptedException, GeneralSecurityException {
+  private void start() throws Exception {
     String store = "http://127.0.0.1:" + LoopbackPorts.next();
     String peer = "http://127.0.0.1:" + LoopbackPorts.next();
     run(
@@ -102,13 +104,14 @@ final class ControlPlane implements AutoCloseable {
           - {name: test, cluster: {server: "https://127.0.0.1:%d", insecure-skip-tls-verify: true}}
         """
             .formatted(token, port));
-    long end = System.nanoTime() + PATIENCE.toNanos();
-    while (shell("kubectl get --raw /readyz").exitCode() != 0) {
-      if (System.nanoTime() > end || !running.stream().allMatch(Process::isAlive)) {
-        throw new AssertionError("no control plane:\n" + Files.readString(log(SERVER)));
-      }
-      Thread.sleep(200);
-    }
+    int exitCode =
+        new Poll(PATIENCE, 200)
+            .untilValue(
+                "the control plane",
+                () -> shell("kubectl get --raw /readyz").exitCode(),
+                code -> code == 0 || !running.stream().allMatch(Process::isAlive),
+                () -> "\n" + Files.readString(log(SERVER)));
+    assertEquals(0, exitCode, "no control plane:\n" + Files.readString(log(SERVER)));
     run(
         programs.resolve("kube-controller-manager"),
         "--kubeconfig=" + config(),
@@ -122,11 +125,11 @@ final class ControlPlane implements AutoCloseable {
     List<String> command = new ArrayList<>(List.of(program.toString()));
     command.addAll(List.of(flags));
     running.push(
-        new ProcessBuilder(command)
-            .directory(folder.toFile())
-            .redirectErrorStream(true)
-            .redirectOutput(log(program.getFileName().toString()).toFile())
-            .start());
+        Processes.start(
+            new ProcessBuilder(command)
+                .directory(folder.toFile())
+                .redirectErrorStream(true)
+                .redirectOutput(log(program.getFileName().toString()).toFile())));
   }
 
   private static String pem(String kind, byte[] encoded) {
@@ -143,13 +146,13 @@ final class ControlPlane implements AutoCloseable {
   }
 
   /** Runs a shell command in which {@code kubectl} uses this control plane. */
-  InstalledProgram.Result shell(String line) throws IOException, InterruptedException {
-    return InstalledProgram.run(bash(line), 60);
+  Processes.Result shell(String line) throws IOException, InterruptedException {
+    return Processes.run(bash(line), 60);
   }
 
   /** Like {@link #shell}, in the background. */
   Process start(String line, Path output) throws IOException {
-    return bash(line).redirectErrorStream(true).redirectOutput(output.toFile()).start();
+    return Processes.start(bash(line).redirectErrorStream(true).redirectOutput(output.toFile()));
   }
 
   private ProcessBuilder bash(String line) {
@@ -162,7 +165,7 @@ final class ControlPlane implements AutoCloseable {
   @Override
   public void close() {
     for (Process process : running) {
-      process.destroyForcibly().onExit().orTimeout(10, TimeUnit.SECONDS).join();
+      Processes.kill(process, 10);
     }
   }
 }

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gossip.Slow;
+import io.gossip.harness.Processes;
 import java.io.File;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -14,7 +15,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 import java.util.jar.Attributes;
 import java.util.jar.JarEntry;
 import java.util.jar.JarOutputStream;
@@ -84,19 +84,7 @@ class DashboardPackagingTest {
                 "-XX:+UseSerialGC",
                 "-Dvertx.cacheDirBase=" + folder.resolve("cache")));
     command.addAll(List.of(arguments));
-    Path said = folder.resolve("said");
-    Process process =
-        new ProcessBuilder(command)
-            .directory(folder.toFile())
-            .redirectErrorStream(true)
-            .redirectOutput(said.toFile())
-            .start();
-    try {
-      assertTrue(process.waitFor(100, TimeUnit.SECONDS), "it has not ended");
-    } finally {
-      process.destroyForcibly();
-    }
-    return Files.readString(said, StandardCharsets.UTF_8);
+    return Processes.run(new ProcessBuilder(command).directory(folder.toFile()), 100).output();
   }
 
   @Test

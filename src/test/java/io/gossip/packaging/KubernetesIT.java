@@ -7,6 +7,8 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.gossip.harness.Poll;
+import io.gossip.harness.Processes;
 import io.gossip.interop.InstalledProgram;
 import io.gossip.node.LoopbackPeers;
 import io.vertx.core.json.JsonArray;
@@ -14,13 +16,13 @@ import io.vertx.core.json.JsonObject;
 import io.vertx.core.json.pointer.JsonPointer;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.Callable;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -203,8 +205,7 @@ class KubernetesIT {
       setReady(true, second);
       awaitRollout(log, "orders-0 orders-1 orders-2", "become ready");
       setReady(true, third);
-      assertTrue(rollout.waitFor(60, TimeUnit.SECONDS), Files.readString(log));
-      assertEquals(0, rollout.exitValue(), Files.readString(log));
+      Processes.awaitSuccess(rollout, 60, log);
     } finally {
       rollout.destroyForcibly();
     }
@@ -241,7 +242,7 @@ class KubernetesIT {
     assertTrue(Files.readString(Path.of(DURABLE)).contains(steps.get(0)));
 
     assertEquals(1, cluster.shell(steps.get(1)).exitCode(), "the patch is needed");
-    InstalledProgram.Result refused = cluster.shell(steps.get(2));
+    Processes.Result refused = cluster.shell(steps.get(2));
     assertEquals(1, refused.exitCode(), refused.output());
     assertTrue(refused.output().contains(steps.get(0)), refused.output());
 
@@ -458,7 +459,7 @@ class KubernetesIT {
   }
 
   private static String run(String line) throws Exception {
-    InstalledProgram.Result result = cluster.shell(line);
+    Processes.Result result = cluster.shell(line);
     assertEquals(0, result.exitCode(), () -> line + "\n" + result.output());
     return result.output();
   }
@@ -501,12 +502,6 @@ class KubernetesIT {
   }
 
   private static <T> void await(T expected, Callable<T> seen) throws Exception {
-    long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(60);
-    T last = seen.call();
-    while (!last.equals(expected) && System.nanoTime() < end) {
-      Thread.sleep(100);
-      last = seen.call();
-    }
-    assertEquals(expected, last);
+    new Poll(Duration.ofSeconds(60), 100).untilEqual("the control plane", expected, seen);
   }
 }

@@ -1,9 +1,8 @@
 package io.gossip.packaging;
 
-import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.gossip.harness.Processes;
 import io.gossip.interop.InstalledProgram;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -11,7 +10,6 @@ import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -42,16 +40,10 @@ class ManifestToAlertIT {
         pods.put(manifest, start(manifest));
       }
       for (Map.Entry<String, Process> pod : pods.entrySet()) {
-        boolean ended = pod.getValue().waitFor(4, TimeUnit.MINUTES);
-        String log = Files.readString(folder.resolve(pod.getKey()).resolve("log"));
-        assertTrue(ended, log);
-        assertEquals(0, pod.getValue().exitValue(), log);
+        Processes.awaitSuccess(pod.getValue(), 240, folder.resolve(pod.getKey()).resolve("log"));
       }
     } finally {
-      for (Process pod : pods.values()) {
-        pod.descendants().forEach(ProcessHandle::destroyForcibly);
-        pod.destroyForcibly();
-      }
+      pods.values().forEach(Processes::killTree);
     }
   }
 
@@ -60,23 +52,23 @@ class ManifestToAlertIT {
     Files.writeString(
         directory.resolve("resolv.conf"),
         "nameserver 127.0.0.1\nsearch " + MonitoredPod.DOMAIN + "\noptions ndots:5\n");
-    return new ProcessBuilder(
-            "unshare",
-            "-nm",
-            "bash",
-            "-c",
-            NETWORK,
-            directory.toString(),
-            Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-            "-XX:TieredStopAtLevel=1",
-            "-XX:+UseSerialGC",
-            "-cp",
-            System.getProperty("java.class.path"),
-            MonitoredPod.class.getName(),
-            "deploy/kubernetes/clustered/" + manifest,
-            directory.toString())
-        .redirectErrorStream(true)
-        .redirectOutput(directory.resolve("log").toFile())
-        .start();
+    return Processes.start(
+        new ProcessBuilder(
+                "unshare",
+                "-nm",
+                "bash",
+                "-c",
+                NETWORK,
+                directory.toString(),
+                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                "-XX:TieredStopAtLevel=1",
+                "-XX:+UseSerialGC",
+                "-cp",
+                System.getProperty("java.class.path"),
+                MonitoredPod.class.getName(),
+                "deploy/kubernetes/clustered/" + manifest,
+                directory.toString())
+            .redirectErrorStream(true)
+            .redirectOutput(directory.resolve("log").toFile()));
   }
 }

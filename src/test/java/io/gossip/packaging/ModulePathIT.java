@@ -1,9 +1,9 @@
 package io.gossip.packaging;
 
-import static java.util.concurrent.TimeUnit.SECONDS;
 import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.gossip.harness.Processes;
 import io.gossip.integration.cluster.GossipClusterManager;
 import io.gossip.integration.cluster.GossipClusterOptions;
 import io.gossip.node.GossipOptions;
@@ -13,7 +13,6 @@ import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpClient;
 import io.vertx.core.http.HttpMethod;
 import java.io.File;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -123,20 +122,7 @@ class ModulePathIT {
                 "--class-path=" + path(tests.toString(), classPath),
                 Application.class.getName()));
     command.addAll(List.of(arguments));
-    Path output = folder.resolve("output");
-    Process process =
-        new ProcessBuilder(command)
-            .directory(folder.toFile())
-            .redirectErrorStream(true)
-            .redirectOutput(output.toFile())
-            .start();
-    try {
-      boolean ended = process.waitFor(120, SECONDS);
-      assertThat(ended).as(Files.readString(output)).isTrue();
-      return Files.readString(output);
-    } finally {
-      process.destroyForcibly().waitFor();
-    }
+    return Processes.run(new ProcessBuilder(command).directory(folder.toFile()), 120).output();
   }
 
   /** A first entry, and the jars of the test class path whose names start with the expression. */

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gossip.cli.common.AgentApi;
+import io.gossip.harness.Processes;
 import io.gossip.integration.cluster.GossipClusterManager;
 import io.gossip.node.LoopbackDns;
 import io.gossip.node.Waiting;
@@ -86,7 +87,7 @@ final class MonitoredPod {
       CommandLine.populateCommand(new AgentApi(), "--web", "127.0.0.1:" + port)
           .post("away", JsonObject.of("durationMillis", 0));
     } finally {
-      prometheus.destroyForcibly().waitFor();
+      Processes.kill(prometheus);
     }
   }
 
@@ -132,14 +133,14 @@ final class MonitoredPod {
       Files.writeString(
           folder.resolve(name), text.replaceAll("(interval|for): (\\d+s|1m)", "$1: 1s"));
     }
-    return new ProcessBuilder(
-            "prometheus",
-            "--config.file=" + folder.resolve("kubernetes.yml"),
-            "--storage.tsdb.path=" + folder.resolve("samples"),
-            "--web.listen-address=127.0.0.1:" + PROMETHEUS_PORT,
-            "--log.level=warn")
-        .inheritIO()
-        .start();
+    return Processes.start(
+        new ProcessBuilder(
+                "prometheus",
+                "--config.file=" + folder.resolve("kubernetes.yml"),
+                "--storage.tsdb.path=" + folder.resolve("samples"),
+                "--web.listen-address=127.0.0.1:" + PROMETHEUS_PORT,
+                "--log.level=warn")
+            .inheritIO());
   }
 
   private void await(String query, String label, Set<String> expected) throws Exception {

@@ -3,6 +3,7 @@ package io.gossip.packaging;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.gossip.harness.Processes;
 import io.gossip.interop.InstalledProgram;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -86,7 +87,7 @@ final class ScriptSandbox {
     builder.environment().clear();
     builder.environment().put("PATH", root + "/bin");
     builder.environment().put("DPKG_ROOT", root.toString());
-    InstalledProgram.Result result = InstalledProgram.run(builder, 60);
+    Processes.Result result = Processes.run(builder, 60);
     assertEquals(exitCode, result.exitCode(), result.output());
     return result.output();
   }
