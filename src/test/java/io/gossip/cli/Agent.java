@@ -1,5 +1,7 @@
 package io.gossip.cli;
 
+import io.gossip.harness.Poll;
+import io.gossip.harness.Processes;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.io.BufferedReader;
@@ -60,7 +62,7 @@ public final class Agent implements AutoCloseable {
 
   /** Starts one that may fail. */
   static Agent launch(Path folder, String... options) throws IOException {
-    return new Agent(Jar.process(folder, "agent", options).start());
+    return new Agent(Processes.start(Jar.process(folder, "agent", options)));
   }
 
   /** One that was started in another way. */
@@ -91,17 +93,10 @@ public final class Agent implements AutoCloseable {
    * Waits until it sees exactly these members in these states. It is asked over HTTP: a command
    * takes a JVM of its own for each question.
    */
-  void awaitStates(Map<String, String> expected) throws IOException, InterruptedException {
-    long deadline = System.nanoTime() + STATES.toNanos();
-    Map<String, String> states = states();
-    while (!states.equals(expected) && System.nanoTime() < deadline) {
-      TimeUnit.MILLISECONDS.sleep(50);
-      states = states();
-    }
-    if (!states.equals(expected)) {
-      throw new AssertionError(
-          expected + " expected within " + STATES + ", was " + states + "; its log: " + seen);
-    }
+  void awaitStates(Map<String, String> expected) throws Exception {
+    new Poll(STATES, 50)
+        .untilValue(
+            expected.toString(), this::states, expected::equals, () -> "; its log: " + seen);
   }
 
   private Map<String, String> states() throws IOException, InterruptedException {
@@ -138,15 +133,12 @@ public final class Agent implements AutoCloseable {
 
   /** SIGKILL, and waits until the process is gone. */
   void kill() throws InterruptedException {
-    process.destroyForcibly().waitFor(10, TimeUnit.SECONDS);
+    Processes.kill(process, 10);
   }
 
   /** Waits for its end; the exit code. */
   int exitCode(Duration patience) throws InterruptedException {
-    if (!process.waitFor(patience.toMillis(), TimeUnit.MILLISECONDS)) {
-      throw new AssertionError("the agent still runs after " + patience + ": " + seen);
-    }
-    return process.exitValue();
+    return Processes.awaitExit(process, patience.toSeconds(), seen);
   }
 
   /** Its whole log; waits for its end. */

@@ -1,5 +1,6 @@
 package io.gossip.cli;
 
+import io.gossip.harness.Processes;
 import io.vertx.core.json.JsonArray;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -8,7 +9,6 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.TimeUnit;
 
 /** The settings of one process for a container engine or systemd, which container.sh emulates. */
 final class Container {
@@ -59,10 +59,7 @@ final class Container {
   /** A directory that the user of the process owns. */
   Container volume(Path folder, String target) throws IOException, InterruptedException {
     Files.createDirectories(folder);
-    Process owned = new ProcessBuilder("chown", user, folder.toString()).start();
-    if (!owned.waitFor(10, TimeUnit.SECONDS) || owned.exitValue() != 0) {
-      throw new IOException("cannot chown " + folder);
-    }
+    Processes.runChecked(new ProcessBuilder("chown", user, folder.toString()), 10);
     return mount(folder, target);
   }
 
@@ -77,7 +74,7 @@ final class Container {
     line.addAll(mounts);
     line.add("--");
     line.addAll(command);
-    process = hosts.on(host, in(new ProcessBuilder(line))).start();
+    process = Processes.start(hosts.on(host, in(new ProcessBuilder(line))));
     agent = Agent.of(process);
     return agent;
   }
@@ -92,13 +89,7 @@ final class Container {
     line.addAll(List.of("nsenter", "-t", String.valueOf(process.pid()), "-m", "-n", "-r", "-w"));
     line.addAll(List.of("-S", user, "-G", user, "--"));
     words.forEach(word -> line.add((String) word));
-    Process other =
-        in(new ProcessBuilder(line)).redirectErrorStream(true).redirectOutput(log.toFile()).start();
-    try {
-      return other.waitFor(60, TimeUnit.SECONDS) ? other.exitValue() : -1;
-    } finally {
-      other.destroyForcibly();
-    }
+    return Processes.run(in(new ProcessBuilder(line)).redirectOutput(log.toFile()), 60).exitCode();
   }
 
   private ProcessBuilder in(ProcessBuilder builder) {

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.gossip.harness.Processes;
 import io.vertx.core.json.JsonObject;
 import java.io.BufferedReader;
 import java.net.InetAddress;
@@ -30,7 +31,7 @@ class DemoIT {
   void showsFiveAliveMembersAndLeavesNothingBehind() throws Exception {
     ProcessBuilder builder = Jar.process(folder, "demo", "--web", "127.0.0.1:0");
     builder.command().add(1, "-Djava.io.tmpdir=" + folder);
-    Process demo = builder.redirectError(ProcessBuilder.Redirect.DISCARD).start();
+    Process demo = Processes.start(builder.redirectError(ProcessBuilder.Redirect.DISCARD));
     try (BufferedReader out = demo.inputReader()) {
       assertEquals("starting 5 peers on this machine", out.readLine());
       String url = out.readLine().replace("dashboard ", "");
@@ -39,7 +40,7 @@ class DemoIT {
       }
       assertEquals("all peers started; press Ctrl-C to stop the demo", out.readLine());
       demo.destroy();
-      assertTrue(demo.waitFor(10, TimeUnit.SECONDS), "ends when it is told to");
+      Processes.awaitExit(demo, 10, "ends when it is told to");
     } finally {
       demo.destroyForcibly();
     }
@@ -53,7 +54,7 @@ class DemoIT {
     ProcessBuilder builder =
         Jar.process(folder, "demo", "--clustered", "--peers", "3", "--web", "127.0.0.1:0");
     builder.command().add(1, "-Djava.io.tmpdir=" + folder);
-    Process demo = builder.redirectError(ProcessBuilder.Redirect.DISCARD).start();
+    Process demo = Processes.start(builder.redirectError(ProcessBuilder.Redirect.DISCARD));
     try (BufferedReader out = demo.inputReader()) {
       assertEquals("starting 3 clustered nodes on this machine", out.readLine());
       String url = out.readLine().replace("dashboard ", "") + "/api/v1/cluster";
@@ -63,7 +64,7 @@ class DemoIT {
         assertFalse(demo.waitFor(200, TimeUnit.MILLISECONDS), "the demo keeps running");
       }
       demo.destroy();
-      assertTrue(demo.waitFor(30, TimeUnit.SECONDS), "ends when it is told to");
+      Processes.awaitExit(demo, 30, "ends when it is told to");
     } finally {
       demo.destroyForcibly();
     }

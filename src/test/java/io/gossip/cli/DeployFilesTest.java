@@ -8,6 +8,7 @@ import io.gossip.Slow;
 import io.gossip.bus.Schemas;
 import io.gossip.cli.agent.AgentSetting;
 import io.gossip.cli.bench.BenchIdleCommand;
+import io.gossip.harness.Processes;
 import io.gossip.interop.InstalledProgram;
 import io.gossip.node.GossipOptions;
 import io.vertx.core.json.JsonArray;
@@ -147,8 +148,8 @@ class DeployFilesTest {
     Optional<Path> compose = InstalledProgram.find("docker-compose");
     Assumptions.assumeTrue(compose.isPresent(), "docker-compose is not installed");
     String file = DEPLOY.resolve("compose.yaml").toString();
-    InstalledProgram.Result result =
-        InstalledProgram.run(
+    Processes.Result result =
+        Processes.run(
             new ProcessBuilder(compose.get().toString(), "-f", file, "config", "--quiet"), 30);
     assertEquals("", result.output());
     assertEquals(0, result.exitCode());
@@ -209,9 +210,8 @@ class DeployFilesTest {
     String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
     Path copy = folder.resolve("gossip.service");
     Files.writeString(copy, unit.replace("/usr/bin/java", java));
-    InstalledProgram.Result result =
-        InstalledProgram.run(
-            new ProcessBuilder(verifier.toString(), "verify", copy.toString()), 30);
+    Processes.Result result =
+        Processes.run(new ProcessBuilder(verifier.toString(), "verify", copy.toString()), 30);
     assertEquals(
         List.of(),
         result.output().lines().filter(line -> line.contains("gossip.service")).toList());

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.gossip.SpeedLimits;
+import io.gossip.harness.Poll;
 import io.gossip.interop.InstalledProgram;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
@@ -253,13 +254,7 @@ class DeployedIT {
   }
 
   private void awaitStates(String name, Map<String, String> wanted) throws Exception {
-    long end = System.nanoTime() + PATIENCE.toNanos();
-    Map<String, String> seen = Map.of();
-    while (!seen.equals(wanted) && System.nanoTime() < end) {
-      Thread.sleep(100);
-      seen = states(name);
-    }
-    assertEquals(wanted, seen, "as " + name + " sees it");
+    new Poll(PATIENCE, 100).untilEqual("the view of " + name, wanted, () -> states(name));
   }
 
   private Map<String, String> states(String name) throws Exception {

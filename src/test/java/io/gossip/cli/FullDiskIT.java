@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.gossip.NoRetry;
 import io.gossip.client.GossipClient;
+import io.gossip.harness.Processes;
 import io.gossip.interop.InstalledProgram;
 import io.gossip.node.GossipVerticle;
 import io.gossip.node.LoopbackPeers;
@@ -124,7 +125,7 @@ class FullDiskIT {
             + " && head -c 1500k /dev/zero > disk/ballast && exec \"$@\"";
     List<String> command = new ArrayList<>(List.of("unshare", "-rm", "sh", "-c", mount, "sh"));
     command.addAll(process.command());
-    Process started = process.command(command).start();
+    Process started = Processes.start(process.command(command));
     pid = started.pid(); // each of the commands takes the place of the one before
     return Agent.of(started);
   }

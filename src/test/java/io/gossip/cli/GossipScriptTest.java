@@ -5,9 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gossip.Slow;
+import io.gossip.harness.Processes;
 import io.gossip.interop.InstalledProgram;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -184,15 +184,13 @@ class GossipScriptTest {
   }
 
   private List<String> run(int exit, String... command) throws Exception {
-    ProcessBuilder builder =
-        new ProcessBuilder(command).directory(folder.toFile()).redirectErrorStream(true);
+    ProcessBuilder builder = new ProcessBuilder(command).directory(folder.toFile());
     builder.environment().keySet().removeIf(name -> name.startsWith("GOSSIP_"));
     builder.environment().keySet().removeIf(name -> name.contains("JAVA_"));
     builder.environment().putAll(environment);
-    Process process = builder.start();
-    String out = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-    assertEquals(exit, process.waitFor(), out);
-    return out.lines().toList();
+    Processes.Result result = Processes.run(builder, 120);
+    assertEquals(exit, result.exitCode(), result.output());
+    return result.output().lines().toList();
   }
 
   private static Path program(Path file, String text) throws IOException {

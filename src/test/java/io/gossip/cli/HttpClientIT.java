@@ -120,6 +120,6 @@ class HttpClientIT {
     builder.environment().keySet().removeIf(name -> name.contains("JAVA_"));
     builder.command().add(1, "-Djdk.net.hosts.file=" + hosts);
     builder.command().addAll(1, jvmFlags);
-    return Jar.run(folder, builder);
+    return Jar.run(builder);
   }
 }

@@ -1,13 +1,11 @@
 package io.gossip.cli;
 
 import io.gossip.ChildJvm;
-import java.io.File;
+import io.gossip.harness.Processes;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 
 /** The runnable jar that the build made, run the way users run it. */
 public final class Jar {
@@ -18,24 +16,12 @@ public final class Jar {
   /** One command that ends by itself, with what it wrote. */
   static Console run(Path folder, String command, String... options)
       throws IOException, InterruptedException {
-    return run(folder, process(folder, command, options));
+    return run(process(folder, command, options));
   }
 
-  /** Runs a process to completion, capturing its output in files under {@code folder}. */
-  static Console run(Path folder, ProcessBuilder builder) throws IOException, InterruptedException {
-    File out = Files.createTempFile(folder, "out", ".txt").toFile();
-    File err = Files.createTempFile(folder, "err", ".txt").toFile();
-    Process process = builder.redirectOutput(out).redirectError(err).start();
-    try {
-      if (!process.waitFor(SECONDS, TimeUnit.SECONDS)) {
-        throw new AssertionError(
-            builder.command() + " did not end: " + Files.readString(err.toPath()));
-      }
-      return new Console(
-          process.exitValue(), Files.readString(out.toPath()), Files.readString(err.toPath()));
-    } finally {
-      process.destroyForcibly();
-    }
+  static Console run(ProcessBuilder builder) throws IOException, InterruptedException {
+    Processes.Result result = Processes.runWithSeparateErrors(builder, SECONDS);
+    return new Console(result.exitCode(), result.output(), result.errors());
   }
 
   public static ProcessBuilder process(Path folder, String command, String... options) {

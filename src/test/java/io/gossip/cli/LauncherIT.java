@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.gossip.harness.Processes;
 import io.vertx.core.json.JsonArray;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -136,7 +137,7 @@ class LauncherIT {
     ProcessBuilder builder = process(program);
     Path db = Files.createTempDirectory(folder, "store").resolve("agent.db");
     builder.command().addAll(List.of("agent", "--name", NAME, "--bind=127.0.0.1:0", "--db=" + db));
-    Process process = builder.start();
+    Process process = Processes.start(builder);
     Agent agent = Agent.of(process);
     try {
       agent.await(Pattern.compile(Pattern.quote("gossip - peer " + NAME + " listens on")), TIMEOUT);
@@ -160,7 +161,7 @@ class LauncherIT {
 
   private void assumeBaseArchive() throws Exception {
     Assumptions.assumeTrue(
-        Jar.run(folder, process(JAVA, "-Xshare:on", "-version")).exit() == 0,
+        Jar.run(process(JAVA, "-Xshare:on", "-version")).exit() == 0,
         "needs a JDK with a base CDS archive");
   }
 
@@ -183,7 +184,7 @@ class LauncherIT {
   }
 
   private Console run(String... command) throws Exception {
-    Console result = Jar.run(folder, process(command));
+    Console result = Jar.run(process(command));
     assertEquals(0, result.exit(), result.toString());
     return result;
   }

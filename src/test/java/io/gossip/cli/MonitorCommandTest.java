@@ -5,12 +5,12 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gossip.Slow;
 import io.gossip.cli.common.ThisProgram;
+import io.gossip.harness.Processes;
 import io.vertx.core.json.JsonObject;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.lang.ProcessBuilder.Redirect;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -123,13 +123,12 @@ class MonitorCommandTest {
   @Slow
   void itEndsWhenNobodyReadsItAnyMore() throws Exception {
     List<String> command = ThisProgram.launch("monitor", "--web", agent.web());
-    Process monitor = new ProcessBuilder(command).redirectError(Redirect.DISCARD).start();
+    Process monitor = Processes.start(new ProcessBuilder(command).redirectError(Redirect.DISCARD));
     try {
       try (BufferedReader out = monitor.inputReader()) {
         assertTrue(out.readLine().contains("member-failed"));
       }
-      assertTrue(monitor.waitFor(30, TimeUnit.SECONDS), "it runs on for nobody");
-      assertEquals(0, monitor.exitValue());
+      assertEquals(0, Processes.awaitExit(monitor, 30, "it runs on for nobody"));
     } finally {
       monitor.destroyForcibly();
     }

@@ -1,10 +1,9 @@
 package io.gossip.cli;
 
+import io.gossip.harness.Processes;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 
 /**
  * Hosts on one switch, each a network namespace of its own, and a leg of the switch in ours. Needs
@@ -123,14 +122,8 @@ public final class NetworkNamespaces implements AutoCloseable {
 
   /** What it complains of; empty if it has succeeded. */
   private static String run(String... line) throws IOException, InterruptedException {
-    Process process = new ProcessBuilder(line).redirectErrorStream(true).start();
-    try {
-      String said = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-      boolean ended = process.waitFor(10, TimeUnit.SECONDS);
-      return ended && process.exitValue() == 0 ? "" : "refused: " + said.strip();
-    } finally {
-      process.destroyForcibly();
-    }
+    Processes.Result result = Processes.run(new ProcessBuilder(line), 10);
+    return result.exitCode() == 0 ? "" : "refused: " + result.output().strip();
   }
 
   @Override

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import examples.Readiness;
 import io.gossip.NoRetry;
 import io.gossip.client.GossipClient;
+import io.gossip.harness.Poll;
 import io.gossip.integration.cluster.GossipClusterManager;
 import io.gossip.member.Member;
 import io.vertx.core.Future;
@@ -23,7 +24,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -166,11 +166,8 @@ public class OneFileIT {
 
   private static void await(Matcher node, String path, Predicate<HttpResponse<String>> expected)
       throws Exception {
-    long deadline = System.nanoTime() + TIMEOUT.toNanos();
-    for (var got = get(node, path); !expected.test(got); got = get(node, path)) {
-      assertThat(deadline - System.nanoTime()).as("%s: %s", got, got.body()).isPositive();
-      TimeUnit.MILLISECONDS.sleep(50);
-    }
+    new Poll(TIMEOUT, 50)
+        .untilValue(path, () -> get(node, path), expected, () -> ": " + get(node, path).body());
   }
 
   private static HttpResponse<String> get(Matcher node, String path) throws Exception {

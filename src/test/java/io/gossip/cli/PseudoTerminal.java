@@ -2,6 +2,7 @@ package io.gossip.cli;
 
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.gossip.harness.Processes;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -42,9 +43,9 @@ final class PseudoTerminal implements AutoCloseable {
             Main.class.getName(),
             String.join(" ", words));
     Process process =
-        new ProcessBuilder(SCRIPT.toString(), "-qefc", command, "/dev/null")
-            .redirectErrorStream(true)
-            .start();
+        Processes.start(
+            new ProcessBuilder(SCRIPT.toString(), "-qefc", command, "/dev/null")
+                .redirectErrorStream(true));
     // A read cannot be interrupted, but ends with the process.
     CompletableFuture.delayedExecutor(SECONDS, TimeUnit.SECONDS).execute(process::destroyForcibly);
     return new PseudoTerminal(process);

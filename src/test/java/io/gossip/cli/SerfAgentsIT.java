@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gossip.SpeedLimits;
 import io.gossip.cli.common.Payload;
+import io.gossip.harness.Processes;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
@@ -127,9 +128,9 @@ class SerfAgentsIT {
 
   private void eventIsSeenByMonitor(Agent from, Agent by) throws Exception {
     Process monitor =
-        Jar.process(folder, "monitor", "--json", "--count", "1", "--web", web(by))
-            .redirectError(ProcessBuilder.Redirect.DISCARD)
-            .start();
+        Processes.start(
+            Jar.process(folder, "monitor", "--json", "--count", "1", "--web", web(by))
+                .redirectError(ProcessBuilder.Redirect.DISCARD));
     try {
       // Sent until it is seen: nothing tells when the monitor has connected.
       long deadline = System.nanoTime() + Duration.ofSeconds(30).toNanos();

@@ -4,13 +4,11 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gossip.cli.common.ThisProgram;
+import io.gossip.harness.Processes;
 import io.gossip.node.LoopbackPeers;
-import java.lang.ProcessBuilder.Redirect;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -37,15 +35,9 @@ class SeveralAddressesTest {
     List<String> command =
         ThisProgram.launchWith(
             List.of("-Djdk.net.hosts.file=" + hosts), "members", "--peer", "both.example:" + port);
-    Process process = new ProcessBuilder(command).redirectOutput(Redirect.DISCARD).start();
-    try {
-      String said = new String(process.getErrorStream().readAllBytes(), StandardCharsets.UTF_8);
-      assertEquals(1, process.waitFor());
-      assertTrue(
-          said.contains("127.0.0.1:" + port + " over TCP: cannot decode the response"), said);
-    } finally {
-      process.destroyForcibly();
-      process.waitFor(10, TimeUnit.SECONDS);
-    }
+    Processes.Result result = Processes.runWithSeparateErrors(new ProcessBuilder(command), 120);
+    String said = result.errors();
+    assertEquals(1, result.exitCode());
+    assertTrue(said.contains("127.0.0.1:" + port + " over TCP: cannot decode the response"), said);
   }
 }

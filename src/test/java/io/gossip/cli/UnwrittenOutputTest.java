@@ -5,13 +5,13 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gossip.Slow;
 import io.gossip.cli.common.ThisProgram;
+import io.gossip.harness.Processes;
 import io.gossip.interop.InstalledProgram;
 import java.io.File;
 import java.lang.ProcessBuilder.Redirect;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.Map;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -34,8 +34,7 @@ class UnwrittenOutputTest {
   private static String ended(Process process) throws Exception {
     try {
       String said = new String(process.getErrorStream().readAllBytes(), StandardCharsets.UTF_8);
-      assertTrue(process.waitFor(60, TimeUnit.SECONDS), "it runs on");
-      return (process.exitValue() + " " + said).strip();
+      return (Processes.awaitExit(process, 60, said) + " " + said).strip();
     } finally {
       process.destroyForcibly();
     }
@@ -44,13 +43,13 @@ class UnwrittenOutputTest {
   @Test
   void aFullDiskIsAFailure() throws Exception {
     Assumptions.assumeTrue(FULL.exists(), "needs /dev/full");
-    String end = ended(keygen(Redirect.to(FULL)).start());
+    String end = ended(Processes.start(keygen(Redirect.to(FULL))));
     assertTrue(end.startsWith("1 gossip: cannot write to standard output: "), end);
   }
 
   @Test
   void aClosedPipeIsNotAFailure() throws Exception {
-    Process process = keygen(Redirect.PIPE).start();
+    Process process = Processes.start(keygen(Redirect.PIPE));
     process.getInputStream().close();
     assertEquals("0", ended(process));
   }
@@ -62,15 +61,13 @@ class UnwrittenOutputTest {
         new File("/usr/share/i18n/locales/es_ES").exists(), "the locales package is not installed");
     InstalledProgram.assume("localedef");
     String spanish = folder.resolve("es_ES.UTF-8").toString();
-    Process made =
-        new ProcessBuilder("localedef", "-i", "es_ES", "-f", "UTF-8", spanish)
-            .redirectError(Redirect.DISCARD)
-            .redirectOutput(Redirect.DISCARD)
-            .start();
-    Assumptions.assumeTrue(made.waitFor() == 0, "needs a localedef that can compile es_ES");
+    ProcessBuilder localedef =
+        new ProcessBuilder("localedef", "-i", "es_ES", "-f", "UTF-8", spanish);
+    Assumptions.assumeTrue(
+        Processes.run(localedef, 120).exitCode() == 0, "needs a localedef that can compile es_ES");
     ProcessBuilder keygen = keygen(Redirect.PIPE);
     keygen.environment().putAll(Map.of("LOCPATH", folder.toString(), "LC_ALL", "es_ES.UTF-8"));
-    Process process = keygen.start();
+    Process process = Processes.start(keygen);
     process.getInputStream().close();
     assertEquals("0", ended(process));
   }

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gossip.Slow;
+import io.gossip.harness.Processes;
 import io.gossip.storage.file.AuditJson;
 import io.gossip.storage.file.BatchJson;
 import io.gossip.storage.sqlite.SqliteFile;
@@ -178,7 +179,7 @@ class DeletedStoreTest {
       assertEquals(1, files("*.rescued-*").size());
       assertEquals(before, contents(open(kind, files("*.rescued-*").get(0))));
     } finally {
-      other.destroyForcibly().waitFor();
+      Processes.kill(other);
     }
     await(store.verify());
     assertEquals("", store.problem());

@@ -1,10 +1,9 @@
 package io.gossip.cli.agent;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossip.ChildJvm;
-import java.io.IOException;
+import io.gossip.harness.Processes;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.slf4j.Logger;
@@ -12,20 +11,19 @@ import org.slf4j.LoggerFactory;
 
 class LogSetupTest {
   @Test
-  void commandsLogOnlyTheErrorsOfMicroRaft() throws IOException {
+  void commandsLogOnlyTheErrorsOfMicroRaft() throws Exception {
     assertThat(log()).contains("ERROR RaftNode").doesNotContain("WARN RaftNode");
   }
 
   @Test
-  void aSystemPropertyOverridesTheLevel() throws IOException {
+  void aSystemPropertyOverridesTheLevel() throws Exception {
     assertThat(log("-Dorg.slf4j.simpleLogger.log.io.microraft=warn")).contains("WARN RaftNode");
   }
 
-  private static String log(String... options) throws IOException {
+  private static String log(String... options) throws Exception {
     List<String> command = ChildJvm.command(options);
     command.addAll(List.of("-cp", ChildJvm.classPath(), Command.class.getName()));
-    Process process = new ProcessBuilder(command).start();
-    return new String(process.getErrorStream().readAllBytes(), UTF_8);
+    return Processes.runWithSeparateErrors(new ProcessBuilder(command), 120).errors();
   }
 
   static final class Command {

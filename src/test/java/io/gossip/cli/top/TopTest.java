@@ -9,6 +9,7 @@ import io.gossip.bus.MemberJson;
 import io.gossip.cli.Console;
 import io.gossip.cli.Main;
 import io.gossip.cli.StubAgent;
+import io.gossip.harness.Processes;
 import io.gossip.health.Health;
 import io.gossip.health.Observation;
 import io.gossip.health.Severity;
@@ -250,9 +251,9 @@ class TopTest {
               + " top --interval 100ms --web "
               + agent.web();
       Process process =
-          new ProcessBuilder("/usr/bin/script", "-qefc", command, "/dev/null")
-              .redirectErrorStream(true)
-              .start();
+          Processes.start(
+              new ProcessBuilder("/usr/bin/script", "-qefc", command, "/dev/null")
+                  .redirectErrorStream(true));
       // A read from it cannot be interrupted; its end ends the read.
       CompletableFuture.delayedExecutor(40, TimeUnit.SECONDS).execute(process::destroyForcibly);
       try {
@@ -265,8 +266,7 @@ class TopTest {
         await(process, seen, "/ filter: west (Esc to clear)");
         press(process, "q");
         await(process, seen, "\u001b[?1049l");
-        assertTrue(process.waitFor(10, TimeUnit.SECONDS), "it does not end: " + seen);
-        assertEquals(0, process.exitValue(), seen.toString());
+        assertEquals(0, Processes.awaitExit(process, 10, seen), seen.toString());
       } finally {
         process.destroyForcibly();
       }

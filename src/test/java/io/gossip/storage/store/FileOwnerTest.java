@@ -5,11 +5,11 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.gossip.harness.Processes;
 import java.io.BufferedReader;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -35,8 +35,7 @@ public class FileOwnerTest {
     try {
       assertThrows(FileTaken.class, () -> FileOwner.of(file));
     } finally {
-      other.destroyForcibly();
-      assertTrue(other.waitFor(10, TimeUnit.SECONDS));
+      Processes.kill(other, 10);
     }
     FileOwner.of(file).release();
   }
@@ -59,17 +58,16 @@ public class FileOwnerTest {
     try (BufferedReader said = other.inputReader()) {
       return !"owned".equals(said.readLine());
     } finally {
-      other.destroyForcibly();
-      assertTrue(other.waitFor(10, TimeUnit.SECONDS));
+      Processes.kill(other, 10);
     }
   }
 
   private static Process start(Path file) throws IOException {
     String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
     String classes = String.join(File.pathSeparator, "target/classes", "target/test-classes");
-    return new ProcessBuilder(java, "-cp", classes, Holder.class.getName(), file.toString())
-        .redirectError(ProcessBuilder.Redirect.DISCARD)
-        .start();
+    return Processes.start(
+        new ProcessBuilder(java, "-cp", classes, Holder.class.getName(), file.toString())
+            .redirectError(ProcessBuilder.Redirect.DISCARD));
   }
 
   /** Another process that owns the file when this returns. */
