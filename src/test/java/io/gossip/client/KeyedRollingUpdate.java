@@ -1,13 +1,13 @@
 package io.gossip.client;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
-import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gossip.ChildJvm;
 import io.gossip.Seeds;
 import io.gossip.SpeedLimits;
+import io.gossip.harness.Processes;
 import io.gossip.node.GossipOptions;
 import io.gossip.node.GossipVerticle;
 import io.vertx.core.Future;
@@ -52,7 +52,7 @@ final class KeyedRollingUpdate implements AutoCloseable {
 
   @Override
   public void close() {
-    processes.values().forEach(process -> process.destroyForcibly().onExit().join());
+    processes.values().forEach(Processes::kill);
   }
 
   /**
@@ -133,19 +133,19 @@ final class KeyedRollingUpdate implements AutoCloseable {
   private void start(String name, String classPath) throws Exception {
     Path log = folder.resolve(name + ".log");
     Process process =
-        ChildJvm.process(
-                "-Dseed=" + Seeds.first(),
-                "-Dlong=" + SpeedLimits.ENFORCED,
-                "-cp",
-                classPath,
-                Counters.class.getName(),
-                name,
-                String.join(",", seeds),
-                folder.toString(),
-                String.valueOf(KEYS))
-            .redirectOutput(folder.resolve(name + ".out").toFile())
-            .redirectError(log.toFile())
-            .start();
+        Processes.start(
+            ChildJvm.process(
+                    "-Dseed=" + Seeds.first(),
+                    "-Dlong=" + SpeedLimits.ENFORCED,
+                    "-cp",
+                    classPath,
+                    Counters.class.getName(),
+                    name,
+                    String.join(",", seeds),
+                    folder.toString(),
+                    String.valueOf(KEYS))
+                .redirectOutput(folder.resolve(name + ".out").toFile())
+                .redirectError(log.toFile()));
     processes.put(name, process);
     await(() -> !process.isAlive() || !lines(name + " listens on ").isEmpty());
     assertTrue(process.isAlive(), Files.readString(log));
@@ -155,7 +155,7 @@ final class KeyedRollingUpdate implements AutoCloseable {
   private void stop(String name) throws Exception {
     Process process = processes.get(name);
     process.toHandle().destroy(); // Process.destroy would also close the input.
-    assertTrue(process.waitFor(120, SECONDS), name + " did not stop");
+    Processes.awaitExit(process, 120, name);
     seeds.remove(lines(name + " listens on ").get(0));
     assertEquals(
         lines(name, "sent ").size(),

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.gossip.NoRetry;
 import io.gossip.client.GossipClient;
+import io.gossip.harness.Processes;
 import io.gossip.interop.InstalledProgram;
 import io.gossip.node.GossipOptions;
 import io.gossip.node.Waiting;
@@ -16,7 +17,6 @@ import io.vertx.core.json.JsonObject;
 import io.vertx.core.shareddata.AsyncMap;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
@@ -30,28 +30,19 @@ public class FullDataDirectoryIT {
     assumeTrue(
         InstalledProgram.succeeds("unshare", "-rm", "mount", "-t", "tmpfs", "tmpfs", "/mnt"),
         "needs user namespaces, unshare and mount");
-    Path output = folder.resolve("output");
-    Process child =
+    ProcessBuilder child =
         new ProcessBuilder(
-                "unshare",
-                "-rm",
-                "sh",
-                "-c",
-                "mount -t tmpfs -o size=8m tmpfs \"$1\" && exec \"$2\" -cp \"$3\" \"$4\" \"$1\"",
-                "sh",
-                Files.createDirectory(folder.resolve("disk")).toString(),
-                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                System.getProperty("java.class.path"),
-                FullDataDirectoryIT.class.getName())
-            .redirectErrorStream(true)
-            .redirectOutput(output.toFile())
-            .start();
-    try {
-      assertTrue(child.waitFor(120, TimeUnit.SECONDS), "the child process hangs");
-      assertEquals(0, child.exitValue(), Files.readString(output));
-    } finally {
-      child.destroyForcibly();
-    }
+            "unshare",
+            "-rm",
+            "sh",
+            "-c",
+            "mount -t tmpfs -o size=8m tmpfs \"$1\" && exec \"$2\" -cp \"$3\" \"$4\" \"$1\"",
+            "sh",
+            Files.createDirectory(folder.resolve("disk")).toString(),
+            Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+            System.getProperty("java.class.path"),
+            FullDataDirectoryIT.class.getName());
+    Processes.runChecked(child, 120);
   }
 
   public static void main(String[] args) {

@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.gossip.ChildJvm;
 import io.gossip.NoRetry;
 import io.gossip.cli.Console;
+import io.gossip.harness.Processes;
 import io.gossip.integration.cluster.replicated.Disks;
 import io.gossip.member.Bytes;
 import io.gossip.node.GossipOptions;
@@ -70,14 +71,14 @@ public class KilledNodeIT {
 
   private BufferedReader start() throws Exception {
     Process child =
-        ChildJvm.process(
-                "-Djava.io.tmpdir=" + folder,
-                "-cp",
-                ChildJvm.classPath(),
-                KilledNodeIT.class.getName(),
-                directory().toString())
-            .redirectError(ProcessBuilder.Redirect.DISCARD)
-            .start();
+        Processes.start(
+            ChildJvm.process(
+                    "-Djava.io.tmpdir=" + folder,
+                    "-cp",
+                    ChildJvm.classPath(),
+                    KilledNodeIT.class.getName(),
+                    directory().toString())
+                .redirectError(ProcessBuilder.Redirect.DISCARD));
     children.add(child);
     return child.inputReader(StandardCharsets.UTF_8);
   }

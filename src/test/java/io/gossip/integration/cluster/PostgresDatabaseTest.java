@@ -8,6 +8,7 @@ import static org.junit.Assert.assertTrue;
 import static org.junit.Assume.assumeTrue;
 
 import io.gossip.Slow;
+import io.gossip.harness.Processes;
 import io.gossip.integration.cluster.postgres.PostgresSchema;
 import io.gossip.interop.LoopbackPorts;
 import io.vertx.core.Future;
@@ -109,7 +110,7 @@ public class PostgresDatabaseTest {
       command.addAll(1, List.of("-u", "postgres")); // PgBouncer refuses to run as root.
     }
     Process bouncer =
-        new ProcessBuilder(command).redirectError(ProcessBuilder.Redirect.INHERIT).start();
+        Processes.start(new ProcessBuilder(command).redirectError(ProcessBuilder.Redirect.INHERIT));
     try {
       Pool probe = nodes.pool(1, POSTGRES.database().setPort(port));
       eventually(
@@ -120,7 +121,7 @@ public class PostgresDatabaseTest {
         nodes.sql("DELETE FROM gossip_map; DELETE FROM gossip_counter");
       }
     } finally {
-      bouncer.destroyForcibly().waitFor();
+      Processes.kill(bouncer);
     }
   }
 

@@ -2,6 +2,7 @@ package io.gossip.integration.cluster;
 
 import static org.junit.Assert.assertTrue;
 
+import io.gossip.harness.Poll;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.VertxOptions;
@@ -13,6 +14,7 @@ import io.vertx.sqlclient.PoolOptions;
 import io.vertx.sqlclient.Row;
 import io.vertx.sqlclient.RowSet;
 import io.vertx.sqlclient.SqlConnection;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -100,12 +102,6 @@ final class PostgresNodes extends ExternalResource {
   }
 
   static void eventually(String what, Callable<Boolean> condition) throws Exception {
-    long start = System.nanoTime();
-    while (!condition.call()) {
-      assertTrue(
-          "Timed out waiting until " + what,
-          System.nanoTime() - start < TimeUnit.SECONDS.toNanos(30));
-      Thread.sleep(20);
-    }
+    new Poll(Duration.ofSeconds(30), 20).untilEqual(what, true, condition);
   }
 }

@@ -2,6 +2,7 @@ package io.gossip.integration.cluster;
 
 import static org.junit.Assume.assumeTrue;
 
+import io.gossip.harness.Processes;
 import io.gossip.interop.LoopbackPorts;
 import io.vertx.core.Vertx;
 import io.vertx.pgclient.PgBuilder;
@@ -110,17 +111,7 @@ public final class PostgresServer extends ExternalResource implements AutoClosea
     }
     command.addAll(List.of(programs.resolve(program).toString(), "-D", folder.toString()));
     command.addAll(List.of(arguments));
-    Process process =
-        onHost
-            .apply(new ProcessBuilder(command))
-            .directory(folder.toFile())
-            .redirectOutput(ProcessBuilder.Redirect.DISCARD)
-            .redirectError(ProcessBuilder.Redirect.INHERIT)
-            .start();
-    if (!process.waitFor(60, TimeUnit.SECONDS) || process.exitValue() != 0) {
-      process.destroyForcibly();
-      throw new IOException(String.join(" ", command) + " failed");
-    }
+    Processes.runChecked(onHost.apply(new ProcessBuilder(command)).directory(folder.toFile()), 60);
   }
 
   public PgConnectOptions database() {

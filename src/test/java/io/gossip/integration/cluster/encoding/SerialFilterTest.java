@@ -3,7 +3,7 @@ package io.gossip.integration.cluster.encoding;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gossip.WrittenPage;
-import io.gossip.interop.InstalledProgram;
+import io.gossip.harness.Processes;
 import io.vertx.core.json.JsonObject;
 import java.math.BigDecimal;
 import java.math.BigInteger;
@@ -32,7 +32,7 @@ class SerialFilterTest {
             "-cp",
             System.getProperty("java.class.path"),
             Decoder.class.getName());
-    String output = InstalledProgram.run(java, 120).output();
+    String output = Processes.run(java, 120).output();
 
     assertTrue(output.contains("accepted [1.5, 2.5, 3, 4, c, 5.50, 6, {}]"), output);
     assertTrue(output.contains("filter status: REJECTED"), output);

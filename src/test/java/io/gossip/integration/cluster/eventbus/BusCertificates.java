@@ -1,7 +1,6 @@
 package io.gossip.integration.cluster.eventbus;
 
-import static org.junit.jupiter.api.Assertions.assertEquals;
-
+import io.gossip.harness.Processes;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.eventbus.EventBusOptions;
 import io.vertx.core.http.ClientAuth;
@@ -15,7 +14,6 @@ import java.security.cert.X509Certificate;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 
 /** An authority and the node certificates that it signs, made by the JDK's keytool. */
 public final class BusCertificates {
@@ -47,13 +45,7 @@ public final class BusCertificates {
                 .formatted(name, name, PASSWORD, arguments)
                 .split(" ")));
     command.addAll(List.of("-keystore", store.toString()));
-    Path log = folder.resolve("keytool.log");
-    Process keytool =
-        new ProcessBuilder(command).redirectErrorStream(true).redirectOutput(log.toFile()).start();
-    if (!keytool.waitFor(60, TimeUnit.SECONDS)) {
-      keytool.destroyForcibly();
-    }
-    assertEquals(0, keytool.waitFor(), Files.readString(log));
+    Processes.runChecked(new ProcessBuilder(command), 60);
   }
 
   private KeyStore all() throws Exception {
