@@ -4,20 +4,17 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.gossip.ChildJvm;
 import io.gossip.NoRetry;
 import io.gossip.cli.NetworkNamespaces;
+import io.gossip.harness.Poll;
 import io.gossip.integration.cluster.CountNode;
 import io.gossip.integration.cluster.GossipClusterOptions;
 import io.gossip.interop.InstalledProgram;
 import io.gossip.node.GossipOptions;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
-import java.io.BufferedReader;
-import java.io.IOException;
-import java.io.PrintWriter;
-import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -36,28 +33,17 @@ class AgreementIT {
   private static final List<String> HOSTS = List.of("a", "b", "c");
   private static final long PATIENCE_SECONDS = 60;
 
-  private final Map<String, Node> nodes = new TreeMap<>();
+  private final Map<String, ClusteredNode> nodes = new TreeMap<>();
 
   @TempDir private Path folder;
 
   /** The last acknowledged count. No acknowledged increment may be lost. */
   private long confirmed;
 
-  private record Node(Process process, PrintWriter in, BufferedReader out) {
-    String ask(String question) throws IOException {
-      in.println(question);
-      return out.readLine();
-    }
-
-    JsonObject voting() throws IOException {
-      return new JsonObject(ask("voting"));
-    }
-  }
-
   @AfterEach
   void end() throws Exception {
-    for (Node node : nodes.values()) {
-      node.process().destroyForcibly().waitFor(10, TimeUnit.SECONDS);
+    for (ClusteredNode node : nodes.values()) {
+      node.kill();
     }
   }
 
@@ -68,45 +54,29 @@ class AgreementIT {
             .setHost(network.address(host))
             .setStorage(false)
             .setSeeds(HOSTS.stream().map(network::address).toList());
-    Path config = folder.resolve(host + ".json");
     GossipClusterOptions options = new GossipClusterOptions().setGossip(gossip).setExpectNodes(2);
-    Files.writeString(config, options.toJson().encode());
-    ProcessBuilder java =
-        ChildJvm.process(
-            "-Xmx96m",
-            "-Dvertx.gossip.config=" + config,
-            "-cp",
-            ChildJvm.classPath(),
-            CountNode.class.getName(),
-            network.address(host));
-    Process process =
-        network
-            .on(host, java)
-            .redirectError(ProcessBuilder.Redirect.appendTo(folder.resolve(host + ".log").toFile()))
-            .start();
-    nodes.put(
-        host,
-        new Node(process, new PrintWriter(process.outputWriter(), true), process.inputReader()));
+    nodes.get(host).start(network, options, CountNode.class, network.address(host));
   }
 
   /** Increments the counter, and retries until that succeeds. */
-  private void add(String host) throws IOException {
-    long begun = System.nanoTime();
-    String answer = nodes.get(host).ask("add");
-    while (answer.startsWith("!")) {
-      assertTrue(System.nanoTime() - begun < TimeUnit.SECONDS.toNanos(PATIENCE_SECONDS), answer);
-      answer = nodes.get(host).ask("add");
-    }
+  private void add(String host) throws Exception {
+    String answer =
+        new Poll(Duration.ofSeconds(PATIENCE_SECONDS), 0)
+            .untilValue(
+                "an increment",
+                () -> nodes.get(host).ask("add"),
+                it -> !it.startsWith("!"),
+                () -> "");
     long count = Long.parseLong(answer);
     assertTrue(count > confirmed, confirmed + " was confirmed, and then came " + count);
     confirmed = count;
   }
 
   /** Waits for three voters, and returns the leader. */
-  private String leader() throws IOException {
+  private String leader() throws Exception {
     long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(PATIENCE_SECONDS);
     while (true) {
-      JsonObject voting = nodes.get("a").voting();
+      JsonObject voting = new JsonObject(nodes.get("a").ask("voting"));
       JsonArray voters = voting.getJsonArray("voters", new JsonArray());
       if (voters.size() == 3 && voting.getJsonArray("missing").isEmpty()) {
         return voting.getString("leader");
@@ -127,19 +97,20 @@ class AgreementIT {
     InstalledProgram.assume("nft");
     try (FaultyNetwork network = new FaultyNetwork(HOSTS)) {
       for (String host : HOSTS) {
+        nodes.put(host, new ClusteredNode(host, folder));
         start(network, host);
       }
-      for (Node node : nodes.values()) {
-        assertEquals("ready", node.out().readLine());
+      for (ClusteredNode node : nodes.values()) {
+        node.awaitReady();
       }
       for (String host : HOSTS) {
         add(host);
       }
       String killed = leader();
-      nodes.get(killed).process().destroyForcibly().waitFor(10, TimeUnit.SECONDS);
+      nodes.get(killed).kill();
       add(without(killed).get(0));
       start(network, killed);
-      assertEquals("ready", nodes.get(killed).out().readLine());
+      nodes.get(killed).awaitReady();
 
       String alone = leader();
       assertEquals("held", nodes.get(alone).ask("lock"));

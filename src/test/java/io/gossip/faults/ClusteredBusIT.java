@@ -1,22 +1,15 @@
 package io.gossip.faults;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.gossip.ChildJvm;
 import io.gossip.cli.NetworkNamespaces;
 import io.gossip.harness.Poll;
 import io.gossip.integration.cluster.BusNode;
 import io.gossip.integration.cluster.GossipClusterOptions;
 import io.gossip.interop.InstalledProgram;
 import io.gossip.node.GossipOptions;
-import io.vertx.core.json.JsonObject;
-import java.io.BufferedReader;
-import java.io.File;
 import java.io.IOException;
-import java.io.PrintWriter;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -24,7 +17,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -38,32 +30,25 @@ class ClusteredBusIT {
   private static final List<String> HOSTS = List.of("a", "b", "c", "d");
 
   /** Detects hangs only, because the machine may be busy. */
-  private static final long PATIENCE_SECONDS = 90;
+  private static final Poll POLL = new Poll(Duration.ofSeconds(90), 100);
 
-  private final Map<String, Node> nodes = new TreeMap<>();
+  private final Map<String, ClusteredNode> nodes = new TreeMap<>();
 
   @TempDir private Path folder;
 
-  private record Node(Process process, PrintWriter in, BufferedReader out) {
-    String ask(String address) throws IOException {
-      in.println(address);
-      return out.readLine();
+  /** The nodes that respond at the address that all of them consume. */
+  private static Set<String> reached(ClusteredNode node) throws IOException {
+    Set<String> names = new TreeSet<>();
+    for (int i = 0; i < 2 * HOSTS.size(); i++) {
+      names.add(node.ask("all"));
     }
-
-    /** The nodes that respond at the address that all of them consume. */
-    Set<String> reached() throws IOException {
-      Set<String> names = new TreeSet<>();
-      for (int i = 0; i < 2 * HOSTS.size(); i++) {
-        names.add(ask("all"));
-      }
-      return names;
-    }
+    return names;
   }
 
   @AfterEach
   void end() throws Exception {
-    for (Node node : nodes.values()) {
-      node.process().destroyForcibly().waitFor(10, TimeUnit.SECONDS);
+    for (ClusteredNode node : nodes.values()) {
+      node.kill();
     }
   }
 
@@ -74,31 +59,13 @@ class ClusteredBusIT {
             .setHost(network.address(host))
             .setStorage(false)
             .setSeeds(LEFT.stream().map(network::address).toList());
-    Path config = folder.resolve(host + ".json");
-    JsonObject options = new GossipClusterOptions().setGossip(gossip).toJson();
-    Files.writeString(config, options.encode());
-    File log = folder.resolve(host + ".log").toFile();
-    ProcessBuilder java =
-        ChildJvm.process(
-            "-Xmx96m",
-            "-Dvertx.gossip.config=" + config,
-            "-cp",
-            ChildJvm.classPath(),
-            BusNode.class.getName(),
-            host);
-    Process process =
-        network.on(host, java).redirectError(ProcessBuilder.Redirect.appendTo(log)).start();
-    PrintWriter in = new PrintWriter(process.outputWriter(), true);
-    nodes.put(host, new Node(process, in, process.inputReader()));
+    GossipClusterOptions options = new GossipClusterOptions().setGossip(gossip);
+    nodes.get(host).start(network, options, BusNode.class, host);
   }
 
-  private void awaitReached(String from, Set<String> expected) throws IOException {
-    long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(PATIENCE_SECONDS);
-    Set<String> reached = nodes.get(from).reached();
-    while (!reached.equals(expected)) {
-      assertTrue(System.nanoTime() < end, from + " reaches " + reached + ", not " + expected);
-      reached = nodes.get(from).reached();
-    }
+  private void awaitReached(String from, Set<String> expected) throws Exception {
+    POLL.untilEqual(
+        "the nodes that " + from + " reaches", expected, () -> reached(nodes.get(from)));
   }
 
   @Test
@@ -108,10 +75,11 @@ class ClusteredBusIT {
     InstalledProgram.assume("nft");
     try (FaultyNetwork network = new FaultyNetwork(HOSTS)) {
       for (String host : HOSTS) {
+        nodes.put(host, new ClusteredNode(host, folder));
         start(network, host);
       }
-      for (Node node : nodes.values()) {
-        assertEquals("ready", node.out().readLine());
+      for (ClusteredNode node : nodes.values()) {
+        node.awaitReady();
       }
       for (String host : HOSTS) {
         awaitReached(host, Set.copyOf(HOSTS));
@@ -122,11 +90,10 @@ class ClusteredBusIT {
         awaitReached(host, Set.copyOf(LEFT.contains(host) ? LEFT : RIGHT));
       }
       // Routing avoids a silent node at once, but tries an only consumer until its node has failed.
-      new Poll(Duration.ofSeconds(PATIENCE_SECONDS), 100)
-          .until(
-              "a to drop the consumer of c",
-              () -> nodes.get("a").ask("c").equals("! No handlers for address c"),
-              () -> "");
+      POLL.untilEqual(
+          "a to drop the consumer of c",
+          "! No handlers for address c",
+          () -> nodes.get("a").ask("c"));
       network.heal();
       for (String host : HOSTS) {
         awaitReached(host, Set.copyOf(HOSTS));
@@ -143,23 +110,20 @@ class ClusteredBusIT {
     for (String host : HOSTS) {
       network.lose(host, 30);
     }
-    nodes.get("d").process().destroyForcibly().waitFor(10, TimeUnit.SECONDS);
+    nodes.get("d").kill();
     start(network, "d");
-    assertEquals("ready", nodes.get("d").out().readLine());
+    nodes.get("d").awaitReady();
     Set<String> running = new TreeSet<>();
-    for (Node node : nodes.values()) {
+    for (ClusteredNode node : nodes.values()) {
       running.add(node.ask(BusNode.ID));
     }
     // At this loss, any TCP connection can stall for a minute. The routes must become right during
     // the loss, and the connections that carried requests must work again after it.
     for (String host : HOSTS) {
-      Node node = nodes.get(host);
-      new Poll(Duration.ofSeconds(PATIENCE_SECONDS), 100)
-          .until(
-              host + " to route to " + running,
-              () -> node.ask(BusNode.CONSUMERS).equals(running.toString()),
-              () -> "");
-      System.out.println("Under loss, " + host + " reaches " + node.reached());
+      ClusteredNode node = nodes.get(host);
+      POLL.untilEqual(
+          host + " to route to " + running, running.toString(), () -> node.ask(BusNode.CONSUMERS));
+      System.out.println("Under loss, " + host + " reaches " + reached(node));
     }
     network.heal();
     for (String host : HOSTS) {

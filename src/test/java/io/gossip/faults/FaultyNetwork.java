@@ -1,15 +1,13 @@
 package io.gossip.faults;
 
 import io.gossip.cli.NetworkNamespaces;
+import io.gossip.harness.Processes;
 import java.io.IOException;
-import java.io.OutputStream;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 
 /**
@@ -168,13 +166,9 @@ public final class FaultyNetwork implements AutoCloseable {
 
   private static void nft(ProcessBuilder command, List<String> text)
       throws IOException, InterruptedException {
-    Process nft = command.redirectErrorStream(true).start();
-    try (OutputStream rules = nft.getOutputStream()) {
-      rules.write((String.join("\n", text) + "\n").getBytes(StandardCharsets.UTF_8));
-    }
-    String said = new String(nft.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-    if (!nft.waitFor(20, TimeUnit.SECONDS) || nft.exitValue() != 0) {
-      throw new IOException("nft refused: " + said.strip());
+    Processes.Result result = Processes.run(command, 20, String.join("\n", text) + "\n");
+    if (result.exitCode() != 0) {
+      throw new IOException("nft refused: " + result.output().strip());
     }
   }
 

@@ -2,6 +2,7 @@ package io.gossip.faults;
 
 import io.gossip.cli.Jar;
 import io.gossip.harness.OnHost;
+import io.gossip.harness.Processes;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.io.BufferedReader;
@@ -116,13 +117,9 @@ final class GossipOnHost implements Watched {
             + "%s' '"
             + body
             + "' >&3; head -1 <&3";
-    Process post =
-        network
-            .on(name, new ProcessBuilder("bash", "-c", script))
-            .redirectErrorStream(true)
-            .start();
-    String answer = new String(post.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-    if (!post.waitFor(20, TimeUnit.SECONDS) || !answer.contains(" 200 ")) {
+    String answer =
+        Processes.run(network.on(name, new ProcessBuilder("bash", "-c", script)), 20).output();
+    if (!answer.contains(" 200 ")) {
       throw new IOException(name + " did not take the event: " + answer.strip());
     }
   }

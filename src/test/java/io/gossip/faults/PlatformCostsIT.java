@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.gossip.bench.Samples;
+import io.gossip.harness.Processes;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -132,7 +133,7 @@ class PlatformCostsIT {
     String victim = pods.hosts.get(index);
     List<String> others = pods.hosts.subList(index + 1, pods.hosts.size());
     long began = System.nanoTime();
-    pods.process(victim).destroyForcibly().waitFor();
+    Processes.kill(pods.process(victim));
     Thread.sleep(1_000);
     record("crash", layout, latest(pods, others, "failedAt", victim) - began);
   }

@@ -8,6 +8,7 @@ import examples.App;
 import examples.Shop;
 import io.gossip.ChildJvm;
 import io.gossip.NoRetry;
+import io.gossip.harness.Processes;
 import io.gossip.interop.InstalledProgram;
 import io.vertx.core.json.JsonObject;
 import java.io.File;
@@ -121,7 +122,7 @@ class PlatformsIT {
     String gossip = "gossip() { java -jar \"$0\" \"$@\"; }\n";
     String jar = Path.of("target/gossip.jar").toAbsolutePath().toString();
     ProcessBuilder shell = new ProcessBuilder("bash", "-ec", gossip + commands, jar);
-    InstalledProgram.Result result = InstalledProgram.run(shell.directory(folder.toFile()), 120);
+    Processes.Result result = Processes.run(shell.directory(folder.toFile()), 120);
     assertEquals(0, result.exitCode(), result.output());
   }
 

@@ -2,12 +2,12 @@ package io.gossip.faults;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.gossip.ChildJvm;
 import io.gossip.cli.NetworkNamespaces;
 import io.gossip.harness.OnHost;
+import io.gossip.harness.Poll;
 import io.gossip.integration.cluster.GossipClusterOptions;
 import io.gossip.interop.InstalledProgram;
 import io.gossip.node.GossipOptions;
@@ -19,11 +19,11 @@ import java.net.HttpURLConnection;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
 /** The hosts of one cluster on a {@link Platform}, and the processes that run on them. */
@@ -55,11 +55,7 @@ final class Pods implements AutoCloseable {
   }
 
   static void await(String what, Callable<Boolean> condition) throws Exception {
-    long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(PATIENCE_SECONDS);
-    while (!condition.call()) {
-      assertTrue(System.nanoTime() < end, "Timed out waiting until " + what);
-      Thread.sleep(50);
-    }
+    new Poll(Duration.ofSeconds(PATIENCE_SECONDS), 50).untilEqual(what, true, condition);
   }
 
   void runOn(Platform platform) throws Exception {

@@ -1,11 +1,11 @@
 package io.gossip.faults;
 
 import io.gossip.harness.OnHost;
+import io.gossip.harness.Processes;
 import io.gossip.interop.SerfProgram;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -73,15 +73,9 @@ final class SerfOnHost implements Watched {
   }
 
   void sendEvent(String event) throws IOException, InterruptedException {
-    Process sent =
-        network
-            .on(name, SerfProgram.process(List.of("event", "-rpc-addr=127.0.0.1:7373", event)))
-            .redirectErrorStream(true)
-            .start();
-    String said = new String(sent.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-    if (sent.waitFor() != 0) {
-      throw new IOException(name + " did not take the event: " + said.strip());
-    }
+    Processes.runChecked(
+        network.on(name, SerfProgram.process(List.of("event", "-rpc-addr=127.0.0.1:7373", event))),
+        120);
   }
 
   List<String> userEvents() {

@@ -1,21 +1,20 @@
 package io.gossip.integration.cluster;
 
+import io.gossip.harness.Application;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.VertxOptions;
 import io.vertx.core.eventbus.DeliveryOptions;
 import io.vertx.core.eventbus.Message;
 import io.vertx.core.spi.cluster.RegistrationInfo;
-import java.nio.charset.StandardCharsets;
 import java.util.List;
-import java.util.Scanner;
 import java.util.concurrent.TimeUnit;
 
 /**
  * A clustered Vert.x process for tests that kill or isolate it. It reads its {@link ConfigFile},
- * replies to {@code here} with its name, and sends a request to each address on its standard input.
- * For the line {@link #ID} it prints its node ID, and for {@link #CONSUMERS} the IDs of the nodes
- * that consume {@code all}.
+ * replies to {@code here} with its name, and sends a request to each address that it gets as a
+ * command. For the command {@link #ID} it returns its node ID, and for {@link #CONSUMERS} the IDs
+ * of the nodes that consume {@code all}.
  */
 public final class BusNode {
   public static final String ID = "?id";
@@ -40,20 +39,16 @@ public final class BusNode {
           .completion()
           .await(20, TimeUnit.SECONDS);
     }
-    System.out.println("ready");
-    try (Scanner lines = new Scanner(System.in, StandardCharsets.UTF_8)) {
-      while (lines.hasNextLine()) {
-        answer(vertx, manager, lines.nextLine())
-            .onComplete(
-                answer -> System.out.println(answer),
-                problem -> System.out.println("! " + problem.getMessage()));
-      }
-    }
+    Application.serve(
+        vertx.getOrCreateContext(),
+        (command, none) ->
+            answer(vertx, manager, command).otherwise(problem -> "! " + problem.getMessage()));
     System.exit(0);
   }
 
-  private static Future<String> answer(Vertx vertx, GossipClusterManager manager, String line) {
-    return switch (line) {
+  private static Future<String> answer(Vertx vertx, GossipClusterManager manager, String command) {
+    return switch (command) {
+      case "ready" -> Future.succeededFuture("ready");
       case ID -> Future.succeededFuture(manager.getNodeId());
       case CONSUMERS ->
           Future.<List<RegistrationInfo>>future(found -> manager.getRegistrations("all", found))
@@ -68,7 +63,7 @@ public final class BusNode {
       default ->
           vertx
               .eventBus()
-              .<String>request(line, "", new DeliveryOptions().setSendTimeout(2_000))
+              .<String>request(command, "", new DeliveryOptions().setSendTimeout(2_000))
               .map(Message::body);
     };
   }
