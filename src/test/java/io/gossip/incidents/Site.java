@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import io.gossip.faults.FaultyNetwork;
 import io.gossip.harness.Poll;
 import io.gossip.harness.ProcessCluster;
-import io.gossip.interop.InstalledProgram;
+import io.gossip.harness.Processes;
 import io.vertx.core.json.JsonObject;
 import io.vertx.core.json.pointer.JsonPointer;
 import java.io.IOException;
@@ -34,8 +34,8 @@ final class Site extends ProcessCluster<Host> {
 
   void start(Path folder) throws IOException, InterruptedException {
     String library = folder.resolve("faulty-disk.so").toString();
-    InstalledProgram.Result compiled =
-        InstalledProgram.run(
+    Processes.Result compiled =
+        Processes.run(
             new ProcessBuilder("gcc", "-shared", "-fPIC", "-o", library, FAULTY_DISK), 60);
     assertEquals(0, compiled.exitCode(), compiled.output());
     for (String name : NODES) {

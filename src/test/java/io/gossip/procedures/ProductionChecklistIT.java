@@ -9,6 +9,7 @@ import examples.Storefront;
 import io.gossip.NoRetry;
 import io.gossip.SpeedLimits;
 import io.gossip.WrittenPage;
+import io.gossip.harness.Processes;
 import io.gossip.interop.InstalledProgram;
 import io.vertx.core.json.JsonObject;
 import java.io.File;
@@ -17,7 +18,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -213,7 +213,6 @@ class ProductionChecklistIT {
     ProcessBuilder builder =
         new ProcessBuilder("unshare", "-n", "bash", "-c", script)
             .directory(folder.toFile())
-            .redirectErrorStream(true)
             .redirectOutput(folder.resolve("output").toFile());
     Stream<String> classPath =
         Stream.concat(
@@ -228,15 +227,7 @@ class ProductionChecklistIT {
                 "JAR", Path.of("target/gossip.jar").toAbsolutePath().toString(),
                 "CLASSPATH", String.join(File.pathSeparator, entries),
                 "JAVA_TOOL_OPTIONS", "-XX:TieredStopAtLevel=1 -XX:+UseSerialGC"));
-    Process shell = builder.start();
-    try {
-      assertTrue(shell.waitFor(10, TimeUnit.MINUTES), "The commands did not end");
-      assertEquals(0, shell.exitValue(), read("output"));
-      return read("output");
-    } finally {
-      shell.descendants().forEach(ProcessHandle::destroyForcibly);
-      shell.destroyForcibly();
-    }
+    return Processes.runChecked(builder, 600);
   }
 
   private String read(String file) throws IOException {

@@ -1,16 +1,15 @@
 package io.gossip.procedures;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import examples.App;
+import io.gossip.harness.Processes;
 import io.gossip.interop.InstalledProgram;
 import java.io.File;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
@@ -47,7 +46,6 @@ class ReadmeLogIT {
     ProcessBuilder builder =
         new ProcessBuilder("unshare", "-n", "bash", "-ec", ManualLog.NETWORK + SCRIPT)
             .directory(folder.toFile())
-            .redirectErrorStream(true)
             .redirectOutput(folder.resolve("output").toFile());
     builder.environment().put("MAIN", App.class.getName());
     builder
@@ -57,14 +55,7 @@ class ReadmeLogIT {
             Path.of("target/gossip.jar").toAbsolutePath()
                 + File.pathSeparator
                 + Path.of("target/test-classes").toAbsolutePath());
-    Process shell = builder.start();
-    try {
-      assertTrue(shell.waitFor(5, TimeUnit.MINUTES), "The example did not start; see " + folder);
-      assertEquals(0, shell.exitValue(), "See the logs in " + folder);
-    } finally {
-      shell.descendants().forEach(ProcessHandle::destroyForcibly);
-      shell.destroyForcibly();
-    }
+    assertEquals(0, Processes.run(builder, 300).exitCode(), "See the logs in " + folder);
 
     ManualLog manual = new ManualLog("start.adoc");
     for (String run : List.of("start", "restart")) {
