@@ -3,6 +3,7 @@ package io.gossip.interop;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.gossip.harness.Processes;
 import io.gossip.node.LoopbackPeers;
 import io.gossip.node.Waiting;
 import io.vertx.core.Future;
@@ -88,7 +89,7 @@ class AlertmanagerIT {
 
   private void end() throws InterruptedException {
     for (Process process : processes) {
-      process.destroyForcibly().waitFor(10, TimeUnit.SECONDS);
+      Processes.kill(process, 10);
     }
   }
 
@@ -132,18 +133,18 @@ class AlertmanagerIT {
 
   private static Process start(
       Path program, Path config, Path storage, int web, int cluster, int peer) throws Exception {
-    return new ProcessBuilder(
-            program.toString(),
-            "--config.file=" + config,
-            "--storage.path=" + storage,
-            "--web.listen-address=127.0.0.1:" + web,
-            "--cluster.listen-address=127.0.0.1:" + cluster,
-            "--cluster.peer=127.0.0.1:" + peer,
-            "--cluster.peer-timeout=" + PEER_TIMEOUT_SECONDS + "s",
-            "--cluster.settle-timeout=5s")
-        .redirectErrorStream(true)
-        .redirectOutput(storage.resolveSibling(storage.getFileName() + ".log").toFile())
-        .start();
+    return Processes.start(
+        new ProcessBuilder(
+                program.toString(),
+                "--config.file=" + config,
+                "--storage.path=" + storage,
+                "--web.listen-address=127.0.0.1:" + web,
+                "--cluster.listen-address=127.0.0.1:" + cluster,
+                "--cluster.peer=127.0.0.1:" + peer,
+                "--cluster.peer-timeout=" + PEER_TIMEOUT_SECONDS + "s",
+                "--cluster.settle-timeout=5s")
+            .redirectErrorStream(true)
+            .redirectOutput(storage.resolveSibling(storage.getFileName() + ".log").toFile()));
   }
 
   private static void awaitMembers(Vertx vertx, HttpClient client, int[] web, int count)

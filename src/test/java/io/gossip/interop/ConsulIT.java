@@ -4,18 +4,20 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.gossip.cli.Jar;
+import io.gossip.harness.Poll;
+import io.gossip.harness.Processes;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.Callable;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -103,7 +105,7 @@ class ConsulIT {
   }
 
   private void consulInstallsAKeyOnTheAgent() throws Exception {
-    InstalledProgram.Result result =
+    Processes.Result result =
         network.run(List.of(consul.toString(), "keyring", "-install", NEXT_KEY));
     assertEquals(0, result.exitCode(), result.output());
     await(
@@ -196,12 +198,6 @@ class ConsulIT {
   }
 
   private static void await(String what, Object expected, Callable<?> actual) throws Exception {
-    long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(90);
-    Object last = actual.call();
-    while (!expected.equals(last) && System.nanoTime() < deadline) {
-      TimeUnit.MILLISECONDS.sleep(200);
-      last = actual.call();
-    }
-    assertEquals(expected, last, what);
+    new Poll(Duration.ofSeconds(90), 200).untilEqual(what, expected, actual);
   }
 }

@@ -3,6 +3,7 @@ package io.gossip.interop;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.gossip.harness.Processes;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -25,21 +26,22 @@ final class LoopbackNamespace implements AutoCloseable {
     assumeTrue(InstalledProgram.succeeds(unshare, "-n", "true"), "network namespaces need root");
     String script = "\"$0\" link set lo up && echo up && exec cat";
     holder =
-        new ProcessBuilder(unshare, "-n", "sh", "-c", script, ip).redirectErrorStream(true).start();
+        Processes.start(
+            new ProcessBuilder(unshare, "-n", "sh", "-c", script, ip).redirectErrorStream(true));
     assertEquals("up", holder.inputReader().readLine());
   }
 
   /** Starts a process that is killed when the namespace is closed. */
   Process start(ProcessBuilder program, Path log) throws IOException {
     Process process =
-        inside(program).redirectErrorStream(true).redirectOutput(log.toFile()).start();
+        Processes.start(inside(program).redirectErrorStream(true).redirectOutput(log.toFile()));
     started.add(process);
     return process;
   }
 
   /** Runs a command to completion. */
-  InstalledProgram.Result run(List<String> command) throws IOException, InterruptedException {
-    return InstalledProgram.run(inside(new ProcessBuilder(command)), 60);
+  Processes.Result run(List<String> command) throws IOException, InterruptedException {
+    return Processes.run(inside(new ProcessBuilder(command)), 60);
   }
 
   private ProcessBuilder inside(ProcessBuilder program) {
@@ -52,7 +54,6 @@ final class LoopbackNamespace implements AutoCloseable {
   @Override
   public void close() {
     started.add(holder);
-    started.forEach(Process::destroyForcibly);
-    started.forEach(process -> process.onExit().join());
+    started.forEach(Processes::kill);
   }
 }

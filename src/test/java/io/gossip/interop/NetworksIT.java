@@ -10,6 +10,8 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import io.gossip.ChildJvm;
 import io.gossip.cli.Jar;
 import io.gossip.cli.NetworkNamespaces;
+import io.gossip.harness.Poll;
+import io.gossip.harness.Processes;
 import io.gossip.node.LoopbackDns;
 import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonArray;
@@ -17,6 +19,7 @@ import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -58,8 +61,7 @@ class NetworksIT {
 
   @AfterEach
   void close() throws Exception {
-    processes.forEach(Process::destroyForcibly);
-    processes.forEach(process -> process.onExit().join());
+    processes.forEach(Processes::kill);
     if (vertx != null) {
       vertx.close().await(10, TimeUnit.SECONDS);
     }
@@ -206,7 +208,7 @@ class NetworksIT {
     host("a", "10.42.0.1/24", "fd42::1/64");
     ProcessBuilder agent =
         gossip("agent", "--name=a", "--db=none", "--bind=10.42.0.1:7946", "--advertise=fd42::1");
-    InstalledProgram.Result result = InstalledProgram.run(on("a", agent), PATIENCE_SECONDS);
+    Processes.Result result = Processes.run(on("a", agent), PATIENCE_SECONDS);
     assertNotEquals(0, result.exitCode());
     assertTrue(
         result.output().contains("was fd42::1: the peer listens only on 10.42.0.1"),
@@ -302,11 +304,12 @@ class NetworksIT {
 
   private void start(String host, ProcessBuilder program) throws IOException {
     processes.add(
-        on(host, program).redirectErrorStream(true).redirectOutput(logFile(host).toFile()).start());
+        Processes.start(
+            on(host, program).redirectErrorStream(true).redirectOutput(logFile(host).toFile())));
   }
 
   private String run(String host, ProcessBuilder program) throws Exception {
-    return InstalledProgram.run(on(host, program), PATIENCE_SECONDS).output();
+    return Processes.run(on(host, program), PATIENCE_SECONDS).output();
   }
 
   private Path logFile(String host) {
@@ -318,16 +321,8 @@ class NetworksIT {
   }
 
   private String await(Callable<String> question, Predicate<String> fits) throws Exception {
-    long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(PATIENCE_SECONDS);
-    String answer = question.call();
-    while (!fits.test(answer)) {
-      if (System.nanoTime() - end > 0) {
-        fail("not within " + PATIENCE_SECONDS + " s; last answer: " + answer + logs());
-      }
-      Thread.sleep(200);
-      answer = question.call();
-    }
-    return answer;
+    return new Poll(Duration.ofSeconds(PATIENCE_SECONDS), 200)
+        .untilValue("the expected answer", question, fits, this::logs);
   }
 
   private String logs() throws IOException {
@@ -356,7 +351,7 @@ class NetworksIT {
               kind,
               name,
               seed);
-      process = on(name, java).redirectError(logFile(name).toFile()).start();
+      process = Processes.start(on(name, java).redirectError(logFile(name).toFile()));
       processes.add(process);
     }
 

@@ -1,5 +1,6 @@
 package io.gossip.interop;
 
+import io.gossip.harness.Processes;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.io.File;
@@ -9,21 +10,10 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.TreeMap;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.TimeUnit;
 
 /** One real {@code serf agent} on loopback, in a process of its own that ends with this. */
 final class SerfAgent implements AutoCloseable {
-  private static final Set<Process> RUNNING = ConcurrentHashMap.newKeySet();
-
-  static {
-    // A run that is broken off closes nothing; agents would then go on for ever.
-    Runtime.getRuntime()
-        .addShutdownHook(new Thread(() -> RUNNING.forEach(Process::destroyForcibly)));
-  }
-
   private final String name;
   private final int port = LoopbackPorts.next();
   private final int rpcPort = LoopbackPorts.next();
@@ -54,13 +44,11 @@ final class SerfAgent implements AutoCloseable {
     command.addAll(options);
     command.addAll(List.of(more));
     process =
-        SerfProgram.process(command)
-            .redirectErrorStream(true)
-            .redirectOutput(ProcessBuilder.Redirect.appendTo(log.toFile()))
-            .redirectInput(ProcessBuilder.Redirect.from(new File("/dev/null")))
-            .start();
-    RUNNING.add(process);
-    process.onExit().thenAccept(RUNNING::remove);
+        Processes.start(
+            SerfProgram.process(command)
+                .redirectErrorStream(true)
+                .redirectOutput(ProcessBuilder.Redirect.appendTo(log.toFile()))
+                .redirectInput(ProcessBuilder.Redirect.from(new File("/dev/null"))));
   }
 
   String name() {
@@ -76,16 +64,16 @@ final class SerfAgent implements AutoCloseable {
   }
 
   /** Runs a command against it. */
-  InstalledProgram.Result command(String command, String... arguments)
+  Processes.Result command(String command, String... arguments)
       throws IOException, InterruptedException {
     List<String> whole = new ArrayList<>(List.of(command, "-rpc-addr=" + rpcAddress()));
     whole.addAll(List.of(arguments));
-    return InstalledProgram.run(SerfProgram.process(whole), 30);
+    return Processes.run(SerfProgram.process(whole), 30);
   }
 
   /** Runs a command against it that must succeed; returns what it wrote. */
   String done(String command, String... arguments) throws IOException, InterruptedException {
-    InstalledProgram.Result result = command(command, arguments);
+    Processes.Result result = command(command, arguments);
     if (result.exitCode() != 0) {
       throw new AssertionError(
           name + ": serf " + command + " " + List.of(arguments) + ": " + result.output());
@@ -99,7 +87,7 @@ final class SerfAgent implements AutoCloseable {
    * @throws IOException if it cannot be asked (yet)
    */
   Map<String, Shown> members() throws IOException, InterruptedException {
-    InstalledProgram.Result result = command("members", "-format=json");
+    Processes.Result result = command("members", "-format=json");
     if (result.exitCode() != 0) {
       throw new IOException(name + ": " + result.output());
     }
@@ -124,16 +112,14 @@ final class SerfAgent implements AutoCloseable {
   /** SIGKILL. */
   void kill() throws InterruptedException {
     if (process != null) {
-      process.destroyForcibly().waitFor(10, TimeUnit.SECONDS);
+      Processes.kill(process, 10);
     }
   }
 
   /** Leaves the pool gracefully and waits for the end of the process. */
   void leave() throws IOException, InterruptedException {
     done("leave");
-    if (!process.waitFor(20, TimeUnit.SECONDS)) {
-      throw new AssertionError(name + " does not end after its leave");
-    }
+    Processes.awaitExit(process, 20, name + " after its leave");
   }
 
   @Override

@@ -1,9 +1,9 @@
 package io.gossip.node.process;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.gossip.ChildJvm;
+import io.gossip.harness.Processes;
 import java.io.FileInputStream;
 import java.io.FileNotFoundException;
 import java.io.IOException;
@@ -32,15 +32,11 @@ class FileDescriptorsTest {
   void aLeakIsReportedBeforeAndAtTheLimitAndForSomeRoundsAfterwards() throws Exception {
     List<String> command = new ArrayList<>(List.of("sh", "-c", "ulimit -n 1000; exec \"$@\"", "-"));
     command.addAll(ChildJvm.command("-cp", ChildJvm.classPath(), Leak.class.getName()));
-    Process child =
-        new ProcessBuilder(command).redirectError(ProcessBuilder.Redirect.INHERIT).start();
-    try {
-      assertEquals(
-          List.of("none", "nearly 1000", "exhausted 1000", "exhausted 1000", "none"),
-          new String(child.getInputStream().readAllBytes(), UTF_8).lines().toList());
-    } finally {
-      child.destroyForcibly();
-    }
+    Processes.Result result = Processes.runWithSeparateErrors(new ProcessBuilder(command), 60);
+    assertEquals(
+        List.of("none", "nearly 1000", "exhausted 1000", "exhausted 1000", "none"),
+        result.output().lines().toList(),
+        result.errors());
   }
 
   static final class Leak {

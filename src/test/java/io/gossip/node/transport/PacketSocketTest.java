@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gossip.OnNewestVertx;
 import io.gossip.Slow;
+import io.gossip.harness.Processes;
 import io.gossip.member.MemberAddress;
 import io.gossip.node.GossipVerticle;
 import io.gossip.node.LoopbackPeers;
@@ -24,7 +25,6 @@ import io.vertx.launcher.application.VertxApplication;
 import java.net.BindException;
 import java.net.DatagramSocket;
 import java.net.InetAddress;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Collections;
 import java.util.List;
@@ -36,7 +36,6 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.io.TempDir;
 
 /** The datagram socket, and its appearance in the metrics of Vert.x. */
 @Timeout(60)
@@ -109,27 +108,18 @@ class PacketSocketTest {
   /** Netty chooses its allocator once, so this needs a separate JVM. */
   @Test
   @Slow
-  void refusesTheUnpooledAllocator(@TempDir Path folder) throws Exception {
-    Path log = folder.resolve("log");
-    Process peer =
+  void refusesTheUnpooledAllocator() throws Exception {
+    ProcessBuilder peer =
         new ProcessBuilder(
-                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                "-Dio.netty.allocator.type=unpooled",
-                "-cp",
-                System.getProperty("java.class.path"),
-                VertxApplication.class.getName(),
-                GossipVerticle.class.getName(),
-                "-conf",
-                "{\"host\":\"127.0.0.1\",\"port\":0,\"storage\":false}")
-            .redirectErrorStream(true)
-            .redirectOutput(log.toFile())
-            .start();
-    try {
-      assertTrue(peer.waitFor(50, TimeUnit.SECONDS), "the peer must not start");
-    } finally {
-      peer.destroyForcibly();
-    }
-    String output = Files.readString(log);
+            Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+            "-Dio.netty.allocator.type=unpooled",
+            "-cp",
+            System.getProperty("java.class.path"),
+            VertxApplication.class.getName(),
+            GossipVerticle.class.getName(),
+            "-conf",
+            "{\"host\":\"127.0.0.1\",\"port\":0,\"storage\":false}");
+    String output = Processes.run(peer, 50).output();
     assertTrue(
         output.contains("io.netty.allocator.type must be adaptive or pooled, was unpooled"),
         output);

@@ -9,6 +9,7 @@ import io.gossip.ChildJvm;
 import io.gossip.OnNewestVertx;
 import io.gossip.Slow;
 import io.gossip.harness.Poll;
+import io.gossip.harness.Processes;
 import io.gossip.interop.InstalledProgram;
 import io.gossip.member.MemberAddress;
 import io.gossip.node.LoopbackDns;
@@ -48,8 +49,8 @@ class SeedLookupsTest {
     List<String> command = new ArrayList<>(List.of(unshare, "-nm", "sh", "-c", SETUP, "sh"));
     command.addAll(ChildJvm.command("-cp", ChildJvm.classPath(), Child.class.getName()));
 
-    InstalledProgram.Result result =
-        InstalledProgram.run(new ProcessBuilder(command).directory(folder.toFile()), 120);
+    Processes.Result result =
+        Processes.run(new ProcessBuilder(command).directory(folder.toFile()), 120);
 
     System.out.println(result);
     assertThat(result.toString()).contains("All checks passed");
