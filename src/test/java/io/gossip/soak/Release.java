@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.gossip.harness.Processes;
 import io.gossip.interop.InstalledProgram;
 import io.gossip.node.GossipOptions;
 import java.io.File;
@@ -67,7 +68,7 @@ public final class Release {
   }
 
   private static void run(List<String> command) throws IOException, InterruptedException {
-    InstalledProgram.Result result = InstalledProgram.run(new ProcessBuilder(command), 300);
+    Processes.Result result = Processes.run(new ProcessBuilder(command), 300);
     assertEquals(0, result.exitCode(), result::output);
   }
 }
