@@ -4,11 +4,12 @@ import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertTha
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gossip.cli.Jar;
+import io.gossip.harness.Processes;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.concurrent.TimeUnit;
+import java.util.List;
 
 /** {@code gossip demo} in a process of its own, with its dashboard on a free port. */
 final class DemoProcess {
@@ -20,7 +21,7 @@ final class DemoProcess {
     builder.command().add("--web=127.0.0.1:0");
     builder.command().add(1, "-Djava.io.tmpdir=" + folder);
     Files.createDirectories(log.getParent());
-    process = builder.redirectError(log.toFile()).start();
+    process = Processes.start(builder.redirectError(log.toFile()));
   }
 
   /** Opens the overview, and waits until the application runs. */
@@ -40,9 +41,6 @@ final class DemoProcess {
   }
 
   void stop() throws InterruptedException {
-    process.destroy();
-    if (!process.waitFor(20, TimeUnit.SECONDS)) {
-      process.destroyForcibly();
-    }
+    Processes.stop(List.of(process), 20);
   }
 }

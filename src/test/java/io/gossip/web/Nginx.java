@@ -1,14 +1,20 @@
 package io.gossip.web;
 
+import static org.assertj.core.api.Assertions.contentOf;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.gossip.harness.Poll;
+import io.gossip.harness.Processes;
 import io.gossip.interop.InstalledProgram;
 import io.gossip.interop.LoopbackPorts;
 import java.io.File;
-import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.concurrent.TimeUnit;
+import java.time.Duration;
+import java.util.List;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /** The system's nginx on a free loopback port, with all its files in one directory. */
@@ -39,47 +45,40 @@ final class Nginx implements AutoCloseable {
             + (server.replace("PORT", "127.0.0.1:" + port) + "\n}\n"));
     File log = folder.resolve("nginx.log").toFile();
     process =
-        new ProcessBuilder(
-                InstalledProgram.require("NGINX", "nginx").toString(),
-                "-e",
-                log.getPath(),
-                "-p",
-                folder.toString(),
-                "-c",
-                settings.toString())
-            .redirectErrorStream(true)
-            .redirectOutput(folder.resolve("nginx.out").toFile())
-            .start();
+        Processes.start(
+            new ProcessBuilder(
+                    InstalledProgram.require("NGINX", "nginx").toString(),
+                    "-e",
+                    log.getPath(),
+                    "-p",
+                    folder.toString(),
+                    "-c",
+                    settings.toString())
+                .redirectErrorStream(true)
+                .redirectOutput(folder.resolve("nginx.out").toFile()));
     try {
       awaitPort(folder);
-    } catch (IOException | InterruptedException | RuntimeException | Error e) {
+    } catch (InterruptedException | RuntimeException | Error e) {
       close();
       throw e;
     }
   }
 
-  private void awaitPort(Path folder) throws IOException, InterruptedException {
-    long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(PATIENCE_SECONDS);
-    while (true) {
-      try {
-        new Socket(InetAddress.getLoopbackAddress(), port).close();
-        return;
-      } catch (IOException notYet) {
-        if (process.waitFor(20, TimeUnit.MILLISECONDS) || System.nanoTime() > end) {
-          throw new AssertionError(
-              "nginx does not listen: " + Files.readString(folder.resolve("nginx.out")), notYet);
-        }
-      }
-    }
+  private void awaitPort(Path folder) throws InterruptedException {
+    Supplier<String> output = () -> ": " + contentOf(folder.resolve("nginx.out").toFile());
+    new Poll(Duration.ofSeconds(PATIENCE_SECONDS), 20)
+        .until(
+            "nginx to listen",
+            () -> {
+              assertTrue(process.isAlive(), () -> "nginx has exited" + output.get());
+              new Socket(InetAddress.getLoopbackAddress(), port).close();
+              return true;
+            },
+            output);
   }
 
   @Override
   public void close() {
-    process.destroy();
-    process
-        .onExit()
-        .completeOnTimeout(process, PATIENCE_SECONDS, TimeUnit.SECONDS)
-        .thenAccept(Process::destroyForcibly)
-        .join();
+    Processes.stop(List.of(process), PATIENCE_SECONDS);
   }
 }

@@ -1,14 +1,12 @@
 package io.gossip.web;
 
-import static org.junit.jupiter.api.Assertions.assertEquals;
-
+import io.gossip.harness.Processes;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.KeyStore;
 import java.util.Base64;
-import java.util.concurrent.TimeUnit;
 
 /**
  * A self-signed certificate for this machine, created by the JDK's keytool.
@@ -29,33 +27,27 @@ public record TestCertificate(Path store, Path password, Path certificate, Path 
   /** Creates one that is valid for 90 days from a start such as {@code -100d}. */
   public static TestCertificate in(Path folder, String name, String start) throws Exception {
     Path store = folder.resolve(name + ".p12");
-    Process keytool =
+    ProcessBuilder keytool =
         new ProcessBuilder(
-                Path.of(System.getProperty("java.home"), "bin", "keytool").toString(),
-                "-genkeypair",
-                "-alias",
-                "own",
-                "-keyalg",
-                "EC",
-                "-dname",
-                "CN=" + name,
-                "-startdate",
-                start,
-                "-ext",
-                "san=ip:127.0.0.1,dns:localhost",
-                "-storetype",
-                "PKCS12",
-                "-keystore",
-                store.toString(),
-                "-storepass",
-                PASSWORD)
-            .redirectErrorStream(true)
-            .redirectOutput(folder.resolve(name + ".log").toFile())
-            .start();
-    if (!keytool.waitFor(60, TimeUnit.SECONDS)) {
-      keytool.destroyForcibly();
-    }
-    assertEquals(0, keytool.waitFor(), () -> "keytool, see " + folder);
+            Path.of(System.getProperty("java.home"), "bin", "keytool").toString(),
+            "-genkeypair",
+            "-alias",
+            "own",
+            "-keyalg",
+            "EC",
+            "-dname",
+            "CN=" + name,
+            "-startdate",
+            start,
+            "-ext",
+            "san=ip:127.0.0.1,dns:localhost",
+            "-storetype",
+            "PKCS12",
+            "-keystore",
+            store.toString(),
+            "-storepass",
+            PASSWORD);
+    Processes.runChecked(keytool, 60);
     KeyStore keys = KeyStore.getInstance("PKCS12");
     try (InputStream in = Files.newInputStream(store)) {
       keys.load(in, PASSWORD.toCharArray());

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gossip.Slow;
 import io.gossip.cli.Console;
+import io.gossip.harness.Processes;
 import io.gossip.interop.InstalledProgram;
 import io.gossip.web.tls.TlsFiles;
 import io.vertx.core.Vertx;
@@ -134,8 +135,8 @@ class TlsFormatsTest {
   private static void openssl(String arguments) throws Exception {
     List<String> command = new ArrayList<>(List.of(arguments.split(" ", -1)));
     command.add(0, InstalledProgram.assume("openssl").toString());
-    InstalledProgram.Result result =
-        InstalledProgram.run(new ProcessBuilder(command).directory(folder.toFile()), 30);
+    Processes.Result result =
+        Processes.run(new ProcessBuilder(command).directory(folder.toFile()), 30);
     assertEquals(0, result.exitCode(), result.output());
   }
 }

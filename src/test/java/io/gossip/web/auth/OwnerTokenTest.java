@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.gossip.harness.Processes;
 import io.gossip.interop.InstalledProgram;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -12,7 +13,6 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -129,16 +129,8 @@ class OwnerTokenTest {
   /** Runs a command as the user nobody. */
   private static int exit(String... command) throws Exception {
     String[] nobody = {"setpriv", "--reuid=" + NOBODY, "--regid=" + NOBODY, "--clear-groups"};
-    Process process =
-        new ProcessBuilder(Stream.concat(Stream.of(nobody), Stream.of(command)).toList())
-            .redirectErrorStream(true)
-            .redirectOutput(ProcessBuilder.Redirect.DISCARD)
-            .start();
-    try {
-      assertTrue(process.waitFor(20, TimeUnit.SECONDS));
-      return process.exitValue();
-    } finally {
-      process.destroyForcibly();
-    }
+    ProcessBuilder process =
+        new ProcessBuilder(Stream.concat(Stream.of(nobody), Stream.of(command)).toList());
+    return Processes.run(process, 20).exitCode();
   }
 }

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.gossip.Slow;
+import io.gossip.harness.Processes;
 import io.gossip.interop.InstalledProgram;
 import io.gossip.node.LoopbackPeers;
 import io.gossip.web.Site;
@@ -62,7 +63,7 @@ class PromtoolTest {
   private static String complaint(File in, String... arguments) throws Exception {
     ProcessBuilder line = new ProcessBuilder(PROMTOOL);
     line.command().addAll(List.of(arguments));
-    InstalledProgram.Result result = InstalledProgram.run(line.redirectInput(in), 50);
+    Processes.Result result = Processes.run(line.redirectInput(in), 50);
     return result.exitCode() == 0 ? "" : result.output();
   }
 }
