@@ -3,6 +3,7 @@ package io.gossip.interop;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.abort;
 
+import io.gossip.harness.Processes;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -10,7 +11,6 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 /** Third-party programs that tests run. */
@@ -50,32 +50,9 @@ public final class InstalledProgram {
   /** Whether the command can be started and exits with 0. */
   public static boolean succeeds(String... command) throws InterruptedException {
     try {
-      return run(new ProcessBuilder(command), 30).exitCode() == 0;
+      return Processes.run(new ProcessBuilder(command), 30).exitCode() == 0;
     } catch (IOException unavailable) {
       return false;
-    }
-  }
-
-  /** A program's output on both streams, and its exit code. */
-  public record Result(int exitCode, String output) {}
-
-  /**
-   * Runs a program to completion.
-   *
-   * @throws IOException if it does not exit within the given seconds
-   */
-  public static Result run(ProcessBuilder program, int seconds)
-      throws IOException, InterruptedException {
-    Path output = Files.createTempFile("program", ".out");
-    Process process = program.redirectErrorStream(true).redirectOutput(output.toFile()).start();
-    try {
-      if (!process.waitFor(seconds, TimeUnit.SECONDS)) {
-        throw new IOException(program.command() + " does not end: " + Files.readString(output));
-      }
-      return new Result(process.exitValue(), Files.readString(output));
-    } finally {
-      process.destroyForcibly();
-      Files.delete(output);
     }
   }
 }
