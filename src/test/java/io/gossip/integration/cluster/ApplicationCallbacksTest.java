@@ -1,5 +1,6 @@
 package io.gossip.integration.cluster;
 
+import static io.gossip.Futures.within;
 import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -51,15 +52,11 @@ class ApplicationCallbacksTest {
 
   @AfterEach
   void close() throws Exception {
-    await(Future.join(nodes.stream().map(Vertx::close).toList()));
-  }
-
-  private static <T> T await(Future<T> future) throws Exception {
-    return future.await(30, SECONDS);
+    within(30, Future.join(nodes.stream().map(Vertx::close).toList()));
   }
 
   private Vertx start(GossipClusterManager manager) throws Exception {
-    Vertx vertx = await(Managers.start(manager, new VertxOptions()));
+    Vertx vertx = within(30, Managers.start(manager, new VertxOptions()));
     nodes.add(vertx);
     return vertx;
   }
@@ -96,7 +93,7 @@ class ApplicationCallbacksTest {
     } finally {
       handlerSet.complete(null);
     }
-    return await(result);
+    return within(30, result);
   }
 
   private void assertNoneRanOn(Thread peer, String... required) {
@@ -111,8 +108,8 @@ class ApplicationCallbacksTest {
   void nodeListenerMayBlockOnTheClusterAndKeepsTheOrder() throws Exception {
     GossipClusterManager manager = managers.next();
     Vertx vertx = start(manager);
-    AsyncMap<String, String> map = await(vertx.sharedData().getAsyncMap("nodes"));
-    await(map.put("first", "write"));
+    AsyncMap<String, String> map = within(30, vertx.sharedData().getAsyncMap("nodes"));
+    within(30, map.put("first", "write"));
     CompletableFuture<Void> resume = new CompletableFuture<>();
     BlockingQueue<String> events = new LinkedBlockingQueue<>();
     manager.nodeListener(
@@ -137,9 +134,10 @@ class ApplicationCallbacksTest {
     GossipClusterManager other = new GossipClusterManager(managers.options().setClient(true));
     try {
       Vertx visitor = start(other);
-      await(visitor.eventBus().consumer("echo", message -> message.reply("echo")).completion());
-      assertEquals("echo", await(vertx.eventBus().request("echo", "")).body());
-      await(visitor.close());
+      within(
+          30, visitor.eventBus().consumer("echo", message -> message.reply("echo")).completion());
+      assertEquals("echo", within(30, vertx.eventBus().request("echo", "")).body());
+      within(30, visitor.close());
       Waiting.until(
           vertx, 30, () -> Future.succeededFuture(manager.getNodes()), all -> all.size() == 1);
     } finally {
@@ -162,10 +160,10 @@ class ApplicationCallbacksTest {
     observe("addRegistration", () -> spi(done -> manager.addRegistration("a", handler, done)));
     observe(
         "removeRegistration", () -> spi(done -> manager.removeRegistration("a", handler, done)));
-    AsyncMap<String, String> map = await(vertx.sharedData().getAsyncMap("map"));
+    AsyncMap<String, String> map = within(30, vertx.sharedData().getAsyncMap("map"));
     observe("put", () -> map.put("key", "value"));
     observe("entries", map::entries);
-    Counter counter = await(vertx.sharedData().getCounter("counter"));
+    Counter counter = within(30, vertx.sharedData().getCounter("counter"));
     observe("counter", counter::incrementAndGet);
     Lock lock =
         observe("lock", () -> Future.future(done -> manager.getLockWithTimeout("l", 30_000, done)));
@@ -195,7 +193,7 @@ class ApplicationCallbacksTest {
     Vertx vertx = start(manager);
     Addresses addresses = new Addresses("gossip");
     LocalBus bus = new LocalBus(vertx);
-    await(bus.request(addresses.stats(), new JsonObject()));
+    within(30, bus.request(addresses.stats(), new JsonObject()));
     vertx
         .eventBus()
         .addOutboundInterceptor(
@@ -205,9 +203,11 @@ class ApplicationCallbacksTest {
               delivery.next();
             });
     BlockingQueue<String> events = new LinkedBlockingQueue<>();
-    await(
+    within(
+        30,
         bus.listen(addresses.events(), event -> events.add(event.getString("name"))).completion());
-    await(
+    within(
+        30,
         bus.serve(addresses.queries("q"), body -> Future.succeededFuture(new JsonObject()))
             .completion());
 
@@ -219,7 +219,7 @@ class ApplicationCallbacksTest {
     }
     observe("request", () -> bus.request(addresses.stats(), new JsonObject()));
 
-    await(manager.peer().commands().ask(QUERY, any -> {}));
+    within(30, manager.peer().commands().ask(QUERY, any -> {}));
 
     assertNoneRanOn(peerThread(), "reply", addresses.events(), addresses.queries("q"));
   }
@@ -228,9 +228,9 @@ class ApplicationCallbacksTest {
   void customAgreementIsCalledElsewhere() throws Exception {
     Vertx vertx = start(observedManager().agreement(new RecordingAgreement()));
     Thread peer = peerThread();
-    await(new LocalBus(vertx).request(new Addresses("gossip").stats(), new JsonObject()));
-    await(vertx.sharedData().getAsyncMap("map").otherwiseEmpty());
-    await(vertx.close());
+    within(30, new LocalBus(vertx).request(new Addresses("gossip").stats(), new JsonObject()));
+    within(30, vertx.sharedData().getAsyncMap("map").otherwiseEmpty());
+    within(30, vertx.close());
 
     assertNoneRanOn(peer, "joined", "map", "leave");
   }

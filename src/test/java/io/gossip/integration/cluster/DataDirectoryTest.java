@@ -1,6 +1,6 @@
 package io.gossip.integration.cluster;
 
-import static io.gossip.Futures.await;
+import static io.gossip.Futures.within;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -30,7 +30,6 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -49,14 +48,10 @@ class DataDirectoryTest {
 
   @AfterEach
   void stopAll() throws Exception {
-    await(Future.join(started.stream().map(Vertx::close).toList()));
+    within(60, Future.join(started.stream().map(Vertx::close).toList()));
     started.clear();
     running.clear();
     managers = new Managers();
-  }
-
-  private static <T> T await(Future<T> future) throws Exception {
-    return future.await(60, TimeUnit.SECONDS);
   }
 
   private GossipClusterOptions options(String directory) {
@@ -65,7 +60,7 @@ class DataDirectoryTest {
 
   private Vertx start(GossipClusterOptions options) throws Exception {
     GossipClusterManager manager = new GossipClusterManager(options);
-    Vertx vertx = await(Managers.start(manager, new VertxOptions()));
+    Vertx vertx = within(60, Managers.start(manager, new VertxOptions()));
     started.add(vertx);
     running.add(manager);
     return vertx;
@@ -76,7 +71,7 @@ class DataDirectoryTest {
   }
 
   private static AsyncMap<String, String> map(Vertx vertx) throws Exception {
-    return await(vertx.sharedData().<String, String>getAsyncMap("m"));
+    return within(60, vertx.sharedData().<String, String>getAsyncMap("m"));
   }
 
   private static JsonObject stats(Vertx vertx, int voters) throws Exception {
@@ -88,7 +83,7 @@ class DataDirectoryTest {
   }
 
   private Path storedValue() throws Exception {
-    await(map(start("a")).put("key", "a recognizable value"));
+    within(60, map(start("a")).put("key", "a recognizable value"));
     stopAll();
     return folder.resolve("a").resolve(SqliteDisk.FILE);
   }
@@ -110,13 +105,13 @@ class DataDirectoryTest {
             .getMessage();
     assertTrue(message.startsWith("dataId is 7, but the data directory holds the data "), message);
     managers = new Managers();
-    assertEquals("a recognizable value", await(map(start("a")).get("key")));
+    assertEquals("a recognizable value", within(60, map(start("a")).get("key")));
   }
 
   @Test
   void aRemovedDirectoryIsWrittenAgainAndReported() throws Exception {
     Vertx vertx = start("a");
-    await(map(vertx).put("before", "1"));
+    within(60, map(vertx).put("before", "1"));
     Files.move(folder.resolve("a"), folder.resolve("moved"));
     Waiting.until(
         vertx,
@@ -124,10 +119,10 @@ class DataDirectoryTest {
         () -> new LocalBus(vertx).request("gossip.stats", new JsonObject()),
         stats ->
             stats.encode().contains("disk-failed") && stats.encode().contains("wrote it again"));
-    await(map(vertx).put("after", "2"));
-    assertTrue(await(running.get(0).ready()));
+    within(60, map(vertx).put("after", "2"));
+    assertTrue(within(60, running.get(0).ready()));
     stopAll();
-    assertEquals(Map.of("before", "1", "after", "2"), await(map(start("a")).entries()));
+    assertEquals(Map.of("before", "1", "after", "2"), within(60, map(start("a")).entries()));
   }
 
   @Test
@@ -143,7 +138,7 @@ class DataDirectoryTest {
     assertTrue(
         stats.getJsonArray("problems").encode().contains("no reachable node holds the data 7"),
         stats::encode);
-    assertEquals(false, await(running.get(0).ready()));
+    assertEquals(false, within(60, running.get(0).ready()));
   }
 
   @Test
@@ -151,7 +146,7 @@ class DataDirectoryTest {
     for (String directory : List.of("a", "b", "c")) {
       start(directory);
     }
-    await(map(started.get(1)).put("key", "value"));
+    within(60, map(started.get(1)).put("key", "value"));
     stats(started.get(1), 3);
     stopAll();
 
@@ -160,7 +155,7 @@ class DataDirectoryTest {
       options.getGossip().setName("new-" + directory);
       start(options);
     }
-    assertEquals("value", await(map(started.get(0)).get("key")));
+    assertEquals("value", within(60, map(started.get(0)).get("key")));
     JsonObject stats = stats(started.get(0), 3);
     Schemas.assertValid("stats", stats);
     JsonObject voting = stats.getJsonObject("voting");
@@ -169,23 +164,23 @@ class DataDirectoryTest {
         Set.of("new-a", "new-b", "new-c"),
         Set.copyOf(voting.getJsonArray("voters").stream().toList()));
 
-    await(running.get(0).decommission());
+    within(60, running.get(0).decommission());
     stats(started.get(1), 1);
-    assertEquals("value", await(map(started.get(0)).get("key")));
+    assertEquals("value", within(60, map(started.get(0)).get("key")));
   }
 
   @Test
   void theOnlyNodeCannotBeDecommissioned() throws Exception {
-    await(map(start("a")).put("key", "value"));
+    within(60, map(start("a")).put("key", "value"));
     assertEquals(
         "Cannot decommission this node: no other node can take over the data",
-        assertThrows(IllegalStateException.class, () -> await(running.get(0).decommission()))
+        assertThrows(IllegalStateException.class, () -> within(60, running.get(0).decommission()))
             .getMessage());
   }
 
   @Test
   void filesAreOwnerOnly() throws Exception {
-    await(map(start("a")).put("key", "value"));
+    within(60, map(start("a")).put("key", "value"));
     assertEquals("rwx------", mode(folder.resolve("a")));
     try (Stream<Path> files = Files.list(folder.resolve("a"))) {
       assertEquals(
@@ -201,10 +196,10 @@ class DataDirectoryTest {
 
   @Test
   void aDirectoryInUseIsRefused() throws Exception {
-    await(map(start("a")).put("key", "value"));
+    within(60, map(start("a")).put("key", "value"));
     String message = assertThrows(IllegalStateException.class, () -> start("a")).getMessage();
     assertTrue(message.contains("raft.db is in use by another node"), message);
-    assertEquals("value", await(map(started.get(0)).get("key")));
+    assertEquals("value", within(60, map(started.get(0)).get("key")));
   }
 
   @Test
@@ -216,7 +211,7 @@ class DataDirectoryTest {
     assertTrue(
         message.contains("it is a copy of the directory that the running node node-1 uses"),
         message);
-    assertEquals("a recognizable value", await(map(original).get("key")));
+    assertEquals("a recognizable value", within(60, map(original).get("key")));
   }
 
   @Test
@@ -235,7 +230,7 @@ class DataDirectoryTest {
     }
 
     Files.write(file, intact);
-    assertEquals("a recognizable value", await(map(start("a")).get("key")));
+    assertEquals("a recognizable value", within(60, map(start("a")).get("key")));
   }
 
   /** Fails if an encoding changes without a new format number and a migration. */
@@ -248,10 +243,10 @@ class DataDirectoryTest {
       }
     }
     Vertx vertx = start("a");
-    assertEquals(21, await(map(vertx).size()));
-    assertEquals("value", await(map(vertx).get("single")));
-    assertEquals("v19", await(map(vertx).get("k19")));
-    assertEquals(42, await(vertx.sharedData().getCounter("c").compose(Counter::get)));
+    assertEquals(21, within(60, map(vertx).size()));
+    assertEquals("value", within(60, map(vertx).get("single")));
+    assertEquals("v19", within(60, map(vertx).get("k19")));
+    assertEquals(42, within(60, vertx.sharedData().getCounter("c").compose(Counter::get)));
   }
 
   @Test

@@ -1,6 +1,6 @@
 package io.gossip.integration.cluster;
 
-import static java.util.concurrent.TimeUnit.SECONDS;
+import static io.gossip.Futures.within;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertSame;
@@ -39,33 +39,29 @@ class EventBusSendingTest {
   @BeforeAll
   static void start() throws Exception {
     Managers managers = new Managers();
-    local = await(Managers.start(managers.next(), new VertxOptions()));
-    remote = await(Managers.start(managers.next(), new VertxOptions()));
+    local = within(30, Managers.start(managers.next(), new VertxOptions()));
+    remote = within(30, Managers.start(managers.next(), new VertxOptions()));
     consume(remote, "remote", "remote", 1);
     // Vert.x encodes in the sender's call only once the connection is open.
-    await(local.eventBus().request("remote", ""));
+    within(30, local.eventBus().request("remote", ""));
   }
 
   @AfterAll
   static void close() throws Exception {
-    await(Future.join(local.close(), remote.close()));
-  }
-
-  private static <T> T await(Future<T> future) throws Exception {
-    return future.await(30, SECONDS);
+    within(30, Future.join(local.close(), remote.close()));
   }
 
   private static void consume(Vertx node, String address, String reply, int count)
       throws Exception {
     for (int i = 0; i < count; i++) {
-      await(node.eventBus().consumer(address, message -> message.reply(reply)).completion());
+      within(30, node.eventBus().consumer(address, message -> message.reply(reply)).completion());
     }
   }
 
   private static Map<Object, Integer> shares(String address) throws Exception {
     Map<Object, Integer> counts = new TreeMap<>();
     for (int i = 0; i < 300; i++) {
-      counts.merge(await(local.eventBus().request(address, "")).body(), 1, Integer::sum);
+      counts.merge(within(30, local.eventBus().request(address, "")).body(), 1, Integer::sum);
     }
     return counts;
   }
@@ -94,7 +90,8 @@ class EventBusSendingTest {
     List<Throwable> reported = new CopyOnWriteArrayList<>();
     Handler<Throwable> handler = reported::add;
     for (ThreadingModel model : List.of(ThreadingModel.EVENT_LOOP, ThreadingModel.WORKER)) {
-      await(
+      within(
+          30,
           local.deployVerticle(
               (Context context) -> {
                 context.exceptionHandler(handler);
@@ -115,7 +112,8 @@ class EventBusSendingTest {
 
   @Test
   void consumerCanReportThatItsReplyCannotBeEncoded() throws Exception {
-    await(
+    within(
+        30,
         remote
             .eventBus()
             .consumer(
@@ -130,7 +128,7 @@ class EventBusSendingTest {
             .completion());
 
     ReplyException failure =
-        assertThrows(ReplyException.class, () -> await(local.eventBus().request("reply", "")));
+        assertThrows(ReplyException.class, () -> within(30, local.eventBus().request("reply", "")));
     assertEquals(500, failure.failureCode());
   }
 
@@ -139,6 +137,6 @@ class EventBusSendingTest {
     consume(remote, "fresh", "remote", 1);
     assertThrows(EncodeException.class, () -> local.eventBus().send("fresh", UNENCODABLE));
 
-    assertEquals("remote", await(local.eventBus().request("fresh", "")).body());
+    assertEquals("remote", within(30, local.eventBus().request("fresh", "")).body());
   }
 }

@@ -1,7 +1,7 @@
 package io.gossip.integration.cluster;
 
+import static io.gossip.Futures.within;
 import static io.vertx.core.Future.succeededFuture;
-import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -79,11 +79,7 @@ class KeyedClusterTest {
 
   @AfterEach
   void close() throws Exception {
-    await(Future.join(instances.stream().map(Vertx::close).toList()));
-  }
-
-  private static <T> T await(Future<T> future) throws Exception {
-    return future.await(120, SECONDS);
+    within(120, Future.join(instances.stream().map(Vertx::close).toList()));
   }
 
   /** Exclusive services run under the cluster manager, the others on the verticle alone. */
@@ -94,16 +90,17 @@ class KeyedClusterTest {
     VertxOptions small = new VertxOptions().setEventLoopPoolSize(2);
     Vertx vertx =
         exclusive
-            ? await(Managers.start(new GossipClusterManager(options), small))
+            ? within(120, Managers.start(new GossipClusterManager(options), small))
             : Vertx.vertx(small);
     instances.add(vertx);
     vertx.eventBus().registerDefaultCodec(Step.class, new StepCodec("step", (byte) -1));
     GossipVerticle peer = new GossipVerticle(gossip);
     if (!exclusive) {
-      await(vertx.deployVerticle(peer));
+      within(120, vertx.deployVerticle(peer));
     }
     String name = gossip.getName();
-    String deployment = serves ? await(vertx.deployVerticle(context -> serve(vertx, name))) : "";
+    String deployment =
+        serves ? within(120, vertx.deployVerticle(context -> serve(vertx, name))) : "";
     return new Node(vertx, name, deployment, peer);
   }
 
@@ -191,24 +188,24 @@ class KeyedClusterTest {
         });
     letRun();
 
-    await(GossipClient.create(a.vertx).away(600_000));
+    within(120, GossipClient.create(a.vertx).away(600_000));
     until(() -> stats(a).state().equals("idle"));
     letRun();
-    await(GossipClient.create(a.vertx).away(0));
+    within(120, GossipClient.create(a.vertx).away(0));
     until(() -> stats(a).activeKeys() > 0);
 
-    await(b.vertx.undeploy(b.deployment));
+    within(120, b.vertx.undeploy(b.deployment));
     assertEquals(0, stats(b).activeKeys());
     letRun();
 
     Node d = start(true);
-    await(Future.all(a.vertx.close(), c.vertx.close()));
+    within(120, Future.all(a.vertx.close(), c.vertx.close()));
     letRun();
 
     sending.set(false);
-    await(stopped.future());
+    within(120, stopped.future());
     until(() -> answered.get() == sent.get());
-    await(d.vertx.undeploy(d.deployment));
+    within(120, d.vertx.undeploy(d.deployment));
     assertEquals(List.of(), problems);
     assertEquals(sent.get(), store.values().stream().mapToInt(count -> count).sum());
   }
@@ -235,14 +232,14 @@ class KeyedClusterTest {
       increment(front, null);
     }
     until(() -> answered.get() == KEYS);
-    await(stopping.vertx.undeploy(stopping.peer.deploymentID()));
+    within(120, stopping.vertx.undeploy(stopping.peer.deploymentID()));
     assertTrue(!holders.containsValue(stopping.name) && !store.isEmpty());
     assertEquals(List.of(), problems);
 
-    await(crashing.peer.node().close());
+    within(120, crashing.peer.node().close());
     until(() -> stats(front).members().equals(List.of(survivor.name)));
     for (int i = 0; i < KEYS; i++) {
-      await(counters(front.vertx).request("key-" + i, null, PATIENT));
+      within(120, counters(front.vertx).request("key-" + i, null, PATIENT));
       assertEquals(survivor.name, lastOwners.get("key-" + i).member);
     }
   }

@@ -1,6 +1,6 @@
 package io.gossip.integration.cluster;
 
-import static io.gossip.integration.cluster.PostgresNodes.await;
+import static io.gossip.Futures.within;
 import static io.gossip.integration.cluster.PostgresNodes.eventually;
 import static org.junit.Assert.assertEquals;
 import static org.junit.Assert.assertThrows;
@@ -52,7 +52,7 @@ public class PostgresDatabaseTest {
     List<Future<Object>> inserts = new ArrayList<>();
     for (int i = 0; i < 40; i++) {
       SharedData data = both.get(i % 2);
-      AsyncMap<String, Object> map = await(data.getAsyncMap("m"));
+      AsyncMap<String, Object> map = within(40, data.getAsyncMap("m"));
       calls.add(data.getCounter("c").compose(Counter::incrementAndGet));
       calls.add(map.put("hot", i));
       calls.add(map.replace("hot", i));
@@ -64,10 +64,11 @@ public class PostgresDatabaseTest {
               () ->
                   map.get("sum").compose(sum -> map.put("sum", sum == null ? 1 : (int) sum + 1))));
     }
-    await(Future.all(calls));
-    assertEquals(1, Collections.frequency(await(Future.all(inserts)).list(), null));
-    assertEquals(40L, (long) await(both.get(0).getCounter("c").compose(Counter::get)));
-    assertEquals((Object) 40, await(both.get(0).getAsyncMap("m").compose(map -> map.get("sum"))));
+    within(40, Future.all(calls));
+    assertEquals(1, Collections.frequency(within(40, Future.all(inserts)).list(), null));
+    assertEquals(40L, (long) within(40, both.get(0).getCounter("c").compose(Counter::get)));
+    assertEquals(
+        (Object) 40, within(40, both.get(0).getAsyncMap("m").compose(map -> map.get("sum"))));
   }
 
   @Test
@@ -115,7 +116,7 @@ public class PostgresDatabaseTest {
       Pool probe = nodes.pool(1, POSTGRES.database().setPort(port));
       eventually(
           "PgBouncer accepts connections",
-          () -> await(probe.query("SELECT 1").execute().map(true).otherwise(false)));
+          () -> within(40, probe.query("SELECT 1").execute().map(true).otherwise(false)));
       for (boolean proxyOption : List.of(false, true)) {
         contend(POSTGRES.database().setPort(port).setUseLayer7Proxy(proxyOption));
         nodes.sql("DELETE FROM gossip_map; DELETE FROM gossip_counter");
@@ -132,7 +133,7 @@ public class PostgresDatabaseTest {
     PostgresAgreement agreement = new PostgresAgreement(nodes.pool(2, app)).purgeLocks(true);
     SharedData data = nodes.start(agreement).sharedData();
     String message =
-        assertThrows(IllegalStateException.class, () -> await(data.getLock("l"))).getMessage();
+        assertThrows(IllegalStateException.class, () -> within(40, data.getLock("l"))).getMessage();
     for (String part :
         List.of("gossip_map, gossip_counter, gossip_lock", "permission denied", "postgres.sql")) {
       assertTrue(message, message.contains(part));
@@ -140,17 +141,17 @@ public class PostgresDatabaseTest {
     nodes.sql(PostgresSchema.ddl());
     nodes.sql(
         "GRANT SELECT, INSERT, UPDATE, DELETE ON gossip_map, gossip_counter, gossip_lock TO app");
-    await(data.getLock("l")).release();
+    within(40, data.getLock("l")).release();
     contend(app);
-    await(agreement.purge());
+    within(40, agreement.purge());
   }
 
   @Test
   public void startsWhileATableIsBeingVacuumed() throws Exception {
     nodes.sql(PostgresSchema.ddl());
     SqlConnection vacuum = nodes.begin("LOCK gossip_map IN SHARE UPDATE EXCLUSIVE MODE");
-    await(nodes.start(nodes.pool(2)).getAsyncMap("m").compose(map -> map.put("k", "v")));
-    await(vacuum.close());
+    within(40, nodes.start(nodes.pool(2)).getAsyncMap("m").compose(map -> map.put("k", "v")));
+    within(40, vacuum.close());
     assertEquals(1, nodes.number("SELECT count(*) FROM gossip_map"));
   }
 
@@ -159,21 +160,21 @@ public class PostgresDatabaseTest {
     nodes.sql(PostgresSchema.ddl());
     Pool pool = nodes.pool(1);
     Vertx node = nodes.start(new PostgresAgreement(pool).timeoutMillis(3_000));
-    AsyncMap<String, String> map = await(node.sharedData().getAsyncMap("m"));
-    eventually("the node is connected", () -> await(map.size().map(true).otherwise(false)));
+    AsyncMap<String, String> map = within(40, node.sharedData().getAsyncMap("m"));
+    eventually("the node is connected", () -> within(40, map.size().map(true).otherwise(false)));
     SqlConnection blocker = nodes.begin("LOCK gossip_map");
-    SqlConnection only = await(pool.getConnection());
+    SqlConnection only = within(40, pool.getConnection());
     Future<Void> queued = map.put("queued", "v");
     // Starts halfway through the first call's deadline and gets the connection when that expires.
     Future<Void> sent = node.timer(1_500).compose(due -> map.put("sent", "v"));
-    String message = assertThrows(TimeoutException.class, () -> await(queued)).getMessage();
+    String message = assertThrows(TimeoutException.class, () -> within(40, queued)).getMessage();
     assertTrue(message, message.endsWith("timeoutMillis (3000 ms); the operation was not applied"));
-    await(only.close());
-    message = assertThrows(TimeoutException.class, () -> await(sent)).getMessage();
+    within(40, only.close());
+    message = assertThrows(TimeoutException.class, () -> within(40, sent)).getMessage();
     assertTrue(message, message.endsWith("the outcome of the operation is unknown"));
-    await(pool.query("SELECT 1").execute()); // The server cancels the blocked statement.
-    await(blocker.close());
-    assertEquals(Set.of(), await(map.keys()));
+    within(40, pool.query("SELECT 1").execute()); // The server cancels the blocked statement.
+    within(40, blocker.close());
+    assertEquals(Set.of(), within(40, map.keys()));
   }
 
   @Test
@@ -181,17 +182,19 @@ public class PostgresDatabaseTest {
     Pool pool =
         nodes.pool(
             1, POSTGRES.database().addProperty("default_transaction_isolation", "serializable"));
-    AsyncMap<Object, String> map = await(nodes.start(pool).getAsyncMap("m"));
+    AsyncMap<Object, String> map = within(40, nodes.start(pool).getAsyncMap("m"));
     byte[] tooLong = new byte[4_000];
     new Random(1).nextBytes(tooLong);
-    await(map.put(Arrays.copyOf(tooLong, 2_600), "v"));
+    within(40, map.put(Arrays.copyOf(tooLong, 2_600), "v"));
     assertEquals(
         "54000",
-        assertThrows(DatabaseException.class, () -> await(map.put(tooLong, "v"))).getSqlState());
+        assertThrows(DatabaseException.class, () -> within(40, map.put(tooLong, "v")))
+            .getSqlState());
     String settings =
         "SELECT current_setting('transaction_isolation') || ' ' || current_setting('statement_timeout')";
     assertEquals(
-        "serializable 0", await(pool.query(settings).execute()).iterator().next().getString(0));
+        "serializable 0",
+        within(40, pool.query(settings).execute()).iterator().next().getString(0));
   }
 
   @Test
@@ -205,8 +208,8 @@ public class PostgresDatabaseTest {
     SharedData data = nodes.start(agreement).sharedData();
     assertThrows(IllegalStateException.class, () -> agreement.leaseMillis(5_000));
     assertThrows(IllegalStateException.class, () -> agreement.purgeLocks(true));
-    assertThrows(IllegalArgumentException.class, () -> await(data.getLock("a\0b")));
+    assertThrows(IllegalArgumentException.class, () -> within(40, data.getLock("a\0b")));
     assertThrows(
-        IllegalArgumentException.class, () -> await(data.getCounter("io.gossip.lock.fence")));
+        IllegalArgumentException.class, () -> within(40, data.getCounter("io.gossip.lock.fence")));
   }
 }

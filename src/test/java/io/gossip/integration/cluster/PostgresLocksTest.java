@@ -1,6 +1,6 @@
 package io.gossip.integration.cluster;
 
-import static io.gossip.integration.cluster.PostgresNodes.await;
+import static io.gossip.Futures.within;
 import static io.gossip.integration.cluster.PostgresNodes.eventually;
 import static org.junit.Assert.assertEquals;
 import static org.junit.Assert.assertFalse;
@@ -36,7 +36,7 @@ public class PostgresLocksTest {
   @Rule public final PostgresNodes nodes = new PostgresNodes(POSTGRES);
 
   private static FencedLock lock(SharedData data, String name) throws TimeoutException {
-    return (FencedLock) await(data.getLock(name));
+    return (FencedLock) within(40, data.getLock(name));
   }
 
   @Test
@@ -45,18 +45,18 @@ public class PostgresLocksTest {
     Pool pool = nodes.pool(2);
     Vertx node = nodes.start(new PostgresAgreement(pool).leaseMillis(3_000));
     FencedLock lock = lock(node.sharedData(), "a");
-    await(pool.getConnection());
+    within(40, pool.getConnection());
     Future<SqlConnection> last = pool.getConnection();
     var unblock = new CompletableFuture<Void>();
     node.runOnContext(ignored -> unblock.join());
     try {
-      assertThrows(TimeoutException.class, () -> await(rival.getLockWithTimeout("a", 4_000)));
+      assertThrows(TimeoutException.class, () -> within(40, rival.getLockWithTimeout("a", 4_000)));
     } finally {
       unblock.complete(null);
     }
     assertEquals(1, nodes.number(HELD));
     lock.release();
-    await(last);
+    within(40, last);
     assertEquals(0, nodes.number(HELD));
   }
 
@@ -67,10 +67,10 @@ public class PostgresLocksTest {
     FencedLock lock = lock(data, "a");
     String until = "SELECT (extract(epoch FROM until) * 1000)::bigint FROM gossip_lock";
     long first = nodes.number(until);
-    await(pool.query("SELECT 1").execute());
+    within(40, pool.query("SELECT 1").execute());
     eventually("the lease is renewed", () -> nodes.number(until) > first);
-    assertEquals(1L, (long) await(data.getCounter("c").compose(Counter::incrementAndGet)));
-    assertTrue(await(lock.held()));
+    assertEquals(1L, (long) within(40, data.getCounter("c").compose(Counter::incrementAndGet)));
+    assertTrue(within(40, lock.held()));
   }
 
   @Test
@@ -83,10 +83,10 @@ public class PostgresLocksTest {
     FencedLock stale = lock(data, "a");
     nodes.sql("UPDATE gossip_lock SET until = now() WHERE name = 'a'");
     FencedLock successor = lock(nodes.start(nodes.pool(2)), "a");
-    assertFalse(await(stale.held()));
+    assertFalse(within(40, stale.held()));
     stale.release();
-    assertTrue(await(kept.held()));
-    assertTrue(await(successor.held()));
+    assertTrue(within(40, kept.held()));
+    assertTrue(within(40, successor.held()));
     assertEquals(List.of("a"), lost);
   }
 
@@ -107,13 +107,13 @@ public class PostgresLocksTest {
     POSTGRES.stop();
     try {
       released.release();
-      assertEquals("expired", await(lost.future()));
-      assertFalse(await(expired.held()));
+      assertEquals("expired", within(40, lost.future()));
+      assertFalse(within(40, expired.held()));
     } finally {
       POSTGRES.start();
     }
-    assertTrue(((FencedLock) await(waiter)).fence() > expired.fence());
-    assertTrue(await(kept.held()));
+    assertTrue(((FencedLock) within(40, waiter)).fence() > expired.fence());
+    assertTrue(within(40, kept.held()));
     assertTrue(lock(hasty, "released").fence() > released.fence());
   }
 
@@ -121,13 +121,13 @@ public class PostgresLocksTest {
   public void timesOutWhileThePoolIsExhausted() throws Exception {
     Pool pool = nodes.pool(1);
     SharedData data = nodes.start(pool);
-    await(data.getCounter("c").compose(Counter::get));
-    SqlConnection only = await(pool.getConnection());
+    within(40, data.getCounter("c").compose(Counter::get));
+    SqlConnection only = within(40, pool.getConnection());
     var timeout =
-        assertThrows(TimeoutException.class, () -> await(data.getLockWithTimeout("a", 100)));
+        assertThrows(TimeoutException.class, () -> within(40, data.getLockWithTimeout("a", 100)));
     assertEquals("Timed out waiting to get lock a", timeout.getMessage());
     assertNull("The lock's timeout fires before the pool's", timeout.getCause());
-    await(only.close());
+    within(40, only.close());
     assertEquals(1, lock(data, "a").fence());
   }
 
@@ -135,10 +135,10 @@ public class PostgresLocksTest {
   public void releasesAGrantThatArrivesAfterTheTimeout() throws Exception {
     SharedData data =
         nodes.start(new PostgresAgreement(nodes.pool(2)).leaseMillis(120_000)).sharedData();
-    await(data.getCounter("c").compose(Counter::get));
+    within(40, data.getCounter("c").compose(Counter::get));
     SqlConnection blocker = nodes.begin("LOCK gossip_lock");
-    assertThrows(TimeoutException.class, () -> await(data.getLockWithTimeout("a", 100)));
-    await(blocker.close());
+    assertThrows(TimeoutException.class, () -> within(40, data.getLockWithTimeout("a", 100)));
+    within(40, blocker.close());
     eventually(
         "the grant is released",
         () -> nodes.number("SELECT count(*) FROM gossip_lock WHERE until = '-infinity'") == 1);
@@ -147,14 +147,14 @@ public class PostgresLocksTest {
   @Test
   public void aSlowGrantIsReplacedByAFreshLease() throws Exception {
     Vertx node = nodes.start(new PostgresAgreement(nodes.pool(2)).leaseMillis(3_000));
-    await(node.sharedData().getCounter("c").compose(Counter::get));
+    within(40, node.sharedData().getCounter("c").compose(Counter::get));
     SqlConnection blocker = nodes.begin("LOCK gossip_lock");
     Future<Lock> waiter = node.sharedData().getLockWithTimeout("a", 30_000);
     String slow =
         "SELECT count(*) FROM pg_stat_activity WHERE wait_event_type = 'Lock' AND xact_start < now() - interval '1.6 s'";
     eventually("half the lease has elapsed", () -> nodes.number(slow) == 1);
-    await(blocker.close());
-    assertEquals(2, ((FencedLock) await(waiter)).fence());
+    within(40, blocker.close());
+    assertEquals(2, ((FencedLock) within(40, waiter)).fence());
   }
 
   @Test
@@ -163,7 +163,7 @@ public class PostgresLocksTest {
     Vertx node =
         nodes.start(new PostgresAgreement(nodes.pool(2)).leaseMillis(4_000).onLockLost(lost::add));
     SharedData data = node.sharedData();
-    await(data.getCounter("c").compose(Counter::get));
+    within(40, data.getCounter("c").compose(Counter::get));
     var unblock = new CompletableFuture<Void>();
     node.runOnContext(ignored -> unblock.join());
     Future<Lock> first = data.getLockWithTimeout("a", 60_000);
@@ -175,7 +175,7 @@ public class PostgresLocksTest {
     } finally {
       unblock.complete(null);
     }
-    assertEquals(3, ((FencedLock) await(first)).fence());
+    assertEquals(3, ((FencedLock) within(40, first)).fence());
     assertEquals(List.of(), lost);
   }
 
@@ -189,7 +189,7 @@ public class PostgresLocksTest {
     }
     first.release();
     eventually("the queue advances", () -> nodes.number("SELECT fence FROM gossip_lock") > 1);
-    assertTrue(await(lock(other, "a").held()));
+    assertTrue(within(40, lock(other, "a").held()));
   }
 
   @Test
@@ -198,11 +198,11 @@ public class PostgresLocksTest {
     Vertx node = nodes.start(new PostgresAgreement(pool));
     FencedLock lock = lock(node.sharedData(), "a");
     Future<Lock> waiter = node.sharedData().getLockWithTimeout("a", Long.MAX_VALUE);
-    await(node.close());
+    within(40, node.close());
     lock.release();
     assertTrue(waiter.failed());
     assertEquals(0, nodes.number(HELD));
-    await(Future.all(pool.getConnection(), pool.getConnection()));
+    within(40, Future.all(pool.getConnection(), pool.getConnection()));
   }
 
   @Test
@@ -215,10 +215,10 @@ public class PostgresLocksTest {
           FROM generate_series(1, 2500) i;
         INSERT INTO gossip_map SELECT 'm', int4send(i), '', now() FROM generate_series(1, 2500) i;
         INSERT INTO gossip_map VALUES ('m', 'a', '', NULL), ('m', 'b', '', now() + '1 h')""");
-    await(agreement.purge());
+    within(40, agreement.purge());
     assertEquals(1, nodes.number("SELECT count(*) FROM gossip_lock"));
     assertEquals(2, nodes.number("SELECT count(*) FROM gossip_map"));
-    assertTrue(await(held.held()));
+    assertTrue(within(40, held.held()));
     assertEquals(2501, lock(nodes.start(nodes.pool(2)), "order-1").fence());
   }
 
@@ -242,11 +242,11 @@ public class PostgresLocksTest {
     Future<?> all = Future.all(turns);
     while (!all.isComplete()) {
       // A purge gives way to slow acquisitions by failing.
-      await(agreement.purge().otherwiseEmpty());
+      within(40, agreement.purge().otherwiseEmpty());
     }
-    await(all);
+    within(40, all);
     eventually("the last holder has released the lock", () -> nodes.number(HELD) == 0);
-    await(agreement.purge());
+    within(40, agreement.purge());
     tokens.add(lock(purging, "a").fence());
     assertEquals(tokens.stream().distinct().sorted().toList(), tokens);
     assertEquals("Rows were purged", 1, nodes.number("SELECT count(*) FROM gossip_counter"));

@@ -1,6 +1,6 @@
 package io.gossip.integration.cluster;
 
-import static org.junit.Assert.assertTrue;
+import static io.gossip.Futures.within;
 
 import io.gossip.harness.Poll;
 import io.vertx.core.Future;
@@ -18,7 +18,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.junit.rules.ExternalResource;
 
@@ -44,8 +43,8 @@ final class PostgresNodes extends ExternalResource {
   @Override
   protected void after() {
     try {
-      await(Future.join(nodes.stream().map(Vertx::close).toList()));
-      await(pools.close());
+      within(40, Future.join(nodes.stream().map(Vertx::close).toList()));
+      within(40, pools.close());
     } catch (TimeoutException e) {
       throw new AssertionError(e);
     }
@@ -66,7 +65,7 @@ final class PostgresNodes extends ExternalResource {
   /** Starts a node with a single event loop. Nodes share nothing but the database. */
   Vertx start(PostgresAgreement agreement) throws TimeoutException {
     GossipClusterManager manager = new Managers().next().agreement(agreement);
-    Vertx node = await(Managers.start(manager, new VertxOptions().setEventLoopPoolSize(1)));
+    Vertx node = within(40, Managers.start(manager, new VertxOptions().setEventLoopPoolSize(1)));
     nodes.add(node);
     return node;
   }
@@ -76,7 +75,7 @@ final class PostgresNodes extends ExternalResource {
   }
 
   RowSet<Row> sql(String sql) throws TimeoutException {
-    return await(admin.query(sql).execute());
+    return within(40, admin.query(sql).execute());
   }
 
   long number(String sql) throws TimeoutException {
@@ -85,20 +84,10 @@ final class PostgresNodes extends ExternalResource {
 
   /** Runs a statement in a transaction that keeps its locks until the connection is closed. */
   SqlConnection begin(String sql) throws TimeoutException {
-    SqlConnection connection = await(admin.getConnection());
-    await(connection.begin());
-    await(connection.query(sql).execute());
+    SqlConnection connection = within(40, admin.getConnection());
+    within(40, connection.begin());
+    within(40, connection.query(sql).execute());
     return connection;
-  }
-
-  static <T> T await(Future<T> future) throws TimeoutException {
-    try {
-      return future.await(40, TimeUnit.SECONDS);
-    } catch (TimeoutException e) {
-      // A call that hangs must not pass for one that timed out as expected.
-      assertTrue("The call did not complete", future.isComplete());
-      throw e;
-    }
   }
 
   static void eventually(String what, Callable<Boolean> condition) throws Exception {

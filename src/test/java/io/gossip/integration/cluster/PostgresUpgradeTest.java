@@ -1,6 +1,6 @@
 package io.gossip.integration.cluster;
 
-import static io.gossip.integration.cluster.PostgresNodes.await;
+import static io.gossip.Futures.within;
 import static org.junit.Assert.assertArrayEquals;
 import static org.junit.Assert.assertEquals;
 import static org.junit.Assert.assertThrows;
@@ -68,16 +68,16 @@ public class PostgresUpgradeTest {
   @Test
   public void readsAllReleasedDataAndWritesTheSameFormat() throws Exception {
     SharedData data = nodes.start(nodes.pool(2));
-    Map<Object, Object> entries = await(data.getAsyncMap("m").compose(AsyncMap::entries));
+    Map<Object, Object> entries = within(40, data.getAsyncMap("m").compose(AsyncMap::entries));
     byte[] bytes = (byte[]) entries.remove("bytes");
     assertArrayEquals(new byte[] {1, 2}, bytes);
     assertEquals(ENTRIES, entries);
-    assertEquals(43L, (long) await(data.getCounter("c").compose(Counter::incrementAndGet)));
+    assertEquals(43L, (long) within(40, data.getCounter("c").compose(Counter::incrementAndGet)));
 
-    AsyncMap<Object, Object> copy = await(data.getAsyncMap("copy"));
-    await(copy.put("bytes", bytes));
+    AsyncMap<Object, Object> copy = within(40, data.getAsyncMap("copy"));
+    within(40, copy.put("bytes", bytes));
     for (var entry : ENTRIES.entrySet()) {
-      await(copy.put(entry.getKey(), entry.getValue()));
+      within(40, copy.put(entry.getKey(), entry.getValue()));
     }
     assertEquals(
         8,
@@ -96,16 +96,20 @@ public class PostgresUpgradeTest {
       UUID holder = UUID.randomUUID();
       Tuple request = Tuple.of("l", "old", holder);
 
-      await(agreement.purge()); // By default it keeps the row that the old node counts on.
+      within(40, agreement.purge()); // By default it keeps the row that the old node counts on.
       assertEquals(
           ++token,
-          (long) await(old.preparedQuery(OLD_LOCK).execute(request)).iterator().next().getLong(0));
-      assertThrows(TimeoutException.class, () -> await(data.getLockWithTimeout("l", 0)));
-      await(old.preparedQuery(OLD_RELEASE).execute(Tuple.of("l", holder)));
+          (long)
+              within(40, old.preparedQuery(OLD_LOCK).execute(request))
+                  .iterator()
+                  .next()
+                  .getLong(0));
+      assertThrows(TimeoutException.class, () -> within(40, data.getLockWithTimeout("l", 0)));
+      within(40, old.preparedQuery(OLD_RELEASE).execute(Tuple.of("l", holder)));
 
-      assertEquals(++token, ((FencedLock) await(data.getLock("l"))).fence());
-      assertEquals(0, await(old.preparedQuery(OLD_LOCK).execute(request)).size());
-      await(node.close());
+      assertEquals(++token, ((FencedLock) within(40, data.getLock("l"))).fence());
+      assertEquals(0, within(40, old.preparedQuery(OLD_LOCK).execute(request)).size());
+      within(40, node.close());
     }
   }
 }

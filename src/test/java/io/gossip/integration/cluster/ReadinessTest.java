@@ -1,5 +1,6 @@
 package io.gossip.integration.cluster;
 
+import static io.gossip.Futures.within;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import io.gossip.client.GossipClient;
@@ -11,7 +12,6 @@ import io.vertx.core.VertxOptions;
 import io.vertx.core.shareddata.Counter;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -24,16 +24,12 @@ class ReadinessTest {
 
   @AfterEach
   void stopAll() throws Exception {
-    await(Future.join(started.stream().map(Vertx::close).toList()));
-  }
-
-  private static <T> T await(Future<T> future) throws Exception {
-    return future.await(60, TimeUnit.SECONDS);
+    within(60, Future.join(started.stream().map(Vertx::close).toList()));
   }
 
   private GossipClusterManager start(GossipClusterOptions options) throws Exception {
     GossipClusterManager manager = new GossipClusterManager(options);
-    started.add(await(Managers.start(manager, new VertxOptions())));
+    started.add(within(60, Managers.start(manager, new VertxOptions())));
     return manager;
   }
 
@@ -45,15 +41,16 @@ class ReadinessTest {
   void aNodeWithADataIdWaitsForThatData() throws Exception {
     start(managers.options());
     Vertx first = started.get(0);
-    await(first.sharedData().getCounter("c").compose(Counter::incrementAndGet));
-    long id = await(GossipClient.create(first).stats()).getJsonObject("voting").getLong("dataId");
+    within(60, first.sharedData().getCounter("c").compose(Counter::incrementAndGet));
+    long id =
+        within(60, GossipClient.create(first).stats()).getJsonObject("voting").getLong("dataId");
 
     GossipClusterOptions apart = managers.options().setDataId(id);
     apart.getGossip().setSeeds(List.of());
     GossipClusterManager manager = start(apart);
-    assertFalse(await(manager.ready()));
+    assertFalse(within(60, manager.ready()));
 
-    await(manager.peer().join(HostAndPort.parse(managers.seed(), 0)));
+    within(60, manager.peer().join(HostAndPort.parse(managers.seed(), 0)));
     awaitReady(manager);
   }
 
@@ -63,8 +60,8 @@ class ReadinessTest {
     GossipClusterManager client = start(managers.options().setExpectNodes(2).setClient(true));
     Waiting.until(
         started.get(0), 30, () -> Future.succeededFuture(first.getNodes()), ids -> ids.size() == 2);
-    assertFalse(await(first.ready()));
-    assertFalse(await(client.ready()));
+    assertFalse(within(60, first.ready()));
+    assertFalse(within(60, client.ready()));
 
     start(managers.options().setExpectNodes(2));
     awaitReady(first);

@@ -1,6 +1,6 @@
 package io.gossip.integration.cluster;
 
-import static io.gossip.integration.cluster.PostgresNodes.await;
+import static io.gossip.Futures.within;
 import static io.gossip.integration.cluster.PostgresNodes.eventually;
 import static org.junit.Assert.assertEquals;
 import static org.junit.Assert.assertThrows;
@@ -108,14 +108,14 @@ public class SharedDataContractTest {
       if (server instanceof PostgresServer postgres) {
         manager.agreement(postgres.agreement());
       }
-      nodes.add(await(Managers.start(manager, new VertxOptions())));
+      nodes.add(within(40, Managers.start(manager, new VertxOptions())));
     }
   }
 
   @After
   public void closeNodes() throws Exception {
     for (Vertx node : nodes) {
-      await(node.close());
+      within(40, node.close());
     }
   }
 
@@ -156,7 +156,7 @@ public class SharedDataContractTest {
                           first.release();
                         })
                     .onFailure(second::fail));
-    assertTrue(await(((FencedLock) await(second.future())).held()));
+    assertTrue(within(40, ((FencedLock) within(40, second.future())).held()));
   }
 
   private void mapStep() throws Exception {
@@ -210,12 +210,12 @@ public class SharedDataContractTest {
       default ->
           onMap("cleared TTL", map -> map.put(key, 1, SHORT_TTL).compose(done -> map.put(key, 1)));
     }
-    await(nodes.get(0).timer(SHORT_TTL + 5));
+    within(40, nodes.get(0).timer(SHORT_TTL + 5));
     // The local map's size() counts an expired entry until its timer has run.
-    AsyncMap<Object, Object> reference = await(local().getLocalAsyncMap(name));
+    AsyncMap<Object, Object> reference = within(40, local().getLocalAsyncMap(name));
     eventually(
         "the local entry is removed",
-        () -> await(reference.size()) == await(reference.entries()).size());
+        () -> within(40, reference.size()) == within(40, reference.entries()).size());
     switch (random.nextInt(6)) {
       case 0 -> onMap("putIfAbsent after TTL", map -> map.putIfAbsent(key, true));
       case 1 -> onMap("replace after TTL", map -> map.replace(key, true));
@@ -241,9 +241,9 @@ public class SharedDataContractTest {
   }
 
   private void counterStep() throws Exception {
-    Counter reference = await(local().getLocalCounter(name));
+    Counter reference = within(40, local().getLocalCounter(name));
     long number = pick(NUMBERS);
-    long expected = random.nextBoolean() ? pick(NUMBERS) : await(reference.get());
+    long expected = random.nextBoolean() ? pick(NUMBERS) : within(40, reference.get());
     List<Function<Counter, Future<?>>> operations =
         List.of(
             Counter::get,
@@ -253,7 +253,7 @@ public class SharedDataContractTest {
             counter -> counter.addAndGet(number),
             counter -> counter.getAndAdd(number),
             counter -> counter.compareAndSet(expected, number));
-    compare("counter", reference, await(clustered().getCounter(name)), pick(operations));
+    compare("counter", reference, within(40, clustered().getCounter(name)), pick(operations));
   }
 
   private void lockStep() throws Exception {
@@ -264,7 +264,8 @@ public class SharedDataContractTest {
           List.of(
               local().getLocalLockWithTimeout(lock, 10),
               clustered().getLockWithTimeout(lock, 10))) {
-        String message = assertThrows(position, Throwable.class, () -> await(refused)).getMessage();
+        String message =
+            assertThrows(position, Throwable.class, () -> within(40, refused)).getMessage();
         assertTrue(position + message, message.startsWith("Timed out waiting to get lock"));
       }
       return;
@@ -274,10 +275,10 @@ public class SharedDataContractTest {
     Future<Lock> reference = local().getLocalLock(lock);
     Future<Lock> waiting = clustered().getLockWithTimeout(lock, timeout);
     previous.forEach(Lock::release);
-    FencedLock granted = (FencedLock) await(waiting);
-    held.put(lock, List.of(await(reference), granted));
+    FencedLock granted = (FencedLock) within(40, waiting);
+    held.put(lock, List.of(within(40, reference), granted));
     previous.forEach(Lock::release);
-    assertTrue(position + "a second release has no effect", await(granted.held()));
+    assertTrue(position + "a second release has no effect", within(40, granted.held()));
     assertTrue(position + "the token increases", granted.fence() > tokens.getOrDefault(lock, 0L));
     tokens.put(lock, granted.fence());
   }
@@ -286,8 +287,8 @@ public class SharedDataContractTest {
       throws Exception {
     compare(
         what,
-        await(local().getLocalAsyncMap(name)),
-        await(clustered().getAsyncMap(name)),
+        within(40, local().getLocalAsyncMap(name)),
+        within(40, clustered().getAsyncMap(name)),
         operation);
   }
 
@@ -299,7 +300,8 @@ public class SharedDataContractTest {
 
   private static <T> Object outcome(T target, Function<T, Future<?>> operation) throws Exception {
     try {
-      return await(
+      return within(
+          40,
           operation
               .apply(target)
               .<Object>map(result -> result)
@@ -310,7 +312,7 @@ public class SharedDataContractTest {
   }
 
   private Object equalToCurrent(Object key) throws Exception {
-    Object current = await(local().getLocalAsyncMap(name).compose(map -> map.get(key)));
+    Object current = within(40, local().getLocalAsyncMap(name).compose(map -> map.get(key)));
     return pick(
         VALUES.stream()
             .filter(group -> group.get(0).equals(current))

@@ -1,5 +1,6 @@
 package io.gossip.integration.cluster;
 
+import static io.gossip.Futures.within;
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -20,7 +21,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -35,21 +35,17 @@ class SharedDataOperationsTest {
 
   @AfterEach
   void close() throws Exception {
-    await(Future.join(started.stream().map(Vertx::close).toList()));
-  }
-
-  private static <T> T await(Future<T> future) throws Exception {
-    return future.await(60, TimeUnit.SECONDS);
+    within(60, Future.join(started.stream().map(Vertx::close).toList()));
   }
 
   private Vertx start(GossipClusterManager manager) throws Exception {
-    Vertx vertx = await(Managers.start(manager, new VertxOptions()));
+    Vertx vertx = within(60, Managers.start(manager, new VertxOptions()));
     started.add(vertx);
     return vertx;
   }
 
   private static AsyncMap<String, String> map(Vertx vertx) throws Exception {
-    return await(vertx.sharedData().getAsyncMap("m"));
+    return within(60, vertx.sharedData().getAsyncMap("m"));
   }
 
   @Test
@@ -57,16 +53,16 @@ class SharedDataOperationsTest {
   void lostQuorumIsReportedAndForceLeaveRecoversTheData() throws Exception {
     GossipClusterManager voter = managers.next();
     Vertx first = start(voter);
-    await(map(first).put("k", "v"));
-    long fence = ((FencedLock) await(first.sharedData().getLock("l"))).fence();
+    within(60, map(first).put("k", "v"));
+    long fence = ((FencedLock) within(60, first.sharedData().getLock("l"))).fence();
     GossipClusterManager learner = managers.next();
-    assertFalse(await(learner.ready()));
+    assertFalse(within(60, learner.ready()));
     Vertx second = start(learner);
     GossipClient client = GossipClient.create(second);
     Waiting.until(second, 30, client::stats, stats -> stats.containsKey("voting"));
     Waiting.until(second, 30, learner::ready, ready -> ready);
 
-    await(voter.peer().close());
+    within(60, voter.peer().close());
     JsonObject down =
         Waiting.until(
             second,
@@ -74,12 +70,12 @@ class SharedDataOperationsTest {
             client::stats,
             stats -> stats.getJsonObject("gauges").getInteger("voting.quorum") == 0);
     assertTrue(down.getJsonArray("problems").encode().contains("gossip recover"), down::encode);
-    assertTrue(await(learner.ready()));
+    assertTrue(within(60, learner.ready()));
 
-    await(client.forceLeave("node-1", false));
-    assertEquals("v", await(map(second).get("k")));
-    assertTrue(((FencedLock) await(second.sharedData().getLock("l"))).fence() > fence);
-    JsonObject gauges = await(client.stats()).getJsonObject("gauges");
+    within(60, client.forceLeave("node-1", false));
+    assertEquals("v", within(60, map(second).get("k")));
+    assertTrue(((FencedLock) within(60, second.sharedData().getLock("l"))).fence() > fence);
+    JsonObject gauges = within(60, client.stats()).getJsonObject("gauges");
     assertEquals(1, gauges.getInteger("voting.quorum"));
     assertEquals(1, gauges.getInteger("voting.recoveries"));
   }
@@ -93,12 +89,12 @@ class SharedDataOperationsTest {
     Map<String, String> expected = new HashMap<>();
     for (int i = 0; i < 10; i++) {
       expected.put(large + i, "v" + i);
-      await(map.put(large + i, "v" + i));
+      within(60, map.put(large + i, "v" + i));
     }
-    assertThrows(RejectedExecutionException.class, () -> await(map.put("k", large)));
-    assertThrows(IllegalArgumentException.class, () -> await(map.put("k", large + large)));
-    assertEquals(expected, await(map.entries()));
-    assertEquals(expected.keySet(), await(map.keys()));
+    assertThrows(RejectedExecutionException.class, () -> within(60, map.put("k", large)));
+    assertThrows(IllegalArgumentException.class, () -> within(60, map.put("k", large + large)));
+    assertEquals(expected, within(60, map.entries()));
+    assertEquals(expected.keySet(), within(60, map.keys()));
   }
 
   @ParameterizedTest
@@ -124,8 +120,8 @@ class SharedDataOperationsTest {
   @Test
   void releaseAfterCloseDoesNothing() throws Exception {
     Vertx vertx = start(managers.next());
-    Lock lock = await(vertx.sharedData().getLock("l"));
-    await(started.remove(0).close());
+    Lock lock = within(60, vertx.sharedData().getLock("l"));
+    within(60, started.remove(0).close());
     assertDoesNotThrow(lock::release);
   }
 }

@@ -1,5 +1,6 @@
 package io.gossip.integration.cluster;
 
+import static io.gossip.Futures.within;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -42,7 +43,6 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
@@ -61,13 +61,9 @@ class SnapshotTest {
 
   @AfterEach
   void stopAll() throws Exception {
-    await(Future.join(started.stream().map(Vertx::close).toList()));
+    within(60, Future.join(started.stream().map(Vertx::close).toList()));
     started.clear();
     managers = new Managers();
-  }
-
-  private static <T> T await(Future<T> future) throws Exception {
-    return future.await(60, TimeUnit.SECONDS);
   }
 
   private String path(String name) {
@@ -75,7 +71,7 @@ class SnapshotTest {
   }
 
   private Vertx start(GossipClusterOptions options) throws Exception {
-    Vertx vertx = await(Managers.start(new GossipClusterManager(options), new VertxOptions()));
+    Vertx vertx = within(60, Managers.start(new GossipClusterManager(options), new VertxOptions()));
     started.add(vertx);
     return vertx;
   }
@@ -86,7 +82,7 @@ class SnapshotTest {
 
   private static String web(Vertx vertx, WebOptions options) throws Exception {
     WebVerticle verticle = new WebVerticle(options.setPort(0));
-    await(vertx.deployVerticle(verticle));
+    within(60, vertx.deployVerticle(verticle));
     return verticle.url();
   }
 
@@ -95,15 +91,15 @@ class SnapshotTest {
   }
 
   private static AsyncMap<String, String> map(Vertx vertx) throws Exception {
-    return await(vertx.sharedData().<String, String>getAsyncMap("sessions"));
+    return within(60, vertx.sharedData().<String, String>getAsyncMap("sessions"));
   }
 
   private static long fence(Vertx vertx) throws Exception {
-    return ((FencedLock) await(vertx.sharedData().getLock("held"))).fence();
+    return ((FencedLock) within(60, vertx.sharedData().getLock("held"))).fence();
   }
 
   private static JsonObject request(Vertx vertx, String address, JsonObject body) throws Exception {
-    return await(new LocalBus(vertx).request(address, body));
+    return within(60, new LocalBus(vertx).request(address, body));
   }
 
   private static void awaitVoters(Vertx vertx, Predicate<List<?>> wanted) throws Exception {
@@ -157,20 +153,20 @@ class SnapshotTest {
     }
     Vertx writer = started.get(0);
     String large = "x".repeat(700_000);
-    await(map(writer).put("large", large));
+    within(60, map(writer).put("large", large));
     awaitVoters(writer, voters -> voters.size() == 3);
     String web = web(started.get(2));
-    await(await(writer.sharedData().getCounter("orders")).addAndGet(41));
+    within(60, within(60, writer.sharedData().getCounter("orders")).addAndGet(41));
     fence(writer);
-    await(map(writer).put("long", "lives", 3_600_000));
-    await(map(writer).put("short", "expires", 5_000));
-    await(map(writer).put("last", "acknowledged"));
+    within(60, map(writer).put("long", "lives", 3_600_000));
+    within(60, map(writer).put("short", "expires", 5_000));
+    within(60, map(writer).put("last", "acknowledged"));
     assertEquals(
         "Saved 4 map entries and 1 counter to " + path("backup") + ".",
         succeeds("snapshot", "save", path("backup"), "--web", web).strip());
     assertEquals("rw-------", mode("backup"));
-    await(map(writer).put("later", "not saved"));
-    long laterFence = ((FencedLock) await(writer.sharedData().getLock("later"))).fence();
+    within(60, map(writer).put("later", "not saved"));
+    long laterFence = ((FencedLock) within(60, writer.sharedData().getLock("later"))).fence();
     stopAll();
 
     JsonObject summary = new JsonObject(succeeds("snapshot", "inspect", path("backup"), "--json"));
@@ -185,21 +181,22 @@ class SnapshotTest {
     Vertx first = durable("a");
     durable("b");
     Vertx reader = durable("c");
-    assertEquals(large, await(map(reader).get("large")));
-    assertEquals("acknowledged", await(map(reader).get("last")));
-    assertNull(await(map(reader).get("later")));
-    assertEquals(42, await(await(reader.sharedData().getCounter("orders")).incrementAndGet()));
+    assertEquals(large, within(60, map(reader).get("large")));
+    assertEquals("acknowledged", within(60, map(reader).get("last")));
+    assertNull(within(60, map(reader).get("later")));
+    assertEquals(
+        42, within(60, within(60, reader.sharedData().getCounter("orders")).incrementAndGet()));
     assertTrue(fence(reader) > laterFence);
     AsyncMap<String, String> sessions = map(reader);
     Waiting.until(reader, 30, sessions::size, size -> size == 3);
-    assertNull(await(sessions.get("short")));
+    assertNull(within(60, sessions.get("short")));
 
     awaitVoters(first, voters -> voters.size() == 3);
     assertTrue(restored.contains("Data ID: " + dataId(first)), restored);
     succeeds("decommission", "--web", web(first));
     awaitVoters(reader, voters -> !voters.contains("node-1"));
-    await(first.close());
-    assertEquals("lives", await(sessions.get("long")));
+    within(60, first.close());
+    assertEquals("lives", within(60, sessions.get("long")));
   }
 
   @Test
@@ -207,7 +204,7 @@ class SnapshotTest {
     Vertx first = durable("a");
     durable("b");
     Vertx third = durable("c");
-    await(map(first).put("key", "value"));
+    within(60, map(first).put("key", "value"));
     awaitVoters(first, voters -> voters.size() == 3);
     String web = web(first);
     fails("Cannot decommission node-3: it is running", "decommission", "node-3", "--web", web);
@@ -218,7 +215,7 @@ class SnapshotTest {
         "--web",
         web);
 
-    await(third.close());
+    within(60, third.close());
     Waiting.until(
         first,
         30,
@@ -227,7 +224,7 @@ class SnapshotTest {
     assertEquals(
         "node-3 is no longer a voter.", succeeds("decommission", "node-3", "--web", web).strip());
     awaitVoters(first, voters -> voters.size() == 1);
-    assertEquals("value", await(map(first).get("key")));
+    assertEquals("value", within(60, map(first).get("key")));
   }
 
   @Test
@@ -235,11 +232,11 @@ class SnapshotTest {
     Vertx survivor = durable("a");
     durable("b");
     durable("c");
-    await(map(survivor).put("key", "value"));
+    within(60, map(survivor).put("key", "value"));
     awaitVoters(survivor, voters -> voters.size() == 3);
     String web = web(survivor);
     succeeds("snapshot", "save", path("backup"), "--web", web);
-    await(Future.join(started.get(1).close(), started.get(2).close()));
+    within(60, Future.join(started.get(1).close(), started.get(2).close()));
 
     fails("add --local", "snapshot", "save", path("backup"), "--web", web);
     String saved = succeeds("snapshot", "save", path("own"), "--local", "--web", web);
@@ -253,8 +250,8 @@ class SnapshotTest {
   @Test
   void aStoppedDirectoryIsExportedUnchanged() throws Exception {
     Vertx node = durable("a");
-    await(map(node).put("key", "value"));
-    await(await(node.sharedData().getCounter("orders")).addAndGet(41));
+    within(60, map(node).put("key", "value"));
+    within(60, within(60, node.sharedData().getCounter("orders")).addAndGet(41));
     long dataId = dataId(node);
     long fence = fence(node);
     fails("it is in use", "snapshot", "export", path("backup"), "--data-dir", path("a"));
@@ -284,8 +281,8 @@ class SnapshotTest {
     JsonObject restored =
         summary("snapshot", "restore", path("backup"), "--data-dir", path("b"), "--json");
     Vertx next = durable("b");
-    assertEquals("value", await(map(next).get("key")));
-    assertEquals(41, await(await(next.sharedData().getCounter("orders")).get()));
+    assertEquals("value", within(60, map(next).get("key")));
+    assertEquals(41, within(60, within(60, next.sharedData().getCounter("orders")).get()));
     assertTrue(fence(next) > fence);
     assertEquals(dataId(next), restored.getLong("dataId"));
   }
@@ -321,7 +318,7 @@ class SnapshotTest {
   void theReadablePartOfADamagedDirectoryIsExportedOnRequest() throws Exception {
     Vertx node = durable("a");
     for (int i = 0; i < 10; i++) {
-      await(map(node).put("key" + i, ("value" + i).repeat(50_000)));
+      within(60, map(node).put("key" + i, ("value" + i).repeat(50_000)));
     }
     succeeds("snapshot", "save", path("backup"), "--web", web(node));
     stopAll();
@@ -353,7 +350,7 @@ class SnapshotTest {
   @Test
   void badFilesAndUsedDirectoriesAreRefused() throws Exception {
     Vertx node = durable("live");
-    await(map(node).put("key", "value"));
+    within(60, map(node).put("key", "value"));
     succeeds("snapshot", "save", path("good"), "--web", web(node));
     byte[] good = Files.readAllBytes(folder.resolve("good"));
 
@@ -390,7 +387,7 @@ class SnapshotTest {
     GossipClusterOptions options = managers.options();
     options.getGossip().setStorage(true);
     Vertx node = start(options.setStorage(new StorageOptions().setFile(path("gossip.db"))));
-    await(map(node).put("key", "a secret"));
+    within(60, map(node).put("key", "a secret"));
     String off = web(node, new WebOptions().setActions("off"));
     fails("Actions are disabled", "snapshot", "save", path("backup"), "--web", off);
     fails("Actions are disabled", "decommission", "--web", off);
@@ -413,7 +410,7 @@ class SnapshotTest {
     Files.writeString(folder.resolve("backup"), "previous");
     Vertx agent = Vertx.vertx();
     started.add(agent);
-    await(agent.deployVerticle(new GossipVerticle(new Managers().options().getGossip())));
+    within(60, agent.deployVerticle(new GossipVerticle(new Managers().options().getGossip())));
     String plain = web(agent);
     fails("not a clustered Vert.x node", "snapshot", "save", path("backup"), "--web", plain);
     fails("not a clustered Vert.x node", "decommission", "--web", plain);
@@ -422,7 +419,7 @@ class SnapshotTest {
     String web = web(voter);
     fails(
         "no map, lock or counter has been used", "snapshot", "save", path("backup"), "--web", web);
-    await(map(voter).put("key", "value"));
+    within(60, map(voter).put("key", "value"));
     fails("no other node can take over the data", "decommission", "--web", web);
     fails("it is a directory", "snapshot", "save", folder.toString(), "--web", web);
     fails("does not exist", "snapshot", "save", path("absent/backup"), "--web", web);
@@ -430,7 +427,7 @@ class SnapshotTest {
     Vertx client = start(managers.options());
     String other = web(client);
     succeeds("decommission", "--web", other);
-    assertEquals("value", await(map(client).get("key")));
+    assertEquals("value", within(60, map(client).get("key")));
     fails(
         "this node has no replica. Send the request to a voter: node-1",
         "snapshot",
@@ -445,7 +442,7 @@ class SnapshotTest {
   @Test
   void transfersAreLimitedAndCanBeCancelled() throws Exception {
     Vertx node = start(managers.options());
-    await(map(node).put("key", "value"));
+    within(60, map(node).put("key", "value"));
     JsonObject page = new JsonObject();
     for (int i = 0; i < SnapshotTransfers.MAX_OPEN; i++) {
       page = request(node, "gossip.snapshot", new JsonObject());
@@ -473,7 +470,7 @@ class SnapshotTest {
             .compose(onLoop -> transfers.serve(new SnapshotRequest("", false), () -> backup))
             .compose(first -> vertx.timer(2).map(first.getString("id")))
             .compose(id -> transfers.serve(new SnapshotRequest(id, false), () -> backup));
-    assertEquals(404, assertThrows(ReplyException.class, () -> await(second)).failureCode());
+    assertEquals(404, assertThrows(ReplyException.class, () -> within(60, second)).failureCode());
   }
 
   @Test
