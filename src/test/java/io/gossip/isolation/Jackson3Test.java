@@ -1,6 +1,6 @@
 package io.gossip.isolation;
 
-import static java.util.concurrent.TimeUnit.SECONDS;
+import static io.gossip.Futures.within;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
@@ -14,7 +14,6 @@ import io.gossip.storage.StorageOptions;
 import io.gossip.storage.StorageVerticle;
 import io.gossip.web.WebOptions;
 import io.gossip.web.WebVerticle;
-import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.json.Json;
 import io.vertx.core.json.JsonObject;
@@ -46,7 +45,7 @@ class Jackson3Test {
   @AfterEach
   void stop() throws Exception {
     while (!running.isEmpty()) {
-      await(running.pop().close());
+      within(60, running.pop().close());
     }
   }
 
@@ -64,15 +63,15 @@ class Jackson3Test {
   void theThreeVerticlesServeAndStoreState() throws Exception {
     WebVerticle web = new WebVerticle(new WebOptions().setPort(0));
     Vertx vertx = deploy(web);
-    await(GossipClient.create(vertx).state().set("k", new JsonObject(ENCODED)));
-    assertThat(await(GossipClient.create(vertx).event("e", VALUE)).payload().text())
+    within(60, GossipClient.create(vertx).state().set("k", new JsonObject(ENCODED)));
+    assertThat(within(60, GossipClient.create(vertx).event("e", VALUE)).payload().text())
         .isEqualTo(ENCODED);
-    assertThat(await(LocalHttp.body(vertx, web.actualPort(), "/api/v1/members")).toString())
+    assertThat(within(60, LocalHttp.body(vertx, web.actualPort(), "/api/v1/members")).toString())
         .contains("\"name\":\"a\"");
     stop();
 
     Vertx restarted = deploy(new WebVerticle(new WebOptions().setPort(0)));
-    assertThat(await(GossipClient.create(restarted).state().get("k")).value().text())
+    assertThat(within(60, GossipClient.create(restarted).state().get("k")).value().text())
         .isEqualTo(ENCODED);
   }
 
@@ -83,12 +82,13 @@ class Jackson3Test {
             .setGossip(LoopbackPeers.options("a"))
             .setDataDirectory(directory.toString());
     Vertx node =
-        await(
+        within(
+            60,
             Vertx.builder().withClusterManager(new GossipClusterManager(options)).buildClustered());
     running.push(node);
-    var map = await(node.sharedData().<String, JsonObject>getClusterWideMap("m"));
-    await(map.put("k", VALUE));
-    assertThat(await(map.get("k")).encode()).isEqualTo(ENCODED);
+    var map = within(60, node.sharedData().<String, JsonObject>getClusterWideMap("m"));
+    within(60, map.put("k", VALUE));
+    assertThat(within(60, map.get("k")).encode()).isEqualTo(ENCODED);
   }
 
   private Vertx deploy(WebVerticle web) throws Exception {
@@ -97,12 +97,8 @@ class Jackson3Test {
     StorageOptions storage = new StorageOptions().setFile(directory.resolve("a.db").toString());
     GossipVerticle peer = new GossipVerticle(LoopbackPeers.options("a").setStorage(true));
     for (var verticle : List.of(new StorageVerticle(storage), peer, web)) {
-      await(vertx.deployVerticle(verticle));
+      within(60, vertx.deployVerticle(verticle));
     }
     return vertx;
-  }
-
-  private static <T> T await(Future<T> result) throws Exception {
-    return result.await(60, SECONDS);
   }
 }

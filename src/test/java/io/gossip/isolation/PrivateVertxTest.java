@@ -1,6 +1,6 @@
 package io.gossip.isolation;
 
-import static java.util.concurrent.TimeUnit.SECONDS;
+import static io.gossip.Futures.within;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossip.OnNewestVertx;
@@ -12,7 +12,6 @@ import io.gossip.node.GossipVerticle;
 import io.gossip.node.LoopbackPeers;
 import io.gossip.storage.StorageOptions;
 import io.gossip.storage.StorageVerticle;
-import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.VertxOptions;
 import io.vertx.core.spi.ExecutorServiceFactory;
@@ -83,7 +82,7 @@ class PrivateVertxTest {
   void stop() throws Exception {
     Thread.currentThread().setContextClassLoader(application.getParent());
     for (Vertx vertx : running) {
-      await(vertx.close());
+      within(60, vertx.close());
     }
     executor.shutdown();
     application.close();
@@ -94,7 +93,7 @@ class PrivateVertxTest {
     Vertx vertx = PrivateVertx.create("test", new VertxOptions().setEventLoopPoolSize(1), null);
     running.add(vertx);
     assertThat(LOADED).hasValue(0);
-    assertThat(await(vertx.executeBlocking(() -> Thread.currentThread().getName())))
+    assertThat(within(60, vertx.executeBlocking(() -> Thread.currentThread().getName())))
         .isEqualTo("gossip-test-worker-thread-0");
   }
 
@@ -104,14 +103,15 @@ class PrivateVertxTest {
     Vertx vertx = Vertx.vertx();
     running.add(vertx);
     StorageOptions storage = new StorageOptions().setFile(directory.resolve("a.db").toString());
-    String store = await(vertx.deployVerticle(new StorageVerticle(storage)));
+    String store = within(60, vertx.deployVerticle(new StorageVerticle(storage)));
     String peer =
-        await(
+        within(
+            60,
             vertx.deployVerticle(new GossipVerticle(LoopbackPeers.options("a").setStorage(true))));
-    await(GossipClient.create(vertx).state().set("k", 1));
+    within(60, GossipClient.create(vertx).state().set("k", 1));
     List<String> threads = newThreads();
-    await(vertx.undeploy(peer));
-    await(vertx.undeploy(store));
+    within(60, vertx.undeploy(peer));
+    within(60, vertx.undeploy(store));
 
     assertThat(executor.isShutdown()).isFalse();
     assertThat(LOADED).as("once for the application").hasValue(SERVICES.size());
@@ -124,7 +124,7 @@ class PrivateVertxTest {
   void aClusteredNodeLoadsProvidersOnlyForTheApplication() throws Exception {
     GossipClusterManager manager =
         new GossipClusterManager(new GossipClusterOptions().setGossip(LoopbackPeers.options("a")));
-    running.add(await(Vertx.builder().withClusterManager(manager).buildClustered()));
+    running.add(within(60, Vertx.builder().withClusterManager(manager).buildClustered()));
 
     assertThat(LOADED).hasValue(SERVICES.size());
     assertThat(newThreads())
@@ -136,9 +136,5 @@ class PrivateVertxTest {
         .filter(thread -> !earlierThreads.contains(thread))
         .map(Thread::getName)
         .toList();
-  }
-
-  private static <T> T await(Future<T> result) throws Exception {
-    return result.await(60, SECONDS);
   }
 }
