@@ -1,6 +1,6 @@
 package io.gossip.node;
 
-import static io.gossip.node.Replies.await;
+import static io.gossip.Futures.await;
 import static io.gossip.node.Replies.request;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;

@@ -1,6 +1,6 @@
 package io.gossip.node;
 
-import static io.gossip.node.StoredPeers.await;
+import static io.gossip.Futures.within;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -66,7 +66,7 @@ class CopiedStoreTest {
   private String image(String configuredName, String... copies) throws Exception {
     seed = rig.peers.start(LoopbackPeers.quick("seed").setDialect(dialect));
     String name = rig.start(unnamed("original").setName(configuredName)).name();
-    await(rig.peers.client("original").state().set("imaged", 1));
+    within(30, rig.peers.client("original").state().set("imaged", 1));
     aliveAtSeed(2);
     rig.stop("original");
     aliveAtSeed(1);
@@ -106,8 +106,8 @@ class CopiedStoreTest {
     GossipVerticle copy = rig.start(unnamed("copy"));
     int port = copy.actualPort();
     StateClient state = rig.peers.client("copy").state();
-    await(state.set("early", 2));
-    await(copy.node().inStep());
+    within(30, state.set("early", 2));
+    within(30, copy.node().inStep());
 
     assertEquals(Set.of("seed", name, DefaultName.of(port)), aliveAtSeed(3));
     assertEquals(name, original.name());
@@ -119,9 +119,9 @@ class CopiedStoreTest {
     GossipVerticle again = rig.start(unnamed("copy"));
     assertEquals(copy.name(), again.name());
     assertEquals(copy.node().publicKey(), again.node().publicKey());
-    assertEquals("1", await(state.get("imaged")).value().text());
-    assertEquals("2", await(state.get("early")).value().text());
-    assertThrows(ReplyException.class, () -> await(state.get(name, "early")));
+    assertEquals("1", within(30, state.get("imaged")).value().text());
+    assertEquals("2", within(30, state.get("early")).value().text());
+    assertThrows(ReplyException.class, () -> within(30, state.get(name, "early")));
   }
 
   @Test
@@ -131,7 +131,8 @@ class CopiedStoreTest {
     for (String copy : copies) {
       rig.startStore(copy);
     }
-    await(
+    within(
+        30,
         Future.all(
             copies.stream()
                 .map(copy -> rig.peers.vertx().deployVerticle(new GossipVerticle(unnamed(copy))))
@@ -148,15 +149,15 @@ class CopiedStoreTest {
     seed = rig.start(alone);
     GossipVerticle copy = rig.start(alone.setAddress("copy"));
     GossipClient client = rig.peers.client("copy");
-    await(client.setTag("role", "web"));
+    within(30, client.setTag("role", "web"));
     serveEcho(client);
-    SingletonDeployment job = await(client.singleton("job", () -> new VerticleBase() {}));
+    SingletonDeployment job = within(30, client.singleton("job", () -> new VerticleBase() {}));
     rig.until(() -> Future.succeededFuture(job.member()), Optional.of(name)::equals);
 
-    assertEquals("", await(copy.node().join(new HostAndPort("127.0.0.1", seed.actualPort()))));
+    assertEquals("", within(30, copy.node().join(new HostAndPort("127.0.0.1", seed.actualPort()))));
 
     assertEquals(Set.of(name, copy.name()), aliveAtSeed(2));
-    assertEquals(Map.of("role", "web"), await(client.self()).tags());
+    assertEquals(Map.of("role", "web"), within(30, client.self()).tags());
     rig.until(() -> rig.peers.client("original").keyed("echo").request("k", "x"), "ok"::equals);
     rig.until(() -> Future.succeededFuture(job.member()), Optional.of(copy.name())::equals);
   }
@@ -176,7 +177,7 @@ class CopiedStoreTest {
             client
                 .keyed("echo")
                 .serve(key -> Future.succeededFuture(request -> Future.succeededFuture("ok")));
-    await(rig.peers.vertx().deployVerticle(server));
+    within(30, rig.peers.vertx().deployVerticle(server));
   }
 
   @Test
@@ -188,12 +189,13 @@ class CopiedStoreTest {
             new GossipClusterOptions()
                 .setGossip(unnamed("copy"))
                 .setStorage(new StorageOptions().setFile(rig.file("copy").toString())));
-    Vertx node = await(Vertx.builder().withClusterManager(manager).buildClustered());
+    Vertx node = within(30, Vertx.builder().withClusterManager(manager).buildClustered());
     try {
       assertEquals(Set.of("seed", name, VertxNode.member(manager.getNodeId())), aliveAtSeed(3));
-      assertEquals(1L, await(node.sharedData().getCounter("c").compose(Counter::incrementAndGet)));
+      assertEquals(
+          1L, within(30, node.sharedData().getCounter("c").compose(Counter::incrementAndGet)));
     } finally {
-      await(node.close());
+      within(30, node.close());
     }
   }
 

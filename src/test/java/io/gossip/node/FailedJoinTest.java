@@ -1,7 +1,7 @@
 package io.gossip.node;
 
+import static io.gossip.Futures.within;
 import static io.gossip.node.LoopbackPeers.quick;
-import static io.gossip.node.StoredPeers.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -34,7 +34,9 @@ class FailedJoinTest {
   @ValueSource(strings = {"serf", "memberlist"})
   void eachSeedIsNamedWithItsCause(String dialect) throws Exception {
     NetServer silent =
-        await(peers.vertx().createNetServer().connectHandler(socket -> {}).listen(0, "127.0.0.1"));
+        within(
+            30,
+            peers.vertx().createNetServer().connectHandler(socket -> {}).listen(0, "127.0.0.1"));
     GossipVerticle stopped = peers.start("stopped");
     int otherKey = peers.start(quick("key").setEncrypt(OTHER_KEY)).actualPort();
     Map<Integer, String> causes =
@@ -49,7 +51,7 @@ class FailedJoinTest {
             "it has no encryption key, but this peer requires one",
             peers.start(quick("label").setEncrypt(KEY).setLabel("x")).actualPort(),
             "closed the connection; check the port and the label");
-    await(stopped.node().close());
+    within(30, stopped.node().close());
     List<String> seeds = causes.keySet().stream().map(port -> "127.0.0.1:" + port).toList();
     GossipNode node =
         peers.start(quick("lost").setDialect(dialect).setEncrypt(KEY).setSeeds(seeds)).node();
@@ -61,9 +63,9 @@ class FailedJoinTest {
       causes.forEach((port, cause) -> assertTrue(text.contains(port + " (" + cause + ")"), text));
     }
     HostAndPort encrypted = new HostAndPort("127.0.0.1", otherKey);
-    assertEquals("wrong encryption key", await(node.join(encrypted)));
+    assertEquals("wrong encryption key", within(30, node.join(encrypted)));
     assertEquals(
         "it uses an encryption key, but this peer has none",
-        await(peers.start("keyless").node().join(encrypted)));
+        within(30, peers.start("keyless").node().join(encrypted)));
   }
 }

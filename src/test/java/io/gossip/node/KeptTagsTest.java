@@ -1,6 +1,6 @@
 package io.gossip.node;
 
-import static io.gossip.node.StoredPeers.await;
+import static io.gossip.Futures.within;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.gossip.Slow;
@@ -61,17 +61,17 @@ class KeptTagsTest {
     try {
       GossipClient client = rig.peers.client("a");
       rig.start(tagged(Map.of("version", "1")));
-      await(client.setTag("weight", "0"));
+      within(30, client.setTag("weight", "0"));
       for (String version : List.of("1", "2", "2")) {
         rig.stop("a");
         rig.start(tagged(Map.of("version", version)));
-        assertEquals(Map.of("version", version, "weight", "0"), await(client.self()).tags());
+        assertEquals(Map.of("version", version, "weight", "0"), within(30, client.self()).tags());
       }
       for (boolean keep : List.of(false, true)) {
         rig.stop("a");
         storage.setKeepTags(keep);
         rig.start(tagged(Map.of("version", "2")));
-        assertEquals(Map.of("version", "2"), await(client.self()).tags());
+        assertEquals(Map.of("version", "2"), within(30, client.self()).tags());
       }
     } finally {
       rig.peers.close();

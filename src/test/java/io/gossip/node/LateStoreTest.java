@@ -1,6 +1,6 @@
 package io.gossip.node;
 
-import static io.gossip.node.StoredPeers.await;
+import static io.gossip.Futures.within;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -29,11 +29,11 @@ class LateStoreTest {
         new StorageVerticle(new StorageOptions().setAddress("a").setKind("memory"));
     String log = Logged.during(() -> peers.vertx().deployVerticle(store).await());
     assertTrue(log.contains(WARNING), log);
-    String problem = await(peers.client("a").stats()).getJsonArray("problems").getString(0);
+    String problem = within(30, peers.client("a").stats()).getJsonArray("problems").getString(0);
     assertTrue(problem.startsWith("store: " + WARNING), problem);
 
-    await(peers.vertx().undeploy(peer.deploymentID()));
+    within(30, peers.vertx().undeploy(peer.deploymentID()));
     peers.start(StoredPeers.options("a"));
-    assertNull(await(peers.client("a").stats()).getValue("problems"));
+    assertNull(within(30, peers.client("a").stats()).getValue("problems"));
   }
 }

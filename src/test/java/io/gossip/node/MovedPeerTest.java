@@ -1,6 +1,6 @@
 package io.gossip.node;
 
-import static io.gossip.node.StoredPeers.await;
+import static io.gossip.Futures.within;
 import static io.gossip.node.StoredPeers.options;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
@@ -47,24 +47,24 @@ class MovedPeerTest {
     GossipVerticle test = rig.peers.start("test");
     GossipVerticle prod = rig.peers.start("prod");
     GossipVerticle first = rig.start(options("mover", test));
-    await(mover.state().set("own", 1));
-    await(rig.peers.client("test").state().set("database", "test-db"));
+    within(30, mover.state().set("own", 1));
+    within(30, rig.peers.client("test").state().set("database", "test-db"));
     rig.until(() -> mover.state().get("test", "database"), entry -> true);
-    await(first.node().close());
+    within(30, first.node().close());
     rig.stop("mover");
     rig.peers.awaitState("test", 30, "mover", MemberState.DEAD);
 
     for (int run = 0; run < 2; run++) {
       rig.start(options("mover", prod).setPort(first.actualPort()));
       rig.until(() -> rig.peers.client("prod").state().get("mover", "own"), entry -> true);
-      long before = await(packetsFromTest());
+      long before = within(30, packetsFromTest());
       rig.until(this::packetsFromTest, packets -> packets >= before + 3);
 
       Map<String, MemberState> both = Map.of("prod", MemberState.ALIVE, "mover", MemberState.ALIVE);
       rig.peers.awaitView("mover", 10, both);
       rig.peers.awaitView("prod", 10, both);
       assertFalse(
-          await(mover.state().list()).entries().stream()
+          within(30, mover.state().list()).entries().stream()
               .anyMatch(entry -> entry.peer().equals("test")));
       rig.stop("mover");
     }
@@ -90,6 +90,6 @@ class MovedPeerTest {
 
     rig.start(options("mover").setSeeds(List.of(seeds.split(" ", -1))));
     rig.peers.awaitState("mover", 10, "test", MemberState.ALIVE);
-    assertNull(await(mover.stats()).getValue("problems"));
+    assertNull(within(30, mover.stats()).getValue("problems"));
   }
 }

@@ -1,6 +1,6 @@
 package io.gossip.node;
 
-import static java.util.concurrent.TimeUnit.SECONDS;
+import static io.gossip.Futures.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -15,10 +15,6 @@ final class Replies {
 
   static Future<JsonObject> request(LoopbackPeers peers, String address, JsonObject body) {
     return peers.vertx().eventBus().<JsonObject>request(address, body).map(reply -> reply.body());
-  }
-
-  static <T> T await(Future<T> result) throws Exception {
-    return result.await(20, SECONDS);
   }
 
   static ReplyException assertFails(int code, String text, Future<?> result) {

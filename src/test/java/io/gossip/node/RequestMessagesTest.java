@@ -1,7 +1,7 @@
 package io.gossip.node;
 
+import static io.gossip.Futures.await;
 import static io.gossip.node.Replies.assertFails;
-import static io.gossip.node.Replies.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.gossip.Slow;

@@ -1,5 +1,6 @@
 package io.gossip.node;
 
+import static io.gossip.Futures.await;
 import static io.gossip.member.MemberState.ALIVE;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -11,7 +12,6 @@ import io.gossip.client.GossipClient;
 import io.gossip.message.serf.KeyResponse;
 import io.gossip.storage.StorageOptions;
 import io.gossip.storage.StorageVerticle;
-import io.vertx.core.Future;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -20,7 +20,6 @@ import java.util.Arrays;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -40,10 +39,6 @@ class SignedPeersTest {
   @AfterEach
   void close() throws Exception {
     peers.close();
-  }
-
-  private static <T> T await(Future<T> future) throws Exception {
-    return future.await(20, TimeUnit.SECONDS);
   }
 
   private GossipOptions signed(String name) {

@@ -1,5 +1,7 @@
 package io.gossip.node;
 
+import static io.gossip.Futures.within;
+
 import io.gossip.bus.LocalBus;
 import io.gossip.storage.StorageOptions;
 import io.gossip.storage.StorageVerticle;
@@ -8,7 +10,6 @@ import io.vertx.core.json.JsonObject;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -40,7 +41,7 @@ final class StoredPeers {
   void startStore(String address) throws Exception {
     StorageOptions options =
         new StorageOptions(storage).setAddress(address).setFile(file(address).toString());
-    stores.put(address, await(peers.vertx().deployVerticle(new StorageVerticle(options))));
+    stores.put(address, within(30, peers.vertx().deployVerticle(new StorageVerticle(options))));
   }
 
   GossipVerticle start(GossipOptions options) throws Exception {
@@ -51,19 +52,15 @@ final class StoredPeers {
   }
 
   void stop(String address) throws Exception {
-    await(peers.vertx().undeploy(running.remove(address).deploymentID()));
-    await(peers.vertx().undeploy(stores.remove(address)));
+    within(30, peers.vertx().undeploy(running.remove(address).deploymentID()));
+    within(30, peers.vertx().undeploy(stores.remove(address)));
   }
 
   JsonObject request(String address, JsonObject body) throws Exception {
-    return await(new LocalBus(peers.vertx()).request(address, body));
+    return within(30, new LocalBus(peers.vertx()).request(address, body));
   }
 
   <T> T until(Supplier<Future<T>> question, Predicate<T> fits) throws Exception {
     return Waiting.until(peers.vertx(), 30, question, fits);
-  }
-
-  static <T> T await(Future<T> future) throws Exception {
-    return future.await(30, TimeUnit.SECONDS);
   }
 }
