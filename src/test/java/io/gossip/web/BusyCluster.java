@@ -1,6 +1,6 @@
 package io.gossip.web;
 
-import static io.gossip.web.QuorumCluster.await;
+import static io.gossip.Futures.within;
 
 import io.gossip.bus.Addresses;
 import io.gossip.bus.LocalBus;
@@ -45,17 +45,17 @@ final class BusyCluster {
       startNode(manager -> {});
     }
     SharedData data = nodes.get(0).vertx().sharedData();
-    AsyncMap<String, String> sessions = await(data.getAsyncMap("sessions"));
+    AsyncMap<String, String> sessions = within(60, data.getAsyncMap("sessions"));
     for (int i = 0; i < 12; i++) {
-      await(sessions.put(SECRET + "-key-" + i, SECRET.repeat(10_000)));
+      within(60, sessions.put(SECRET + "-key-" + i, SECRET.repeat(10_000)));
     }
-    await(data.getAsyncMap(MARKUP).compose(map -> map.put(SECRET, SECRET)));
-    await(data.getCounter("orders").compose(counter -> counter.addAndGet(Long.MAX_VALUE)));
-    await(nodes.get(2).vertx().sharedData().getLock("billing"));
+    within(60, data.getAsyncMap(MARKUP).compose(map -> map.put(SECRET, SECRET)));
+    within(60, data.getCounter("orders").compose(counter -> counter.addAndGet(Long.MAX_VALUE)));
+    within(60, nodes.get(2).vertx().sharedData().getLock("billing"));
     awaitStatus(nodes.get(0).vertx(), status -> figure(status, "raft", "failuresTolerated") == 1);
     startNode(manager -> {});
     for (Node node : List.of(nodes.get(0), nodes.get(0), nodes.get(3))) {
-      await(node.vertx().eventBus().consumer("orders.new", order -> {}).completion());
+      within(60, node.vertx().eventBus().consumer("orders.new", order -> {}).completion());
     }
     startAgent();
     awaitMonitoringConnections();
@@ -98,7 +98,8 @@ final class BusyCluster {
             .before(context -> Future.succeededFuture(peerVertx.complete(context.owner())));
     setup.accept(manager);
     Vertx vertx =
-        await(
+        within(
+            60,
             Vertx.builder()
                 .with(
                     new VertxOptions()
@@ -113,7 +114,7 @@ final class BusyCluster {
   }
 
   void startAgent() throws Exception {
-    await(agent.deployVerticle(new GossipVerticle(options().getGossip().setName("agent"))));
+    within(60, agent.deployVerticle(new GossipVerticle(options().getGossip().setName("agent"))));
   }
 
   /** A stalled node is not declared failed during a test. A crashed one is, at once. */
@@ -151,7 +152,7 @@ final class BusyCluster {
       node.peerContext().runOnContext(now -> together.arriveAndAwaitAdvance());
       closed.add(node.manager().peer().close());
     }
-    await(Future.all(closed));
+    within(60, Future.all(closed));
   }
 
   /** Waits for a response of {@code gossip.cluster} whose {@code sharedData} fits. */
@@ -169,7 +170,8 @@ final class BusyCluster {
 
   void close() throws Exception {
     resume();
-    await(
+    within(
+        60,
         Future.join(nodes.stream().map(node -> node.vertx().close()).toList())
             .eventually(agent::close));
   }

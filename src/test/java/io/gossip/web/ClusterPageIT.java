@@ -1,9 +1,9 @@
 package io.gossip.web;
 
 import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
+import static io.gossip.Futures.within;
 import static io.gossip.web.BusyCluster.awaitStatus;
 import static io.gossip.web.BusyCluster.figure;
-import static io.gossip.web.QuorumCluster.await;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import com.microsoft.playwright.assertions.LocatorAssertions.HasTextOptions;
@@ -67,11 +67,13 @@ class ClusterPageIT extends InTheBrowser {
   void showsThatDataIsDurable(@TempDir Path directory) throws Exception {
     GossipClusterOptions options = new Managers().options().setDataDirectory(directory.toString());
     Vertx node =
-        await(
+        within(
+            60,
             Vertx.builder().withClusterManager(new GossipClusterManager(options)).buildClustered());
     try (Dashboard dashboard = new Dashboard(chromium, Site.on(node, "gossip").verticle.url())) {
-      await(node.sharedData().getCounter("orders").compose(Counter::incrementAndGet));
-      await(
+      within(60, node.sharedData().getCounter("orders").compose(Counter::incrementAndGet));
+      within(
+          60,
           node.sharedData().getAsyncMap("invoice\u202efdp.exe").compose(map -> map.put("k", "v")));
       node.eventBus().consumer("news", message -> {});
       node.setPeriodic(
@@ -90,7 +92,7 @@ class ClusterPageIT extends InTheBrowser {
       }
       dashboard.shots("cluster-charts");
     } finally {
-      await(node.close());
+      within(60, node.close());
     }
   }
 
@@ -132,7 +134,7 @@ class ClusterPageIT extends InTheBrowser {
     dashboard.shots("cluster-handover");
 
     cluster.resume();
-    await(closed);
+    within(60, closed);
     assertThat(dashboard.find(".is-replicas tbody tr", "node-4")).containsText("VoterOnline");
     assertThat(dashboard.find(".cluster-page .notice")).hasCount(0);
   }
@@ -158,7 +160,8 @@ class ClusterPageIT extends InTheBrowser {
     for (String zone : List.of("east", "east", "west")) {
       cluster.startNodeIn(zone);
     }
-    await(cluster.nodes.get(0).vertx().sharedData().getCounter("orders").compose(Counter::get));
+    within(
+        60, cluster.nodes.get(0).vertx().sharedData().getCounter("orders").compose(Counter::get));
     try (Dashboard dashboard = new Dashboard(chromium, Site.on(cluster.agent, "gossip"))) {
       dashboard.at("");
       assertThat(dashboard.find(".finding.is-zone-quorum"))

@@ -1,8 +1,8 @@
 package io.gossip.web;
 
+import static io.gossip.Futures.within;
 import static io.gossip.web.BusyCluster.awaitStatus;
 import static io.gossip.web.BusyCluster.figure;
-import static io.gossip.web.QuorumCluster.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -113,7 +113,7 @@ class ClusterRouteTest {
         site.get("/api/v1/cluster").json().getJsonObject("sharedData"));
 
     for (String name : List.of("Orders", "users")) {
-      await(node.sharedData().getAsyncMap(name).compose(map -> map.put("k", "v")));
+      within(60, node.sharedData().getAsyncMap(name).compose(map -> map.put("k", "v")));
     }
     JsonObject filtered = site.get("/api/v1/cluster?filter=oRD").json();
     assertEquals("2", text(filtered, "/sharedData/data/maps/total"));

@@ -1,6 +1,6 @@
 package io.gossip.web;
 
-import static io.gossip.web.QuorumCluster.await;
+import static io.gossip.Futures.within;
 import static io.gossip.web.QuorumCluster.awaitStats;
 import static io.gossip.web.QuorumCluster.gauge;
 import static io.gossip.web.TwoClusters.read;
@@ -55,8 +55,8 @@ class DataConflictReportTest {
     for (var member : sites.entrySet()) {
       assertReportsConflict(member.getKey(), member.getValue());
     }
-    assertEquals("a", await(read(clusters.first.nodes.get(1))));
-    assertEquals("b", await(read(clusters.second.nodes.get(1))));
+    assertEquals("a", within(60, read(clusters.first.nodes.get(1))));
+    assertEquals("b", within(60, read(clusters.second.nodes.get(1))));
     Console doctor =
         Console.run("doctor", "--timeout", "20s", "--peer", "127.0.0.1:" + clusters.agentPort());
     assertEquals(1, doctor.exit());
@@ -64,9 +64,10 @@ class DataConflictReportTest {
 
     GossipClient client = GossipClient.create(clusters.agent);
     assertEquals(
-        409, assertThrows(ReplyException.class, () -> await(client.recover())).failureCode());
+        409, assertThrows(ReplyException.class, () -> within(60, client.recover())).failureCode());
     assertEquals(
-        400, assertThrows(ReplyException.class, () -> await(client.recover("7"))).failureCode());
+        400,
+        assertThrows(ReplyException.class, () -> within(60, client.recover("7"))).failureCode());
 
     String kept = clusters.second.dataId;
     Console recover = Console.run("recover", "--keep", kept, "--web", agent.verticle.url());
@@ -109,8 +110,8 @@ class DataConflictReportTest {
   @Test
   void aLeftoverNodeDoesNotReportAQuorumLossForTheCluster() throws Exception {
     clusters.start(folder);
-    await(clusters.second.nodes.remove(0).close());
-    await(clusters.second.nodes.remove(0).close());
+    within(60, clusters.second.nodes.remove(0).close());
+    within(60, clusters.second.nodes.remove(0).close());
     Vertx leftover = clusters.second.nodes.get(0);
     awaitStats(leftover, stats -> stats.containsKey(QuorumLoss.FIELD));
     clusters.meet();
@@ -122,7 +123,7 @@ class DataConflictReportTest {
     JsonObject own = awaitStats(leftover, stats -> stats.containsKey(SharedDataConflict.FIELD));
     assertTrue(own.containsKey(QuorumLoss.FIELD), own::encode);
 
-    await(GossipClient.create(clusters.agent).recover(clusters.first.dataId));
+    within(60, GossipClient.create(clusters.agent).recover(clusters.first.dataId));
     Waiting.until(leftover, 60, () -> read(leftover).otherwiseEmpty(), "a"::equals);
   }
 

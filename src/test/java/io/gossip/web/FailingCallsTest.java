@@ -1,6 +1,6 @@
 package io.gossip.web;
 
-import static io.gossip.web.QuorumCluster.await;
+import static io.gossip.Futures.within;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -60,12 +60,13 @@ class FailingCallsTest {
 
   @AfterEach
   void close() throws Exception {
-    await(Future.join(started.stream().map(Vertx::close).toList()));
+    within(60, Future.join(started.stream().map(Vertx::close).toList()));
   }
 
   private Vertx start(GossipClusterManager manager) throws Exception {
     Vertx node =
-        await(
+        within(
+            60,
             Vertx.builder()
                 .with(
                     new VertxOptions()
@@ -83,7 +84,7 @@ class FailingCallsTest {
         start(
             new GossipClusterManager(managers.options().setStorage(store))
                 .agreement(new Backend()));
-    await(agent.deployVerticle(new GossipVerticle(managers.options().getGossip())));
+    within(60, agent.deployVerticle(new GossipVerticle(managers.options().getGossip())));
     // The node's history comes from its store, and the agent's from memory.
     List<Site> sites = List.of(Site.on(node, "gossip"), Site.on(agent, "gossip"));
     node.setPeriodic(100, timer -> node.sharedData().getLock("l"));
@@ -117,11 +118,11 @@ class FailingCallsTest {
                     .setDataDirectory(folder.resolve("raft").toString())
                     .setMaxValueBytes(1_024)
                     .setMaxDataBytes(1L << 60)));
-    AsyncMap<String, String> map = await(node.sharedData().getAsyncMap("m"));
-    await(map.put("a", "v"));
-    await(map.put("b", "v"));
-    await(map.get("a"));
-    await(map.put("c", "v".repeat(2_000)).otherwiseEmpty());
+    AsyncMap<String, String> map = within(60, node.sharedData().getAsyncMap("m"));
+    within(60, map.put("a", "v"));
+    within(60, map.put("b", "v"));
+    within(60, map.get("a"));
+    within(60, map.put("c", "v".repeat(2_000)).otherwiseEmpty());
 
     String metrics =
         Site.on(node, "gossip")

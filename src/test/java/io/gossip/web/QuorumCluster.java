@@ -1,5 +1,7 @@
 package io.gossip.web;
 
+import static io.gossip.Futures.within;
+
 import io.gossip.bus.QuorumLoss;
 import io.gossip.client.GossipClient;
 import io.gossip.integration.cluster.GossipClusterManager;
@@ -17,7 +19,6 @@ import io.vertx.core.json.JsonObject;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 
 /** Three Raft voters with one map entry, and a plain agent. The agent and node-3 have stores. */
@@ -27,10 +28,6 @@ final class QuorumCluster {
   private final List<GossipClusterManager> voters = new ArrayList<>();
   private final List<Vertx> nodes = new ArrayList<>();
   private int agentPort;
-
-  static <T> T await(Future<T> future) throws Exception {
-    return future.await(60, TimeUnit.SECONDS);
-  }
 
   static JsonObject awaitStats(Vertx member, Predicate<JsonObject> condition) throws Exception {
     return Waiting.until(member, 60, GossipClient.create(member)::stats, condition);
@@ -51,14 +48,14 @@ final class QuorumCluster {
       }
       startNode(options);
     }
-    await(agent.deployVerticle(new StorageVerticle(store(folder, "agent.db"))));
+    within(60, agent.deployVerticle(new StorageVerticle(store(folder, "agent.db"))));
     GossipVerticle peer =
         new GossipVerticle(managers.options().getGossip().setName("agent").setStorage(true));
-    await(agent.deployVerticle(peer));
+    within(60, agent.deployVerticle(peer));
     agentPort = peer.actualPort();
-    await(survivor().sharedData().getAsyncMap("m").compose(map -> map.put("k", "v")));
+    within(60, survivor().sharedData().getAsyncMap("m").compose(map -> map.put("k", "v")));
     // Once the survivor lists this lock, it has applied the earlier write too.
-    await(survivor().sharedData().getLock("barrier"));
+    within(60, survivor().sharedData().getLock("barrier"));
     awaitStats(
         survivor(),
         stats -> gauge(stats, "voting.voters") == 3 && gauge(stats, "voting.locks") == 1);
@@ -69,7 +66,8 @@ final class QuorumCluster {
     GossipClusterManager manager = new GossipClusterManager(options);
     voters.add(manager);
     nodes.add(
-        await(
+        within(
+            60,
             Vertx.builder()
                 .with(
                     new VertxOptions()
@@ -96,13 +94,13 @@ final class QuorumCluster {
 
   /** Crashes node-1 and node-2, and waits until the agent knows of the quorum loss. */
   void crashMajority() throws Exception {
-    await(Future.all(voters.get(0).peer().close(), voters.get(1).peer().close()));
+    within(60, Future.all(voters.get(0).peer().close(), voters.get(1).peer().close()));
     awaitStats(
         agent, stats -> stats.containsKey(QuorumLoss.FIELD) && gauge(stats, "members.failed") == 2);
   }
 
   void crashSurvivor() throws Exception {
-    await(voters.get(2).peer().close());
+    within(60, voters.get(2).peer().close());
   }
 
   /** Starts a node under a new name, closes the survivor, and returns the new node. */
@@ -112,15 +110,15 @@ final class QuorumCluster {
     startNode(options);
     Vertx added = nodes.get(nodes.size() - 1);
     awaitStats(added, stats -> stats.containsKey(QuorumLoss.FIELD));
-    await(survivor().close());
+    within(60, survivor().close());
     return added;
   }
 
   Object read() throws Exception {
-    return await(survivor().sharedData().getAsyncMap("m").compose(map -> map.get("k")));
+    return within(60, survivor().sharedData().getAsyncMap("m").compose(map -> map.get("k")));
   }
 
   void close() throws Exception {
-    await(Future.join(nodes.stream().map(Vertx::close).toList()).eventually(agent::close));
+    within(60, Future.join(nodes.stream().map(Vertx::close).toList()).eventually(agent::close));
   }
 }

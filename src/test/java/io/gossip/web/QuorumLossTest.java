@@ -1,6 +1,6 @@
 package io.gossip.web;
 
-import static io.gossip.web.QuorumCluster.await;
+import static io.gossip.Futures.within;
 import static io.gossip.web.QuorumCluster.awaitStats;
 import static io.gossip.web.QuorumCluster.gauge;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -77,8 +77,8 @@ class QuorumLossTest {
     assertEquals(1, doctor.exit());
     assertContains("gossip recover", doctor.out());
     GossipClient survivor = GossipClient.create(cluster.survivor());
-    assertEquals("", await(survivor.stats()).getJsonObject("voting").getString("leader"));
-    assertContains("there is no leader", await(survivor.why("node-3")).sentences().toString());
+    assertEquals("", within(60, survivor.stats()).getJsonObject("voting").getString("leader"));
+    assertContains("there is no leader", within(60, survivor.why("node-3")).sentences().toString());
 
     Console recover = Console.run("recover", "--web", sites.get(cluster.agent).verticle.url());
     assertEquals(0, recover.exit(), recover.err());
@@ -102,8 +102,8 @@ class QuorumLossTest {
     cluster.start(folder, 1);
     cluster.crashMajority();
     GossipClient client = GossipClient.create(cluster.survivor());
-    await(client.forceLeave("node-1", false));
-    await(client.forceLeave("node-2", false));
+    within(60, client.forceLeave("node-1", false));
+    within(60, client.forceLeave("node-2", false));
     assertReportsOneRecovery(cluster.agent, Site.on(cluster.agent, "gossip"));
   }
 
@@ -112,19 +112,19 @@ class QuorumLossTest {
     cluster.start(folder, 1);
     cluster.crashMajority();
     GossipClient client = GossipClient.create(cluster.survivor());
-    assertEquals("node-3", await(client.recover()).member());
+    assertEquals("node-3", within(60, client.recover()).member());
     assertEquals("v", cluster.read());
     assertEquals(
-        409, assertThrows(ReplyException.class, () -> await(client.recover())).failureCode());
+        409, assertThrows(ReplyException.class, () -> within(60, client.recover())).failureCode());
   }
 
   @Test
   void namingTheDataLetsALoneSurvivorRecoverDespiteExpectNodes() throws Exception {
     cluster.start(folder, 3);
     cluster.crashMajority();
-    JsonObject stats = await(GossipClient.create(cluster.survivor()).stats());
+    JsonObject stats = within(60, GossipClient.create(cluster.survivor()).stats());
     String id = stats.getJsonObject("voting").getLong("dataId").toString();
-    assertEquals(id, await(GossipClient.create(cluster.agent).recover(id)).kept());
+    assertEquals(id, within(60, GossipClient.create(cluster.agent).recover(id)).kept());
     assertEquals("v", cluster.read());
     JsonObject after = awaitStats(cluster.agent, now -> gauge(now, "voting.quorum") == 1);
     assertEquals(1, after.getJsonObject("counters").getInteger("recoveries"));
@@ -136,7 +136,7 @@ class QuorumLossTest {
     cluster.crashMajority();
     ReplyException failure =
         assertThrows(
-            ReplyException.class, () -> await(GossipClient.create(cluster.agent).recover()));
+            ReplyException.class, () -> within(60, GossipClient.create(cluster.agent).recover()));
     assertEquals(504, failure.failureCode());
     assertContains("expectNodes", failure.getMessage());
 
@@ -160,7 +160,7 @@ class QuorumLossTest {
     assertEquals(200, ready.status());
     assertContains("gossip recover", ready.body());
     assertContains(
-        "gossip recover", await(Future.future(new ViewAgrees(member))).getData().encode());
+        "gossip recover", within(60, Future.future(new ViewAgrees(member))).getData().encode());
     assertContains("\ngossip_voting_quorum 0", site.get("/metrics").body());
     assertContains(
         "CRITICAL: Quorum lost", Console.run("top", "--once", "--web", site.verticle.url()).out());

@@ -1,6 +1,6 @@
 package io.gossip.web;
 
-import static io.gossip.web.QuorumCluster.await;
+import static io.gossip.Futures.within;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.gossip.Slow;
@@ -26,7 +26,7 @@ class SurvivorShutdownTest {
     cluster.start(folder, 1);
     cluster.crashMajority();
     Vertx added = cluster.replaceSurvivor();
-    await(GossipClient.create(added).recover());
-    assertEquals("v", await(added.sharedData().getAsyncMap("m").compose(map -> map.get("k"))));
+    within(60, GossipClient.create(added).recover());
+    assertEquals("v", within(60, added.sharedData().getAsyncMap("m").compose(map -> map.get("k"))));
   }
 }

@@ -1,6 +1,6 @@
 package io.gossip.web;
 
-import static io.gossip.web.QuorumCluster.await;
+import static io.gossip.Futures.within;
 import static io.gossip.web.QuorumCluster.awaitStats;
 import static io.gossip.web.QuorumCluster.gauge;
 
@@ -54,12 +54,13 @@ final class TwoClusters {
         VertxOptions loopback =
             new VertxOptions().setEventBusOptions(new EventBusOptions().setHost("127.0.0.1"));
         nodes.add(
-            await(Vertx.builder().with(loopback).withClusterManager(manager).buildClustered()));
+            within(
+                60, Vertx.builder().with(loopback).withClusterManager(manager).buildClustered()));
       }
       Vertx node = nodes.get(0);
-      await(node.sharedData().getAsyncMap("m").compose(map -> map.put("k", name)));
+      within(60, node.sharedData().getAsyncMap("m").compose(map -> map.put("k", name)));
       // Once a node lists this lock, it has applied the earlier write too.
-      await(node.sharedData().getLock("barrier"));
+      within(60, node.sharedData().getLock("barrier"));
       for (Vertx each : nodes) {
         awaitStats(
             each,
@@ -69,7 +70,7 @@ final class TwoClusters {
         Waiting.until(node, 60, manager::ready, ready -> ready);
       }
       dataId =
-          await(GossipClient.create(node).stats())
+          within(60, GossipClient.create(node).stats())
               .getJsonObject("voting")
               .getLong("dataId")
               .toString();
@@ -81,7 +82,7 @@ final class TwoClusters {
     first.start(folder);
     second.start(folder);
     agentPeer = new GossipVerticle(first.managers.options().getGossip().setName("agent"));
-    await(agent.deployVerticle(agentPeer));
+    within(60, agent.deployVerticle(agentPeer));
     awaitStats(agent, stats -> gauge(stats, "voting.quorum") == 1);
   }
 
@@ -89,13 +90,13 @@ final class TwoClusters {
   void meet() throws Exception {
     Vertx last = second.nodes.get(second.nodes.size() - 1);
     String address =
-        await(GossipClient.create(last).members()).members().stream()
+        within(60, GossipClient.create(last).members()).members().stream()
             .filter(member -> member.self())
             .findFirst()
             .orElseThrow()
             .address()
             .toString();
-    await(agentPeer.node().join(HostAndPort.parse(address, 0)));
+    within(60, agentPeer.node().join(HostAndPort.parse(address, 0)));
   }
 
   int agentPort() {
@@ -115,6 +116,6 @@ final class TwoClusters {
   }
 
   void close() throws Exception {
-    await(Future.join(members().stream().map(Vertx::close).toList()));
+    within(60, Future.join(members().stream().map(Vertx::close).toList()));
   }
 }
