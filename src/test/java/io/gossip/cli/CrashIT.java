@@ -65,7 +65,7 @@ class CrashIT {
   private final AtomicLong changes = new AtomicLong();
 
   /** How long an agent takes until it serves, as of late: the load of the machine changes. */
-  private int start;
+  private long startNanos;
 
   @Test
   void nothingThatItToldOfIsLostAndNoIncarnationComesTwice() throws Exception {
@@ -73,12 +73,16 @@ class CrashIT {
     try {
       GossipVerticle beside = besideIt();
       Random random = new Random(seed);
-      start = firstStartMillis(beside.actualPort());
+      killAfterStart(beside.actualPort(), 0);
       int heardOf = 0;
       long began = System.nanoTime();
       for (int kill = 0; kill < KILLS; kill++) {
         Set<Long> before = Set.copyOf(incarnations);
-        run(beside.actualPort(), start / 2 + random.nextInt(2 * start));
+        if (kill % 4 == 0) {
+          killAfterLaunch(beside.actualPort(), 0.5 + random.nextDouble(0.75));
+        } else {
+          killAfterStart(beside.actualPort(), random.nextDouble());
+        }
         checkDatabase("seed " + seed + ", kill " + kill);
         Set<Long> fresh = new HashSet<>(incarnations);
         fresh.removeAll(before);
@@ -119,23 +123,6 @@ class CrashIT {
     }
   }
 
-  /**
-   * How long an agent takes until it tells of the peer beside it: moments that are random in
-   * relation to this lie before, in and after its start, on a slow machine too.
-   */
-  private int firstStartMillis(int seedPort) throws Exception {
-    long began = System.nanoTime();
-    long latest = began + START.toNanos();
-    try (Agent agent = launch(seedPort)) {
-      String dashboard = agent.dashboardUntil(latest);
-      while (told.isEmpty()) {
-        assertTrue(dashboard != null && System.nanoTime() < latest, "no start within " + START);
-        told.addAll(ask(dashboard));
-      }
-      return (int) TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - began);
-    }
-  }
-
   private Agent launch(int seedPort) throws IOException {
     return Agent.launch(
         folder,
@@ -151,21 +138,38 @@ class CrashIT {
         "127.0.0.1:" + seedPort);
   }
 
-  /** Runs the agent for a while, asks it all the time what it remembers, and kills it. */
-  private void run(int seedPort, int millis) throws Exception {
-    long began = System.nanoTime();
-    long end = began + TimeUnit.MILLISECONDS.toNanos(millis);
+  /** Kills the agent after this fraction of its last start time, whether it has started or not. */
+  private void killAfterLaunch(int seedPort, double fraction) throws Exception {
+    long end = System.nanoTime() + (long) (fraction * startNanos);
     try (Agent agent = launch(seedPort)) {
-      String dashboard = agent.dashboardUntil(end);
-      long took = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - began);
-      if (dashboard != null || took > start) {
-        start = (int) Math.min(START.toMillis(), (3L * start + took) / 4);
+      askUntil(agent.dashboardUntil(end), end);
+    }
+  }
+
+  /**
+   * Waits until the other peer has heard of the agent and the agent has reported a new event,
+   * because start times vary too much to predict that. Kills it this fraction of its start time
+   * later.
+   */
+  private void killAfterStart(int seedPort, double fraction) throws Exception {
+    int known = incarnations.size();
+    int reported = told.size();
+    long began = System.nanoTime();
+    long latest = began + START.toNanos();
+    try (Agent agent = launch(seedPort)) {
+      String dashboard = agent.dashboardUntil(latest);
+      startNanos = System.nanoTime() - began;
+      while (incarnations.size() == known || told.size() == reported) {
+        assertTrue(dashboard != null && System.nanoTime() < latest, "no start within " + START);
+        told.addAll(ask(dashboard));
       }
-      while (System.nanoTime() < end) {
-        if (dashboard != null) {
-          told.addAll(ask(dashboard));
-        }
-      }
+      askUntil(dashboard, System.nanoTime() + (long) (fraction * startNanos));
+    }
+  }
+
+  private void askUntil(String dashboard, long end) throws Exception {
+    while (dashboard != null && System.nanoTime() < end) {
+      told.addAll(ask(dashboard));
     }
   }
 
