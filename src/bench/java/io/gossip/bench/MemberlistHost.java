@@ -1,6 +1,5 @@
 package io.gossip.bench;
 
-
 import io.gossip.member.Bytes;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
