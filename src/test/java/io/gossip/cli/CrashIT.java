@@ -118,7 +118,9 @@ class CrashIT {
 
   private void heard(MemberEvent event) {
     Member member = event.member();
-    if (member.name().equals("victim") && event.type().text().matches("member-(join|alive)")) {
+    // An agent that returns before its crash was noticed causes only an update of its address.
+    if (member.name().equals("victim")
+        && event.type().text().matches("member-(join|alive|update)")) {
       incarnations.add(member.incarnation());
     }
   }
@@ -160,7 +162,10 @@ class CrashIT {
       String dashboard = agent.dashboardUntil(latest);
       startNanos = System.nanoTime() - began;
       while (incarnations.size() == known || told.size() == reported) {
-        assertTrue(dashboard != null && System.nanoTime() < latest, "no start within " + START);
+        assertTrue(
+            dashboard != null && System.nanoTime() < latest,
+            "no start within %s: dashboard %s, %d new incarnations, %d new events"
+                .formatted(START, dashboard, incarnations.size() - known, told.size() - reported));
         told.addAll(ask(dashboard));
       }
       askUntil(dashboard, System.nanoTime() + (long) (fraction * startNanos));
