@@ -12,7 +12,8 @@ public final class SpeedLimits {
 
   private static final Pattern LOAD =
       Pattern.compile(
-          "^\\[vertx-blocked-thread-checker]| is short of CPU time|The disk is slow on "
+          "^\\[vertx-blocked-thread-checker]| WARN BlockedThreadChecker - "
+              + "| is short of CPU time|The disk is slow on "
               + "|An event loop of \\S+ is blocked|The event loop \\S+ is blocked here");
   private static final Pattern STACK_TRACE =
       Pattern.compile(
