@@ -103,8 +103,9 @@ final class PekkoCounters implements Counters {
   @Override
   public CompletionStage<Response> add(int key, int increment, int bytes, long timeoutMillis) {
     byte[] request = ByteBuffer.allocate(bytes).putInt(key).putInt(increment).array();
+    // Scala runs thenApply on the default executor, which starts a thread per call on two cores.
     return Patterns.ask(region, request, Duration.ofMillis(timeoutMillis))
-        .thenApply(response -> Response.decode((Long) response));
+        .thenApplyAsync(response -> Response.decode((Long) response), Runnable::run);
   }
 
   /** Shards are placed when they are first used, so all regions must have registered before. */
