@@ -18,7 +18,7 @@ soak() { # soak [OPTION...]: starts on nodes of the latest release, so it includ
     git archive "$release" | tar -x -C "$tree" &&
       ./mvnw -q -B -f "$tree/pom.xml" -Dmaven.test.skip -Dasciidoctor.skip package || return
   fi
-  src/build/soak.sh --minutes 30 --entries 100000 --upgrade-from "$PWD/$tree/target/gossip.jar" "$@"
+  src/build/soak.sh --minutes 30 --entries 100000 --peer-store --upgrade-from "$PWD/$tree/target/gossip.jar" "$@"
 }
 
 check() {

@@ -82,15 +82,16 @@ final class Cluster extends ProcessCluster<NodeProcess> implements AutoCloseable
       return new Template(classPath, heapMiB, graceSeconds, options, true);
     }
 
-    /** A volume with a peer store and a data directory, as in the production checklist. */
+    /** Keeps the peer store on a volume that survives restarts, as in the production checklist. */
     Template withPeerStore() {
-      return withDataDirectory().with(JsonObject.of("storage", new JsonObject()));
+      return with(JsonObject.of("storage", new JsonObject()));
     }
   }
 
   private final Path logs;
   private final Network network;
   private final Volumes volumes;
+  private final Set<NodeProcess> durable = new HashSet<>();
   private final Thread cleanup = new Thread(this::destroy);
 
   Cluster(Path logs, boolean partitions) throws IOException, InterruptedException {
@@ -110,6 +111,10 @@ final class Cluster extends ProcessCluster<NodeProcess> implements AutoCloseable
   /** The nodes that have not been stopped or killed. */
   List<NodeProcess> nodes() {
     return running();
+  }
+
+  boolean isDurable(NodeProcess node) {
+    return durable.contains(node);
   }
 
   Volumes volumes() {
@@ -165,8 +170,12 @@ final class Cluster extends ProcessCluster<NodeProcess> implements AutoCloseable
         JsonObject.of("gossip", gossip, "expectNodes", 2, "joinMillis", TIMEOUT_SECONDS * 1_000)
             .mergeIn(template.options().copy(), true);
     if (peerStore) {
-      options.put("dataDirectory", volumes.attach(name).resolve("raft").toString());
+      Path volume = volumes.attach(name);
       options.getJsonObject("storage").put("file", volumes.peerStore(name).toString());
+      if (template.durable()) {
+        options.put("dataDirectory", volume.resolve("raft").toString());
+      }
+
     } else if (template.durable()) {
       options.put("dataDirectory", volumes.attach(name).toString());
     }
@@ -178,6 +187,9 @@ final class Cluster extends ProcessCluster<NodeProcess> implements AutoCloseable
             SoakNode.class.getName(),
             options.encode());
     NodeProcess node = add(new NodeProcess(name, address, logs.resolve(process + ".log")));
+    if (template.durable()) {
+      durable.add(node);
+    }
     node.start(network.on(address, java), line -> System.out.println(name + ": " + line));
     return node;
   }

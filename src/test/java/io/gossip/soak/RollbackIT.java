@@ -39,7 +39,7 @@ class RollbackIT {
 
   @Test
   void aDurableClusterIsRolledBackAndUpgradedAgainUnderLoad() throws Exception {
-    Cluster.Template current = Cluster.Template.current(96).withPeerStore();
+    Cluster.Template current = Cluster.Template.current(96).withDataDirectory().withPeerStore();
     // A short history makes it delete events, which fires a trigger that it does not know.
     Cluster.Template previous =
         current

@@ -261,7 +261,7 @@ final class Soak {
   /** Removes the nodes permanently. */
   private void stop(List<NodeProcess> nodes) throws IOException, InterruptedException {
     for (NodeProcess node : nodes) {
-      if (cluster.volumes().has(node.name())) {
+      if (cluster.isDurable(node)) {
         assertDoesNotThrow(node::decommission);
       }
     }

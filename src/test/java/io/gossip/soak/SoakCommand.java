@@ -60,6 +60,12 @@ public final class SoakCommand implements Callable<Integer> {
   boolean durable;
 
   @Option(
+      names = "--peer-store",
+      description =
+          "Give each node of the soak test a peer store. A restarted node keeps its name.")
+  boolean peerStore;
+
+  @Option(
       names = "--convert",
       description = "With --durable, start in memory and add the directories under load.")
   boolean convert;
@@ -130,6 +136,7 @@ public final class SoakCommand implements Callable<Integer> {
     require(
         !convert || (durable && checks.contains(Check.SOAK)),
         "--convert needs --durable and the soak check");
+    require(!peerStore || checks.contains(Check.SOAK), "--peer-store needs the soak check");
     int exitCode = 0;
     for (Check check : checks) {
       try {
@@ -151,6 +158,10 @@ public final class SoakCommand implements Callable<Integer> {
 
   private void run(Check check, Path logs) throws Exception {
     Cluster.Template current = Cluster.Template.current(heap);
+    if (peerStore && check == Check.SOAK) {
+      current = current.withPeerStore();
+    }
+
     Cluster.Template tested = jar == null ? current : current.withJar(jar);
     Cluster.Template template =
         durable || check == Check.RESTART ? tested.withDataDirectory() : tested;

@@ -37,12 +37,8 @@ final class Volumes {
     return attached.get(node).resolve("gossip.db");
   }
 
-  boolean has(String node) {
-    return attached.containsKey(node);
-  }
-
   void detach(String node) {
-    if (has(node)) {
+    if (attached.containsKey(node)) {
       detached.add(attached.remove(node));
     }
   }
