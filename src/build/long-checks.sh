@@ -6,7 +6,7 @@
 #   CHECK: a name from --list, or its start for all of its parts: seeds-2, seeds, mutation-node
 set -euo pipefail
 cd "$(dirname "$0")/../.."
-release=57812bf8
+release=ebda04ad
 out=target/long-checks
 mapfile -t mutations < <(awk '!/^#/ { for (k = 1; k <= $3; k++) print "mutation-" $1 "-" k }' src/build/mutation.txt)
 all=(tests seeds-{1..4} soak durable-soak fuzz "${mutations[@]}")

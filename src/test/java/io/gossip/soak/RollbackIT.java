@@ -16,8 +16,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * The previous release must continue from the data directories and peer stores that this build has
@@ -26,9 +27,6 @@ import org.junit.jupiter.api.Timeout;
 @Timeout(600)
 @NoRetry
 class RollbackIT {
-  /** Release 0.4.0. */
-  private static final String PREVIOUS = "57812bf8";
-
   private static final int ENTRIES = 500;
 
   private static final String SCHEMA = "select version from flyway_schema_history order by 1";
@@ -37,15 +35,17 @@ class RollbackIT {
   /** A member that was forgotten and found again would have a later time. */
   private static final String PEERS = "select name || ' ' || first_seen from peers order by 1";
 
-  @Test
-  void aDurableClusterIsRolledBackAndUpgradedAgainUnderLoad() throws Exception {
+  /** Releases 0.5.0 and 0.4.0, to which the manual allows a rollback. */
+  @ParameterizedTest(name = "to {0}")
+  @ValueSource(strings = {"ebda04ad", "57812bf8"})
+  void aDurableClusterIsRolledBackAndUpgradedAgainUnderLoad(String release) throws Exception {
     Cluster.Template current = Cluster.Template.current(96).withDataDirectory().withPeerStore();
-    // A short history makes it delete events, which fires a trigger that it does not know.
+    // A short history makes it delete events, which fires a trigger that 0.4.0 does not know.
     Cluster.Template previous =
         current
-            .withClassPath(Release.classPath(PREVIOUS))
+            .withClassPath(Release.classPath(release))
             .with(JsonObject.of("storage", JsonObject.of("historyMaxEvents", 1)));
-    try (Cluster cluster = new Cluster(Path.of("target", "soak", "rollback"), false);
+    try (Cluster cluster = new Cluster(Path.of("target", "soak", "rollback-" + release), false);
         Workload workload = new Workload(cluster, ENTRIES, new SplittableRandom(1))) {
       long startedAt = System.currentTimeMillis();
       cluster.start(current, Cluster.SIZE);
@@ -57,7 +57,7 @@ class RollbackIT {
       Map<String, List<String>> peers = query(cluster, PEERS);
       Map<String, List<String>> schema = query(cluster, SCHEMA);
       assertThat(peers.values()).allSatisfy(rows -> assertThat(rows).hasSize(Cluster.SIZE - 1));
-      assertThat(schema.values()).allSatisfy(rows -> assertThat(rows).contains("9"));
+      assertThat(schema.values()).allSatisfy(rows -> assertThat(rows).contains("10"));
       assertThat(query(cluster, BASELINE).values()).allMatch(List::isEmpty);
 
       // With one node rolled back, the other two serve only if both releases work together.
