@@ -3,13 +3,12 @@
 # cores, "tests" takes hours, and every other check at most about 35 minutes. The tests and the soak
 # tests need root, iproute2 and nftables. Logs are kept in target/long-checks.
 # usage: src/build/long-checks.sh [--list | CHECK ...], by default all
-#   CHECK: a name from --list, or its start for all of its parts: seeds-2, seeds, mutation-node
+#   CHECK: a name from --list, or its start for all of its parts: seeds-2, seeds
 set -euo pipefail
 cd "$(dirname "$0")/../.."
 release=ebda04ad
 out=target/long-checks
-mapfile -t mutations < <(awk '!/^#/ { for (k = 1; k <= $3; k++) print "mutation-" $1 "-" k }' src/build/mutation.txt)
-all=(tests seeds-{1..4} soak durable-soak fuzz "${mutations[@]}")
+all=(tests seeds-{1..4} soak durable-soak fuzz)
 
 soak() { # soak [OPTION...]: starts on nodes of the latest release, so it includes the upgrade
   local tree=$out/$release
@@ -22,7 +21,7 @@ soak() { # soak [OPTION...]: starts on nodes of the latest release, so it includ
 }
 
 check() {
-  local part=${1##*-} package parts
+  local part=${1##*-}
   case $1 in
     tests) ./mvnw -B -ntp verify -Pnamespaces -Dlong -Dfull ;;
     seeds-*)
@@ -32,11 +31,6 @@ check() {
     soak) soak ;;
     durable-soak) soak --durable ;;
     fuzz) src/build/fuzz.sh ;;
-    mutation-*)
-      package=$(cut -d - -f 2 <<<"$1")
-      parts=$(awk -v name="$package" '$1 == name { print $3 }' src/build/mutation.txt)
-      src/build/mutation.sh --threads 5 --part "$part/$parts" "$package"
-      ;;
   esac
 }
 

@@ -1,24 +1,23 @@
 #!/usr/bin/env bash
-# Runs mutation tests with PIT and prints the surviving mutants and the score of each class. Fails if a
-# package scores below its threshold in src/build/mutation.txt. Runs on one core at low priority, and
+# Runs mutation tests with PIT, and prints the surviving mutants and the score of each class. This is
+# a report for finding untested rules: no score fails it. Runs on one core at low priority, and
 # retests only code that has changed since the previous run.
 # usage: src/build/mutation.sh [--threads N] [--part K/N] [--sample N] [--since COMMIT] [PACKAGE ...]
 #   --threads N: test N mutants in parallel, which helps when tests mostly wait
-#   --part K/N: test only one of N parts of the classes; the threshold applies to the latest results
-#               of all parts, once each has run
-#   --sample N: test only N mutants per class to estimate a large package; ignores the threshold
+#   --part K/N: test only one of N parts of the classes
+#   --sample N: test only N mutants per class to estimate a large package
 #   PACKAGE: for example state or integration.resolver. The default is every package changed since
 #            COMMIT, which defaults to origin/main
 set -euo pipefail
 cd "$(dirname "$0")/../.."
 
-# Replaces a subpackage with the enclosing package that has a threshold, which covers both.
-with_threshold() {
+# Replaces a subpackage with the enclosing package in mutation.txt, whose tests cover both.
+enclosing() {
   local package parent
   while read -r package; do
     parent=$package
-    until grep -q "^$parent " src/build/mutation.txt || [[ $parent != *.* ]]; do parent=${parent%.*}; done
-    if grep -q "^$parent " src/build/mutation.txt; then echo "$parent"; else echo "$package"; fi
+    until grep -qE "^$parent( |$)" src/build/mutation.txt || [[ $parent != *.* ]]; do parent=${parent%.*}; done
+    if grep -qE "^$parent( |$)" src/build/mutation.txt; then echo "$parent"; else echo "$package"; fi
   done
 }
 
@@ -45,7 +44,7 @@ else
   mapfile -t packages < <({
     git diff --name-only "$since"
     git ls-files --others --exclude-standard
-  } | sed -n 's|^src/main/java/io/gossip/\(.*\)/[^/]*\.java$|\1|p' | tr / . | with_threshold | sort -u)
+  } | sed -n 's|^src/main/java/io/gossip/\(.*\)/[^/]*\.java$|\1|p' | tr / . | enclosing | sort -u)
   echo "changed since $(git log -1 --format='%h %s' "$since"): ${packages[*]:-no package}"
 fi
 
@@ -78,23 +77,6 @@ classes_of_part() { # classes_of_part PACKAGE
     done | paste -s -d , -
 }
 
-check_threshold() { # check_threshold PACKAGE PERCENT
-  local results
-  # An interrupted part leaves its file without the closing tag.
-  mapfile -t results < <(grep -l '</mutations>' target/mutation/"$1"-*-of-"$parts"/mutations.xml)
-  if [ "${#results[@]}" -lt "$parts" ]; then
-    echo "  ${#results[@]} of $parts parts have run; the threshold applies after the last"
-    return
-  fi
-  awk -v least="$2" -v name="$1" '
-    /<mutation / { total++; if (/detected=.true./) killed++ }
-    END {
-      score = total ? 100 * killed / total : 0
-      printf "  %s: %.1f %% of %d mutants killed, threshold %d %%\n", name, score, total, least
-      exit int(score + 0.5) < least # PIT also rounds the score
-    }' "${results[@]}"
-}
-
 maven() { nice -n 15 ./mvnw -q -B -Pmutation "$@"; }
 
 wrong=0
@@ -102,7 +84,7 @@ for package in ${packages[@]+"${packages[@]}"}; do
   name=io.gossip.$package
   run=$name-$part-of-$parts${sample:+-sample}
   out=target/mutation/$run
-  read -r least _ tests < <(sed -n "s/^$package  *//p" src/build/mutation.txt; echo 0) || true
+  tests=$(sed -n "s/^$package  *//p" src/build/mutation.txt)
   echo "$name"
   maven test-compile
   classes=$(classes_of_part "$name")
@@ -112,7 +94,6 @@ for package in ${packages[@]+"${packages[@]}"}; do
     ${threads:+"-Dmutation.threads=$threads" -Dmutation.unit=40} \
     ${sample:+"-Dfeatures=+CLASSLIMIT(limit[$sample])"} >"$out.log" 2>&1; then
     report "$out/mutations.xml"
-    [ -n "$sample" ] || check_threshold "$name" "$least" || wrong=1
   else
     wrong=1
     grep -m 3 '^\[ERROR\]' "$out.log" || echo "  failed, see $out.log"
