@@ -1,6 +1,6 @@
 /**
  * Keeps what a peer must know after a restart: its name and incarnations, the peers it knew, and
- * the history of their events. Speaks with the peer by the bus only and never calls it.
+ * the history of their events. All data travels over the event bus.
  */
 @ModuleGen(name = "gossip-storage", groupPackage = "io.gossip")
 package io.gossip.storage;

@@ -1,7 +1,8 @@
 /**
- * The table of operations from which the event bus API, the HTTP routes, the audit log, the cluster
- * manager's relay and the command line are derived. Internal; not exported.
+ * What the layers of a member share. Internal; not exported.
  *
- * <p>It also holds the interface for calls between members, and the formats of keyed services.
+ * <p>The layers meet in {@link LocalMember}, report their problems to its {@link Monitoring}, and
+ * stop in the order of {@link Shutdown}. The event bus API, the HTTP routes, the audit log, the
+ * cluster manager's relay and the command line are derived from {@link Operation}.
  */
 package io.gossip.bus.internal;
