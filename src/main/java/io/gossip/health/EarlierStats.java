@@ -41,7 +41,8 @@ final class EarlierStats {
   private static Problem uncoded(JsonObject stats, String line) {
     if (line.equals(PeerFindings.object(stats, "agreement").getString("why"))) {
       String title = "This peer's view may be wrong";
-      return new Problem("problem", "", true, title, line, PeerProblems.UNRELIABLE, List.of(), 0);
+      return new Problem(
+          PeerProblems.OTHER, "", true, title, line, PeerProblems.UNRELIABLE, List.of(), 0);
     }
     // Releases up to 0.4.0 give the store's problems no code.
     String code = line.startsWith("store: ") ? PeerProblems.STORAGE : PeerProblems.OTHER;

@@ -177,8 +177,8 @@ final class FallbackStore implements PeerStore {
 
   private Future<Void> sameName(Optional<Identity> found, Optional<Identity> kept) {
     if (found.map(Identity::name).equals(there.identity().map(Identity::name))) {
-      return Future
-          .succeededFuture(); // The peer may have replaced the name that it loaded from there.
+      // The peer may have replaced the name that it loaded from there.
+      return Future.succeededFuture();
     }
     return found.isPresent() && kept.isPresent() && !found.get().name().equals(kept.get().name())
         ? Future.failedFuture(
