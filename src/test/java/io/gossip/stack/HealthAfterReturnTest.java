@@ -104,6 +104,8 @@ class HealthAfterReturnTest {
     new StartAccidents(accidents).lateNetwork(cluster.add(true), 25_000);
 
     assertThat(watch(others, 40_000))
+        .allSatisfy(each -> assertThat(each.advice()).contains("check the seeds"))
+        .allSatisfy(each -> assertThat(each.text()).doesNotContain("taken over"))
         .map(Finding::title)
         .isNotEmpty()
         .allMatch(title -> title.matches(".* waited for its seeds for 2\\d s and is catching up"));

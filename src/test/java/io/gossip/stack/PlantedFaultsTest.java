@@ -203,7 +203,7 @@ class PlantedFaultsTest {
     plant(
         "node/stats/CatchUpRule",
         "standing.contact();",
-        "begin(new Return(\"was cut off\", absence));");
+        "begin(new Return(OwnAbsence.Kind.CUT_OFF, absence));");
     assertReports(Scenario.EACH_NODE_RETURNS_FROM_A_CUT);
   }
 

@@ -19,12 +19,15 @@ public final class OwnAbsence {
 
   private static final long NEVER = Long.MAX_VALUE;
 
-  /**
-   * An absence that has ended.
-   *
-   * @param what the words between the member's name and the duration
-   */
-  public record Return(String what, Absence absence) {}
+  /** Why a member was absent. */
+  public enum Kind {
+    SEEKING,
+    CUT_OFF,
+    PAUSED
+  }
+
+  /** An absence that has ended. */
+  public record Return(Kind kind, Absence absence) {}
 
   private final Monitoring monitoring;
   private final MinorityWait wait;
@@ -82,7 +85,7 @@ public final class OwnAbsence {
     if (ranAt < now - SHORTEST_MILLIS) {
       listeningSince = now;
       if (accompanied) {
-        returned("was paused", ranAt, now);
+        returned(Kind.PAUSED, ranAt, now);
       }
     }
     ranAt = now;
@@ -95,7 +98,7 @@ public final class OwnAbsence {
       return;
     }
     if (seekingSince != NEVER && accompanied) {
-      returned("waited for its seeds", seekingSince, now);
+      returned(Kind.SEEKING, seekingSince, now);
     }
     seekingSince = NEVER;
     watchCut(now, Math.min(silentMillis, now - listeningSince), accompanied, suspectedSince);
@@ -116,7 +119,7 @@ public final class OwnAbsence {
     // Without an accusation, the others were absent themselves, and this member is not to blame.
     boolean back = contactAt != NEVER && accusedAt >= cutSince;
     if (back) {
-      returned("was cut off", cutSince, now);
+      returned(Kind.CUT_OFF, cutSince, now);
     }
     if (back || (contactAt < now - Absence.CATCH_UP_MILLIS && !minority)) {
       cutSince = NEVER;
@@ -124,9 +127,9 @@ public final class OwnAbsence {
     }
   }
 
-  private void returned(String what, long since, long until) {
+  private void returned(Kind kind, long since, long until) {
     if (until - since >= SHORTEST_MILLIS) {
-      listener.accept(new Return(what, new Absence(since, until)));
+      listener.accept(new Return(kind, new Absence(since, until)));
     }
   }
 }

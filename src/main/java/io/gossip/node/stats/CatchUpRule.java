@@ -194,13 +194,26 @@ final class CatchUpRule {
   private Problem problem(Return back, long toEpoch) {
     Absence absence = back.absence();
     long seconds = Math.round((absence.until() - absence.since()) / 1_000.0);
+    String what =
+        switch (back.kind()) {
+          case SEEKING -> "waited for its seeds";
+          case CUT_OFF -> "was cut off";
+          case PAUSED -> "was paused";
+        };
+    // A member that has just started had no work to lose.
+    boolean starting = back.kind() == OwnAbsence.Kind.SEEKING;
     return new Problem(
         PeerProblems.CATCHING_UP,
         "",
         ownWithheld.stream().anyMatch(Problem::critical),
-        present.self() + " " + back.what() + " for " + seconds + " s and is catching up",
-        "Its calls may have failed, and other members may have taken over its work",
-        "This ends by itself within 10 s. If it happens again, check the network, CPU load and garbage collection of "
+        present.self() + " " + what + " for " + seconds + " s and is catching up",
+        starting
+            ? "Its first calls may have waited or failed"
+            : "Its calls may have failed, and other members may have taken over its work",
+        "This ends by itself within 10 s. If it happens again, check the "
+            + (starting
+                ? "seeds, DNS and network of "
+                : "network, CPU load and garbage collection of ")
             + present.self()
             + ".",
         List.of(present.self()),
