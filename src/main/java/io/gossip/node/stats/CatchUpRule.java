@@ -212,7 +212,7 @@ final class CatchUpRule {
             : "Its calls may have failed, and other members may have taken over its work",
         "This ends by itself within 10 s. If it happens again, check the "
             + (starting
-                ? "seeds, DNS and network of "
+                ? "seeds, network and CPU load of "
                 : "network, CPU load and garbage collection of ")
             + present.self()
             + ".",
