@@ -12,6 +12,7 @@ import io.gossip.bus.LocalBus;
 import io.gossip.bus.Requests;
 import io.gossip.bus.Schemas;
 import io.gossip.bus.StorageOpened;
+import io.gossip.harness.Poll;
 import io.gossip.member.Dialect;
 import io.gossip.member.Member;
 import io.gossip.member.MemberAddress;
@@ -19,6 +20,7 @@ import io.gossip.member.MemberDetails;
 import io.vertx.core.Future;
 import io.vertx.core.eventbus.ReplyException;
 import io.vertx.core.json.JsonObject;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -136,8 +138,9 @@ class StoreTest {
     assertEquals(0, ready("lost"));
     String seed = "127.0.0.1:" + first.actualPort();
     peers.start(LoopbackPeers.quick("second").setSeeds(List.of(seed)));
-    peers.awaitView("second", 10, Map.of("first", ALIVE, "second", ALIVE));
-    assertEquals(1, ready("second"));
+    // Readiness also needs the cluster's state, which arrives after the members.
+    new Poll(Duration.ofSeconds(10), 5).untilEqual("readiness", 1, () -> ready("second"));
+    assertEquals(2, peers.client("second").members().await(5, TimeUnit.SECONDS).members().size());
     peers.client("second").leave().await(10, TimeUnit.SECONDS);
     assertEquals(0, ready("second"), "alive, but out of the group");
   }
