@@ -68,11 +68,9 @@ final class FalseFindingOracle {
               separated(CONTACT_MILLIS) || named.stream().allMatch(each -> !steady(each));
           case "udp-blocked", "tcp-blocked", "firewall", "leader-link" ->
               separated(CONTACT_MILLIS) || restarts(CATCH_UP_MILLIS);
-          case "keyed-requests", "calls" ->
-              separated(CONTACT_MILLIS)
-                  || otherFaults(AFTERMATH_MILLIS)
-                  || restarts(AFTERMATH_MILLIS)
-                  || failedSinceRepair();
+          case "calls" -> callsMayFail();
+          case "keyed-requests" ->
+              callsMayFail() || (!named.isEmpty() && named.stream().allMatch(this::sawNoRecovery));
           default -> true;
         };
     if (!possible) {
@@ -81,6 +79,23 @@ final class FalseFindingOracle {
     if (finding.advice().isEmpty() && finding.severity() != Severity.NOTICE) {
       cluster.journal.broken(Rule.NO_FALSE_FINDING, "no advice for: " + finding.line());
     }
+  }
+
+  private boolean callsMayFail() {
+    return separated(CONTACT_MILLIS)
+        || otherFaults(AFTERMATH_MILLIS)
+        || restarts(AFTERMATH_MILLIS)
+        || failedSinceRepair();
+  }
+
+  /**
+   * To a server that started during a cut, the members behind it seem to join instead of return. If
+   * they take all its keys, nothing shows it that its handlers would succeed again.
+   */
+  private boolean sawNoRecovery(AppProcess server) {
+    return cluster.carts.lastHandlerFailedWithin(server, AFTERMATH_MILLIS)
+        && cluster.faults.between(server.startedAt, server.startedAt).stream()
+            .anyMatch(fault -> fault.kind.separates());
   }
 
   private boolean served(AppProcess process) {

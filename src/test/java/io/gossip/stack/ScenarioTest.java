@@ -135,6 +135,12 @@ class ScenarioTest {
     assertEquals(List.of(), StackRun.of(94_241).play().journal.failures());
   }
 
+  /** The server starts during a cut, and the repair takes its last key just after a failed save. */
+  @Test
+  void aServerWithoutFurtherCallsMayReportItsLastFailures() {
+    assertEquals(List.of(), StackRun.of(860_373).play().journal.failures());
+  }
+
   /** The name then lists only the new node, which cannot know of the stopped one. */
   @Test
   void aLateLookupExcusesASecondGroupIfTheOnlyDataIsStopped() {
