@@ -69,6 +69,21 @@ class ExcusesTest {
         });
   }
 
+  @ParameterizedTest
+  @CsvSource({"45000, 10, true", "45000, 11000, false", "15000, 10, false"})
+  void aNewMemberIsExcusedOnlyJustAfterALongCut(long cutMillis, long gapMillis, boolean excused) {
+    play(
+        Setup.of(Backend.NONE, 3).withCarts(false, true),
+        (accidents, cluster) -> {
+          accidents.cut(cluster.machines.subList(2, 3), cutMillis);
+          cluster.time.run(cutMillis + gapMillis);
+          cluster.start(cluster.add(true));
+          cluster.time.run(1_000);
+          assertEquals(
+              excused, cluster.reach.unprotected(process(cluster, 3), 0, cluster.time.now()));
+        });
+  }
+
   @Test
   void twoCutsExcuseOnlyTheMembersThatWereCutOff() {
     play(

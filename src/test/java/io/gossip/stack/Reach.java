@@ -49,6 +49,9 @@ final class Reach {
   /** Light loss is not recorded as a fault, and excuses nothing. */
   private boolean separated;
 
+  /** The last time at which the faults left no process with protected keys. */
+  private long noneProtectedAt = Long.MIN_VALUE;
+
   Reach(Cluster cluster) {
     this.cluster = cluster;
     cluster.every(CHECK_MILLIS, this::check);
@@ -65,7 +68,16 @@ final class Reach {
   }
 
   private History of(AppProcess process) {
-    return histories.computeIfAbsent(process, History::new);
+    return histories.computeIfAbsent(process, this::newHistory);
+  }
+
+  /** A process that starts before the sides of a partition have met joins only one of them. */
+  private History newHistory(AppProcess process) {
+    History history = new History(process);
+    if (noneProtectedAt >= process.startedAt - Sides.REUNION_MILLIS) {
+      history.unprotected.add(noneProtectedAt);
+    }
+    return history;
   }
 
   /** Also call it when a process starts, which may act before the next check. */
@@ -95,6 +107,11 @@ final class Reach {
       if (disturbed(process, 0) && !isProtected(process, acting)) {
         of(process).unprotected.add(now);
       }
+    }
+    if (separated
+        && !acting.isEmpty()
+        && acting.stream().allMatch(each -> unprotected(each, now, now))) {
+      noneProtectedAt = now;
     }
   }
 

@@ -12,7 +12,7 @@ final class Sides {
   private static final long CHECK_MILLIS = 100;
 
   /** Two processes may need this long to find each other after a repair. */
-  private static final long REUNION_MILLIS = 10_000;
+  static final long REUNION_MILLIS = 10_000;
 
   private record Separation(long start, long end) {}
 
