@@ -28,7 +28,7 @@ final class CartOracle {
   private final Journal journal;
   private final Faults faults;
   private final Groups groups;
-  private final Sides sides;
+  final Sides sides;
 
   /** The instances of each key, in the order of their loads. */
   private final Map<String, List<Cart>> instances = new HashMap<>();

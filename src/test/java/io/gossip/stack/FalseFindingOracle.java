@@ -104,6 +104,7 @@ final class FalseFindingOracle {
 
   private boolean mayCatchUp(AppProcess process) {
     return !steady(process)
+        || isolatedByOthersFaults(process)
         || cluster.faults.recently(
             AFTERMATH_MILLIS,
             fault ->
@@ -111,6 +112,18 @@ final class FalseFindingOracle {
                     ? fault.affected.contains(process.machine)
                         && fault.end > process.now() - CATCH_UP_MILLIS
                     : fault.kind.separates());
+  }
+
+  /** One partner behind a cut and another one paused can leave a healthy member alone. */
+  private boolean isolatedByOthersFaults(AppProcess process) {
+    List<Fault> faults =
+        cluster.faults.recent(CATCH_UP_MILLIS).stream()
+            .filter(each -> each.kind.separates())
+            .toList();
+    return faults.size() > 1
+        && faults.stream().anyMatch(each -> each.kind == Kind.CUT)
+        && cluster.carts.oracle.sides.cutOff(
+            process, process.now() - CATCH_UP_MILLIS, process.now());
   }
 
   private static boolean steady(AppProcess process) {
