@@ -97,6 +97,45 @@ class HealthAfterReturnTest {
         .noneMatch(each -> each.members().contains(healthy.get(0).process.name()));
   }
 
+  @ParameterizedTest
+  @CsvSource({"paused, 700", "paused, 1500", "cut off, 700", "cut off, 1500"})
+  void aMemberThatMissesTheEndOfACatchUpStopsReportingIt(String fault, long gapMillis) {
+    for (int seed = 0; seed < SEEDS; seed++) {
+      Accidents accidents = start(Backend.NONE, 5, seed);
+      Machine first = cluster.machines.get(0);
+      List<Machine> second = cluster.machines.subList(1, 2);
+      accidents.pause(first, 6_000);
+      cluster.time.run(6_000 + gapMillis);
+      if (fault.equals("paused")) {
+        accidents.pause(second.get(0), 14_000);
+      } else {
+        accidents.cut(second, 14_000);
+      }
+      cluster.time.run(11_000);
+
+      assertThat(watch(second, 10_000))
+          .as("seed %d", seed)
+          .filteredOn(each -> each.code().equals("catching-up"))
+          .isNotEmpty()
+          .noneMatch(each -> each.members().contains(first.process.name()));
+    }
+  }
+
+  @Test
+  void aMemberWasCutOffIfOnePartnerWasUnreachableAndTheOtherPaused() {
+    Accidents accidents = start(Backend.MEMORY, 3, 1);
+    new FalseFindingOracle(cluster);
+    cluster.time.run(30_000);
+    accidents.cut(cluster.machines.subList(2, 3), 18_000);
+    cluster.time.run(12_000);
+    accidents.pause(cluster.machines.get(1), 30_000);
+
+    Machine isolated = cluster.machines.get(0);
+    assertThat(watch(List.of(isolated), 15_000))
+        .anyMatch(each -> each.title().startsWith(isolated.process.name() + " was cut off"));
+    assertThat(cluster.journal.failures()).isEmpty();
+  }
+
   @Test
   void aMemberThatWasSeekingSaysSo() {
     Accidents accidents = start(Backend.DISK, 3, 1);

@@ -70,7 +70,12 @@ public final class OwnAbsence {
 
   /** Whether it receives nothing, or most members do not respond. */
   public boolean cutOff() {
-    return cutSince != NEVER && (silent || minority);
+    return awaitsReturn() && (silent || minority);
+  }
+
+  /** Whether it is cut off, or has contact again but does not know yet which side was absent. */
+  public boolean awaitsReturn() {
+    return cutSince != NEVER;
   }
 
   /**

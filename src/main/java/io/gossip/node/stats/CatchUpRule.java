@@ -40,7 +40,6 @@ final class CatchUpRule {
   /** No absence causes these, and several are causes of one. */
   private static final Set<String> NEVER_WITHHELD =
       Set.of(
-          PeerProblems.CATCHING_UP,
           Shortages.CPU,
           Shortages.FILE_DESCRIPTORS,
           ProcessWatch.BLOCKED,
@@ -134,7 +133,9 @@ final class CatchUpRule {
       Reported reported = new Reported(member, problem.id());
       seenInCheck.add(reported);
       long began = firstSeen.computeIfAbsent(reported, first -> monitoring.now());
-      if (NEVER_WITHHELD.contains(problem.code()) || began <= absentSince(member)) {
+      if (problem.code().equals(PeerProblems.CATCHING_UP)
+          ? !mayHaveCaughtUp(member, began)
+          : NEVER_WITHHELD.contains(problem.code()) || began <= absentSince(member)) {
         current.add(problem);
       } else if (member.equals(present.self())) {
         ownWithheld.add(problem);
@@ -143,12 +144,21 @@ final class CatchUpRule {
     return current;
   }
 
+  /** A member that has lost contact misses the end of another's catch-up, and would prolong it. */
+  private boolean mayHaveCaughtUp(String member, long began) {
+    boolean overdue = monitoring.now() - began >= Absence.CATCH_UP_MILLIS;
+    return justReturned() || (overdue && (standing.awaitsReturn() || !responds(member)));
+  }
+
+  private boolean justReturned() {
+    return own != null && monitoring.now() - own.absence().until() < EXCHANGE_MILLIS;
+  }
+
   /** The start of the absence that puts a member's reports in doubt; far ahead if there is none. */
   private long absentSince(String member) {
     long now = monitoring.now();
     // The other members on this side of a cut have not announced their return yet.
-    if (own != null
-        && (member.equals(present.self()) || now - own.absence().until() < EXCHANGE_MILLIS)) {
+    if (own != null && (member.equals(present.self()) || justReturned())) {
       return own.absence().since();
     }
     Absence absence = returned.get(member);
