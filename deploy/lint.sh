@@ -18,6 +18,8 @@ java_only=false
 libraries=$(src/build/classpath.sh pom.xml)
 checkers=$(src/build/classpath.sh src/build/lint/pom.xml)
 mapfile -t jvm < <(sed 's/^/-J/' .mvn/jvm.config)
+jvm+=(-J-Xms512m) # The launcher of javac sets 8 MiB, which overrides a percentage.
+unneeded=$(grep -v '^#' src/build/lint/unneeded-checks.txt | xargs printf -- '-Xep:%s:OFF ')
 
 newer() { # newer FOLDER: its Java files that lint-older.txt does not name
   find "$1" -name '*.java' ! -name module-info.java ! -name package-info.java | sort |
@@ -40,7 +42,7 @@ checked() { # checked NAME OPTIONS FILE...: compiles the files only for the warn
     --release 17 -parameters -proc:none -implicit:none -Xmaxerrs 1000 -Xmaxwarns 1000 \
     -Xlint:all,-processing,-serial,-classfile,-options,-path -Werror \
     -XDcompilePolicy=simple --should-stop=ifError=FLOW -XDaddTypeAnnotationsToSymbol=true \
-    "-Xplugin:ErrorProne $options" -processorpath "$checkers" \
+    "-Xplugin:ErrorProne $unneeded$options" -processorpath "$checkers" \
     -cp "target/classes:target/test-classes:$libraries" "$@"
 }
 
