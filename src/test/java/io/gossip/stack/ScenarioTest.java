@@ -141,6 +141,12 @@ class ScenarioTest {
     assertEquals(List.of(), StackRun.of(860_373).play().journal.failures());
   }
 
+  /** Two clients are cut off just after the disk of the only voter has been repaired. */
+  @Test
+  void aQuorumLossEndsAlthoughItsReportersCannotWithdrawIt() {
+    assertEquals(List.of(), StackRun.of(860_762).play().journal.failures());
+  }
+
   /** The name then lists only the new node, which cannot know of the stopped one. */
   @Test
   void aLateLookupExcusesASecondGroupIfTheOnlyDataIsStopped() {

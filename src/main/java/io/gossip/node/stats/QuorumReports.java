@@ -186,12 +186,16 @@ public final class QuorumReports {
         loss.voters().isEmpty()
             ? announcers.stream().filter(present::contains).toList()
             : loss.voters();
+    // A member that does not respond cannot withdraw its report when the voters work again.
+    String reporter = loss.reportedBy();
+    List<String> idle =
+        reporter.equals(present.self()) || catchUp.responds(reporter) ? loss.idle() : List.of();
     long working =
         voters.stream()
             .distinct()
             .filter(voter -> nodes.contains(voter) && catchUp.responds(voter))
-            .filter(voter -> !voter.equals(loss.reportedBy()) && !losses.containsKey(voter))
-            .filter(voter -> !loss.idle().contains(voter))
+            .filter(voter -> !voter.equals(reporter) && !losses.containsKey(voter))
+            .filter(voter -> !idle.contains(voter))
             .count();
     // In a conflict, the same members may serve other data.
     return 2 * working > voters.size() && conflict().isEmpty();

@@ -27,13 +27,9 @@ import org.junit.jupiter.api.Test;
 
 class QuorumStatusReportsTest {
   private final PresentMembers present = new PresentMembers();
+  private final CatchUpRule catchUp = new CatchUpRule(new Monitoring(), present, member -> false);
   private final QuorumReports reports =
-      new QuorumReports(
-          () -> 1_000,
-          present,
-          new CatchUpRule(new Monitoring(), present, member -> false),
-          recovery -> {},
-          event -> {});
+      new QuorumReports(() -> 1_000, present, catchUp, recovery -> {}, event -> {});
 
   @Test
   void theQuorumIsAvailableWhileAPresentMemberAnnouncesVoters() {
@@ -97,6 +93,25 @@ class QuorumStatusReportsTest {
     assertEquals(List.of(), DataProblems.in(stats()));
   }
 
+  @Test
+  void votersContradictASuspectMemberThatReportedThemAsIdle() {
+    List<String> voters = List.of("b", "c", "d");
+    for (String voter : voters) {
+      see(voter, MemberState.ALIVE, false);
+      write(voter, VertxNode.KEY, "{}");
+    }
+    write("c", VertxNode.VOTERS_KEY, "{}");
+    QuorumLoss loss = new QuorumLoss("b", voters, List.of(), "lost", List.of("c", "d"), true);
+    write("b", QuorumLoss.KEY, loss.toJson().encode());
+    assertEquals(QuorumStatus.LOST, reports.status());
+
+    see("b", MemberState.SUSPECT, false);
+    assertEquals(QuorumStatus.AVAILABLE, reports.status());
+
+    write("c", QuorumLoss.KEY, new QuorumLoss("c", voters, List.of(), "lost").toJson().encode());
+    assertEquals(QuorumStatus.LOST, reports.status());
+  }
+
   private JsonObject stats() {
     return reports.addTo(emptyStats(), all -> all);
   }
@@ -139,5 +154,6 @@ class QuorumStatusReportsTest {
         new MemberEvent(
             "run", 1, 1_000, MemberEventType.UPDATE, member, MemberCounts.of(List.of(member)), "");
     present.changed(event);
+    catchUp.changed(event);
   }
 }
