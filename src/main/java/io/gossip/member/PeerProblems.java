@@ -19,6 +19,7 @@ public final class PeerProblems {
   public static final String CATCHING_UP = "catching-up";
   public static final String STORAGE = "storage";
   public static final String PREVIOUS_CLUSTER = "previous-cluster";
+  public static final String LEFT_BEHIND = "left-behind";
 
   /** The advice for a peer whose view may be wrong. */
   public static final String UNRELIABLE = "Check another member before acting on this peer's view.";
@@ -55,6 +56,7 @@ public final class PeerProblems {
               warning("A seed cannot be resolved", "Check the seed's name and the DNS server.")),
           entry(Condition.SIGNING_KEY, warning("A member has a new signing key")),
           entry(PREVIOUS_CLUSTER, warning("This peer has rejoined its previous cluster")),
+          entry(LEFT_BEHIND, warning("This peer has left running members behind")),
           entry(
               STORAGE,
               warning(

@@ -280,7 +280,7 @@ public final class GossipNode {
                       peer -> {
                         found.signer().ifPresent(signer -> sign(peer, signer));
                         peer.yieldsName(this::mayRename);
-                        setup.prepare(peer, found.remembered(), parts);
+                        setup.prepare(peer, parts.keys());
                       },
                       this::nameLost,
                       this::askedWhy,

@@ -117,7 +117,7 @@ final class NodeStart {
         options.getSeeds(),
         remembered.peers(),
         options.toStateConfig(),
-        setup.state(remembered),
+        remembered.state(),
         options.isReplayEvents());
   }
 

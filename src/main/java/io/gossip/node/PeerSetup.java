@@ -3,14 +3,13 @@ package io.gossip.node;
 import io.gossip.bus.LocalBus;
 import io.gossip.bus.internal.SetupAddresses;
 import io.gossip.member.MemberAddress;
-import io.gossip.member.StateEntry;
 import io.gossip.peer.Peer;
+import io.gossip.protocol.StoredSeeds;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.TreeMap;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -32,10 +31,8 @@ final class PeerSetup {
   /** Null if there is no store that keeps the record. */
   private @Nullable LocalBus bus;
 
-  /** The seeds of the cluster to which the stored members belong; null if they are unknown. */
-  private @Nullable List<String> seeds;
-
-  private List<MemberAddress> ignored = List.of();
+  /** A store of 0.5.0 or earlier has no seeds, so they count as unchanged. */
+  private StoredSeeds cluster;
 
   /** Whether this run or an earlier one was given its name. */
   private boolean nameConfigured;
@@ -48,6 +45,7 @@ final class PeerSetup {
     this.options = options;
     this.addresses = new SetupAddresses(options.getAddress());
     this.bus = bus;
+    this.cluster = new StoredSeeds(options.getSeeds(), List.of());
     this.tags = options.getTags();
     this.nameConfigured = options.getName() != null;
   }
@@ -78,8 +76,12 @@ final class PeerSetup {
 
   private void read(JsonObject reply) {
     JsonObject setup = reply.getJsonObject("setup");
-    seeds = setup.containsKey("seeds") ? texts(setup, "seeds") : null;
-    ignored = texts(setup, "ignored").stream().map(MemberAddress::parse).toList();
+    if (setup.containsKey("seeds")) {
+      cluster =
+          new StoredSeeds(
+              texts(setup, "seeds"),
+              texts(setup, "ignored").stream().map(MemberAddress::parse).toList());
+    }
     nameConfigured |= setup.getBoolean("nameConfigured", false);
     keepTags = reply.getBoolean("keepTags");
     if (keepTags && setup.containsKey("tags")) {
@@ -89,22 +91,6 @@ final class PeerSetup {
 
   private static List<String> texts(JsonObject json, String field) {
     return json.getJsonArray(field, new JsonArray()).stream().map(String::valueOf).toList();
-  }
-
-  /**
-   * Whether the stored members may be in another cluster than the seeds. A list that was only
-   * extended or only shortened still names the same cluster.
-   */
-  private boolean seedsReplaced(Remembered stored) {
-    List<String> configured = options.getSeeds();
-    return seeds != null
-        && !seeds.containsAll(configured)
-        && (seeds.isEmpty() || !configured.containsAll(seeds))
-        && !(stored.peers().isEmpty() && othersState(stored).isEmpty());
-  }
-
-  private static List<StateEntry> othersState(Remembered stored) {
-    return stored.state().stream().filter(entry -> !entry.peer().equals(stored.name())).toList();
   }
 
   /** Whether no user has chosen this name. For a store of 0.5.0 or earlier, only its form tells. */
@@ -136,45 +122,22 @@ final class PeerSetup {
     return tagsStored;
   }
 
-  /** The stored state to start with, which omits what may belong to another cluster. */
-  List<StateEntry> state(Remembered stored) {
-    return seedsReplaced(stored)
-        ? stored.state().stream().filter(entry -> entry.peer().equals(stored.name())).toList()
-        : stored.state();
-  }
-
   /** Tells a peer that is about to start what has changed, and updates the record. */
-  void prepare(Peer peer, Remembered stored, NodeParts parts) {
-
-    peer.ignore(ignored);
-    if (seedsReplaced(stored)) {
-      LOG.info(
-          "The seeds have changed from {} to {}, so the stored members are joined only if no seed responds",
-          seeds,
-          options.getSeeds());
-      // The old seeds stay on record until then, so that a restart does not mix both clusters.
-      peer.seedsReplaced(
-          (moved, previous) -> {
-            if (moved) {
-              deleteOthersState(peer, stored, parts);
-            }
-            seeds = options.getSeeds();
-            ignored = previous;
-            save();
-          });
-    } else if (seeds == null || !options.getSeeds().isEmpty()) {
-      seeds = options.getSeeds();
+  void prepare(Peer peer, NodeKeys keys) {
+    if (!cluster.seeds().equals(options.getSeeds()) && !options.getSeeds().isEmpty()) {
+      LOG.info("The seeds have changed from {} to {}", cluster.seeds(), options.getSeeds());
     }
+    // A member without the key responds to unencrypted traffic too.
+    boolean labeled =
+        !options.getLabel().isEmpty() || (keys.encrypted() && options.isVerifyOutgoing());
+    peer.resume(
+        cluster,
+        labeled,
+        next -> {
+          cluster = next;
+          save();
+        });
     save();
-  }
-
-  /** A later run would otherwise restore the previous cluster's state in the new one. */
-  private static void deleteOthersState(Peer peer, Remembered stored, NodeParts parts) {
-    for (StateEntry entry : othersState(stored)) {
-      if (peer.state().get(parts.clock().now(), entry.peer(), entry.key()) == null) {
-        parts.listener().stateChanged(entry.deleted());
-      }
-    }
   }
 
   /** A store that cannot write reports that itself, and tries again. */
@@ -182,8 +145,10 @@ final class PeerSetup {
     JsonObject setup =
         new JsonObject()
             .put("nameConfigured", nameConfigured)
-            .put("seeds", new JsonArray(Objects.requireNonNull(seeds)))
-            .put("ignored", new JsonArray(ignored.stream().map(MemberAddress::toString).toList()));
+            .put("seeds", new JsonArray(cluster.seeds()))
+            .put(
+                "ignored",
+                new JsonArray(cluster.ignored().stream().map(MemberAddress::toString).toList()));
     if (keepTags) {
       setup.put("tags", KeptTags.encode(tags, options));
     }

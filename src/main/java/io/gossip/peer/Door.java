@@ -132,6 +132,12 @@ final class Door implements SerfEffects {
   }
 
   @Override
+  public void changedCluster() {
+    standing.changedCluster();
+    state.changedCluster(now, this);
+  }
+
+  @Override
   public void greeted(long seqNo) {
     tags.acked(seqNo, this);
   }

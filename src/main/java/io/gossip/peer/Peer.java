@@ -19,6 +19,7 @@ import io.gossip.message.TagCodec;
 import io.gossip.message.Versions;
 import io.gossip.protocol.Identity;
 import io.gossip.protocol.Lane;
+import io.gossip.protocol.StoredSeeds;
 import io.gossip.protocol.StreamFailure;
 import io.gossip.protocol.Swim;
 import io.gossip.protocol.Transport;
@@ -31,8 +32,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.SplittableRandom;
-import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import java.util.function.ObjLongConsumer;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
@@ -140,15 +141,9 @@ public final class Peer {
     swim.yieldsName(yields);
   }
 
-  /** See {@link Swim#ignore}. */
-  public void ignore(List<MemberAddress> addresses) {
-    swim.ignore(addresses);
-  }
-
-  /** See {@link Swim#seedsReplaced}. */
-  public void seedsReplaced(BiConsumer<Boolean, List<MemberAddress>> settled) {
-    swim.seedsReplaced(settled);
-    standing.seedsReplaced();
+  /** See {@link Swim#resume}. */
+  public void resume(StoredSeeds previous, boolean labeled, Consumer<StoredSeeds> store) {
+    swim.resume(previous, labeled, store);
   }
 
   /** What it says of itself at its start. */

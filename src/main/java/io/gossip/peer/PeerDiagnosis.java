@@ -39,6 +39,7 @@ final class PeerDiagnosis {
       Set.of(
           Condition.SEED,
           PeerProblems.PREVIOUS_CLUSTER,
+          PeerProblems.LEFT_BEHIND,
           Condition.SIGNING_KEY,
           Condition.STATE_FULL);
 
@@ -142,8 +143,8 @@ final class PeerDiagnosis {
     rivalAt += by;
   }
 
-  /** The stored members may belong to another cluster, so none of them is expected. */
-  void seedsReplaced() {
+  /** The stored members belong to another cluster, so none of them is expected. */
+  void changedCluster() {
     remembered = List.of();
   }
 
@@ -276,13 +277,11 @@ final class PeerDiagnosis {
       notJoined(now, troubles);
     }
     if (swim.inPreviousCluster()) {
-      String text =
-          "this peer has rejoined its previous cluster, because it could not join the new ";
-      troubles.add(
-          PeerProblems.of(PeerProblems.PREVIOUS_CLUSTER, text + seeds(seeds))
-              .withAdvice(
-                  "Check the seeds, and restart this peer to move it to their cluster."
-                      + " To merge both clusters instead, run `gossip join`."));
+      troubles.add(previousCluster());
+    }
+    List<MemberRecord> leftBehind = swim.leftBehind();
+    if (!leftBehind.isEmpty()) {
+      troubles.add(leftBehind(leftBehind));
     }
     swim.notListed().ifPresent(by -> troubles.add(notListed(now, by)));
     List<String> rejecting = swim.rejecting();
@@ -324,6 +323,38 @@ final class PeerDiagnosis {
           }
         });
     return troubles;
+  }
+
+  private Problem previousCluster() {
+    String text =
+        "this peer has rejoined its previous cluster, because it could not join the new "
+            + seeds(seeds);
+    Optional<MemberAddress> foreign = swim.foreignSeed();
+    if (foreign.isEmpty()) {
+      return PeerProblems.of(PeerProblems.PREVIOUS_CLUSTER, text)
+          .withAdvice("Correct or start the seeds.");
+    }
+    String seed = foreign.get().toString();
+    return PeerProblems.of(
+        PeerProblems.PREVIOUS_CLUSTER,
+        seed,
+        text + " in time. The seed at " + seed + " now responds from another cluster",
+        mergeAdvice(seed) + " To move this peer there instead, restart it.",
+        List.of());
+  }
+
+  private static Problem leftBehind(List<MemberRecord> members) {
+    String text =
+        "this peer has moved to the cluster of its new seeds, but its previous cluster is still running with "
+            + names(members.stream().map(MemberRecord::name).toList());
+    return PeerProblems.of(PeerProblems.LEFT_BEHIND, text)
+        .withAdvice(
+            mergeAdvice(members.get(0).address().toString())
+                + " If the move was intended, restart this peer to end the warning.");
+  }
+
+  private static String mergeAdvice(String address) {
+    return "To make them one cluster, run `gossip join " + address + "` on this peer.";
   }
 
   private void blocked(Transport transport, List<String> reported, List<Problem> troubles) {

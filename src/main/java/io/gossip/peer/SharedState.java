@@ -496,6 +496,11 @@ final class SharedState {
     out.wakeAfter(AFTER_JOIN_MILLIS, new StateWakeup.JoinedDue(JOIN_TRIES));
   }
 
+  void changedCluster(long now, Door out) {
+    states.forgetUnconfirmed(now);
+    settle(now, out);
+  }
+
   void changed(long now, MemberChange change) {
     confirmations.changed(change.record().name());
     if (config.enabled()) {

@@ -32,6 +32,9 @@ public interface Effects extends World {
    */
   void joined(MemberAddress by);
 
+  /** This peer has moved to another cluster than that of its previous run. */
+  default void changedCluster() {}
+
   /** A member's record changed. */
   void changed(MemberChange change);
 

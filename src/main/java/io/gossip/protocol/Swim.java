@@ -30,8 +30,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import java.util.function.ObjLongConsumer;
 import java.util.random.RandomGenerator;
 
@@ -98,14 +98,9 @@ public final class Swim {
     core.self().yieldsName(yields);
   }
 
-  /** See {@link PreviousCluster#ignore}; before the start. */
-  public void ignore(List<MemberAddress> addresses) {
-    rules.previous().ignore(addresses);
-  }
-
-  /** See {@link PreviousCluster#seedsReplaced}; before the start. */
-  public void seedsReplaced(BiConsumer<Boolean, List<MemberAddress>> settled) {
-    rules.previous().seedsReplaced(settled);
+  /** See {@link PreviousCluster#resume}; before the start. */
+  public void resume(StoredSeeds previous, boolean labeled, Consumer<StoredSeeds> store) {
+    rules.previous().resume(previous, labeled, store);
   }
 
   /** See {@link PreviousCluster#refuses}. */
@@ -118,20 +113,24 @@ public final class Swim {
     return rules.previous().returned();
   }
 
+  /** See {@link PreviousCluster#foreignSeed}. */
+  public Optional<MemberAddress> foreignSeed() {
+    return rules.previous().foreignSeed();
+  }
+
+  /** Some of the running members from which this peer has moved away. */
+  public List<MemberRecord> leftBehind() {
+    return rules.leftBehind().responding();
+  }
+
   /** Remembers a member of an earlier run: an address to try, or a tombstone. */
   public void remember(MemberRecord record) {
     if (core.self().is(record.name()) || core.members().get(record.name()) != null) {
       return;
     }
-    if (rules.previous().setsAside(record)) {
-      if (record.state() != MemberState.LEFT) {
-        rules.rejoiner().remember(record.name(), record.address());
-      }
-    } else if (record.state().present()) {
+    rules.previous().remember(record);
+    if (record.state().present()) {
       rules.rejoiner().remember(record.name(), record.address());
-      rules.unseen().remember(record);
-    } else if (!core.members().full()) {
-      core.members().createGone(record);
     }
   }
 
@@ -475,9 +474,9 @@ public final class Swim {
     return rules.rejoiner().outcomes().describe(seed);
   }
 
-  /** The seeds that have neither admitted this peer nor refused it; none once it has joined. */
+  /** The seeds for which this peer waits; none once it has found its cluster. */
   public List<String> unansweredSeeds() {
-    return rules.rejoiner().unanswered();
+    return rules.rejoiner().search().unanswered();
   }
 
   /** The seeds that have responded to the initial join but have not listed this peer yet. */

@@ -14,6 +14,7 @@ import io.gossip.peer.PeerConfig;
 import io.gossip.peer.PeerEffects;
 import io.gossip.protocol.Identity;
 import io.gossip.protocol.ProtocolConfig;
+import io.gossip.protocol.StoredSeeds;
 import io.gossip.protocol.StreamFailure;
 import io.gossip.protocol.Transport;
 import io.gossip.protocol.Wakeup;
@@ -59,6 +60,11 @@ public final class SimPeer {
   private long nextIncarnation = 1;
 
   private List<Member> disk = List.of();
+
+  /** Null while the disk is empty. */
+  private @Nullable StoredSeeds storedSeeds;
+
+  private boolean labeled;
 
   /** Its key pair, which has a file of its own. */
   private @Nullable SimSigner key;
@@ -111,6 +117,8 @@ public final class SimPeer {
             state.disk());
     nextIncarnation += 1_000;
     peer = new Peer(config, name + "#" + generation, random, simulation.shared().codecs, Keys.NONE);
+    storedSeeds = storedSeeds == null ? new StoredSeeds(seeds, List.of()) : storedSeeds;
+    peer.resume(storedSeeds, labeled, next -> storedSeeds = next);
     peer.sharing(simulation.shared()::identity);
     if (simulation.signs(name)) {
       key = key == null ? simulation.keys().signer(random) : key;
@@ -147,6 +155,7 @@ public final class SimPeer {
   void forgetDisk() {
     nextIncarnation = 1;
     disk = List.of();
+    storedSeeds = null;
     state.forgetDisk();
   }
 
@@ -156,6 +165,11 @@ public final class SimPeer {
 
   void seeds(List<String> newSeeds) {
     seeds = List.copyOf(newSeeds);
+  }
+
+  /** From its next start, it assumes that all peers that it can reach share its label. */
+  void labeled(boolean value) {
+    labeled = value;
   }
 
   void address(MemberAddress newAddress) {

@@ -359,6 +359,10 @@ final class Owners {
     }
   }
 
+  void forgetUnconfirmed(long now, Holding.Changes out) {
+    absent.stream().filter(Holding::stale).toList().forEach(holding -> forget(now, holding, out));
+  }
+
   private void forget(long now, Holding holding, Holding.Changes out) {
     absent.remove(holding);
     absentChanges++;

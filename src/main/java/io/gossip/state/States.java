@@ -61,6 +61,11 @@ public final class States {
     scheduleOwn();
   }
 
+  /** Deletes the state of absent owners that is known only from an earlier run. */
+  public void forgetUnconfirmed(long now) {
+    owners.forgetUnconfirmed(now, announcer);
+  }
+
   private void scheduleOwn() {
     owners.get(self).all().forEach(held -> owners.schedule(self, held));
   }

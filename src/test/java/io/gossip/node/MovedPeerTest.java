@@ -11,10 +11,13 @@ import io.gossip.member.MemberState;
 import io.gossip.storage.StorageOptions;
 import io.vertx.core.Future;
 import java.nio.file.Path;
+import java.util.Base64;
 import java.util.List;
 import java.util.Map;
+import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -46,6 +49,8 @@ class MovedPeerTest {
     storage.setKind(kind);
     GossipVerticle test = rig.peers.start("test");
     GossipVerticle prod = rig.peers.start("prod");
+    rig.start(options("prod-2", prod));
+    rig.peers.awaitState("prod", 10, "prod-2", MemberState.ALIVE);
     GossipVerticle first = rig.start(options("mover", test));
     within(30, mover.state().set("own", 1));
     within(30, rig.peers.client("test").state().set("database", "test-db"));
@@ -60,14 +65,50 @@ class MovedPeerTest {
       long before = within(30, packetsFromTest());
       rig.until(this::packetsFromTest, packets -> packets >= before + 3);
 
-      Map<String, MemberState> both = Map.of("prod", MemberState.ALIVE, "mover", MemberState.ALIVE);
-      rig.peers.awaitView("mover", 10, both);
-      rig.peers.awaitView("prod", 10, both);
+      Map<String, MemberState> all =
+          Map.of(
+              "prod-2", MemberState.ALIVE, "prod", MemberState.ALIVE, "mover", MemberState.ALIVE);
+      rig.peers.awaitView("mover", 10, all);
+      rig.peers.awaitView("prod", 10, all);
       assertFalse(
           within(30, mover.state().list()).entries().stream()
               .anyMatch(entry -> entry.peer().equals("test")));
       rig.stop("mover");
     }
+  }
+
+  private GossipVerticle restartWithTwoNewMembers(UnaryOperator<GossipOptions> configure)
+      throws Exception {
+    GossipVerticle test = rig.start(configure.apply(options("test")));
+    GossipVerticle prod = rig.start(configure.apply(options("prod")));
+    rig.start(configure.apply(options("prod-2", prod)));
+    rig.start(configure.apply(options("mover", test)));
+    rig.peers.awaitState("prod", 10, "prod-2", MemberState.ALIVE);
+    rig.peers.awaitState("mover", 10, "test", MemberState.ALIVE);
+    rig.stop("mover");
+    rig.start(configure.apply(options("mover", prod)));
+    return test;
+  }
+
+  @Test
+  void theWarningNamesTheCommandThatReunitesTheCluster() throws Exception {
+    String test = "127.0.0.1:" + restartWithTwoNewMembers(options -> options).actualPort();
+    rig.until(
+        mover::stats,
+        stats -> String.valueOf(stats.getValue("problems")).contains("`gossip join " + test + "`"));
+
+    within(30, mover.join(List.of(test)));
+    rig.peers.awaitState("test", 10, "prod-2", MemberState.ALIVE);
+    rig.until(mover::stats, stats -> !stats.containsKey("problems"));
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void aLabelOrKeyKeepsTheClusterTogether(boolean key) throws Exception {
+    String secret = Base64.getEncoder().encodeToString(new byte[32]);
+    restartWithTwoNewMembers(
+        options -> key ? options.setEncrypt(secret) : options.setLabel("shop"));
+    rig.peers.awaitState("test", 10, "prod-2", MemberState.ALIVE);
   }
 
   /** These are its attempts to reconnect, because it has no other member. */
@@ -80,8 +121,13 @@ class MovedPeerTest {
 
   @ParameterizedTest
   @ValueSource(
-      strings = {"127.0.0.1:1 127.0.0.1:2", "127.0.0.1:1", "127.0.0.1:1 127.0.0.1:2 127.0.0.1:3"})
-  void storedMembersAreJoinedAtOnceUnlessSeedsWereReplaced(String seeds) throws Exception {
+      strings = {
+        "127.0.0.1:1 127.0.0.1:2",
+        "127.0.0.1:1",
+        "127.0.0.1:1 127.0.0.1:3",
+        "127.0.0.1:1 127.0.0.1:2 127.0.0.1:3"
+      })
+  void storedMembersAreJoinedAtOnceIfOneSeedRemains(String seeds) throws Exception {
     GossipVerticle first =
         rig.start(options("mover").setSeeds(List.of("127.0.0.1:1", "127.0.0.1:2")));
     rig.peers.start(options("test", first));

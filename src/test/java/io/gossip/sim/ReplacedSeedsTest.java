@@ -6,14 +6,12 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gossip.member.MemberAddress;
 import io.gossip.member.Problem;
-import io.gossip.peer.Peer;
 import io.gossip.protocol.ProtocolConfig;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -25,39 +23,30 @@ class ReplacedSeedsTest {
   private static final String SEED = "prod.example:7946";
 
   private final Simulation sim = new Simulation(1, ProtocolConfig.lan(), Conditions.LAN);
-  private final List<Boolean> settled = new ArrayList<>();
-  private List<MemberAddress> ignored = List.of();
 
   @BeforeEach
   void startTwoClusters() {
     String test = sim.start("test").address().toString();
     sim.start("other", test);
     sim.start("mover", test);
-    sim.start("prod");
+    sim.start("prod-2", sim.start("prod").address().toString());
+    sim.peer("test").state().set("flag", "true");
     sim.runFor(10_000);
   }
 
-  private void seedLeadsTo(String name) {
-    sim.name(SEED, List.of(sim.peer(name).address()));
-  }
-
-  private void restart(String name, Consumer<Peer> prepare) {
-    SimPeer process = sim.peer(name);
-    process.seeds(List.of(SEED));
-    process.create();
-    prepare.accept(process.peer());
-    process.peer().start(process.now(), process.effects());
+  private void seedLeadsTo(String... names) {
+    sim.name(SEED, Stream.of(names).map(name -> sim.peer(name).address()).toList());
   }
 
   private void restartWithNewSeed(String name) {
-    restart(
-        name,
-        peer ->
-            peer.seedsReplaced(
-                (moved, addresses) -> {
-                  settled.add(moved);
-                  ignored = addresses;
-                }));
+    sim.peer(name).seeds(List.of(SEED));
+    sim.restart(name, true);
+  }
+
+  private void stop(String name) {
+    sim.leave(name);
+    sim.runFor(5_000);
+    sim.crash(name);
   }
 
   private void move() {
@@ -79,13 +68,32 @@ class ReplacedSeedsTest {
   }
 
   private void assertMoved() {
+    assertMoved(List.of("left-behind"));
+  }
+
+  private void assertMoved(List<String> expectedProblems) {
     sim.runFor(120_000);
     assertCluster("test", "other");
-    assertCluster("prod", "mover");
+    assertCluster("prod", "prod-2", "mover");
     assertNull(sim.peer("mover").member("test"));
-    assertEquals(List.of(), problems());
+    assertNull(sim.peer("mover").state().seen().get("test/flag"));
+    assertNull(sim.peer("prod").state().get("test", "flag"));
+    assertEquals(expectedProblems, problems());
     assertTrue(sim.peer("mover").peer().agreement(sim.now()).agreed());
-    assertEquals(List.of(true), settled);
+  }
+
+  private void assertStayed(long withinMillis, String... names) {
+    sim.runFor(withinMillis);
+    assertCluster(names);
+    assertEquals("true", sim.peer("mover").state().get("test", "flag"));
+    assertEquals(List.of(), problems());
+  }
+
+  private void followTheAdvice() {
+    SimPeer mover = sim.peer("mover");
+    String advice = mover.peer().currentProblems(sim.now()).get(0).advice();
+    String address = advice.replaceAll(".*`gossip join (\\S+)`.*", "$1");
+    mover.peer().join(mover.now(), MemberAddress.parse(address), mover.effects());
   }
 
   @ParameterizedTest
@@ -108,8 +116,8 @@ class ReplacedSeedsTest {
     move();
     sim.runFor(5_000);
     sim.crash("mover");
-    restart("mover", peer -> peer.ignore(ignored));
-    assertMoved();
+    sim.restart("mover", true);
+    assertMoved(List.of());
   }
 
   @Test
@@ -141,16 +149,64 @@ class ReplacedSeedsTest {
     assertMoved();
   }
 
-  @Test
-  void twoPeersMoveTogether() {
-    seedLeadsTo("prod");
+  @ParameterizedTest
+  @CsvSource({"0, false", "0, true", "5000, false", "5000, true"})
+  void twoPeersMoveTogether(long gapMillis, boolean theyAreSeeds) {
+    if (theyAreSeeds) {
+      seedLeadsTo("mover", "other", "prod");
+    } else {
+      seedLeadsTo("prod");
+    }
     sim.crash("other");
     move();
-    sim.runFor(5_000);
+    sim.pause("prod", 500);
+    sim.runFor(gapMillis);
     restartWithNewSeed("other");
     sim.runFor(120_000);
     assertCluster("test");
-    assertCluster("prod", "mover", "other");
+    assertCluster("prod", "prod-2", "mover", "other");
+  }
+
+  @Test
+  void theNewClusterMayFindThePeerFirst() {
+    move();
+    SimPeer prod = sim.peer("prod");
+    prod.peer().join(prod.now(), sim.peer("mover").address(), prod.effects());
+    sim.runFor(20_000);
+    seedLeadsTo("prod");
+    assertMoved();
+  }
+
+  @Test
+  void aPreviousClusterThatWasStoppedDuringTheMoveStaysApart() {
+    seedLeadsTo("prod");
+    List.of("test", "other").forEach(this::stop);
+    move();
+    sim.runFor(10_000);
+    assertEquals(List.of(), problems());
+    List.of("test", "other").forEach(name -> sim.restart(name, true));
+    assertMoved();
+  }
+
+  @Test
+  void theAdviceReunitesTheMembersThatWereLeftBehind() {
+    seedLeadsTo("prod");
+    move();
+    assertMoved();
+    followTheAdvice();
+    assertStayed(10_000, "test", "other", "mover", "prod", "prod-2");
+    sim.crash("mover");
+    sim.restart("mover", true);
+    assertStayed(60_000, "test", "other", "mover", "prod", "prod-2");
+  }
+
+  @Test
+  void theWarningEndsWithThePreviousCluster() {
+    seedLeadsTo("prod");
+    move();
+    assertMoved();
+    List.of("test", "other").forEach(sim::crash);
+    sim.runFor(21_000);
     assertEquals(List.of(), problems());
   }
 
@@ -159,28 +215,148 @@ class ReplacedSeedsTest {
   void aNewSeedInTheSameClusterCausesNoWait(String seed) {
     seedLeadsTo(seed);
     move();
-    sim.runFor(2_000);
-    assertCluster("test", "other", "mover");
-    assertEquals(1, settled.size());
-    assertEquals(List.of(), ignored);
+    assertStayed(2_000, "test", "other", "mover");
   }
 
   @Test
-  void storedMembersReplaceDeadSeedsWhichThenMergeNothing() {
+  void aLoneSeedIsNotAnotherCluster() {
+    sim.start("new");
+    seedLeadsTo("new");
+    stop("mover");
+    restartWithNewSeed("mover");
+    assertStayed(2_000, "test", "other", "mover", "new");
+  }
+
+  @Test
+  void aLoneSeedIsJoinedHoweverLateItStarts() {
+    sim.start("new");
+    sim.crash("new");
+    seedLeadsTo("new");
+    stop("mover");
+    restartWithNewSeed("mover");
+    sim.runFor(1_000);
+    assertCluster("test", "other", "mover");
+    sim.runFor(600_000);
+    sim.restart("new", false);
+    assertStayed(5_000, "test", "other", "mover", "new");
+  }
+
+  @Test
+  void allMembersGetNewAddressesWhichAreTheNewSeeds() {
+    List<String> names = List.of("mover", "other", "test");
+    List<MemberAddress> addresses = Stream.generate(sim::freshAddress).limit(3).toList();
+    sim.name(SEED, addresses);
+    for (String name : names) {
+      stop(name);
+      sim.peer(name).address(addresses.get(names.indexOf(name)));
+      restartWithNewSeed(name);
+      sim.runFor(2_000);
+      assertCluster("test", "other", "mover");
+    }
+    assertEquals(List.of(), problems());
+  }
+
+  @Test
+  void oneCommonSeedKeepsTheStateOfADepartedMember() {
+    List.of("test", "other", "mover").forEach(this::stop);
+    seedLeadsTo("prod");
+    sim.peer("mover").seeds(List.of(sim.peer("test").address().toString(), SEED));
+    sim.restart("mover", true);
+    assertStayed(60_000, "mover", "prod", "prod-2");
+  }
+
+  @ParameterizedTest
+  @ValueSource(longs = {0, 10_000, 100_000})
+  void aResponseUnderTheLabelKeepsTheClusterTogether(long silentMillis) {
+    seedLeadsTo("prod");
+    stop("mover");
+    sim.peer("mover").labeled(true);
+    sim.partition(List.of("test", "other"));
+    restartWithNewSeed("mover");
+    if (silentMillis > 0) {
+      sim.runFor(silentMillis);
+    }
+    sim.heal();
+    assertStayed(silentMillis == 0 ? 2_000 : 20_000, "test", "other", "mover", "prod", "prod-2");
+  }
+
+  @Test
+  void aPeerWithALabelDoesNotWaitForItsSeeds() {
+    sim.peer("mover").labeled(true);
+    move();
+    sim.runFor(500);
+    assertCluster("test", "other", "mover");
+    assertEquals("", sim.peer("mover").peer().seeking());
+  }
+
+  @Test
+  void aPeerHasMovedIfNoStoredMemberRespondsUnderItsLabel() {
+    seedLeadsTo("prod");
+    sim.peer("mover").labeled(true);
+    sim.partition(List.of("test", "other"));
+    move();
+    assertMoved(List.of());
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void aPeerThatHasJoinedNeitherClusterIsSeeking(boolean seedRefuses) {
+    if (seedRefuses) {
+      seedLeadsTo("prod");
+      sim.crash("prod");
+    }
+    sim.partition(List.of("test", "other"));
+    move();
+    sim.runFor(20_000);
+    assertTrue(sim.peer("mover").peer().seeking().contains(SEED));
+    sim.heal();
+    sim.runFor(9_500);
+    assertCluster("test", "other", "mover");
+    assertEquals("", sim.peer("mover").peer().seeking());
+  }
+
+  @Test
+  void theFirstMemberOfAStoppedClusterDoesNotWait() {
+    seedLeadsTo("mover", "other");
+    List.of("test", "other").forEach(sim::crash);
+    sim.crash("mover");
+    restartWithNewSeed("mover");
+    sim.runFor(500);
+    assertEquals("", sim.peer("mover").peer().seeking());
+  }
+
+  @Test
+  void aPeerThatIsStillAloneMovesHoweverLateTheSeedAnswers() {
     seedLeadsTo("prod");
     sim.crash("prod");
+    sim.partition(List.of("test", "other"));
+    move();
+    sim.runFor(100_000);
+    sim.partition(List.of("mover"), 5_000); // The seed rejoins its own cluster first.
+    sim.restart("prod", true);
+    sim.runFor(10_000);
+    sim.heal();
+    assertMoved();
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void anotherClusterThatAnswersAfterTheReturnIsLeftToTheOperator(boolean merge) {
     move();
     sim.runFor(25_000);
-    assertCluster("test", "other", "mover");
-
-    sim.restart("prod", false);
+    seedLeadsTo("prod");
     sim.runFor(120_000);
-    assertCluster("prod");
+    assertCluster("test", "other", "mover");
+    assertCluster("prod", "prod-2");
     assertEquals(List.of("previous-cluster"), problems());
-    assertEquals(List.of(), settled);
 
-    move();
-    assertMoved();
+    if (merge) {
+      followTheAdvice();
+      assertStayed(10_000, "test", "other", "mover", "prod", "prod-2");
+    } else {
+      move();
+      assertMoved();
+    }
   }
 
   @Test
@@ -189,9 +365,7 @@ class ReplacedSeedsTest {
     sim.runFor(25_000);
     assertTrue(problems().contains("previous-cluster"));
     seedLeadsTo("other");
-    sim.runFor(60_000);
-    assertEquals(List.of(), problems());
-    assertEquals(List.of(false), settled);
+    assertStayed(60_000, "test", "other", "mover");
   }
 
   @Test

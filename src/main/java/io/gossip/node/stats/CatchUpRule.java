@@ -47,6 +47,7 @@ final class CatchUpRule {
           Condition.REFUSED,
           Condition.CONFLICT,
           PeerProblems.PREVIOUS_CLUSTER,
+          PeerProblems.LEFT_BEHIND,
           DataProblems.DISK_FAILED);
 
   private record Reported(String member, String id) {}

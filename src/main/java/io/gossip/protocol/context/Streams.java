@@ -1,6 +1,7 @@
 package io.gossip.protocol.context;
 
 import io.gossip.member.MemberAddress;
+import io.gossip.message.ErrorReply;
 import io.gossip.message.GossipMessage;
 import io.gossip.message.Ping;
 import io.gossip.protocol.Effects;
@@ -125,6 +126,13 @@ public final class Streams {
     return open.values().stream()
         .filter(stream -> stream.purpose().joins() || stream.purpose() == Purpose.NAME_LOOK)
         .map(Open::to);
+  }
+
+  /** Describes a response that is not of the expected type. */
+  public static String problem(GossipMessage response) {
+    return response instanceof ErrorReply error
+        ? "the member responded with an error: " + error.error()
+        : "unexpected response type";
   }
 
   public int count() {

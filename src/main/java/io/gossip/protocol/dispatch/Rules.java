@@ -28,11 +28,13 @@ import io.gossip.protocol.membership.RejectedPorts;
 import io.gossip.protocol.membership.SuspectRule;
 import io.gossip.protocol.sync.Agreement;
 import io.gossip.protocol.sync.CatchUp;
+import io.gossip.protocol.sync.LeftBehind;
 import io.gossip.protocol.sync.NameGuard;
 import io.gossip.protocol.sync.PreviousCluster;
 import io.gossip.protocol.sync.PushPulls;
 import io.gossip.protocol.sync.Reconnector;
 import io.gossip.protocol.sync.Rejoiner;
+import io.gossip.protocol.sync.SeedOutcomes;
 import io.gossip.protocol.sync.UnseenMembers;
 import io.gossip.protocol.sync.ViewRepair;
 import io.gossip.protocol.table.Entry;
@@ -68,6 +70,7 @@ public final class Rules {
   private final Watches watches;
   private final Rejoiner rejoiner;
   private final PreviousCluster previous;
+  private final LeftBehind leftBehind;
   private final UnseenMembers unseen;
   private final Leaver leaver;
   private final StreamServer server;
@@ -103,17 +106,20 @@ public final class Rules {
     agreement = new Agreement(core, viewRepair);
     catchUp = new CatchUp(core, viewRepair, agreement);
     inquests = new Inquests(core, streams, suspectRule, deadRule, rejectedPorts);
-    previous = new PreviousCluster(core);
+    unseen = new UnseenMembers(core, streams);
+    leftBehind = new LeftBehind(core, streams);
+    SeedOutcomes outcomes = new SeedOutcomes(seeds);
+    previous = new PreviousCluster(core, streams, seeds, outcomes, unseen, leftBehind);
     NameGuard nameGuard = new NameGuard(core, streams, pushPulls, previous);
-    reconnector = new Reconnector(core, streams, nameGuard, previous);
+    reconnector = new Reconnector(core, streams, nameGuard, previous, leftBehind);
     paths = new BlockedPaths(core, streams);
     cuts = new CutDetector(core, packer, streams, suspectRule, inquests, agreement);
     prober =
         new Prober(
             core, packer, suspectRule, reaper, streams, agreement, inquests, contacts, paths, cuts);
     watches = new Watches(core, streams, inquests, prober, contacts, paths);
-    rejoiner = new Rejoiner(core, streams, pushPulls, nameGuard, reconnector, previous, seeds);
-    unseen = new UnseenMembers(core, streams);
+    rejoiner =
+        new Rejoiner(core, streams, pushPulls, nameGuard, reconnector, previous, outcomes, seeds);
     leaver = new Leaver(core, deadRule, streams, packer);
     server = new StreamServer(core, pushPulls, viewRepair, watches, contacts);
     client =
@@ -151,6 +157,7 @@ public final class Rules {
       reconnector.pingOverUdp(out);
       rejoiner.pingSeeds(out);
       unseen.due(now, out);
+      leftBehind.due(out);
       paths.due(out);
     } else if (wakeup instanceof Wakeup.PingLate late) {
       prober.pingLate(now, late.seqNo(), out);
@@ -310,6 +317,10 @@ public final class Rules {
 
   public PreviousCluster previous() {
     return previous;
+  }
+
+  public LeftBehind leftBehind() {
+    return leftBehind;
   }
 
   public Rejoiner rejoiner() {

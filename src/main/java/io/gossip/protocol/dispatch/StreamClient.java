@@ -2,7 +2,6 @@ package io.gossip.protocol.dispatch;
 
 import io.gossip.message.Ack;
 import io.gossip.message.Alive;
-import io.gossip.message.ErrorReply;
 import io.gossip.message.GossipMessage;
 import io.gossip.message.NodeState;
 import io.gossip.message.PushPull;
@@ -87,6 +86,7 @@ public final class StreamClient {
     if (stream == null) {
       paths.streamAnswered(token);
       rejoiner.pingAnswered(token, out);
+      reconnector.answered(token, answer, out);
       return;
     }
     if (stream.purpose().guards()) {
@@ -125,10 +125,8 @@ public final class StreamClient {
       acked(stream, ack, out);
     } else if (answer instanceof ViewMessage repair && stream.purpose() == Streams.Purpose.REPAIR) {
       viewRepair.answered(now, repair, agreement::heard, out);
-    } else if (answer instanceof ErrorReply error) {
-      problem = "the member responded with an error: " + error.error();
     } else {
-      problem = "unexpected response type";
+      problem = Streams.problem(answer);
     }
     if (stream.purpose().joins()) {
       rejoiner.outcomes().responded(stream.to(), problem);
@@ -166,7 +164,7 @@ public final class StreamClient {
       if (stream.purpose().guards()) {
         rejoiner.failed(now, token, problem, out);
       } else if (stream.purpose() == Streams.Purpose.RECONNECT) {
-        reconnector.failed(token);
+        reconnector.failed(token, why);
       } else if (stream.purpose() == Streams.Purpose.OWN_WORD) {
         claimVerifier.failed(stream.to());
       } else if (stream.purpose() == Streams.Purpose.OLD_ADDRESS) {

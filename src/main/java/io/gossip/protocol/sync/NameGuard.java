@@ -31,6 +31,9 @@ public final class NameGuard {
 
     /** The member that has this peer's name may have failed, so an early retry is worthwhile. */
     void waiting(MemberAddress to, String problem, Effects out);
+
+    /** The response is not a member list. */
+    void rejected(MemberAddress to, String problem);
   }
 
   private final SwimContext context;
@@ -46,8 +49,16 @@ public final class NameGuard {
    *
    * @param join the token of a join that a user waits for; 0 for an automatic one
    * @param alias whether no member is known at this address
+   * @param kind what {@link PreviousCluster} has to allow
    */
-  private record Attempt(MemberAddress to, long join, boolean alias) {}
+  private record Attempt(MemberAddress to, long join, boolean alias, Kind kind) {}
+
+  private enum Kind {
+    ORDINARY,
+    /** The address may be in another cluster than the stored members. */
+    NEW_SEED,
+    LOST_MEMBER
+  }
 
   private record Rival(Attempt attempt, NodeState held) {}
 
@@ -62,12 +73,23 @@ public final class NameGuard {
 
   /** Joins the cluster at an address, unless the name is in use there. */
   void join(MemberAddress to, long join, boolean alias, Effects out) {
-    Attempt attempt = new Attempt(to, join, alias);
-    if (context.layer().guardsName()
+    boolean newSeed = previous.undecided() && context.members().at(to) == null;
+    begin(new Attempt(to, join, alias, newSeed ? Kind.NEW_SEED : Kind.ORDINARY), out);
+  }
+
+  /** The same for a failed or stored member. */
+  void rejoin(MemberAddress to, Effects out) {
+    begin(new Attempt(to, 0, false, Kind.LOST_MEMBER), out);
+  }
+
+  private void begin(Attempt attempt, Effects out) {
+    boolean wholeList = attempt.kind() == Kind.NEW_SEED;
+    if (wholeList
+        || context.layer().guardsName()
         || context.self().yieldsName()
-        || (alias && join == 0 && inGroup())) {
-      PushPull question = PushPull.about(context.self().name);
-      looks.put(streams.open(Streams.Purpose.NAME_LOOK, to, question, out), attempt);
+        || (attempt.alias() && attempt.join() == 0 && inGroup())) {
+      PushPull question = PushPull.about(wholeList ? "" : context.self().name);
+      looks.put(streams.open(Streams.Purpose.NAME_LOOK, attempt.to(), question, out), attempt);
     } else {
       enter(attempt, out);
     }
@@ -78,8 +100,8 @@ public final class NameGuard {
   }
 
   private void enter(Attempt attempt, Effects out) {
-    if (attempt.alias() && previous.returned()) {
-      return; // A seed that responds this late would merge its cluster with the previous one.
+    if (attempt.kind() == Kind.LOST_MEMBER && previous.ignores(attempt.to())) {
+      return; // This peer has moved to another cluster since the query.
     }
     PushPull request = pushPulls.request(true);
     if (attempt.join() == 0) {
@@ -103,6 +125,10 @@ public final class NameGuard {
     if (context.self().leaving()) {
       end(attempt, "this peer is leaving the cluster", out);
     } else if (answer instanceof PushPull exchange) {
+      boolean allowed = attempt.kind() != Kind.NEW_SEED || previous.mayJoin(attempt.to(), exchange);
+      if (!allowed && attempt.join() == 0) {
+        return; // Only a user may merge two clusters.
+      }
       NodeState held = joinVerifier.named(exchange);
       if (held == null
           || !JoinVerifier.present(held)
@@ -115,6 +141,8 @@ public final class NameGuard {
       } else {
         enter(attempt, out);
       }
+    } else if (attempt.kind() == Kind.NEW_SEED && attempt.join() == 0) {
+      attempts.rejected(attempt.to(), Streams.problem(answer));
     } else {
       // The response has no member list. A real join will at least report why it is refused.
       enter(attempt, out);

@@ -1,97 +1,169 @@
 package io.gossip.protocol.sync;
 
-import io.gossip.member.Bytes;
 import io.gossip.member.MemberAddress;
 import io.gossip.member.MemberEventType;
 import io.gossip.member.MemberState;
-import io.gossip.message.Announcement;
 import io.gossip.message.GossipMessage;
-import io.gossip.message.Ping;
+import io.gossip.message.NodeState;
 import io.gossip.message.PushPull;
 import io.gossip.protocol.Effects;
 import io.gossip.protocol.MemberChange;
 import io.gossip.protocol.MemberRecord;
+import io.gossip.protocol.StoredSeeds;
+import io.gossip.protocol.context.Streams;
 import io.gossip.protocol.context.SwimContext;
-import java.util.ArrayList;
-import java.util.LinkedHashSet;
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
-import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps a peer whose seeds were replaced from merging their cluster with that of its previous run.
+ * Decides whether a restarted peer stays with its stored members. A wrong move splits a cluster,
+ * and a wrong stay merges two. The peer has moved only if all of these hold:
  *
- * <p>The peer sets its stored members aside, and joins through the seeds. It then forgets the
- * stored members that are not there. If the seeds are dead, it returns to the stored members
- * instead, and no longer joins a seed that is outside their cluster.
+ * <ol>
+ *   <li>Its old and new lists have no seed in common.
+ *   <li>A new seed lists at least two live members whose names this peer has never known.
+ *   <li>No stored member responds under a configured label or key.
+ * </ol>
  */
 @NullMarked
 public final class PreviousCluster {
-  /** How long the seeds come first. Longer than the 10 s for which a JVM caches a failed lookup. */
-  private static final long SEED_WAIT_MILLIS = 15_000;
+  /** How long one side may stay silent. Longer than a JVM caches a failed lookup. */
+  private static final long WAIT_MILLIS = 15_000;
 
-  /** Beyond this number, the addresses of the earliest moves are dropped. */
-  private static final int MAX_IGNORED = 20_000;
+  /** Enough for a join in which TCP repeats a lost SYN. */
+  private static final long JOIN_MILLIS = 2_000;
+
+  private static final long NEVER = Long.MAX_VALUE;
 
   private enum Stage {
-    SETTLED,
+    /** Asks the seeds first, because a running peer cannot leave one cluster for another. */
+    ASKING,
+    /** Contacts the stored members too. */
+    OPEN,
+    /** Has rejoined the stored members before any seed has answered. */
+    RETURNED,
+    /** Joins a seed that is in another cluster. */
     MOVING,
-    RETURNED
+    SETTLED
   }
 
   private final SwimContext context;
-  private final List<MemberRecord> setAside = new ArrayList<>();
+  private final Streams streams;
+  private final List<String> seeds;
+  private final SeedOutcomes outcomes;
+  private final UnseenMembers unseen;
+  private final LeftBehind leftBehind;
 
-  /** The addresses of the members that are set aside and may still run. */
-  private final Set<MemberAddress> withheld = new LinkedHashSet<>();
+  /** The stored members by name, until this peer has settled. */
+  private final Map<String, MemberRecord> stored = new LinkedHashMap<>();
 
-  /** The addresses of the members from which this peer has moved away. */
-  private final Set<MemberAddress> ignored = new LinkedHashSet<>();
+  /** The stored members, while a contact with one could merge two clusters. */
+  private final IgnoredMembers withheld;
+
+  /** The members from which this run or an earlier one has moved away. */
+  private final IgnoredMembers abandoned;
+
+  /** The stored members that were present, and have not refused a connection. */
+  private final Set<MemberAddress> mayRun = new HashSet<>();
+
+  /** The seeds that have answered without any other member. */
+  private final Set<MemberAddress> loneSeeds = new HashSet<>();
 
   private Stage stage = Stage.SETTLED;
-  private BiConsumer<Boolean, List<MemberAddress>> settled = (moved, addresses) -> {};
+  private boolean labeled;
+  private Consumer<StoredSeeds> store = record -> {};
+  private @Nullable MemberAddress foreignSeed;
+  private boolean roundDue;
+  private boolean moved;
 
-  /**
-   * The first contact with a withheld member, or -1. The wait starts there, so that a network that
-   * comes up late does not use it up.
-   */
-  private long contactAt = -1;
+  /** The age of this run at which the wait of the current stage ends. */
+  private long deadline = NEVER;
 
-  public PreviousCluster(SwimContext context) {
+  public PreviousCluster(
+      SwimContext context,
+      Streams streams,
+      List<String> seeds,
+      SeedOutcomes outcomes,
+      UnseenMembers unseen,
+      LeftBehind leftBehind) {
     this.context = context;
-  }
-
-  /** Continues to ignore the members from which an earlier run has moved away. */
-  public void ignore(List<MemberAddress> addresses) {
-    addresses.forEach(address -> ignored.add(address.folded()));
+    this.streams = streams;
+    this.seeds = seeds;
+    this.outcomes = outcomes;
+    this.unseen = unseen;
+    this.leftBehind = leftBehind;
+    this.withheld = new IgnoredMembers(context);
+    this.abandoned = new IgnoredMembers(context);
   }
 
   /**
-   * Declares that the seeds were replaced, before any stored member is added.
+   * Compares the seeds with those of the previous run, before any stored member is added.
    *
-   * @param listener is called once this peer is in the cluster of its seeds, with whether it has
-   *     forgotten the stored members, and the addresses to {@link #ignore} in later runs
+   * @param labeled whether only members with this peer's label or key can respond to it
+   * @param store receives the next record once this peer knows its cluster. The old one must stay
+   *     until then, so that another restart does not mix both clusters
    */
-  public void seedsReplaced(BiConsumer<Boolean, List<MemberAddress>> listener) {
-    stage = Stage.MOVING;
-    settled = listener;
+  public void resume(StoredSeeds previous, boolean labeled, Consumer<StoredSeeds> store) {
+    this.labeled = labeled;
+    this.store = store;
+    previous.ignored().forEach(abandoned::add);
+    if (seeds.isEmpty() || seeds.equals(previous.seeds())) {
+      return;
+    }
+    if (Collections.disjoint(seeds, previous.seeds())) {
+      stage = labeled ? Stage.OPEN : Stage.ASKING;
+    } else {
+      settle();
+    }
   }
 
-  /** Takes a stored member, and returns whether it must stay out of the member table. */
-  public boolean setsAside(MemberRecord member) {
-    ignored.remove(member.address().folded());
-    if (stage != Stage.MOVING) {
-      return false;
+  /** Adds a stored member. It stays out of the member table while this peer may have moved. */
+  public void remember(MemberRecord member) {
+    abandoned.remove(member.address());
+    if (stage == Stage.SETTLED) {
+      restore(member);
+      return;
     }
-    setAside.add(member);
-    if (member.state() != MemberState.LEFT) {
-      withheld.add(member.address().folded());
+    stored.put(member.name(), member);
+    if (!labeled) {
+      withheld.add(member.address());
     }
-    return true;
+    if (member.state().present()) {
+      mayRun.add(member.address());
+    }
+  }
+
+  private void restore(MemberRecord member) {
+    if (member.state().present()) {
+      unseen.remember(member);
+    } else if (context.members().get(member.name()) == null && !context.members().full()) {
+      context.members().createGone(member);
+    }
+  }
+
+  /** The stored members that had failed, while they are out of the member table. */
+  Stream<MemberRecord> failed() {
+    return returned()
+        ? Stream.empty()
+        : stored.values().stream().filter(member -> member.state() == MemberState.DEAD);
+  }
+
+  /** Whether the seeds have been replaced, and some stored member may still be running. */
+  boolean mayRun() {
+    // The ping of a stored member is canceled if its address is that of a seed.
+    return !mayRun.isEmpty()
+        && !outcomes.addresses().collect(Collectors.toSet()).containsAll(mayRun);
   }
 
   /** Whether this peer has rejoined its stored members, and no seed is known to be among them. */
@@ -99,128 +171,227 @@ public final class PreviousCluster {
     return stage == Stage.RETURNED;
   }
 
-  /**
-   * Whether to ignore a message from this address. The previous cluster keeps pinging a peer that
-   * ended without a leave, and would join it after one ack.
-   */
+  /** A seed that has answered from another cluster after this peer had {@link #returned}. */
+  public Optional<MemberAddress> foreignSeed() {
+    return Optional.ofNullable(foreignSeed);
+  }
+
+  /** Whether this run has forgotten its stored members. */
+  boolean moved() {
+    return moved;
+  }
+
+  /** Whether a seed's member list must pass {@link #mayJoin} first. */
+  boolean undecided() {
+    return stage != Stage.SETTLED && stage != Stage.MOVING;
+  }
+
+  /** Takes the member list of a seed, and returns whether to join that seed now. */
+  boolean mayJoin(MemberAddress seed, PushPull list) {
+    if (!undecided()) {
+      return true;
+    }
+    if (isAnotherCluster(list)) {
+      if (returned()) {
+        foreignSeed = seed;
+        outcomes.responded(seed, "");
+      }
+      return beginMove();
+    }
+    if (outcomes.addresses().noneMatch(seed::samePlace)) {
+      return true; // A user's join of another address says nothing about the seeds.
+    }
+    if (stage == Stage.ASKING && live(list).count() < 2) {
+      // It may be moving too, or may have just restarted. Another seed would show its cluster.
+      loneSeeds.add(seed);
+      waitForSeeds();
+      return false;
+    }
+    stay();
+    return true;
+  }
+
+  private Stream<String> live(PushPull list) {
+    return list.nodes().stream()
+        .filter(JoinVerifier::present)
+        .map(NodeState::name)
+        .filter(name -> !context.self().is(name));
+  }
+
+  private boolean isAnotherCluster(PushPull list) {
+    return live(list)
+            .filter(name -> !stored.containsKey(name) && context.members().get(name) == null)
+            .count()
+        >= 2;
+  }
+
+  private boolean beginMove() {
+    // A join that is under way may be announcing this peer to a stored member.
+    if (returned() || (!labeled && streams.joining())) {
+      return false;
+    }
+    stage = Stage.MOVING;
+    deadline = labeled ? age() + WAIT_MILLIS : 0;
+    if (!labeled) {
+      stored.values().forEach(member -> withheld.add(member.address()));
+    }
+    return true;
+  }
+
+  /** A failed or stored member has acknowledged its name. Returns whether to join it. */
+  boolean mayRejoin(MemberAddress member) {
+    if (labeled && stage != Stage.SETTLED) {
+      stay();
+    }
+    return !ignores(member);
+  }
+
+  /** No process listens at the address of a failed or stored member. */
+  void refused(MemberAddress member) {
+    mayRun.remove(member);
+  }
+
+  /** Whether to ignore a packet from this address. */
   public boolean ignores(MemberAddress from) {
-    if (withheld.isEmpty() && ignored.isEmpty()) {
-      return false;
+    if (withheld.contains(from)) {
+      waitForSeeds();
+      return true;
     }
-    if (withheld.contains(from.folded())) {
-      contactAt = contactAt < 0 ? context.now() : contactAt;
-      return !waitOver();
-    }
-    if (ignored.contains(from.folded())
-        && context.members().shown().anyMatch(entry -> entry.address().samePlace(from))) {
-      ignored.remove(from.folded());
-    }
-    return ignored.contains(from.folded());
+    return abandoned.contains(from);
   }
 
-  /**
-   * Whether to refuse a stream. A join is accepted: its sender may be moving too, with this peer as
-   * its seed.
-   */
+  /** Whether to refuse a stream. */
   public boolean refuses(MemberAddress from, GossipMessage request) {
-    if (withheld.isEmpty() && ignored.isEmpty()) {
-      return false;
+    boolean refused =
+        request instanceof PushPull list && list.join() && !list.nodes().isEmpty()
+            ? refusesJoin(list)
+            : withheld.sent(from, request);
+    if (refused) {
+      waitForSeeds();
     }
-    if (request instanceof Ping ping && !ping.node().isEmpty()) {
-      return ping.source().answerable() ? ignores(ping.source().address()) : ignoresHost(from);
+    return refused || abandoned.sent(from, request);
+  }
+
+  /** The members of the new cluster may find this peer first, if their seeds include it. */
+  private boolean refusesJoin(PushPull list) {
+    if (undecided()
+        && !returned()
+        && IgnoredMembers.sender(list).filter(node -> stored.containsKey(node.name())).isEmpty()
+        && isAnotherCluster(list)) {
+      return !beginMove();
     }
-    if (request instanceof PushPull exchange && !exchange.join() && !exchange.nodes().isEmpty()) {
-      return exchange.nodes().stream()
-          .filter(node -> node.announcement().field(Announcement.Speaker.class) != null)
-          .findFirst()
-          .map(speaker -> ignores(speaker.address()))
-          .orElseGet(() -> ignoresHost(from));
+    return stage == Stage.ASKING;
+  }
+
+  /** The wait starts at the first contact, so that a late network does not use it up. */
+  private void waitForSeeds() {
+    if (stage == Stage.ASKING && deadline == NEVER) {
+      deadline = age() + WAIT_MILLIS;
+      if (age() < ClusterSearch.WAIT_MILLIS) {
+        // Services would otherwise go on alone although their cluster responds.
+        deadline = Math.min(deadline, ClusterSearch.WAIT_MILLIS - JOIN_MILLIS);
+      }
+      roundDue = true;
     }
-    // The remaining pings and exchanges are joins, or come from commands that only read.
-    return !(request instanceof Ping || request instanceof PushPull) && ignoresHost(from);
+  }
+
+  private long age() {
+    return context.now() - context.self().startedAt();
   }
 
   /**
-   * A stream's source port identifies no member, so a host that also runs a listed member is
-   * served.
-   */
-  private boolean ignoresHost(MemberAddress from) {
-    Bytes ip = from.folded().ip();
-    List<MemberAddress> onHost =
-        Stream.concat(withheld.stream(), ignored.stream())
-            .filter(address -> address.ip().equals(ip))
-            .toList();
-    return onHost.stream().anyMatch(this::ignores)
-        && context
-            .members()
-            .shown()
-            .noneMatch(
-                entry ->
-                    !context.self().is(entry.name()) && entry.address().folded().ip().equals(ip));
-  }
-
-  /** The start of the wait for the seeds, or -1 if this peer is not waiting. */
-  long waitingSince() {
-    return stage == Stage.MOVING ? contactAt : -1;
-  }
-
-  private boolean waitOver() {
-    return contactAt >= 0 && context.now() - contactAt >= SEED_WAIT_MILLIS;
-  }
-
-  /**
-   * Decides which cluster this peer is in. Called after every input.
+   * Called after every input.
    *
    * @param seedIsMember whether a seed leads to another member of this peer's cluster
-   * @return whether the stored members have just been forgotten
+   * @return whether to contact the seeds and the stored members at once
    */
   boolean update(BooleanSupplier seedIsMember, Effects out) {
-    if (stage == Stage.SETTLED) {
-      return false;
+    if (stage == Stage.MOVING) {
+      finishMove(out);
+    } else if (undecided()) {
+      lookForStay(seedIsMember);
     }
+    boolean due = roundDue;
+    roundDue = false;
+    return due;
+  }
+
+  private void lookForStay(BooleanSupplier seedIsMember) {
     // A peer that is its only seed names no other cluster, like one without seeds.
-    if (context.self().ownSeed() || (returned() && seedIsMember.getAsBoolean())) {
-      settle(false);
-    } else if (stage == Stage.MOVING && context.self().arrived()) {
-      if (!waitOver()
-          || seedIsMember.getAsBoolean()
-          || withheld.stream().allMatch(address -> context.members().at(address) == null)) {
-        forget(out);
-        settle(true);
-        return true;
+    if (context.self().ownSeed() || seedIsMember.getAsBoolean() || (labeled && listsStored())) {
+      mayRun.clear();
+      stay();
+    } else if (stage == Stage.ASKING && hasAskedEnough()) {
+      open();
+      if (!loneSeeds.isEmpty()) {
+        stay();
       }
+    }
+    if (stage == Stage.OPEN && listsStored()) {
+      stored.values().forEach(this::restore);
       stage = Stage.RETURNED;
-      withheld.clear();
     }
-    return false;
   }
 
-  private void forget(Effects out) {
-    for (MemberRecord member : setAside) {
-      if (context.members().get(member.name()) == null) {
-        if (member.state() != MemberState.LEFT) {
-          ignored.add(member.address().folded());
-        }
-        MemberRecord gone = UnseenMembers.inState(member, MemberState.LEFT, context.now());
-        out.changed(
-            new MemberChange(MemberEventType.REAP, gone, "not in the cluster of the new seeds"));
+  private boolean hasAskedEnough() {
+    MemberAddress self = context.self().address();
+    if (!outcomes.moreUnansweredThan(loneSeeds.size(), self, loneSeeds::contains)) {
+      deadline = Math.min(deadline, age() + JOIN_MILLIS);
+    }
+    return age() >= deadline
+        || stored.isEmpty()
+        || context.others() > 0
+        || !outcomes.moreUnansweredThan(0, self, loneSeeds::contains);
+  }
+
+  private boolean listsStored() {
+    return context.members().ring().stream()
+        .anyMatch(entry -> entry.present() && stored.containsKey(entry.name()));
+  }
+
+  private void open() {
+    roundDue |= stage == Stage.ASKING;
+    stage = Stage.OPEN;
+    withheld.clear();
+  }
+
+  private void stay() {
+    if (!returned()) {
+      open();
+      stored.values().forEach(this::restore);
+    }
+    settle();
+  }
+
+  private void finishMove(Effects out) {
+    if (labeled && listsStored()) {
+      stay();
+    } else if (context.self().arrived() && age() >= deadline) {
+      stored.values().forEach(member -> abandon(member, out));
+      moved = true;
+      out.changedCluster();
+      settle();
+    }
+  }
+
+  private void abandon(MemberRecord member, Effects out) {
+    if (context.members().at(member.address()) == null) {
+      leftBehind.add(member);
+      if (!labeled) { // Otherwise, even a late response shows that the cluster is the same.
+        abandoned.add(member.address());
       }
     }
-    ignored.removeAll(
-        ignored.stream()
-            .limit(Math.max(0, ignored.size() - MAX_IGNORED))
-            .collect(Collectors.toSet()));
+    if (context.members().get(member.name()) == null) {
+      MemberRecord gone = UnseenMembers.inState(member, MemberState.LEFT, context.now());
+      out.changed(
+          new MemberChange(MemberEventType.REAP, gone, "not in the cluster of the new seeds"));
+    }
   }
 
-  private void settle(boolean moved) {
+  private void settle() {
     stage = Stage.SETTLED;
-    setAside.clear();
+    stored.clear();
     withheld.clear();
-    settled.accept(moved, List.copyOf(ignored));
-  }
-
-  /** The clock was set forward: durations stay as they were. */
-  void clockSet(long by) {
-    contactAt += contactAt < 0 ? 0 : by;
+    store.accept(new StoredSeeds(seeds, abandoned.addresses()));
   }
 }

@@ -9,6 +9,7 @@ import io.gossip.message.GossipMessage;
 import io.gossip.message.Ping;
 import io.gossip.message.Source;
 import io.gossip.protocol.Effects;
+import io.gossip.protocol.StreamFailure;
 import io.gossip.protocol.context.OwnWord;
 import io.gossip.protocol.context.Streams;
 import io.gossip.protocol.context.SwimContext;
@@ -20,6 +21,7 @@ import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
@@ -59,6 +61,7 @@ public final class Reconnector {
   private final Streams streams;
   private final NameGuard guard;
   private final PreviousCluster previous;
+  private final LeftBehind leftBehind;
 
   /** The targets of the open TCP pings, by stream token. */
   private final Map<Long, MemberAddress> tcpPings = new HashMap<>();
@@ -71,11 +74,16 @@ public final class Reconnector {
   private long changesSeen = -1;
 
   public Reconnector(
-      SwimContext context, Streams streams, NameGuard guard, PreviousCluster previous) {
+      SwimContext context,
+      Streams streams,
+      NameGuard guard,
+      PreviousCluster previous,
+      LeftBehind leftBehind) {
     this.context = context;
     this.streams = streams;
     this.guard = guard;
     this.previous = previous;
+    this.leftBehind = leftBehind;
   }
 
   /** Called once per probe interval. The whole cluster sends about one ping in each. */
@@ -125,6 +133,9 @@ public final class Reconnector {
     // Stored members count as the most recent losses.
     stored.forEach((name, address) -> lost.add(new LostMember(name, address, Long.MAX_VALUE)));
     lost.addAll(failedMembers(entry -> true));
+    previous
+        .failed()
+        .forEach(each -> lost.add(new LostMember(each.name(), each.address(), each.since())));
     for (int i = 0; i < pings && !lost.isEmpty(); i++) {
       openTcpPing(draw(lost), out);
     }
@@ -151,14 +162,17 @@ public final class Reconnector {
   /** Handles the response to a TCP ping. */
   public void answered(long token, GossipMessage response, Effects out) {
     MemberAddress address = tcpPings.remove(token);
-    if (address != null && response instanceof Ack) {
-      join(address, out);
+    if (response instanceof Ack) {
+      Optional.ofNullable(address).or(() -> leftBehind.acked(token)).ifPresent(to -> join(to, out));
     }
   }
 
   /** Handles a TCP ping that got no response. */
-  public void failed(long token) {
-    tcpPings.remove(token);
+  public void failed(long token, StreamFailure why) {
+    MemberAddress address = tcpPings.remove(token);
+    if (address != null && why == StreamFailure.REFUSED) {
+      previous.refused(address);
+    }
   }
 
   /** Abandons the TCP ping to an address. One that was sent during an outage may hang for long. */
@@ -174,8 +188,8 @@ public final class Reconnector {
   /** Joins a member that has acknowledged its name. */
   private void join(MemberAddress address, Effects out) {
     cancelTcpPing(address);
-    if (!context.self().leaving() && !streams.exchanging(address) && !previous.ignores(address)) {
-      guard.join(address, 0, false, out);
+    if (!context.self().leaving() && !streams.exchanging(address) && previous.mayRejoin(address)) {
+      guard.rejoin(address, out);
     }
   }
 

@@ -10,7 +10,6 @@ import io.gossip.protocol.Wakeup;
 import io.gossip.protocol.context.Streams;
 import io.gossip.protocol.context.SwimContext;
 import io.gossip.protocol.table.Entry;
-import io.gossip.protocol.table.Self;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -62,6 +61,8 @@ public final class Rejoiner implements NameGuard.Attempts {
   private final NameGuard guard;
   private final Reconnector reconnector;
   private final PreviousCluster previous;
+  private final SeedOutcomes outcomes;
+  private final ClusterSearch search;
   private final SeedPings pings;
   private final List<String> seeds;
 
@@ -92,8 +93,6 @@ public final class Rejoiner implements NameGuard.Attempts {
   private int leftBefore;
   private long seedRestartUntil = Long.MIN_VALUE;
 
-  private final SeedOutcomes outcomes = new SeedOutcomes();
-
   public Rejoiner(
       SwimContext context,
       Streams streams,
@@ -101,6 +100,7 @@ public final class Rejoiner implements NameGuard.Attempts {
       NameGuard guard,
       Reconnector reconnector,
       PreviousCluster previous,
+      SeedOutcomes outcomes,
       List<String> seeds) {
     this.context = context;
     this.streams = streams;
@@ -109,6 +109,8 @@ public final class Rejoiner implements NameGuard.Attempts {
     this.guard = guard;
     this.reconnector = reconnector;
     this.previous = previous;
+    this.outcomes = outcomes;
+    this.search = new ClusterSearch(context, seeds, outcomes, previous);
     this.pings = new SeedPings(context, streams);
     this.seeds = seeds;
   }
@@ -128,17 +130,17 @@ public final class Rejoiner implements NameGuard.Attempts {
     return candidates && !context.self().merged();
   }
 
-  /** The seeds that may hide a cluster from a peer that has not joined one yet. */
-  public List<String> unanswered() {
-    Self self = context.self();
-    return self.arrived() || (self.merged() && context.others() > 0)
-        ? List.of()
-        : seeds.stream().filter(seed -> !outcomes.answered(seed, self.address())).toList();
+  public ClusterSearch search() {
+    return search;
   }
 
   /** Starts the first round immediately and resets the backoff. */
   public void start(Effects out) {
     joinVerifier.restart();
+    restartRounds(out);
+  }
+
+  private void restartRounds(Effects out) {
     seekingSince = Math.max(context.self().startedAt(), context.now());
     pauseMillis = context.config().repair().rejoinMinMillis();
     failedBefore = context.members().count(MemberState.DEAD);
@@ -155,17 +157,16 @@ public final class Rejoiner implements NameGuard.Attempts {
   public void clockSet(long by) {
     seekingSince += by;
     joinVerifier.clockSet(by);
-    previous.clockSet(by);
   }
 
   /** Resets the backoff when a member has failed or a seed has left. Called after every input. */
   public void noticeLosses(Effects out) {
     joinVerifier.settle(context.now());
     if (previous.update(this::seedIsMember, out)) {
+      restartRounds(out);
+    }
+    if (previous.moved()) {
       stored.clear();
-    } else if (previous.waitingSince() > seekingSince) {
-      // After a long backoff, the wait for the seeds could pass without an attempt to join them.
-      start(out);
     }
     dialQueued(out);
     int dead = context.members().count(MemberState.DEAD);
@@ -230,7 +231,7 @@ public final class Rejoiner implements NameGuard.Attempts {
     long now = context.now();
     boolean urgent =
         (now < seedRestartUntil && seedIsMissing())
-            || (now - seekingSince < LATE_SEED_MILLIS && !unanswered().isEmpty());
+            || (now - seekingSince < LATE_SEED_MILLIS && !search.unanswered().isEmpty());
     long prompt = PROMPT_MILLIS * Math.max(1, context.members().present() / PROMPT_MEMBERS);
     return urgent
         ? Math.min(repair.rejoinMaxMillis(), Math.max(repair.rejoinMinMillis(), prompt))
@@ -366,6 +367,7 @@ public final class Rejoiner implements NameGuard.Attempts {
   /** Records an alias, such as a load balancer or a NAT address, and checks it less often. */
   @Override
   public void alreadyIn(MemberAddress to) {
+    outcomes.responded(to, "");
     Alias before = aliases.remove(to);
     if (aliases.size() >= MAX_ALIASES) {
       aliases.remove(aliases.keySet().iterator().next());
@@ -375,6 +377,11 @@ public final class Rejoiner implements NameGuard.Attempts {
             ? context.config().repair().rejoinMaxMillis()
             : Math.min(2 * before.pause(), MAX_ALIAS_MILLIS);
     aliases.put(to, new Alias(context.now() + pause, pause));
+  }
+
+  @Override
+  public void rejected(MemberAddress to, String problem) {
+    outcomes.responded(to, problem);
   }
 
   @Override

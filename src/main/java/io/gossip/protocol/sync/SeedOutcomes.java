@@ -29,6 +29,16 @@ public final class SeedOutcomes {
   /** By seed and address. An attempt that has not ended yet counts as silence. */
   private final Map<String, Map<MemberAddress, Outcome>> outcomes = new HashMap<>();
 
+  private final List<String> seeds;
+
+  public SeedOutcomes(List<String> seeds) {
+    this.seeds = seeds;
+  }
+
+  boolean awaitsFirstLookup() {
+    return outcomes.isEmpty() && !seeds.isEmpty();
+  }
+
   void resolved(String seed, List<MemberAddress> addresses, MemberAddress self) {
     Map<MemberAddress, Outcome> before = outcomes.getOrDefault(seed, Map.of());
     Map<MemberAddress, Outcome> next = new LinkedHashMap<>();
@@ -40,15 +50,39 @@ public final class SeedOutcomes {
 
   /** Whether a seed has addresses, and each has admitted this peer, refused it or is its own. */
   boolean answered(String seed, MemberAddress self) {
+    return !unresolved(seed) && unanswered(seed, self).findAny().isEmpty();
+  }
+
+  /**
+   * Whether more than this number of addresses may hide a member. An unresolved name counts as one.
+   *
+   * @param known the addresses whose members have been found in another way
+   */
+  boolean moreUnansweredThan(int number, MemberAddress self, Predicate<MemberAddress> known) {
+    long addresses =
+        seeds.stream()
+            .flatMap(seed -> unanswered(seed, self))
+            .filter(known.negate())
+            .distinct()
+            .limit(number + 1L)
+            .count();
+    return addresses + seeds.stream().filter(this::unresolved).count() > number;
+  }
+
+  private boolean unresolved(String seed) {
+    return outcomes.getOrDefault(seed, Map.of()).isEmpty();
+  }
+
+  private Stream<MemberAddress> unanswered(String seed, MemberAddress self) {
     Map<MemberAddress, Outcome> byAddress = outcomes.getOrDefault(seed, Map.of());
     // A name such as localhost also has an IPv6 address, which a host without IPv6 never reaches.
     Predicate<MemberAddress> ownFamily =
         address -> address.folded().ip().length() == self.folded().ip().length();
     boolean anyOwnFamily = byAddress.keySet().stream().anyMatch(ownFamily);
-    return !byAddress.isEmpty()
-        && byAddress.entrySet().stream()
-            .filter(each -> !anyOwnFamily || ownFamily.test(each.getKey()))
-            .allMatch(each -> each.getValue().conclusive());
+    return byAddress.entrySet().stream()
+        .filter(each -> !each.getValue().conclusive())
+        .map(Map.Entry::getKey)
+        .filter(address -> !anyOwnFamily || ownFamily.test(address));
   }
 
   /** False after an error such as a wrong key, which every ping would repeat in the seed's log. */
