@@ -78,6 +78,13 @@ final class StateCatchUp {
   private long nextAt;
   private int refusals;
   private boolean firstEnded;
+
+  /** Whether the members found so far may all be new, and lack the state of their cluster. */
+  private boolean outnumbered;
+
+  /** Whether the current comparison is the first since that was the case. */
+  private boolean repeating;
+
   private long returningUntil;
   private int returnPartners;
 
@@ -146,7 +153,8 @@ final class StateCatchUp {
 
   /** Whether a comparison is due or under way, and none with another member has ended yet. */
   boolean firstPending() {
-    return !firstEnded && !door.seeking() && !(waiting.isEmpty() && served.isEmpty());
+    return outnumbered
+        || (!firstEnded && !door.seeking() && !(waiting.isEmpty() && served.isEmpty()));
   }
 
   /** Whether any other member may have shared state. */
@@ -159,6 +167,11 @@ final class StateCatchUp {
     if (requesting) {
       requesting = false;
       return;
+    }
+    if (door.outnumberedBySeeds()) {
+      outnumbered |= firstEnded || !served.isEmpty();
+    } else if (outnumbered) {
+      repeatFirst(now);
     }
     if (served.isEmpty()) {
       if (waiting.isEmpty() || now < nextAt || door.seeking()) {
@@ -183,6 +196,17 @@ final class StateCatchUp {
       end(out);
     } else {
       next(now, RETRY_MILLIS, out);
+    }
+  }
+
+  private void repeatFirst(long now) {
+    outnumbered = false;
+    repeating = true;
+    firstEnded = false;
+    widenUntil = Long.MAX_VALUE;
+    compared.clear();
+    if (served.isEmpty()) {
+      add(now, NOBODY);
     }
   }
 
@@ -232,7 +256,7 @@ final class StateCatchUp {
    * and take all keys and singletons.
    */
   private boolean widen(long now, MemberAddress partner, Door out) {
-    if (widened.isEmpty() || !served.contains(widened.getAsLong())) {
+    if (!repeating && (widened.isEmpty() || !served.contains(widened.getAsLong()))) {
       return false;
     }
     widenUntil = Math.min(widenUntil, now + WIDEN_MILLIS);
@@ -275,6 +299,7 @@ final class StateCatchUp {
   /** Completes the comparison, and ignores the responses that are still outstanding. */
   private void end(Door out) {
     firstEnded |= door.present() > 1;
+    repeating = false;
     List<Long> ended = served;
     served = new ArrayList<>();
     asked.clear();

@@ -263,6 +263,11 @@ public final class LayerDoor {
     return rules.rejoiner().seeking();
   }
 
+  /** Whether this peer has joined fewer members than its unanswered seeds may hide. */
+  public boolean outnumberedBySeeds() {
+    return rules.rejoiner().search().outnumbered();
+  }
+
   /** Whether the first joins have listed members as alive that are about to be revived here. */
   public boolean awaitsRefutations(long now) {
     return rules.pushPulls().awaitsRefutations(now);

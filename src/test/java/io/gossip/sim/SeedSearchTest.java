@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gossip.member.MemberAddress;
 import io.gossip.protocol.ProtocolConfig;
+import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -48,6 +49,45 @@ class SeedSearchTest {
   @Test
   void aJoinEndsTheSearchAlthoughAnotherSeedIsUnresolved() {
     sim.start("new", seed.toString(), NAME);
+    assertEquals("", seekingAfter(100));
+  }
+
+  private void startTwoBehindACut(int silentSeeds) {
+    List<MemberAddress> all = new ArrayList<>(List.of(seed));
+    for (int i = 1; i < silentSeeds; i++) {
+      all.add(sim.start("old-" + i, seed.toString()).address());
+    }
+    sim.peer("seed").state().set("flag", "true");
+    sim.runFor(5_000);
+    all.add(sim.start("new", NAME).address());
+    all.add(sim.start("also-new", NAME).address());
+    sim.name(NAME, all);
+    sim.partition(List.of("new", "also-new"));
+  }
+
+  @Test
+  void silentSeedsThatOutnumberTheMembersKeepTheSearchOpenForThirtySeconds() {
+    startTwoBehindACut(2);
+    assertTrue(seekingAfter(29_900).contains("no response"));
+    assertTrue(sim.peer("new").peer().knows("also-new"));
+    assertEquals("", seekingAfter(3_200));
+  }
+
+  @Test
+  void twoNewMembersSeekUntilTheyHaveTheStateOfTheirCluster() {
+    startTwoBehindACut(3);
+    sim.runFor(20_000);
+    sim.heal();
+    long limit = sim.now() + 2_000;
+    while (!seekingAfter(1).isEmpty()) {
+      assertTrue(sim.now() < limit);
+    }
+    assertEquals("true", sim.peer("new").state().get("seed", "flag"));
+  }
+
+  @Test
+  void oneDeadSeedOfThreeDelaysNobody() {
+    startTwoBehindACut(1);
     assertEquals("", seekingAfter(100));
   }
 

@@ -11,10 +11,16 @@ public final class ClusterSearch {
   /** How long services wait for the search by default. */
   static final long WAIT_MILLIS = 30_000;
 
+  /** A first lookup that takes longer counts as failed. */
+  private static final long LOOKUP_MILLIS = 2_000;
+
   private final SwimContext context;
   private final List<String> seeds;
   private final SeedOutcomes outcomes;
   private final PreviousCluster previous;
+
+  /** Members that depart later do not reopen the search. */
+  private boolean found;
 
   ClusterSearch(
       SwimContext context, List<String> seeds, SeedOutcomes outcomes, PreviousCluster previous) {
@@ -26,7 +32,7 @@ public final class ClusterSearch {
 
   /** The seeds for which this peer waits; none if it has found its cluster or has none to find. */
   public List<String> unanswered() {
-    if (joined()) {
+    if (joined() && !outnumbered()) {
       return List.of();
     }
     List<String> silent =
@@ -38,5 +44,25 @@ public final class ClusterSearch {
   private boolean joined() {
     Self self = context.self();
     return self.arrived() || (self.merged() && context.others() > 0);
+  }
+
+  /**
+   * Whether this peer has joined fewer members than its seeds may hide. Two new members that reach
+   * only each other would otherwise repeat the counter values and locks of their cluster.
+   */
+  public boolean outnumbered() {
+    if (found || !joined()) {
+      return false;
+    }
+    Self self = context.self();
+    // Another member may join this peer before it knows how many addresses its seeds have.
+    boolean unknown =
+        outcomes.awaitsFirstLookup() && self.youngerThan(context.now(), LOOKUP_MILLIS);
+    boolean fewer =
+        self.youngerThan(context.now(), WAIT_MILLIS)
+            && outcomes.moreUnansweredThan(
+                context.others(), self.address(), address -> context.members().at(address) != null);
+    found = !unknown && !fewer;
+    return !found;
   }
 }
