@@ -54,9 +54,10 @@ class GossipClusterOptionsTest {
           {}                                           | 30000
           {"startAlone": true}                         | 30000
           {"expectNodes": 1}                           | 0
+          {"expectNodes": 2}                           | 30000
           {"expectNodes": 2, "takeoverDelayMillis": 7} | 7
           """)
-  void anExplicitExpectNodesReplacesTheWaitAlsoInCopies(String json, int millis) {
+  void onlyAnExplicitExpectNodesOfOneDisablesTheWaitAlsoInCopies(String json, int millis) {
     GossipClusterOptions options = new GossipClusterOptions(new JsonObject(json));
     assertEquals(millis, options.getTakeoverDelayMillis());
     assertEquals(millis, new GossipClusterOptions(options).getTakeoverDelayMillis());
