@@ -63,6 +63,12 @@ public final class SimulatedHosts {
     peer.peer().start(peer.now(), peer.effects());
   }
 
+  /** Sets the seeds of a peer's next run, and whether it has a label. */
+  public void configure(SimPeer peer, List<String> seeds, boolean labeled) {
+    peer.seeds(seeds);
+    peer.labeled(labeled);
+  }
+
   /** Changes the results of a peer's lookups. An empty list is a failure. */
   public void lookups(SimPeer peer, UnaryOperator<List<MemberAddress>> change) {
     peer.lookups(change);

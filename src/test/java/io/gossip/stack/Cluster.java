@@ -16,8 +16,6 @@ import java.util.function.BooleanSupplier;
 
 /** The machines of a deployment, their environment, and the ways to start and stop a process. */
 final class Cluster {
-  private static final String DNS_NAME = "cluster";
-
   /** A process that has not closed in this time is killed. */
   private static final long GRACE_MILLIS = 120_000;
 
@@ -55,6 +53,15 @@ final class Cluster {
 
   /** The option of the processes that start from now on. */
   int voters;
+
+  /** Whether the processes that start from now on have a label. */
+  boolean labeled;
+
+  /** The seed of the processes that start from now on. */
+  String seedName = "cluster";
+
+  /** The names that resolve to the running processes, or to the only seed. */
+  private final List<String> dnsNames = new ArrayList<>(List.of(seedName));
 
   private Machine seed;
   private int added;
@@ -134,8 +141,9 @@ final class Cluster {
     }
     if (machine.peer == null || !setup.namesReturn()) {
       String name = "n" + random.nextInt(10) + "-" + processes.size();
-      machine.peer = hosts.create(name, isOnlySeed(machine) ? List.of() : List.of(DNS_NAME));
+      machine.peer = hosts.create(name, List.of());
     }
+    hosts.configure(machine.peer, isOnlySeed(machine) ? List.of() : List.of(seedName), labeled);
     hosts.lookups(machine.peer, listed -> machine.resolver.lookUp(time.now(), listed));
     AppProcess process = new AppProcess(this, machine, Integer.toString(processes.size()));
     machine.process = process;
@@ -154,9 +162,16 @@ final class Cluster {
             });
   }
 
+  void addDnsName(String name) {
+    dnsNames.add(name);
+    updateDns();
+  }
+
   private void updateDns() {
     List<AppProcess> listed = setup.oneSeed() ? List.of(seed.process) : running();
-    hosts.simulation().name(DNS_NAME, listed.stream().map(AppProcess::address).toList());
+    for (String name : dnsNames) {
+      hosts.simulation().name(name, listed.stream().map(AppProcess::address).toList());
+    }
   }
 
   void kill(Machine machine) {

@@ -32,7 +32,7 @@ final class Groups {
   private enum Cause {
     /** Nodes without data could not find the nodes with data. */
     SEPARATION,
-    /** Nodes that start together may meet each other before the older nodes. */
+    /** Nodes that start together, and outnumber the older ones, may meet each other first. */
     RACE,
     ROLLBACK
   }
@@ -105,8 +105,11 @@ final class Groups {
     List<AppProcess> holders = cluster.holders();
     long together =
         holders.stream().filter(each -> newcomer(each) && each.startedAt >= now() - 100).count();
+    long older = cluster.running().stream().filter(each -> each.startedAt < now() - 100).count();
+    boolean outnumbered = !cluster.setup.oneSeed() && older > cluster.running().size() - older - 1;
     if (together >= Math.max(2, cluster.setup.expectNodes())
         && together < holders.size()
+        && !outnumbered
         && !cluster.copies.writes.isEmpty()) {
       begin(Cause.RACE).end = now() + Copies.SETTLE_MILLIS / 2;
     }

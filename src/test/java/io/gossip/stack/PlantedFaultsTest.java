@@ -214,6 +214,24 @@ class PlantedFaultsTest {
   }
 
   @Test
+  void aSearchThatEndsAtTheFirstMember() throws Exception {
+    plant("protocol/sync/ClusterSearch", "!unknown && !fewer", "true");
+    assertReports(Scenario.TWO_NEW_SERVERS_REACH_ONLY_EACH_OTHER);
+  }
+
+  @Test
+  void expectNodesThatDisablesTheWait() throws Exception {
+    plant("integration/cluster/GossipClusterOptions", "expectNodes > 1", "false");
+    assertReports(Scenario.TWO_NEW_NODES_MEET_EXPECT_NODES);
+  }
+
+  @Test
+  void aLoneSeedThatCountsAsAnotherCluster() throws Exception {
+    plant("protocol/sync/PreviousCluster", ">= 2", ">= 1");
+    assertReports(Scenario.SEEDS_ARE_REPLACED);
+  }
+
+  @Test
   void aWaitForSeedsThatRefuse() throws Exception {
     plant("protocol/sync/SeedOutcomes", "why == StreamFailure.REFUSED", "false");
     assertReports(Scenario.ONLY_SEED_REFUSES);

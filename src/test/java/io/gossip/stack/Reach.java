@@ -134,9 +134,12 @@ final class Reach {
       // With a peer store or a known address, it can meet others without DNS.
       return others.stream().allMatch(other -> !other.paused() && linked(process, other));
     }
-    return !others.isEmpty()
+    List<AppProcess> reached = others.stream().filter(other -> !cut(process, other)).toList();
+    int silentSeeds =
+        Math.min(others.size() - reached.size(), cluster.setup.oneSeed() ? 1 : others.size());
+    return silentSeeds > reached.size()
         && !cluster.seedIsDown()
-        && others.stream().allMatch(other -> cut(process, other));
+        && reached.stream().allMatch(this::seeking);
   }
 
   private boolean cut(AppProcess one, AppProcess other) {

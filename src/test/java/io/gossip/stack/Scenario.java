@@ -266,6 +266,24 @@ enum Scenario {
         cluster.close(cluster.machines.get(0));
         new StartAccidents(accidents).lateNetwork(cluster.machines.get(0), 27_000);
       }),
+  TWO_NEW_SERVERS_REACH_ONLY_EACH_OTHER(
+      Rule.MINORITY_WAITS,
+      Setup.ofDefaults(Backend.NONE, 3, false).withCarts(false, true),
+      Scenario::addTwoBehindACut),
+  TWO_NEW_NODES_MEET_EXPECT_NODES(
+      Rule.WRITE_KEPT, Setup.of(Backend.MEMORY, 3), Scenario::addTwoBehindACut),
+  SEEDS_ARE_REPLACED(
+      Rule.UPDATE_KEPT,
+      Setup.of(Backend.NONE, 3).withCarts(false, true),
+      (accidents, cluster) -> changeSeedsInEveryWay(accidents, false)),
+  SEEDS_OF_NODES_ARE_REPLACED(
+      Rule.WRITE_KEPT,
+      Setup.of(Backend.MEMORY, 3),
+      (accidents, cluster) -> changeSeedsInEveryWay(accidents, false)),
+  SEEDS_ARE_REPLACED_UNDER_A_LABEL(
+      Rule.WRITE_KEPT,
+      Setup.of(Backend.MEMORY, 3),
+      (accidents, cluster) -> changeSeedsInEveryWay(accidents, true)),
   ONLY_SEED_REFUSES(
       Rule.KEYS_SERVED,
       Setup.ofDefaults(Backend.NONE, 1, true),
@@ -321,6 +339,18 @@ enum Scenario {
     return StackRun.of(
             seed, setup, platform, accidents -> script.accept(accidents, accidents.cluster()))
         .play();
+  }
+
+  private static void addTwoBehindACut(Accidents accidents, Cluster cluster) {
+    new StartAccidents(accidents)
+        .lateNetwork(List.of(cluster.add(true), cluster.add(true)), 25_000);
+  }
+
+  private static void changeSeedsInEveryWay(Accidents accidents, boolean labeled) {
+    for (SeedChanges.Target target : SeedChanges.Target.values()) {
+      new SeedChanges(accidents).rollOut(target, labeled);
+      accidents.cluster().time.run(45_000);
+    }
   }
 
   private static List<Machine> first(Cluster cluster, int count) {

@@ -49,6 +49,7 @@ final class SelfHealingScript {
           () -> new DataAccidents(accidents).rescale(tolerance() > 0 && random.nextInt(3) == 0));
     }
     settled(() -> new StartAccidents(accidents).draw(false));
+    settled(new SeedChanges(accidents)::draw);
     settle();
     cluster.any(lasting()).run();
   }

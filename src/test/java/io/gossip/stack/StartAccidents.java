@@ -35,7 +35,13 @@ final class StartAccidents {
     long millis;
     if (random.nextBoolean()) {
       millis = longer ? random.nextLong(25_000, 45_000) : random.nextLong(100, 25_000);
-      lateNetwork(machine, millis);
+      // Only a name that lists all processes lets two new ones meet.
+      boolean two =
+          !cluster.setup.oneSeed()
+              && cluster.running().size() > 1
+              && machine.process == null
+              && random.nextBoolean();
+      lateNetwork(two ? List.of(machine, cluster.add(true)) : List.of(machine), millis);
     } else {
       millis = longer ? random.nextLong(15_000, 40_000) : random.nextLong(100, 15_000);
       lateDns(machine, millis);
@@ -48,8 +54,13 @@ final class StartAccidents {
   }
 
   void lateNetwork(Machine machine, long millis) {
-    accidents.cut(List.of(machine), millis);
-    cluster.start(machine);
+    lateNetwork(List.of(machine), millis);
+  }
+
+  /** The processes reach each other. */
+  void lateNetwork(List<Machine> machines, long millis) {
+    accidents.cut(machines, millis);
+    machines.forEach(cluster::start);
   }
 
   /** The other members do not find the process either, because their lookups are cached. */
