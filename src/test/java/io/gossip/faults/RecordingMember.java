@@ -49,7 +49,9 @@ public final class RecordingMember {
     DURABLE,
     EXCLUSIVE,
     PEER_STORE,
-    PERIODIC_SAVES
+    PERIODIC_SAVES,
+    /** The cluster manager reads its options from the class path. */
+    CONFIGURATION_FILE
   }
 
   private final Vertx vertx;
@@ -77,7 +79,9 @@ public final class RecordingMember {
         options.setDataDirectory(gossip.getName() + "-data");
       }
       Application.run(
-          new GossipClusterManager(options),
+          features.contains(Feature.CONFIGURATION_FILE)
+              ? new GossipClusterManager()
+              : new GossipClusterManager(options),
           new VertxOptions(),
           vertx -> new RecordingMember(vertx, features).run());
     } else {

@@ -1,6 +1,7 @@
 package io.gossip.faults;
 
 import static io.gossip.faults.RecordingMember.Feature.CLUSTERED;
+import static io.gossip.faults.RecordingMember.Feature.CONFIGURATION_FILE;
 import static io.gossip.faults.RecordingMember.Feature.DURABLE;
 import static io.gossip.faults.RecordingMember.Feature.EXCLUSIVE;
 import static io.gossip.faults.RecordingMember.Feature.PEER_STORE;
@@ -18,13 +19,16 @@ import io.gossip.harness.Poll;
 import io.gossip.harness.ProcessCluster;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
+import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Base64;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Predicate;
@@ -175,6 +179,74 @@ class StartAndReturnIT {
     // Without a peer store, the seed serves alone until it is found. The margin is two saves.
     assertThat(stopAndFindLostUpdates())
         .allSatisfy(lost -> assertThat(lost.at()).isBetween(started - 2_000, found + 2_000));
+  }
+
+  @Test
+  void theProductionFileProtectsCountersAndLocksFromARestartDuringALongCut() throws Exception {
+    startThree(CLUSTERED, CONFIGURATION_FILE);
+    assertThat(a.run("count")).isEqualTo(1);
+    a.run("lock", 30_000);
+    isolate(c);
+    c.kill();
+    c.start(a.address(), b.address(), c.address());
+    c.await("serving"); // The wait for the seeds is over.
+    c.send("count");
+    c.send("lock", 3_000);
+
+    assertThat(c.await("count").detail()).doesNotMatch("\\d+");
+    assertThat(c.await("lock").detail()).isNotEqualTo("true");
+    network.heal();
+    awaitCluster();
+    assertThat((Integer) c.run("count")).isGreaterThan(1);
+  }
+
+  @Test
+  void theProductionFileProtectsARestartOfTheOnlySeed() throws Exception {
+    features = List.of(CLUSTERED, CONFIGURATION_FILE, PERIODIC_SAVES);
+    for (Node node : List.of(c, a, b)) {
+      node.start(c.address());
+    }
+    awaitCluster();
+    assertThat(a.run("count")).isEqualTo(1);
+    a.run("lock", 30_000);
+    a.run("start-traffic");
+    for (int count = 2; count <= 4; count++) {
+      cluster.stop(List.of(c), PATIENCE_SECONDS);
+      c.start(c.address());
+      c.await("started");
+      c.send("lock", 3_000);
+      c.run("start-traffic");
+      assertThat(c.run("count")).isEqualTo(count);
+      assertThat(c.await("lock").detail()).containsIgnoringCase("timed out");
+      awaitCluster();
+      stopTraffic(c);
+    }
+    stopTraffic(a);
+    assertThat(stopAndFindLostUpdates()).isEmpty();
+  }
+
+  @ParameterizedTest(name = "the new seed starts first: {0}")
+  @ValueSource(booleans = {true, false})
+  void replacingTheSeedLosesNoUpdate(boolean seedFirst) throws Exception {
+    startThree(PEER_STORE, PERIODIC_SAVES);
+    a.run("start-traffic");
+    if (seedFirst) {
+      d.start(d.address());
+      d.await("serving");
+    }
+    for (Node node : List.of(b, c)) {
+      cluster.stop(List.of(node), PATIENCE_SECONDS);
+      node.start(d.address());
+      node.await("serving");
+      node.run("start-traffic");
+      awaitCluster();
+    }
+    if (!seedFirst) {
+      d.start(d.address());
+      awaitCluster();
+    }
+    stopTraffic(a, b, c);
+    assertThat(stopAndFindLostUpdates()).isEmpty();
   }
 
   @Test
@@ -335,11 +407,26 @@ class StartAndReturnIT {
       ProcessBuilder command =
           java(
               256,
-              ChildJvm.classPath(),
+              features.contains(CONFIGURATION_FILE)
+                  ? ChildJvm.classPath()
+                      + File.pathSeparator
+                      + Path.of("conf/production").toAbsolutePath()
+                  : ChildJvm.classPath(),
               "-Djdk.net.hosts.file=hosts",
               RecordingMember.class.getName(),
               gossip.encode());
       features.forEach(feature -> command.command().add(feature.name()));
+      if (features.contains(CONFIGURATION_FILE)) {
+        command
+            .environment()
+            .putAll(
+                Map.of(
+                    "NODE_NAME", name(),
+                    "NODE_ADDRESS", address(),
+                    "SEEDS", String.join(",", seeds),
+                    "CLUSTER_KEY", Base64.getEncoder().encodeToString(new byte[32]),
+                    "DATA_DIR", name() + "-data"));
+      }
       startedAt = now();
       start(network.on(name(), command.directory(folder.toFile())), this::record);
     }

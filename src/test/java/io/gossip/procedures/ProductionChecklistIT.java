@@ -1,5 +1,6 @@
 package io.gossip.procedures;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
@@ -80,7 +81,7 @@ class ProductionChecklistIT {
       lists() {
         for instance in 1 2 3 4; do
           SECONDS=0
-          until [ "$(curl -fsS http://127.0.0.1:8080/members)" = "[$1]" ]; do
+          until [ "$(curl -fsS http://127.0.0.${2:-1}:8080/members)" = "[$1]" ]; do
             [ $SECONDS -lt 60 ] || { echo "The list did not become $1"; exit 1; }
             sleep 0.2
           done
@@ -143,6 +144,35 @@ class ProductionChecklistIT {
                 .collect(Collectors.joining(" "));
     assertTrue(events.matches("join .*update leave join .*failed alive .*"), events);
     ManualLog.assertNoWarning(read("first.log"));
+  }
+
+  @Test
+  void replacingAllThreeSeedsKeepsOneCluster() throws Exception {
+    List<String> blocks = blocks("production");
+    String start =
+        blocks.get(1).replace(CLASS_PATH, "").replace("Storefront", Storefront.class.getName());
+    String withNewSeeds = start.replaceFirst("SEEDS=\\S+", "SEEDS=127.0.0.4,127.0.0.5,127.0.0.6");
+
+    run(
+        "conf/member",
+        String.join(
+            "\n",
+            PROLOGUE + ManualLog.NETWORK + LISTS,
+            blocks.get(0).replaceFirst("mvn .*", ""),
+            start + "old=(none $(jobs -p))",
+            // The new seeds meet each other first, so only the label and key show where they
+            // belong.
+            withNewSeeds.replace("in 1 2 3", "in 4 5 6") + "lists 'web-4, web-5, web-6' 4",
+            "for next in 1 2 3; do",
+            "kill ${old[$next]}; wait ${old[$next]} || true",
+            withNewSeeds.replace("in 1 2 3", "in $next"),
+            "for n in 1 2 3 4 5 6; do lists 'web-1, web-2, web-3, web-4, web-5, web-6' $n; done",
+            "done",
+            "cat web-?.log > all.log; kill $(jobs -p); wait"));
+
+    assertThat(read("all.log"))
+        .contains("The seeds have changed")
+        .doesNotContain("previous cluster");
   }
 
   @Test
