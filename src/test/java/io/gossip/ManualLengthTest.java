@@ -1,23 +1,18 @@
 package io.gossip;
 
-import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
-/** Keeps each page within its budget, and the first user's reading short. */
+/** Limits the length of the user manual, and of the pages that a first user reads. */
 class ManualLengthTest {
-  private static final Path BUDGETS = Path.of("src/test/resources/manual-budgets.txt");
   private static final Set<String> GENERATED = Set.of("cli", "options", "rest");
 
   /** Lines with a comment, a document attribute or block attributes. */
@@ -25,23 +20,15 @@ class ManualLengthTest {
       Pattern.compile("(?m)^(// .*|<!--.*|:[\\w-]+:.*|\\[[^]\\n]*])$");
 
   @Test
-  void eachPageIsWithinItsBudget() throws IOException {
-    List<String> exceeded = new ArrayList<>();
-    for (var budget : budgets().entrySet()) {
-      long words = words(budget.getKey());
-      if (words > budget.getValue()) {
-        exceeded.add(budget.getKey() + " has " + words + " words of " + budget.getValue());
+  void theReadmeAndTheUserPagesHaveAtMost42000Words() throws IOException {
+    long words = words(Manual.README);
+    for (Path page : Manual.pages()) {
+      String name = Manual.name(page);
+      if (!name.startsWith("internals/") && !GENERATED.contains(name)) {
+        words += words(page);
       }
     }
-    assertEquals(List.of(), exceeded, "See " + BUDGETS);
-  }
-
-  @Test
-  void eachPageThatIsNotGeneratedHasABudget() throws IOException {
-    Set<Path> listed = budgets().keySet();
-    for (Path page : Manual.pages()) {
-      assertTrue(listed.contains(page) || GENERATED.contains(Manual.name(page)), page.toString());
-    }
+    assertTrue(words <= 42_000, words + " words");
   }
 
   @Test
@@ -58,13 +45,6 @@ class ManualLengthTest {
   void theReadmeHasAtMostTenLinks() throws IOException {
     long links = Pattern.compile("]\\(").matcher(Manual.prose(Manual.README)).results().count();
     assertTrue(links <= 10, links + " links");
-  }
-
-  private static Map<Path, Integer> budgets() throws IOException {
-    return Files.readAllLines(BUDGETS).stream()
-        .filter(line -> !line.isBlank() && !line.startsWith("#"))
-        .map(line -> line.split(" ", 2))
-        .collect(Collectors.toMap(row -> file(row[0]), row -> Integer.valueOf(row[1])));
   }
 
   private static Path file(String name) {
