@@ -104,12 +104,13 @@ public final class EffectiveSettings {
     }
   }
 
-  /** Records write all their values. */
+  /** The text that is hashed. Append a new option only if it differs from its default. */
   private static String all(GossipOptions options) {
+    GossipOptions defaults = new GossipOptions().setProfile(options.getProfile());
     return String.join(
         " ",
-        options.toProtocolConfig().toString(),
-        options.toStateConfig().toString(),
+        SettingsText.of(options.toProtocolConfig(), defaults.toProtocolConfig()),
+        SettingsText.of(options.toStateConfig(), defaults.toStateConfig()),
         options.toDialect().text(),
         options.getLabel(),
         "" + options.toViewInterval(),
