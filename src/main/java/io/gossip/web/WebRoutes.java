@@ -200,9 +200,6 @@ final class WebRoutes {
       new ActionRoutes(peer, services, guard).mount(router, api);
       trail.mount(router, api, guard);
     }
-    if (!mounted) { // A mounted dashboard sees the missing slash in its own path.
-      router.get("/").handler(new PrefixRedirect());
-    }
     Context own = vertx.getOrCreateContext();
     Handler<Void> peerReplaced =
         now -> {

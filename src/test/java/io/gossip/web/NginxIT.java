@@ -23,11 +23,16 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The dashboard behind a real nginx, in a real browser. */
 @Timeout(120)
@@ -172,10 +177,10 @@ class NginxIT extends InTheBrowser {
     Site site = site(new WebOptions().setActions("token"));
     String server =
         "server { listen PORT; location /ingress { rewrite ^/ingress(/|$)(.*) /$2 break;"
-            + " proxy_set_header X-Forwarded-Prefix /ingress;"
             + (" proxy_pass " + site.verticle.url() + "; } }");
     try (Nginx nginx = new Nginx(folder, server);
         Dashboard look = new Dashboard(chromium, "http://127.0.0.1:" + nginx.port)) {
+      expectEarlyPreloads(look);
       for (String path : List.of("ingress/", "ingress")) {
         assertThat(look.at(path + "?page=members").find("tr.row")).hasCount(2);
       }
@@ -187,6 +192,77 @@ class NginxIT extends InTheBrowser {
       assertThat(look.find(".result")).containsText("api-1 has left the cluster.");
       assertTrue(audit.take().startsWith("user=owner from=127.0.0.1 action=leave"));
     }
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"", "/gossip", "/ops/gossip", "/wrong", "/ops,/gossip", "/ops /gossip"})
+  void thePageLoadsBehindTwoStrippingProxies(String prefixHeaders) throws Exception {
+    Site site = site(new WebOptions());
+    try (Nginx inner = stripping("gossip", site.verticle.url(), prefixHeaders);
+        Nginx outer = stripping("ops", url(inner), "");
+        Dashboard look = new Dashboard(chromium, url(outer))) {
+      for (String page : List.of("ops/gossip/", "ops/gossip/index.html")) {
+        assertThat(look.at(page + "?page=members").find("tr.row")).hasCount(2);
+      }
+      expectEarlyPreloads(look);
+      assertThat(look.at("ops/gossip?page=members").find("tr.row")).hasCount(2);
+      assertThat(look.page).hasURL(url(outer) + "/ops/gossip/?page=members");
+      assertEquals(true, look.page.evaluate("document.styleSheets[0].cssRules.length > 0"));
+    }
+  }
+
+  /** The second proxy either strips its prefix, or replaces it with the mount point. */
+  @ParameterizedTest
+  @CsvSource({"'', ops/app/gossip", "/gossip, ops/app"})
+  void theOwnersLinkOpensAMountedDashboardBehindTwoProxies(String target, String page)
+      throws Exception {
+    HostApplication application = new HostApplication(vertx);
+    application.start(
+        new WebOptions().setHost("0.0.0.0").setActions("token"),
+        HttpVersion.HTTP_1_1,
+        application::commonHandlers);
+    try (Nginx inner = stripping("app", "http://127.0.0.1:" + application.port() + target, "/app");
+        Nginx outer = stripping("ops", url(inner), "/ops");
+        Dashboard look = new Dashboard(chromium, url(outer))) {
+      expectEarlyPreloads(look);
+      look.expects("status of 401");
+      look.at(page + "#token=" + application.dashboard().ownerToken().orElseThrow());
+      assertThat(look.find(".picture [data-member]")).hasCount(2);
+      peer.happens(MemberEventType.JOIN, FakePeer.member("db", 3, MemberState.ALIVE, 0), "news");
+      assertThat(look.find(".picture [data-member]")).hasCount(3);
+      assertThat(look.at(page + "/?page=members").find("tr.row")).hasCount(3);
+    }
+  }
+
+  /**
+   * Forwards both {@code /name} and {@code /name/} to {@code target/}, with one header per word.
+   */
+  private Nginx stripping(String name, String target, String prefixHeaders) throws Exception {
+    String headers =
+        Stream.of(prefixHeaders.split(" ", -1))
+            .map("proxy_set_header X-Forwarded-Prefix '%s';"::formatted)
+            .collect(Collectors.joining(" "));
+    String server =
+        """
+        server {
+          listen PORT;
+          proxy_buffering off;
+          %s
+          location ~ ^/%s(/|$)(.*) { proxy_pass %s/$2$is_args$args; }
+          location / { return 404; }
+        }
+        """;
+    return new Nginx(
+        Files.createDirectory(folder.resolve(name)), server.formatted(headers, name, target));
+  }
+
+  private static String url(Nginx nginx) {
+    return "http://127.0.0.1:" + nginx.port;
+  }
+
+  /** The browser may preload files from the parent path before the page has added its slash. */
+  private static void expectEarlyPreloads(Dashboard look) {
+    look.expects("status of 404").expects("was preloaded");
   }
 
   @Test

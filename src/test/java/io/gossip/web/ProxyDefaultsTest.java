@@ -35,16 +35,9 @@ class ProxyDefaultsTest {
   }
 
   @Test
-  void onlyALocalPrefixIsRedirected() throws Exception {
+  void aForwardedPrefixCausesNoRedirect() throws Exception {
     Site site = Site.on(vertx, "gossip");
-    for (String prefix : List.of("/ops/gossip", "/ops/gossip/")) {
-      assertThat(site.get("/?page=map", PREFIX, prefix).headers().get("location"))
-          .isEqualTo("/ops/gossip/index.html?page=map");
-      assertThat(site.get("/index.html", PREFIX, prefix).status()).isEqualTo(200);
-    }
-    for (String prefix :
-        List.of(
-            "", "/", "//a.example", "/\\a.example", "/\t/a.example", "https://a.example", "/..")) {
+    for (String prefix : List.of("/gossip", "/ops/gossip/", "/ops,/gossip", "//a.example")) {
       assertThat(site.get("/", PREFIX, prefix).status()).as(prefix).isEqualTo(200);
     }
   }

@@ -13,8 +13,11 @@ import io.vertx.core.json.JsonObject;
 import java.net.BindException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.MessageDigest;
+import java.util.Base64;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
@@ -151,7 +154,12 @@ class WebVerticleTest {
     Site site = Site.on(vertx, "gossip");
     Site.Answer page = site.get("/");
     String policy = page.headers().get("content-security-policy");
-    assertTrue(policy.contains("script-src 'self';"), policy);
+    String inline = page.body().split("</?script>", -1)[1].replace("\r\n", "\n");
+    byte[] digest =
+        MessageDigest.getInstance("SHA-256").digest(inline.getBytes(StandardCharsets.UTF_8));
+    String scripts =
+        "script-src 'self' 'sha256-" + Base64.getEncoder().encodeToString(digest) + "';";
+    assertTrue(policy.contains(scripts), policy + " lacks " + scripts);
     assertFalse(policy.contains("unsafe"), policy);
     assertEquals("nosniff", page.headers().get("x-content-type-options"));
     assertEquals("text/html; charset=utf-8", page.type());
