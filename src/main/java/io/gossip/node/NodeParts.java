@@ -156,6 +156,7 @@ record NodeParts(
     inbound.close();
     outbound.close();
     watches.close();
+    seeds.close();
     joins.close("the peer has stopped");
     confirmations.close("the peer has stopped");
     asked.close();

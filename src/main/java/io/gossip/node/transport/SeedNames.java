@@ -41,7 +41,7 @@ public final class SeedNames {
   /** Beyond so many seeds without an address, further ones are not told. */
   private static final int MOST_TOLD = 1_000;
 
-  private final Vertx vertx;
+  private final DnsClients clients;
   private final Context context;
 
   /** Aliases of aliases that are followed. */
@@ -49,7 +49,7 @@ public final class SeedNames {
 
   private final int defaultPort;
   private final boolean system;
-  private List<DnsClientOptions> servers;
+  private final List<DnsClientOptions> servers;
   private final Set<String> unknown = ConcurrentHashMap.newKeySet();
   private final Function<String, Future<List<InetAddress>>> hosts;
   private final SharedLookups<List<SrvRecord>> services = shared(this::records);
@@ -77,7 +77,7 @@ public final class SeedNames {
       int defaultPort,
       boolean system,
       List<DnsClientOptions> servers) {
-    this.vertx = vertx;
+    this.clients = new DnsClients(context);
     this.context = context;
     this.defaultPort = defaultPort;
     this.system = system;
@@ -119,10 +119,15 @@ public final class SeedNames {
         .onSuccess(addresses -> unknown.remove(seed))
         .onFailure(
             problem -> {
-              if (firstFailure(seed)) {
+              if (!clients.isClosed() && firstFailure(seed)) {
                 LOG.warn("Cannot resolve seed {}: {}", seed, problem.toString());
               }
             });
+  }
+
+  /** Closes the DNS clients. */
+  public void close() {
+    clients.close();
   }
 
   /** Whether this seed had an address the last time. */
@@ -146,7 +151,7 @@ public final class SeedNames {
     Workers workers = literal ? Workers.COMPUTE : Workers.DNS;
     return system || literal
         ? workers.run(context, () -> Arrays.asList(InetAddress.getAllByName(host)))
-        : addresses(servers(), host);
+        : servers().compose(known -> addresses(known, host));
   }
 
   private Future<List<InetAddress>> addresses(List<DnsClientOptions> servers, String host) {
@@ -200,7 +205,8 @@ public final class SeedNames {
 
   /** As in the system's resolver, an error response moves on to the next name; silence does not. */
   private Future<List<SrvRecord>> firstRecords(List<String> names) {
-    return ask(servers(), client -> client.resolveSRV(names.get(0)))
+    return servers()
+        .compose(known -> ask(known, client -> client.resolveSRV(names.get(0))))
         .transform(
             (records, problem) -> {
               boolean none = problem == null ? records.isEmpty() : problem instanceof DnsException;
@@ -217,27 +223,23 @@ public final class SeedNames {
     return name.endsWith(".") ? name.substring(0, name.length() - 1) : name;
   }
 
-  private List<DnsClientOptions> servers() {
-    if (servers == null) {
-      servers = ofSystem();
-    }
-    return servers;
+  /** Netty reads resolv.conf when it is first asked for the system's servers. */
+  private Future<List<DnsClientOptions>> servers() {
+    return servers == null
+        ? Workers.FILES.run(context, SeedNames::ofSystem)
+        : Future.succeededFuture(servers);
   }
 
   private <T> Future<T> ask(
       List<DnsClientOptions> servers, Function<DnsClient, Future<T>> question) {
-    Future<T> answer = ask(servers.get(0), question);
+    Future<T> answer = clients.query(servers.get(0), question);
     for (DnsClientOptions next : servers.subList(1, servers.size())) {
       answer =
           answer.recover(
-              problem -> unknown(problem) ? Future.failedFuture(problem) : ask(next, question));
+              problem ->
+                  unknown(problem) ? Future.failedFuture(problem) : clients.query(next, question));
     }
     return answer;
-  }
-
-  private <T> Future<T> ask(DnsClientOptions server, Function<DnsClient, Future<T>> question) {
-    DnsClient client = vertx.createDnsClient(server);
-    return question.apply(client).eventually(client::close);
   }
 
   /** An answer like any other: the next server would say the same. */

@@ -24,7 +24,10 @@ import io.vertx.core.shareddata.SharedData;
 import java.lang.reflect.Proxy;
 import java.net.ConnectException;
 import java.util.ArrayDeque;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.Queue;
+import java.util.concurrent.Callable;
 import java.util.concurrent.ForkJoinPool;
 import java.util.function.Function;
 
@@ -42,11 +45,14 @@ final class FakeLoop {
   final Context context = fake(ContextInternal.class, this::contextMethod);
   final Queue<Dial> dials = new ArrayDeque<>();
 
-  /** The results of pending worker tasks. The tasks never run, because they query the host. */
+  /**
+   * The results of pending worker tasks. Most query the host, so only {@link #runWork} runs them.
+   */
   final Queue<Promise<Object>> work = new ArrayDeque<>();
 
   Function<DnsClientOptions, DnsClient> dns;
   int openClients;
+  private final Map<Promise<Object>, Callable<?>> workerTasks = new HashMap<>();
   private final Queue<Handler<Void>> tasks = new ArrayDeque<>();
 
   /** A method that returns null returns the fake instead, if its type allows that. */
@@ -80,6 +86,18 @@ final class FakeLoop {
     for (int i = 0; !tasks.isEmpty(); i++) {
       assertTrue(i < 10_000, "the tasks do not end");
       tasks.remove().handle(null);
+    }
+  }
+
+  /** Runs the pending worker tasks, including those that their results add. */
+  void runWork() {
+    while (!work.isEmpty()) {
+      Promise<Object> result = work.remove();
+      try {
+        result.complete(workerTasks.remove(result).call());
+      } catch (Exception e) {
+        result.fail(e);
+      }
     }
   }
 
@@ -128,7 +146,7 @@ final class FakeLoop {
           fake(ContextBuilder.class, (method, all) -> method.equals("build") ? context : null);
       case "workerPool" -> new WorkerPool(ForkJoinPool.commonPool(), null);
       case "createSharedWorkerExecutor" ->
-          fake(WorkerExecutor.class, (method, all) -> Future.future(work::add));
+          fake(WorkerExecutor.class, (method, all) -> submit((Callable<?>) all[0]));
       default -> throw new UnsupportedOperationException(name);
     };
   }
@@ -140,6 +158,13 @@ final class FakeLoop {
       case "beginDispatch", "endDispatch", "nettyEventLoop" -> null;
       default -> throw new UnsupportedOperationException(name);
     };
+  }
+
+  private Future<Object> submit(Callable<?> task) {
+    Promise<Object> result = Promise.promise();
+    work.add(result);
+    workerTasks.put(result, task);
+    return result.future();
   }
 
   private NetClient client(NetClientOptions options) {

@@ -12,10 +12,13 @@ import io.gossip.harness.Poll;
 import io.gossip.harness.Processes;
 import io.gossip.interop.InstalledProgram;
 import io.gossip.member.MemberAddress;
+import io.gossip.node.GossipOptions;
+import io.gossip.node.GossipVerticle;
 import io.gossip.node.LoopbackDns;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
+import io.vertx.core.VertxOptions;
 import java.io.IOException;
 import java.net.DatagramSocket;
 import java.net.InetAddress;
@@ -59,7 +62,7 @@ class SeedLookupsTest {
   static final class Child {
     private static final MemberAddress SEED = MemberAddress.parse("127.0.0.2:7946");
 
-    private final Vertx vertx = Vertx.vertx();
+    private final Vertx vertx = Vertx.vertx(new VertxOptions().setEventLoopPoolSize(1));
     private final Context context = vertx.getOrCreateContext();
     private final SeedNames names = new SeedNames(vertx, context, 7946, null);
 
@@ -68,9 +71,11 @@ class SeedLookupsTest {
         Child child = new Child();
         child.closedPort();
         child.cachedFailure(child.silentServer());
+        child.names.close();
         // The hanging lookup, the server, and the resolver with which Vert.x bound it remain.
         new Poll(Duration.ofSeconds(10), 50)
             .until("the query sockets to close", () -> udpSockets() <= 3, () -> "");
+        child.stoppedPeers();
         System.out.println("All checks passed");
       } catch (Exception | AssertionError e) {
         LoggerFactory.getLogger(Child.class).error("A check failed", e);
@@ -114,6 +119,22 @@ class SeedLookupsTest {
       }
       dns.service("_gossip._tcp.cluster.test", "late.ns", 7946);
       assertThat(timed("SRV target", resolve("_gossip._tcp"))).containsExactly(SEED);
+    }
+
+    private void stoppedPeers() throws Exception {
+      GossipOptions options =
+          new GossipOptions()
+              .setName("a")
+              .setHost("complete.test")
+              .setPort(0)
+              .setStorage(false)
+              .setDnsServer("127.0.0.1");
+      int before = udpSockets();
+      for (int i = 0; i < 3; i++) {
+        await(vertx.deployVerticle(new GossipVerticle(options)).compose(vertx::undeploy));
+      }
+      new Poll(Duration.ofSeconds(10), 50)
+          .until("the peers' DNS clients to close", () -> udpSockets() <= before, () -> "");
     }
 
     private Future<List<MemberAddress>> resolve(String seed) {

@@ -50,14 +50,14 @@ class SeedQueriesTest {
             method ->
                 Future.succeededFuture(
                     method.equals("resolveCNAME") ? List.of("b.test.") : List.of()));
-    assertEquals("b.test has no address", names.resolve("a.test").cause().getMessage());
+    assertEquals("b.test has no address", failure(names.resolve("a.test")).getMessage());
     assertEquals(8, Collections.frequency(queries, "1 resolveA b.test"));
   }
 
   @Test
   void aFailedAddressQueryIsReportedWithItsCause() {
     SeedNames names = names(false, Future::failedFuture);
-    assertEquals("resolveA", names.resolve("a.test").cause().getMessage());
+    assertEquals("resolveA", failure(names.resolve("a.test")).getMessage());
   }
 
   @Test
@@ -78,7 +78,12 @@ class SeedQueriesTest {
   private Throwable searchFailure(Future<?> response) {
     Future<?> found = names(true, method -> response).resolve("_a");
     loop.work.remove().complete(new SearchDomains(List.of("test"), 1));
-    return found.cause();
+    return failure(found);
+  }
+
+  private Throwable failure(Future<?> lookup) {
+    loop.runWork();
+    return lookup.cause();
   }
 
   private SeedNames names(boolean system, Function<String, Future<?>> responses) {
