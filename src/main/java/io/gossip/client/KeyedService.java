@@ -85,7 +85,8 @@ public interface KeyedService {
    * @param key 1 to 1,024 bytes in UTF-8
    * @param body null, a string, a boxed primitive, a byte array, a buffer, JSON, or an object with
    *     a codec on the event bus; up to 512 KiB with the headers
-   * @param options the timeout, headers, codec name and tracing policy
+   * @param options the timeout, headers, codec name and tracing policy. A timeout of 5 seconds or
+   *     more excludes the wait for a server while this member searches for its seeds
    * @return the response, on the caller's context. Fails with a {@link KeyedException}
    */
   <T> Future<T> request(String key, @Nullable Object body, DeliveryOptions options);

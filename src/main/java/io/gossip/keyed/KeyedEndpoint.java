@@ -392,6 +392,11 @@ public final class KeyedEndpoint {
     fencing.failed();
   }
 
+  /** See {@link Router#stillSeeking}. */
+  void stillSeeking(long now) {
+    router.stillSeeking(now);
+  }
+
   /** Applies the timeouts. */
   public void tick(long now) {
     noticePause(now);

@@ -431,6 +431,12 @@ public final class KeyedMember implements Departure.Service {
     }
     checkPeer();
     session.endpoint.instances.progressed(host.lastRelease());
+    // An exclusive service needs shared data, whose wait a shorter delay here does not end.
+    if (settings.exclusive()
+        && host.seedSearch().remainingMillis(host.now(), Settings.DEFAULT_TAKEOVER_DELAY_MILLIS)
+            > 0) {
+      session.endpoint.stillSeeking(host.now());
+    }
     session.endpoint.tick(host.now());
     if (drains > 0) {
       session.endpoint.failUnserved();

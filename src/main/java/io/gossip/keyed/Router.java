@@ -38,7 +38,7 @@ final class Router {
    */
   static final long CYCLE_MILLIS = 500;
 
-  private static final class Call {
+  private final class Call {
     final Flow flow;
     final Bytes payload;
     final long started;
@@ -49,6 +49,9 @@ final class Router {
     long attempt;
 
     boolean ended;
+
+    /** The deadline that a server has been given, which must not move afterwards. */
+    long sentDeadline = Long.MAX_VALUE;
 
     /** The task that has made this request, if any. */
     @Nullable Task caller;
@@ -65,7 +68,9 @@ final class Router {
     }
 
     long deadline() {
-      return started + timeoutMillis;
+      long from =
+          EarlyCalls.outlastSearch(timeoutMillis) ? Math.max(started, lastSeeking) : started;
+      return Math.min(sentDeadline, from + timeoutMillis);
     }
   }
 
@@ -106,7 +111,8 @@ final class Router {
   private long pendingBytes;
   private long nextDeadline = Long.MAX_VALUE;
   private long lastSeenServer = Long.MIN_VALUE;
-  private boolean seeking;
+  private long lastSeeking = Long.MIN_VALUE;
+  private Standing standing = Standing.JOINED;
 
   Router(Peers peers, MinorityWait wait, Counts counts) {
     this.wait = wait;
@@ -209,10 +215,17 @@ final class Router {
     waiting.forEach(flow -> dispatch(now, flow, true));
   }
 
+  /** Notes that the search for seeds goes on, so that the lack of a server proves nothing. */
+  void stillSeeking(long now) {
+    lastSeeking = now;
+    lastSeenServer = now;
+  }
+
   void tick(long now) {
-    // A member that is seeking cannot know that there is no server.
-    seeking = wait.standing(now) == Standing.SEEKING;
-    if (seeking || !peers.ranking().servers().isEmpty()) {
+    standing = wait.standing(now);
+    if (standing == Standing.SEEKING) {
+      stillSeeking(now);
+    } else if (!peers.ranking().servers().isEmpty()) {
       lastSeenServer = now;
     } else if (lastSeenServer <= now - NO_SERVER_MILLIS) {
       endAll(call -> call.attempt == 0 && call.started <= now - NO_SERVER_MILLIS, null);
@@ -295,7 +308,10 @@ final class Router {
   private String delayOf(Call call, boolean exposed) {
     Peer server = call.attempt == 0 ? peers.owner(call.flow.key) : call.flow.target;
     if (server == null) {
-      return "no member serves this service" + (seeking ? " yet: " + wait.describe() : "");
+      boolean seedsMissing =
+          standing == Standing.SEEKING
+              || (standing == Standing.ALONE && call.started <= lastSeeking);
+      return "no member serves this service" + (seedsMissing ? " yet: " + wait.describe() : "");
     }
     return "member %s did not %s within %d ms"
         .formatted(server.status.member(), exposed ? "respond" : "accept it", call.timeoutMillis);
@@ -362,6 +378,7 @@ final class Router {
               .formatted(flow.target.status.member(), Settings.MAX_BYTES));
     } else {
       call.attempt = ++lastAttempt;
+      call.sentDeadline = call.deadline();
       long margin = Math.min(left / 5, MAX_REPLY_MARGIN_MILLIS);
       flow.target.send(
           new Request(

@@ -292,6 +292,11 @@ public final class Consensus {
     return locks.lock(name, timeoutMillis);
   }
 
+  /** The timeout starts with the leader's response, or after {@code graceMillis} at the latest. */
+  public CompletableFuture<Held> lock(String name, long timeoutMillis, long graceMillis) {
+    return locks.lock(name, timeoutMillis, graceMillis);
+  }
+
   /** Releases a lock, waiting for a quorum as long as necessary. */
   public CompletableFuture<Boolean> unlock(Held lock) {
     return locks.unlock(lock);

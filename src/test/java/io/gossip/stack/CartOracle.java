@@ -184,7 +184,8 @@ final class CartOracle {
     if (request.cart != null) {
       journal.broken(Rule.AT_MOST_ONCE, "request " + request.id + " runs twice");
     }
-    long late = cart.process.now() - request.call.start - Carts.TIMEOUT_MILLIS;
+    long start = Math.max(request.call.start, request.call.caller.keyed.lastSeeking);
+    long late = cart.process.now() - start - Carts.TIMEOUT_MILLIS;
     // A process that is paused as it makes a request counts the timeout from its resumption.
     if (late > 0 && late > faults.pausedMillis(request.call.caller.machine, request.call.start)) {
       journal.broken(

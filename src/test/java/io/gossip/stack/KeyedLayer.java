@@ -46,10 +46,14 @@ final class KeyedLayer implements KeyedHost, NodeListener {
   /** The key whose loads and releases are logged, as in {@code -Dkey=cart-7}. */
   private static final String FOLLOWED = System.getProperty("key");
 
+  final KeyedMember member;
+
+  /** When the member last found itself seeking. The timeouts of its requests start afterwards. */
+  long lastSeeking = Long.MIN_VALUE;
+
   private final AppProcess process;
   private final Cluster cluster;
   private final GossipLayer gossip;
-  private final KeyedMember member;
 
   /** The verticles that serve the carts, oldest first. */
   private final Deque<Integer> workers = new ArrayDeque<>();
@@ -285,7 +289,11 @@ final class KeyedLayer implements KeyedHost, NodeListener {
 
   @Override
   public SeedSearch seedSearch() {
-    return process.seedSearch();
+    SeedSearch search = process.seedSearch();
+    if (search.remainingMillis(now(), KeyedOptions.DEFAULT_TAKEOVER_DELAY_MILLIS) > 0) {
+      lastSeeking = process.now();
+    }
+    return search;
   }
 
   @Override

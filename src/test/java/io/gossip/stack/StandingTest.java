@@ -60,16 +60,17 @@ class StandingTest {
   }
 
   @Test
-  void aKeyedRequestWaitsUntilItsTimeoutAndThenNamesTheSeed() {
+  void aKeyedRequestOutlastsTheSearchAndThenNamesTheSeed() {
     AppProcess process = startBehindACut(false, Accidents.FOR_GOOD);
+    cluster.carts.stopSending();
     cluster.carts.sendBatch(process);
-    cluster.time.run(Carts.TIMEOUT_MILLIS + 1_000);
+    cluster.time.run(30_000);
     assertThat(cluster.calls.ended)
-        .filteredOn(call -> call.caller.equals(process))
+        .filteredOn(call -> call.caller.equals(process) && call.kind == Calls.Kind.KEYED)
         .isNotEmpty()
         .allSatisfy(
             call -> {
-              assertThat(call.end - call.start).isGreaterThanOrEqualTo(Carts.TIMEOUT_MILLIS);
+              assertThat(call.end - call.start).isGreaterThanOrEqualTo(24_000);
               assertThat(call.failure).contains("trying to join through seed cluster");
             });
   }

@@ -2,6 +2,7 @@ package io.gossip.integration.cluster;
 
 import io.gossip.bus.FailureCode;
 import io.gossip.bus.LeadRequest;
+import io.gossip.integration.cluster.replicated.RaftAgreement;
 import io.gossip.keyed.Scheduler;
 import io.gossip.singleton.Answer;
 import io.gossip.singleton.MandateService;
@@ -88,17 +89,21 @@ final class Mandates {
       denied.accept(noConsensus("add the MicroRaft dependency or configure an Agreement"));
       return;
     }
-    used.lock(name, waitMillis)
-        .onComplete(
-            lock -> {
-              if (lock instanceof FencedLock fenced) {
-                acquired.accept(new Held(fenced));
-              } else {
-                lock.release();
-                denied.accept(noConsensus("the locks of this Agreement must implement FencedLock"));
-              }
-            },
-            late -> denied.accept(Answer.REFUSED));
+    // A candidate expects an answer in time, and asks again by itself.
+    var attempt =
+        used instanceof RaftAgreement raft
+            ? raft.lockWithin(name, waitMillis)
+            : used.lock(name, waitMillis);
+    attempt.onComplete(
+        lock -> {
+          if (lock instanceof FencedLock fenced) {
+            acquired.accept(new Held(fenced));
+          } else {
+            lock.release();
+            denied.accept(noConsensus("the locks of this Agreement must implement FencedLock"));
+          }
+        },
+        late -> denied.accept(Answer.REFUSED));
   }
 
   private static Answer noConsensus(String remedy) {

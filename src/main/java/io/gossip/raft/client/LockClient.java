@@ -88,12 +88,18 @@ public final class LockClient {
   }
 
   public CompletableFuture<Held> lock(String name, long timeoutMillis) {
+    return lock(name, timeoutMillis, 0);
+  }
+
+  /** The timeout starts with the leader's response, or after {@code graceMillis} at the latest. */
+  public CompletableFuture<Held> lock(String name, long timeoutMillis, long graceMillis) {
     RuntimeException refusal = requests.refusal(Operation.of(Kind.LOCK, name));
     if (refusal != null) {
       return CompletableFuture.failedFuture(refusal);
     }
     long timeout = Math.min(FOREVER_MILLIS, Math.max(0, timeoutMillis));
-    Waiter waiter = new Waiter(queue(name), ++arrivals, host.now() + timeout);
+    Waiter waiter =
+        new Waiter(queue(name), ++arrivals, timeout, host.now() + graceMillis + timeout);
     if (deadlines.isEmpty()) {
       pollAt = host.now() + POLL_MILLIS;
     }
@@ -175,10 +181,20 @@ public final class LockClient {
       return;
     }
     pollOrder.add(waiter.queue);
+    endGrace(waiter);
     if (waiter.overdue) {
       expire(waiter);
     } else if (outcome.done()) {
       ignore(check(waiter));
+    }
+  }
+
+  private void endGrace(Waiter waiter) {
+    long deadline = host.now() + waiter.timeout;
+    if (deadline < waiter.deadline && deadlines.remove(waiter)) {
+      waiter.deadline = deadline;
+      deadlines.add(waiter);
+      scheduleWakeup();
     }
   }
 
@@ -382,7 +398,7 @@ public final class LockClient {
   private static final class Waiter {
     final LocalQueue queue;
     final long arrival;
-    final long deadline;
+    final long timeout;
     final CompletableFuture<Held> result = new CompletableFuture<>();
 
     /** The number of its {@code LOCK} request; 0 while that is not sent. */
@@ -391,11 +407,13 @@ public final class LockClient {
     /** The life of this node in which it asked for its place, or last found it. */
     long life;
 
+    long deadline;
     boolean overdue;
 
-    Waiter(LocalQueue queue, long arrival, long deadline) {
+    Waiter(LocalQueue queue, long arrival, long timeout, long deadline) {
       this.queue = queue;
       this.arrival = arrival;
+      this.timeout = timeout;
       this.deadline = deadline;
     }
   }

@@ -2,6 +2,7 @@ package io.gossip.integration.cluster.replicated;
 
 import io.gossip.integration.cluster.Agreement;
 import io.gossip.integration.cluster.FencedLock;
+import io.gossip.keyed.EarlyCalls;
 import io.gossip.member.Bytes;
 import io.gossip.raft.Consensus;
 import io.gossip.raft.model.GroupView;
@@ -73,10 +74,16 @@ public final class RaftAgreement implements Agreement {
 
   @Override
   public Future<Lock> lock(String name, long timeoutMillis) {
-    return call(consensus -> consensus.lock(name, timeoutMillis)).map(this::lock);
+    return call(consensus -> consensus.lock(name, timeoutMillis, graceMillis(timeoutMillis)))
+        .map(this::fenced);
   }
 
-  private Lock lock(Held held) {
+  /** Like {@link #lock(String, long)}, but the search for seeds counts towards the timeout. */
+  public Future<Lock> lockWithin(String name, long timeoutMillis) {
+    return call(consensus -> consensus.lock(name, timeoutMillis)).map(this::fenced);
+  }
+
+  private Lock fenced(Held held) {
     AtomicBoolean released = new AtomicBoolean();
     return new FencedLock() {
       @Override
@@ -105,7 +112,12 @@ public final class RaftAgreement implements Agreement {
   }
 
   Future<Outcome> ask(Operation operation) {
-    return call(consensus -> consensus.ask(operation, host.seekingMillis() + TIMEOUT_MILLIS));
+    return call(
+        consensus -> consensus.ask(operation, graceMillis(TIMEOUT_MILLIS) + TIMEOUT_MILLIS));
+  }
+
+  private long graceMillis(long timeoutMillis) {
+    return EarlyCalls.outlastSearch(timeoutMillis) ? host.seekingMillis() : 0;
   }
 
   /**
