@@ -469,6 +469,10 @@ public final class GossipClusterManager implements ClusterManager {
     if (info == null) {
       done.fail(
           "Cannot get the node info of " + id + ": the node is unknown, has left or has failed");
+    } else if (node().callbacks().isCurrent()) {
+      // Vert.x binds its new connection to the current context. That of a held message may be
+      // blocked or undeployed.
+      node().callbacks().to(done).succeed(info);
     } else {
       done.succeed(info);
     }

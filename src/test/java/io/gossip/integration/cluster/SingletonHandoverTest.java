@@ -16,10 +16,15 @@ import io.gossip.Slow;
 import io.gossip.client.GossipClient;
 import io.gossip.client.SingletonDeployment;
 import io.gossip.integration.cluster.ShutdownFixture.Service;
+import io.gossip.integration.cluster.eventbus.BusProbe;
 import io.gossip.node.Waiting;
+import io.vertx.core.Context;
+import io.vertx.core.DeploymentOptions;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
+import io.vertx.core.ThreadingModel;
 import io.vertx.core.Vertx;
+import io.vertx.core.eventbus.DeliveryContext;
 import io.vertx.core.eventbus.DeliveryOptions;
 import io.vertx.core.eventbus.Message;
 import io.vertx.core.eventbus.ReplyException;
@@ -36,6 +41,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Clustered nodes hold the messages to a singleton while it moves to another member. */
@@ -171,6 +177,104 @@ class SingletonHandoverTest {
   void aCallerOnTheOldHostLosesNothing() throws Throwable {
     host();
     assertLosesNothing(first.vertx(), false, () -> await(first.offer().close()));
+  }
+
+  @Test
+  void aHeldRequestKeepsItsContextAndIsAnsweredOnItsEventLoop() throws Throwable {
+    Context verticle = tenant(ThreadingModel.EVENT_LOOP);
+    Promise<Boolean> onContext = Promise.promise();
+    assertKeepsTenant(
+        () -> {
+          Promise<Void> sent = Promise.promise();
+          verticle.runOnContext(
+              now -> {
+                request(sender, "work", "held")
+                    .map(
+                        reply ->
+                            Context.isOnEventLoopThread()
+                                && verticle.equals(Vertx.currentContext()))
+                    .onComplete(onContext);
+                sent.complete();
+              });
+          await(sent.future());
+        });
+    assertThat(await(onContext.future())).isTrue();
+  }
+
+  @Test
+  void aBlockedWorkerDoesNotDelayItsHeldMessage() throws Throwable {
+    Context worker = tenant(ThreadingModel.WORKER);
+    Promise<Void> afterTest = nodes.gate();
+    assertKeepsTenant(
+        () -> sendFrom(worker, afterTest.future().toCompletionStage().toCompletableFuture()::join));
+  }
+
+  @ParameterizedTest
+  @EnumSource(names = {"EVENT_LOOP", "WORKER"})
+  void aHeldMessageOutlivesItsSender(ThreadingModel model) throws Throwable {
+    Context verticle = tenant(model);
+    assertKeepsTenant(
+        () -> {
+          sendFrom(verticle, () -> {});
+          await(sender.undeploy(verticle.deploymentID()));
+        });
+  }
+
+  /** Deploys a verticle whose worker pool ends with it. */
+  private Context tenant(ThreadingModel model) throws Exception {
+    Promise<Context> started = Promise.promise();
+    await(
+        sender.deployVerticle(
+            context -> {
+              context.put("tenant", "acme");
+              started.complete(context);
+              return Future.succeededFuture();
+            },
+            new DeploymentOptions().setThreadingModel(model).setWorkerPoolName("tenant")));
+    return await(started.future());
+  }
+
+  private void sendFrom(Context verticle, Runnable afterwards) throws Exception {
+    Promise<Void> sent = Promise.promise();
+    verticle.runOnContext(
+        now -> {
+          sender.eventBus().send("work", "held");
+          sent.complete();
+          afterwards.run();
+        });
+    await(sent.future());
+  }
+
+  private static void dropProbes(DeliveryContext<Object> delivery) {
+    if (!BusProbe.isAddress(delivery.message().address())) {
+      delivery.next();
+    }
+  }
+
+  private void assertKeepsTenant(Executable duringMove) throws Throwable {
+    // As in a large cluster, no probe opens the connection before the held message does.
+    sender.eventBus().addInboundInterceptor(SingletonHandoverTest::dropProbes);
+    sender.eventBus().addOutboundInterceptor(SingletonHandoverTest::dropProbes);
+    sender
+        .eventBus()
+        .addOutboundInterceptor(
+            delivery -> {
+              Context context = Vertx.currentContext();
+              if (context != null && context.get("tenant") instanceof String tenant) {
+                delivery.message().headers().set("tenant", tenant);
+              }
+              delivery.next();
+            });
+    Promise<Void> mayStop = nodes.gate();
+    first.service().onStop = mayStop::future;
+    first.offer().close();
+    await(first.service().stopping.future());
+    duringMove.execute();
+    Service successor = host().service();
+    mayStop.complete();
+
+    assertEquals("acme", await(successor.first.future()).headers().get("tenant"));
+    assertEquals("later", await(request(sender, "work", "later")));
   }
 
   @Test

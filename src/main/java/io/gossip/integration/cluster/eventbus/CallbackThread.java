@@ -22,6 +22,7 @@ public final class CallbackThread implements Executor {
   private static final long IDLE_SECONDS = 5;
 
   private final Executor thread;
+  private volatile @Nullable Thread running;
 
   /** Callbacks get the context class loader of the calling thread. */
   public CallbackThread(String name) {
@@ -49,12 +50,18 @@ public final class CallbackThread implements Executor {
   public void execute(Runnable callback) {
     thread.execute(
         () -> {
+          running = Thread.currentThread();
           try {
             callback.run();
           } catch (RuntimeException e) {
             LOG.error("A callback failed on {}", Thread.currentThread().getName(), e);
           }
         });
+  }
+
+  /** Whether the caller is one of the callbacks. */
+  public boolean isCurrent() {
+    return Thread.currentThread().equals(running);
   }
 
   /** Passes a result to {@code done} on this thread. */

@@ -1,7 +1,12 @@
 package io.gossip.integration.cluster.eventbus;
 
+import io.gossip.bus.internal.Contexts;
 import io.gossip.member.Printable;
+import io.vertx.core.Context;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Queue;
 import java.util.Set;
@@ -11,17 +16,50 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** This node's messages to addresses whose consumer is moving to another node. Thread-safe. */
+/**
+ * This node's messages to addresses whose consumer is moving to another node. Thread-safe.
+ *
+ * <p>A message resumes with its sender's context as the current one, but on another thread, as in
+ * {@code executeBlocking}. The sender's own thread may be blocked until the reply, or gone with its
+ * worker pool, and several threads would not keep the order between senders.
+ */
 final class HeldMessages {
   static final int MAX_HELD = 100_000;
 
   private static final Logger LOG =
       LoggerFactory.getLogger("io.gossip.integration.cluster.GossipClusterManager");
 
+  private record Held(String address, @Nullable Context context, Runnable send) {
+    void resume() {
+      if (context == null) {
+        sendOrLog();
+      } else {
+        Contexts.runWith(context, this::sendOrLog);
+      }
+    }
+
+    private void sendOrLog() {
+      try {
+        send.run();
+      } catch (RuntimeException e) {
+        LOG.error("Cannot send a held message to {}", Printable.of(address), e);
+      }
+    }
+  }
+
   private final Executor sender;
-  private final Map<String, Queue<Runnable>> queues = new ConcurrentHashMap<>();
+  private final Queue<Held> waiting = new ArrayDeque<>();
+  private final Queue<Held> released = new ArrayDeque<>();
+
+  /** The singletons for which a message is waiting. */
+  private final Set<String> stalled = new HashSet<>();
+
+  /** An address stays until the released messages are sent, so that no new one overtakes them. */
+  private final Set<String> concerned = ConcurrentHashMap.newKeySet();
+
   private Set<String> closed = Set.of();
-  private int size;
+  private Map<String, String> singletons = Map.of();
+  private boolean sending;
   private boolean warned;
 
   /** The sender must keep the order. It runs the application's interceptors and codecs. */
@@ -31,71 +69,97 @@ final class HeldMessages {
 
   /** Whether {@link #hold} may take a message to this address. It does not lock. */
   boolean concerns(String address) {
-    return queues.containsKey(address);
+    return concerned.contains(address);
   }
 
   /** Returns false if the caller must send the message itself. */
-  synchronized boolean hold(String address, Runnable send) {
-    Queue<Runnable> queue = queues.get(address);
-    if (queue == null) {
+  synchronized boolean hold(String address, @Nullable Context context, Runnable send) {
+    if (!mustWait(address) && !(sending && concerns(address))) {
       return false;
     }
-    if (size == MAX_HELD) {
+    if (size() == MAX_HELD) {
       if (!warned) {
         warned = true;
         LOG.warn(
-            "{} messages are waiting for singletons that move. Further messages may be lost", size);
+            "{} messages are waiting for singletons that move. Further messages may be lost",
+            MAX_HELD);
       }
       return false;
     }
-    size++;
-    return queue.add(send);
+    enqueue(new Held(address, context, send));
+    return true;
   }
 
-  /** Holds the messages to these addresses, and sends all others. */
-  synchronized void holdOnly(Set<String> addresses) {
-    Set<String> before = closed;
+  /**
+   * Holds the messages to these addresses, and later ones to the same singleton. Sends all others.
+   *
+   * @param owners the singleton of each address that shares its order with others
+   */
+  synchronized void holdOnly(Set<String> addresses, Map<String, String> owners) {
+    if (addresses.equals(closed) && owners.equals(singletons)) {
+      return;
+    }
     closed = addresses;
-    addresses.forEach(address -> queues.computeIfAbsent(address, first -> new ArrayDeque<>()));
-    before.stream().filter(address -> !addresses.contains(address)).forEach(this::release);
+    singletons = owners;
+    concerned.addAll(addresses);
+    concerned.addAll(owners.keySet());
+    List<Held> all = new ArrayList<>(released);
+    all.addAll(waiting);
+    released.clear();
+    waiting.clear();
+    stalled.clear();
+    all.forEach(this::enqueue);
+    if (!sending) {
+      proceed();
+    }
   }
 
   synchronized int size() {
-    return size;
+    return waiting.size() + released.size();
   }
 
-  synchronized int size(String address) {
-    Queue<Runnable> queue = queues.get(address);
-    return queue == null ? 0 : queue.size();
+  synchronized int size(Set<String> addresses) {
+    return (int) waiting.stream().filter(message -> addresses.contains(message.address)).count();
   }
 
-  private void release(String address) {
-    sender.execute(
-        () -> {
-          Runnable send = next(address);
-          if (send != null) {
-            try {
-              send.run();
-            } catch (RuntimeException e) {
-              LOG.error("Cannot send a held message to {}", Printable.of(address), e);
-            }
-            release(address);
-          }
-        });
+  private boolean mustWait(String address) {
+    return closed.contains(address) || stalled.contains(singletons.get(address));
   }
 
-  /** The queue stays until its last message has been sent, so that no new one overtakes it. */
-  private synchronized @Nullable Runnable next(String address) {
-    Queue<Runnable> queue = queues.get(address);
-    if (queue == null || closed.contains(address)) {
-      return null;
+  private void enqueue(Held message) {
+    if (mustWait(message.address)) {
+      waiting.add(message);
+      String singleton = singletons.get(message.address);
+      if (singleton != null) {
+        stalled.add(singleton);
+      }
+    } else {
+      released.add(message);
     }
-    if (queue.isEmpty()) {
-      queues.remove(address);
-      warned = false;
-      return null;
+  }
+
+  private synchronized void proceed() {
+    sending = !released.isEmpty();
+    if (sending) {
+      sender.execute(this::sendNext);
+    } else {
+      concerned.removeIf(address -> !closed.contains(address) && !singletons.containsKey(address));
+      warned = warned && size() == MAX_HELD;
     }
-    size--;
-    return queue.remove();
+  }
+
+  private void sendNext() {
+    try {
+      Held message = next();
+      if (message != null) {
+        message.resume();
+      }
+    } finally {
+      proceed();
+    }
+  }
+
+  private synchronized @Nullable Held next() {
+    return released.poll();
   }
 }

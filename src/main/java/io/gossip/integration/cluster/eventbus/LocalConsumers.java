@@ -174,7 +174,7 @@ public final class LocalConsumers {
             && stopping.values().stream()
                 .anyMatch(
                     move -> move.addresses.contains(address) && move.scope.covers(sender, true));
-    return !internal && moves.held.hold(address, send);
+    return !internal && moves.held.hold(address, sender, send);
   }
 
   /** Reports the held messages that are lost because the event bus has closed. */

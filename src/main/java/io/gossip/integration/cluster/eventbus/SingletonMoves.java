@@ -37,6 +37,12 @@ public final class SingletonMoves implements NodeListener {
   /** Short enough for callers to get NO_HANDLERS, which is safe to retry, before they time out. */
   static final long SUCCESSOR_MILLIS = 10_000;
 
+  /**
+   * How long an address that has a consumer again waits for earlier messages to the singleton's
+   * other addresses. The successor may never register those, or only after a request to this one.
+   */
+  static final long ORDER_MILLIS = 2_000;
+
   private static final Logger LOG =
       LoggerFactory.getLogger("io.gossip.integration.cluster.GossipClusterManager");
 
@@ -44,12 +50,18 @@ public final class SingletonMoves implements NodeListener {
     final String node;
     final String singleton;
     final Set<String> addresses;
+
+    /** The addresses whose messages do not overtake each other. */
+    final Set<String> ordered;
+
+    final Set<String> reopened = new HashSet<>();
     boolean stopped;
 
     Move(String node, String singleton, Collection<String> addresses) {
       this.node = node;
       this.singleton = singleton;
       this.addresses = new HashSet<>(addresses);
+      this.ordered = new HashSet<>(addresses);
     }
   }
 
@@ -134,7 +146,7 @@ public final class SingletonMoves implements NodeListener {
   }
 
   private void expire(Move move) {
-    int waiting = move.addresses.stream().mapToInt(held::size).sum();
+    int waiting = held.size(move.addresses);
     if (waiting > 0 && moves.contains(move)) {
       LOG.warn(
           "Singleton {} has no consumer for {} messages, {} ms after it stopped on {}. Requests fail with NO_HANDLERS until it has one",
@@ -151,7 +163,27 @@ public final class SingletonMoves implements NodeListener {
     if (!moves.isEmpty()) {
       moves.forEach(this::advance);
       moves.removeIf(move -> move.addresses.isEmpty());
-      held.holdOnly(moves.stream().flatMap(this::withoutOtherConsumer).collect(Collectors.toSet()));
+      Set<String> closed =
+          moves.stream().flatMap(this::withoutOtherConsumer).collect(Collectors.toSet());
+      Map<String, String> singletons = new HashMap<>();
+      for (Move move : moves) {
+        limitOrder(move, closed);
+        move.ordered.forEach(address -> singletons.put(address, move.singleton));
+      }
+      held.holdOnly(closed, singletons);
+    }
+  }
+
+  private void limitOrder(Move move, Set<String> closed) {
+    Set<String> opened = new HashSet<>(move.ordered);
+    opened.removeAll(closed);
+    if (move.reopened.addAll(opened)) {
+      scheduler.after(
+          ORDER_MILLIS,
+          () -> {
+            move.ordered.removeAll(opened);
+            update();
+          });
     }
   }
 

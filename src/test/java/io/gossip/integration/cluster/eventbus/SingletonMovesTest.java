@@ -118,8 +118,55 @@ class SingletonMovesTest implements Scheduler {
     assertSent(100_001, 100_002);
   }
 
+  @Test
+  void messagesKeepTheirOrderAcrossTheAddressesOfASingleton() {
+    stopWithTwoAddresses();
+    send("pay", 2);
+    send(3);
+    consumes("next", Map.of("pay", 1));
+    send("pay", 4);
+    assertSent();
+    consumes("next", Map.of("pay", 1, "work", 1));
+    send("pay", 5);
+    assertSent(1, 2, 3, 4, 5);
+    assertThat(List.of("work", "pay")).noneMatch(moves.held::concerns);
+  }
+
+  @Test
+  void anAddressWithoutAConsumerDelaysOnlyLaterMessagesAndOnlyBriefly() {
+    stopWithTwoAddresses();
+    consumes("next", Map.of("work", 1));
+    assertSent(1);
+    send(2);
+    send("pay", 3);
+    send(4);
+    assertSent(1, 2);
+    timers.remove(timers.size() - 1).run();
+    assertSent(1, 2, 4);
+    consumes("next", Map.of("pay", 1, "work", 1));
+    assertSent(1, 2, 4, 3);
+  }
+
+  @Test
+  void oneSingletonDoesNotDelayAnother() {
+    moves.announced("old@1", Map.of("billing", List.of("work"), "mailer", List.of("mail")));
+    send("mail", 2);
+    assertSent();
+    consumes("next", Map.of("mail", 1));
+    assertSent(2);
+  }
+
+  private void stopWithTwoAddresses() {
+    moves.announced("old@1", Map.of("billing", List.of("work", "pay")));
+    stopped("old");
+  }
+
   private void send(int number) {
-    if (!moves.held.hold("work", () -> sent.add(number))) {
+    send("work", number);
+  }
+
+  private void send(String address, int number) {
+    if (!moves.held.hold(address, null, () -> sent.add(number))) {
       sent.add(number);
     }
   }
