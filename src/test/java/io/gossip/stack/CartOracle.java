@@ -42,6 +42,9 @@ final class CartOracle {
   private int seenCalls;
   private int turns;
 
+  /** Timeouts exclude a caller's search for seeds, which is over when one of its requests runs. */
+  private final Map<AppProcess, Long> searchEnds = new HashMap<>();
+
   CartOracle(Cluster cluster) {
     this.cluster = cluster;
     this.journal = cluster.journal;
@@ -184,7 +187,11 @@ final class CartOracle {
     if (request.cart != null) {
       journal.broken(Rule.AT_MOST_ONCE, "request " + request.id + " runs twice");
     }
-    long start = Math.max(request.call.start, request.call.caller.keyed.lastSeeking);
+    long searchEnd =
+        searchEnds.computeIfAbsent(
+            request.call.caller,
+            caller -> Math.min(caller.now(), caller.startedAt + Faults.SHORT_CUT_MILLIS));
+    long start = Math.max(request.call.start, searchEnd);
     long late = cart.process.now() - start - Carts.TIMEOUT_MILLIS;
     // A process that is paused as it makes a request counts the timeout from its resumption.
     if (late > 0 && late > faults.pausedMillis(request.call.caller.machine, request.call.start)) {

@@ -48,9 +48,6 @@ final class KeyedLayer implements KeyedHost, NodeListener {
 
   final KeyedMember member;
 
-  /** When the member last found itself seeking. The timeouts of its requests start afterwards. */
-  long lastSeeking = Long.MIN_VALUE;
-
   private final AppProcess process;
   private final Cluster cluster;
   private final GossipLayer gossip;
@@ -289,11 +286,7 @@ final class KeyedLayer implements KeyedHost, NodeListener {
 
   @Override
   public SeedSearch seedSearch() {
-    SeedSearch search = process.seedSearch();
-    if (search.remainingMillis(now(), KeyedOptions.DEFAULT_TAKEOVER_DELAY_MILLIS) > 0) {
-      lastSeeking = process.now();
-    }
-    return search;
+    return process.seedSearch();
   }
 
   @Override
