@@ -45,6 +45,9 @@ final class Cluster {
   final Jobs jobs;
   final List<Machine> machines = new ArrayList<>();
 
+  /** The names of the running peers that have no application. */
+  final List<String> agents = new ArrayList<>();
+
   /** Every process so far. */
   final List<AppProcess> processes = new ArrayList<>();
 

@@ -151,6 +151,7 @@ final class HealthOracle {
     long since = observer.now() - DETECTION_MILLIS;
     for (Member member : observer.gossip.members()) {
       if (member.state().present()
+          && !cluster.agents.contains(member.name())
           && cluster.processes.stream()
               .noneMatch(each -> each.name().equals(member.name()) && each.endedAt() > since)) {
         cluster.journal.broken(

@@ -71,6 +71,7 @@ final class SeedChanges {
     agents.forEach(agent -> agent.peer().leave(cluster.hosts.clock(agent), agent.world()));
     cluster.time.run(10_000);
     agents.forEach(cluster.hosts::crash);
+    cluster.agents.clear();
   }
 
   private boolean knownToAll(SimPeer agent) {
@@ -78,6 +79,7 @@ final class SeedChanges {
   }
 
   private void start(List<SimPeer> agents) {
+    agents.forEach(each -> cluster.agents.add(each.name()));
     agents.forEach(each -> cluster.hosts.start(each, false, cluster.platform.mode(), event -> {}));
     cluster.time.run(2_000);
   }
