@@ -263,7 +263,7 @@ public final class PreviousCluster {
   /** Whether to refuse a stream. */
   public boolean refuses(MemberAddress from, GossipMessage request) {
     boolean refused =
-        request instanceof PushPull list && list.join() && !list.nodes().isEmpty()
+        (request instanceof PushPull list && list.join() && !list.nodes().isEmpty())
             ? refusesJoin(list)
             : withheld.sent(from, request);
     if (refused) {
