@@ -281,7 +281,10 @@ class ReplacedSeedsTest {
   }
 
   @Test
-  void aPeerWithALabelDoesNotWaitForItsSeeds() {
+  void aPeerWithALabelDoesNotWaitForSeedsThatDoNotExistYet() {
+    sim.start("prod-3");
+    seedLeadsTo("prod", "prod-2", "prod-3");
+    sim.partition(List.of("prod", "prod-2", "prod-3"));
     sim.peer("mover").labeled(true);
     move();
     sim.runFor(500);

@@ -62,7 +62,8 @@ public final class ClusterSearch {
         self.youngerThan(context.now(), WAIT_MILLIS)
             && outcomes.moreUnansweredThan(
                 context.others(), self.address(), address -> context.members().at(address) != null);
-    found = !unknown && !fewer;
+    // A new list may be rolled out before its hosts exist.
+    found = (!unknown && !fewer) || previous.foundDespiteNewSeeds();
     return !found;
   }
 }

@@ -12,6 +12,7 @@ import io.gossip.protocol.MemberRecord;
 import io.gossip.protocol.StoredSeeds;
 import io.gossip.protocol.context.Streams;
 import io.gossip.protocol.context.SwimContext;
+import io.gossip.protocol.table.Entry;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -77,10 +78,14 @@ public final class PreviousCluster {
   /** The stored members that were present, and have not refused a connection. */
   private final Set<MemberAddress> mayRun = new HashSet<>();
 
+  /** The names of the stored members that were present, if the seeds have changed in any way. */
+  private final Set<String> expected = new HashSet<>();
+
   /** The seeds that have answered without any other member. */
   private final Set<MemberAddress> loneSeeds = new HashSet<>();
 
   private Stage stage = Stage.SETTLED;
+  private boolean seedsChanged;
   private boolean labeled;
   private Consumer<StoredSeeds> store = record -> {};
   private @Nullable MemberAddress foreignSeed;
@@ -118,7 +123,8 @@ public final class PreviousCluster {
     this.labeled = labeled;
     this.store = store;
     previous.ignored().forEach(abandoned::add);
-    if (seeds.isEmpty() || seeds.equals(previous.seeds())) {
+    seedsChanged = !seeds.isEmpty() && !Set.copyOf(seeds).equals(Set.copyOf(previous.seeds()));
+    if (!seedsChanged) {
       return;
     }
     if (Collections.disjoint(seeds, previous.seeds())) {
@@ -131,6 +137,9 @@ public final class PreviousCluster {
   /** Adds a stored member. It stays out of the member table while this peer may have moved. */
   public void remember(MemberRecord member) {
     abandoned.remove(member.address());
+    if (seedsChanged && member.state().present()) {
+      expected.add(member.name());
+    }
     if (stage == Stage.SETTLED) {
       restore(member);
       return;
@@ -164,6 +173,11 @@ public final class PreviousCluster {
     // The ping of a stored member is canceled if its address is that of a seed.
     return !mayRun.isEmpty()
         && !outcomes.addresses().collect(Collectors.toSet()).containsAll(mayRun);
+  }
+
+  /** Whether the seeds have changed, and this peer has found most of its stored members. */
+  boolean foundDespiteNewSeeds() {
+    return 2 * present(expected).count() > expected.size();
   }
 
   /** Whether this peer has rejoined its stored members, and no seed is known to be among them. */
@@ -345,8 +359,12 @@ public final class PreviousCluster {
   }
 
   private boolean listsStored() {
+    return present(stored.keySet()).findAny().isPresent();
+  }
+
+  private Stream<Entry> present(Set<String> names) {
     return context.members().ring().stream()
-        .anyMatch(entry -> entry.present() && stored.containsKey(entry.name()));
+        .filter(entry -> entry.present() && names.contains(entry.name()));
   }
 
   private void open() {
