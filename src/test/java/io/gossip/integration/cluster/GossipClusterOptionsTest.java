@@ -27,6 +27,7 @@ class GossipClusterOptionsTest {
             .setDrainMillis(0)
             .setMaxAvoidedPercent(34)
             .setExpectNodes(2)
+            .setTakeoverDelayMillis(7)
             .setHandoverMillis(9_000)
             .setMaxValueBytes(2_048)
             .setMaxDataBytes(1_000_000)
