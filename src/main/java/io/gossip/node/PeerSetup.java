@@ -4,7 +4,6 @@ import io.gossip.bus.LocalBus;
 import io.gossip.bus.internal.SetupAddresses;
 import io.gossip.member.MemberAddress;
 import io.gossip.peer.Peer;
-import io.gossip.protocol.StoredSeeds;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
@@ -31,8 +30,10 @@ final class PeerSetup {
   /** Null if there is no store that keeps the record. */
   private @Nullable LocalBus bus;
 
-  /** A store of 0.5.0 or earlier has no seeds, so they count as unchanged. */
-  private StoredSeeds cluster;
+  /** The seeds of the stored members. A store of 0.5.0 has none, so they count as unchanged. */
+  private List<String> seeds;
+
+  private List<MemberAddress> ignored = List.of();
 
   /** Whether this run or an earlier one was given its name. */
   private boolean nameConfigured;
@@ -45,7 +46,7 @@ final class PeerSetup {
     this.options = options;
     this.addresses = new SetupAddresses(options.getAddress());
     this.bus = bus;
-    this.cluster = new StoredSeeds(options.getSeeds(), List.of());
+    this.seeds = options.getSeeds();
     this.tags = options.getTags();
     this.nameConfigured = options.getName() != null;
   }
@@ -76,12 +77,8 @@ final class PeerSetup {
 
   private void read(JsonObject reply) {
     JsonObject setup = reply.getJsonObject("setup");
-    if (setup.containsKey("seeds")) {
-      cluster =
-          new StoredSeeds(
-              texts(setup, "seeds"),
-              texts(setup, "ignored").stream().map(MemberAddress::parse).toList());
-    }
+    seeds = setup.containsKey("seeds") ? texts(setup, "seeds") : seeds;
+    ignored = texts(setup, "ignored").stream().map(MemberAddress::parse).toList();
     nameConfigured |= setup.getBoolean("nameConfigured", false);
     keepTags = reply.getBoolean("keepTags");
     if (keepTags && setup.containsKey("tags")) {
@@ -124,17 +121,20 @@ final class PeerSetup {
 
   /** Tells a peer that is about to start what has changed, and updates the record. */
   void prepare(Peer peer, NodeKeys keys) {
-    if (!cluster.seeds().equals(options.getSeeds()) && !options.getSeeds().isEmpty()) {
-      LOG.info("The seeds have changed from {} to {}", cluster.seeds(), options.getSeeds());
+    if (!seeds.equals(options.getSeeds()) && !options.getSeeds().isEmpty()) {
+      LOG.info("The seeds have changed from {} to {}", seeds, options.getSeeds());
     }
     // A member without the key responds to unencrypted traffic too.
     boolean labeled =
         !options.getLabel().isEmpty() || (keys.encrypted() && options.isVerifyOutgoing());
+    peer.ignore(ignored);
+    // The old seeds stay on record until it has settled, or a restart would mix both clusters.
     peer.resume(
-        cluster,
+        seeds,
         labeled,
-        next -> {
-          cluster = next;
+        abandoned -> {
+          seeds = options.getSeeds();
+          ignored = abandoned;
           save();
         });
     save();
@@ -145,10 +145,8 @@ final class PeerSetup {
     JsonObject setup =
         new JsonObject()
             .put("nameConfigured", nameConfigured)
-            .put("seeds", new JsonArray(cluster.seeds()))
-            .put(
-                "ignored",
-                new JsonArray(cluster.ignored().stream().map(MemberAddress::toString).toList()));
+            .put("seeds", new JsonArray(seeds))
+            .put("ignored", new JsonArray(ignored.stream().map(MemberAddress::toString).toList()));
     if (keepTags) {
       setup.put("tags", KeptTags.encode(tags, options));
     }

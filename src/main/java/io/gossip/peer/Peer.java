@@ -19,7 +19,6 @@ import io.gossip.message.TagCodec;
 import io.gossip.message.Versions;
 import io.gossip.protocol.Identity;
 import io.gossip.protocol.Lane;
-import io.gossip.protocol.StoredSeeds;
 import io.gossip.protocol.StreamFailure;
 import io.gossip.protocol.Swim;
 import io.gossip.protocol.Transport;
@@ -141,9 +140,15 @@ public final class Peer {
     swim.yieldsName(yields);
   }
 
+  /** See {@link Swim#ignore}. */
+  public void ignore(List<MemberAddress> addresses) {
+    swim.ignore(addresses);
+  }
+
   /** See {@link Swim#resume}. */
-  public void resume(StoredSeeds previous, boolean labeled, Consumer<StoredSeeds> store) {
-    swim.resume(previous, labeled, store);
+  public void resume(
+      List<String> oldSeeds, boolean labeled, Consumer<List<MemberAddress>> settled) {
+    swim.resume(oldSeeds, labeled, settled);
   }
 
   /** What it says of itself at its start. */

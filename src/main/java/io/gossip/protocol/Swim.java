@@ -98,9 +98,15 @@ public final class Swim {
     core.self().yieldsName(yields);
   }
 
+  /** See {@link PreviousCluster#ignore}; before the start. */
+  public void ignore(List<MemberAddress> addresses) {
+    rules.previous().ignore(addresses);
+  }
+
   /** See {@link PreviousCluster#resume}; before the start. */
-  public void resume(StoredSeeds previous, boolean labeled, Consumer<StoredSeeds> store) {
-    rules.previous().resume(previous, labeled, store);
+  public void resume(
+      List<String> oldSeeds, boolean labeled, Consumer<List<MemberAddress>> settled) {
+    rules.previous().resume(oldSeeds, labeled, settled);
   }
 
   /** See {@link PreviousCluster#refuses}. */

@@ -14,7 +14,6 @@ import io.gossip.peer.PeerConfig;
 import io.gossip.peer.PeerEffects;
 import io.gossip.protocol.Identity;
 import io.gossip.protocol.ProtocolConfig;
-import io.gossip.protocol.StoredSeeds;
 import io.gossip.protocol.StreamFailure;
 import io.gossip.protocol.Transport;
 import io.gossip.protocol.Wakeup;
@@ -62,8 +61,9 @@ public final class SimPeer {
   private List<Member> disk = List.of();
 
   /** Null while the disk is empty. */
-  private @Nullable StoredSeeds storedSeeds;
+  private @Nullable List<String> storedSeeds;
 
+  private List<MemberAddress> ignored = List.of();
   private boolean labeled;
 
   /** Its key pair, which has a file of its own. */
@@ -117,8 +117,15 @@ public final class SimPeer {
             state.disk());
     nextIncarnation += 1_000;
     peer = new Peer(config, name + "#" + generation, random, simulation.shared().codecs, Keys.NONE);
-    storedSeeds = storedSeeds == null ? new StoredSeeds(seeds, List.of()) : storedSeeds;
-    peer.resume(storedSeeds, labeled, next -> storedSeeds = next);
+    storedSeeds = storedSeeds == null ? seeds : storedSeeds;
+    peer.ignore(ignored);
+    peer.resume(
+        storedSeeds,
+        labeled,
+        abandoned -> {
+          storedSeeds = config.seeds();
+          ignored = abandoned;
+        });
     peer.sharing(simulation.shared()::identity);
     if (simulation.signs(name)) {
       key = key == null ? simulation.keys().signer(random) : key;
@@ -156,6 +163,7 @@ public final class SimPeer {
     nextIncarnation = 1;
     disk = List.of();
     storedSeeds = null;
+    ignored = List.of();
     state.forgetDisk();
   }
 

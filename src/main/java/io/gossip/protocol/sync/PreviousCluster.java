@@ -9,7 +9,6 @@ import io.gossip.message.PushPull;
 import io.gossip.protocol.Effects;
 import io.gossip.protocol.MemberChange;
 import io.gossip.protocol.MemberRecord;
-import io.gossip.protocol.StoredSeeds;
 import io.gossip.protocol.context.Streams;
 import io.gossip.protocol.context.SwimContext;
 import io.gossip.protocol.table.Entry;
@@ -87,7 +86,7 @@ public final class PreviousCluster {
   private Stage stage = Stage.SETTLED;
   private boolean seedsChanged;
   private boolean labeled;
-  private Consumer<StoredSeeds> store = record -> {};
+  private Consumer<List<MemberAddress>> settled = ignored -> {};
   private @Nullable MemberAddress foreignSeed;
   private boolean roundDue;
   private boolean moved;
@@ -112,22 +111,27 @@ public final class PreviousCluster {
     this.abandoned = new IgnoredMembers(context);
   }
 
+  /** Continues to ignore the members from which an earlier run has moved away. Call it first. */
+  public void ignore(List<MemberAddress> addresses) {
+    addresses.forEach(abandoned::add);
+  }
+
   /**
    * Compares the seeds with those of the previous run, before any stored member is added.
    *
    * @param labeled whether only members with this peer's label or key can respond to it
-   * @param store receives the next record once this peer knows its cluster. The old one must stay
-   *     until then, so that another restart does not mix both clusters
+   * @param settled is called once the new seeds are those of this peer's cluster, with the
+   *     addresses to {@link #ignore} in later runs
    */
-  public void resume(StoredSeeds previous, boolean labeled, Consumer<StoredSeeds> store) {
+  public void resume(
+      List<String> oldSeeds, boolean labeled, Consumer<List<MemberAddress>> settled) {
     this.labeled = labeled;
-    this.store = store;
-    previous.ignored().forEach(abandoned::add);
-    seedsChanged = !seeds.isEmpty() && !Set.copyOf(seeds).equals(Set.copyOf(previous.seeds()));
+    this.settled = settled;
+    seedsChanged = !seeds.isEmpty() && !Set.copyOf(seeds).equals(Set.copyOf(oldSeeds));
     if (!seedsChanged) {
       return;
     }
-    if (Collections.disjoint(seeds, previous.seeds())) {
+    if (Collections.disjoint(seeds, oldSeeds)) {
       stage = labeled ? Stage.OPEN : Stage.ASKING;
     } else {
       settle();
@@ -410,6 +414,6 @@ public final class PreviousCluster {
     stage = Stage.SETTLED;
     stored.clear();
     withheld.clear();
-    store.accept(new StoredSeeds(seeds, abandoned.addresses()));
+    settled.accept(abandoned.addresses());
   }
 }
