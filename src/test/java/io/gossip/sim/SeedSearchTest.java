@@ -86,6 +86,19 @@ class SeedSearchTest {
   }
 
   @Test
+  void aSeedThatStillListsThePreviousRunIsJoined() {
+    List<String> names = List.of("new", "also-new");
+    names.forEach(name -> sim.start(name, NAME));
+    sim.name(NAME, sim.peers().stream().map(SimPeer::address).toList());
+    sim.runFor(10_000);
+    sim.pause("seed", 200); // The other two meet first.
+    names.forEach(sim::crash);
+    names.forEach(name -> sim.restart(name, false));
+    sim.runFor(250);
+    names.forEach(name -> assertTrue(sim.peer(name).peer().knows("seed"), name));
+  }
+
+  @Test
   void oneDeadSeedOfThreeDelaysNobody() {
     startTwoBehindACut(1);
     assertEquals("", seekingAfter(100));

@@ -32,6 +32,9 @@ public final class NameGuard {
     /** The member that has this peer's name may have failed, so an early retry is worthwhile. */
     void waiting(MemberAddress to, String problem, Effects out);
 
+    /** Whether this peer has just started, and has not joined through this seed yet. */
+    boolean untried(MemberAddress to);
+
     /** The response is not a member list. */
     void rejected(MemberAddress to, String problem);
   }
@@ -136,6 +139,10 @@ public final class NameGuard {
         enter(attempt, out);
       } else if (!held.address().samePlace(context.self().address())) {
         ping(new Rival(attempt, held), out);
+      } else if (context.members().at(attempt.to()) == null && attempts.untried(attempt.to())) {
+        // The entry may be that of the previous run, and this peer may have joined only another
+        // member that has restarted too.
+        enter(attempt, out);
       } else if (attempt.alias() && attempt.join() == 0 && inGroup()) {
         attempts.alreadyIn(attempt.to());
       } else {

@@ -380,6 +380,12 @@ public final class Rejoiner implements NameGuard.Attempts {
   }
 
   @Override
+  public boolean untried(MemberAddress to) {
+    return context.self().youngerThan(context.now(), LATE_SEED_MILLIS)
+        && !outcomes.hasResponded(to);
+  }
+
+  @Override
   public void rejected(MemberAddress to, String problem) {
     outcomes.responded(to, problem);
   }

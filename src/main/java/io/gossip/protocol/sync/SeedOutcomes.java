@@ -92,6 +92,10 @@ public final class SeedOutcomes {
         .allMatch(outcome -> outcome.conclusive() || outcome.equals(SILENT));
   }
 
+  boolean hasResponded(MemberAddress address) {
+    return outcomes.values().stream().anyMatch(each -> RESPONDED.equals(each.get(address)));
+  }
+
   boolean anyUnresolved() {
     return outcomes.values().stream().anyMatch(Map::isEmpty);
   }
