@@ -61,6 +61,13 @@ final class CatchUpRule {
   private final Map<String, Absence> returned = new HashMap<>();
   private final Map<Reported, Long> firstSeen = new HashMap<>();
   private final Set<Reported> seenInCheck = new HashSet<>();
+
+  /**
+   * The reports that another member's catch-up has covered. A catch-up ends early only after they
+   * were withdrawn, but gossip can deliver its end seconds before the withdrawal.
+   */
+  private final Set<Reported> covered = new HashSet<>();
+
   private final List<Problem> ownWithheld = new ArrayList<>();
   private @Nullable Return own;
   private long suspectedSince;
@@ -136,10 +143,13 @@ final class CatchUpRule {
       long began = firstSeen.computeIfAbsent(reported, first -> monitoring.now());
       if (problem.code().equals(PeerProblems.CATCHING_UP)
           ? !mayHaveCaughtUp(member, began)
-          : NEVER_WITHHELD.contains(problem.code()) || began <= absentSince(member)) {
+          : NEVER_WITHHELD.contains(problem.code())
+              || (began <= absentSince(member) && !covered.contains(reported))) {
         current.add(problem);
       } else if (member.equals(present.self())) {
         ownWithheld.add(problem);
+      } else if (reportsCatchUp.test(member)) {
+        covered.add(reported);
       }
     }
     return current;
@@ -189,6 +199,7 @@ final class CatchUpRule {
     long now = monitoring.now();
     firstSeen.keySet().retainAll(seenInCheck);
     returned.values().removeIf(each -> now - each.until() > Absence.CATCH_UP_MILLIS);
+    covered.removeIf(each -> !seenInCheck.contains(each) || !returned.containsKey(each.member()));
     if (own != null && caughtUp(own.absence(), now)) {
       own = null;
     }

@@ -95,6 +95,26 @@ class MemberReportTest {
   }
 
   @Test
+  void aReportThatACatchUpHasCoveredDoesNotReturnWithItsEarlyEnd() {
+    Problem fault = problem("carts", true, "all fail", "b");
+    Problem catchUp = new Problem("catching-up", "", false, "Title", "text", "", List.of("b"), 5);
+    see(SampleMembers.plain("c", MemberState.ALIVE, 1));
+    see(SampleMembers.plain("b", MemberState.DEAD, 1));
+    now = 20_000;
+    see(SampleMembers.plain("b", MemberState.ALIVE, 2));
+    receive("b", ProblemJson.addTo(new JsonObject(), List.of(catchUp, fault)).encode());
+    check(20_001);
+
+    receive("b", report(fault));
+    for (long time = 21_000; time <= 30_000; time += 1_000) {
+      check(time);
+      assertEquals(List.of(), listed());
+    }
+    check(31_000);
+    assertEquals(List.of(fault), listed());
+  }
+
+  @Test
   void anInvalidReportIsIgnored() {
     see(SampleMembers.plain("b", MemberState.ALIVE, 1));
     for (String value : List.of("[]", "{", "{\"reports\":[{\"code\":\"a\"}]}", "{\"reports\":1}")) {
