@@ -127,7 +127,7 @@ final class AppProcess implements Scheduler {
   }
 
   SeedSearch seedSearch() {
-    return new SeedSearch(clockOrigin, gossip.peer().seeking());
+    return new SeedSearch(clockOrigin, gossip.seeking());
   }
 
   /** Does what {@code vertx.close()} does, in its order. */

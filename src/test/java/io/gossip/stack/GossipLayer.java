@@ -38,6 +38,8 @@ final class GossipLayer {
   /** Events that the listeners have not had yet. Only those of one lane keep their order. */
   private final Map<String, Deque<Consumer<NodeListener>>> lanes = new LinkedHashMap<>();
 
+  private String seeking = "";
+
   GossipLayer(AppProcess process) {
     this.process = process;
     this.cluster = process.cluster;
@@ -97,6 +99,17 @@ final class GossipLayer {
           List.copyOf(lanes.values()).forEach(this::drain);
           action.run();
         });
+  }
+
+  /** A real peer reports the end of its search after the events that have ended it. */
+  String seeking() {
+    String current = peer().seeking();
+    if (!current.isEmpty() || lanes.values().stream().allMatch(Deque::isEmpty)) {
+      seeking = current;
+    } else if (!seeking.isEmpty()) {
+      afterEvents(() -> seeking = "");
+    }
+    return seeking;
   }
 
   /** The peer's clock, which is set from the wall clock at its start. */
