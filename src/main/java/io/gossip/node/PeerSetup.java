@@ -9,6 +9,7 @@ import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -121,7 +122,8 @@ final class PeerSetup {
 
   /** Tells a peer that is about to start what has changed, and updates the record. */
   void prepare(Peer peer, NodeKeys keys) {
-    if (!seeds.equals(options.getSeeds()) && !options.getSeeds().isEmpty()) {
+    if (!Set.copyOf(seeds).equals(Set.copyOf(options.getSeeds()))
+        && !options.getSeeds().isEmpty()) {
       LOG.info("The seeds have changed from {} to {}", seeds, options.getSeeds());
     }
     // A member without the key responds to unencrypted traffic too.
