@@ -105,8 +105,7 @@ class ProductionChecklistIT {
   void threeEncryptedMembersFollowEachOtherAndMoveToTheManager() throws Exception {
     List<String> blocks = blocks("production");
     assertEquals(3, blocks.size(), "build, start and stop");
-    String start =
-        blocks.get(1).replace(CLASS_PATH, "").replace("Storefront", Storefront.class.getName());
+    String start = startStorefront(blocks);
     String all = "lists 'web-1, web-2, web-3'";
     String two = "wait $! || true; lists 'web-1, web-2'";
     String restart = start.replace("in 1 2 3", "in 3");
@@ -149,8 +148,7 @@ class ProductionChecklistIT {
   @Test
   void replacingAllThreeSeedsKeepsOneCluster() throws Exception {
     List<String> blocks = blocks("production");
-    String start =
-        blocks.get(1).replace(CLASS_PATH, "").replace("Storefront", Storefront.class.getName());
+    String start = startStorefront(blocks);
     String withNewSeeds = start.replaceFirst("SEEDS=\\S+", "SEEDS=127.0.0.4,127.0.0.5,127.0.0.6");
 
     run(
@@ -228,6 +226,10 @@ class ProductionChecklistIT {
     for (String log : List.of(read("shop-2.log"), read("shop-3.log"))) {
       ManualLog.assertNoWarning(log);
     }
+  }
+
+  private static String startStorefront(List<String> blocks) {
+    return blocks.get(1).replace(CLASS_PATH, "").replace("Storefront", Storefront.class.getName());
   }
 
   private static List<String> blocks(String page) throws IOException {
