@@ -245,7 +245,7 @@ final class Holding {
     Set<String> named = new HashSet<>();
     for (Item item : change.items()) {
       named.add(item.key());
-      news |= take(now, Held.of(item, now, tombstoneMillis), out);
+      news |= take(now, Held.of(item, now, tombstoneMillis), change, out);
     }
     news |= !inTurn && drop(now, change, first, named, out);
     StateVersion floor = change.floor().after(change.to()) ? change.to() : change.floor();
@@ -275,7 +275,7 @@ final class Holding {
     Set<String> named = new HashSet<>();
     for (Item item : change.items()) {
       Held old = named.add(item.key()) ? get(item.key()) : null;
-      if (old == null || item.version().after(old.version())) {
+      if (old == null || supersedes(item.version(), old, change)) {
         after.count(item.key(), item.value(), 1);
         without(after, old);
       }
@@ -295,9 +295,21 @@ final class Holding {
     }
   }
 
-  private boolean take(long now, Held held, Changes out) {
+  /**
+   * A stored key of another run yields to the whole state of a present owner. It may be that of a
+   * namesake in this peer's previous cluster, whose higher version would hide the value for good.
+   */
+  private boolean supersedes(StateVersion version, Held old, OfOwner change) {
+    return version.after(old.version())
+        || (old.remembered()
+            && first(change)
+            && change.absentMillis() == 0
+            && version.generation() != old.version().generation());
+  }
+
+  private boolean take(long now, Held held, OfOwner change, Changes out) {
     Held old = get(held.key());
-    if (old != null && !held.version().after(old.version())) {
+    if (old != null && !supersedes(held.version(), old, change)) {
       if (held.version().equals(old.version())) {
         store(old.confirmed());
       }
