@@ -167,6 +167,52 @@ class ReplacedSeedsTest {
     assertCluster("prod", "prod-2", "mover", "other");
   }
 
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void aClusterWithTheSameMemberNamesIsAnotherCluster(boolean late) {
+    SimPeer twin = sim.startTwin("test");
+    sim.startTwin("other", twin.address().toString());
+    twin.state().set("flag", "false");
+    sim.runFor(1_000);
+    sim.crash("test");
+    sim.restart("test", true);
+    sim.peer("test").state().set("flag", "1"); // This version is newer than the namesake's.
+    sim.runFor(20_000);
+    if (late) {
+      move();
+      sim.runFor(25_000);
+    }
+    sim.name(SEED, List.of(twin.address()));
+    sim.runFor(60_000);
+    assertNull(twin.member("mover"));
+
+    move();
+    sim.runFor(120_000);
+    assertCluster("test", "other");
+    assertEquals(twin.address(), sim.peer("mover").member("test").address());
+    assertEquals("false", sim.peer("mover").state().seen().get("test/flag"));
+    assertEquals(List.of(), sim.conflicts());
+    assertEquals(List.of("left-behind"), problems());
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void membersAtNewAddressesAreNotAnotherCluster(boolean oldHostsAreSilent) {
+    sim.start("third", sim.peer("test").address().toString());
+    sim.runFor(5_000);
+    List.of("test", "mover", "other", "third").forEach(this::stop);
+    List<String> relocated = List.of("other", "third");
+    if (oldHostsAreSilent) {
+      sim.partition(relocated);
+    }
+    relocated.forEach(name -> sim.peer(name).address(sim.freshAddress()));
+    seedLeadsTo("other", "third");
+    relocated.forEach(this::restartWithNewSeed);
+    sim.runFor(5_000);
+    restartWithNewSeed("mover");
+    assertStayed(oldHostsAreSilent ? 4_000 : 1_000, "other", "third", "mover");
+  }
+
   @Test
   void theNewClusterMayFindThePeerFirst() {
     move();

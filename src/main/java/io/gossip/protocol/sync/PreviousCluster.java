@@ -32,7 +32,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <ol>
  *   <li>Its old and new lists have no seed in common.
- *   <li>A new seed lists at least two live members whose names this peer has never known.
+ *   <li>A new seed lists at least two live members that this peer has never known.
  *   <li>No stored member responds under a configured label or key.
  * </ol>
  */
@@ -76,6 +76,9 @@ public final class PreviousCluster {
 
   /** The stored members that were present, and have not refused a connection. */
   private final Set<MemberAddress> mayRun = new HashSet<>();
+
+  /** The stored members that have acknowledged their names. */
+  private final Set<MemberAddress> running = new HashSet<>();
 
   /** The names of the stored members that were present, if the seeds have changed in any way. */
   private final Set<String> expected = new HashSet<>();
@@ -209,7 +212,7 @@ public final class PreviousCluster {
     if (!undecided()) {
       return true;
     }
-    if (isAnotherCluster(list)) {
+    if (isAnotherCluster(list, running)) {
       if (returned()) {
         foreignSeed = seed;
         outcomes.responded(seed, "");
@@ -225,22 +228,33 @@ public final class PreviousCluster {
       waitForSeeds();
       return false;
     }
+    if (stage == Stage.ASKING && isAnotherCluster(list, mayRun)) {
+      // Stored members have new addresses or namesakes. The pings of their old addresses will tell.
+      deadline = Math.min(deadline, age() + JOIN_MILLIS);
+      return false;
+    }
     stay();
     return true;
   }
 
-  private Stream<String> live(PushPull list) {
+  private Stream<NodeState> live(PushPull list) {
     return list.nodes().stream()
-        .filter(JoinVerifier::present)
-        .map(NodeState::name)
-        .filter(name -> !context.self().is(name));
+        .filter(node -> JoinVerifier.present(node) && !context.self().is(node.name()));
   }
 
-  private boolean isAnotherCluster(PushPull list) {
-    return live(list)
-            .filter(name -> !stored.containsKey(name) && context.members().get(name) == null)
-            .count()
-        >= 2;
+  private boolean isAnotherCluster(PushPull list, Set<MemberAddress> occupied) {
+    return live(list).filter(node -> isUnknown(node, occupied)).count() >= 2;
+  }
+
+  /** Clusters may share names, so a name counts as unknown while its owner runs elsewhere. */
+  private boolean isUnknown(NodeState node, Set<MemberAddress> occupied) {
+    Entry listed = context.members().get(node.name());
+    if (listed != null) {
+      return listed.is(MemberState.ALIVE) && !listed.address().samePlace(node.address());
+    }
+    MemberRecord member = stored.get(node.name());
+    return member == null
+        || (occupied.contains(member.address()) && !member.address().samePlace(node.address()));
   }
 
   private boolean beginMove() {
@@ -260,6 +274,8 @@ public final class PreviousCluster {
   boolean mayRejoin(MemberAddress member) {
     if (labeled && stage != Stage.SETTLED) {
       stay();
+    } else if (undecided()) {
+      running.add(member);
     }
     return !ignores(member);
   }
@@ -295,7 +311,7 @@ public final class PreviousCluster {
     if (undecided()
         && !returned()
         && IgnoredMembers.sender(list).filter(node -> stored.containsKey(node.name())).isEmpty()
-        && isAnotherCluster(list)) {
+        && isAnotherCluster(list, running)) {
       return !beginMove();
     }
     return stage == Stage.ASKING;
