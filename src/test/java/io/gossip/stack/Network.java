@@ -123,7 +123,8 @@ final class Network {
   /** The process that accepts a connection for a member; null if it is refused. */
   private AppProcess listener(MemberAddress address, String member) {
     AppProcess process = processes.get(address);
-    return process.up() && process.name().equals(member) ? process : null;
+    // A keyed sender may try an agent as a relay. Like Serf's, the simulated ones accept no calls.
+    return process != null && process.up() && process.name().equals(member) ? process : null;
   }
 
   /** Sends on a one-way link, in order. Returns false if the link declines the message. */
