@@ -235,7 +235,7 @@ public final class KeyedEndpoint {
    */
   private void adopt(long now, Peer peer, long epoch) {
     peers.adopt(peer, epoch);
-    wait.doubt(now);
+    wait.replaced(now);
   }
 
   private static long sentAt(long now, Batch batch) {

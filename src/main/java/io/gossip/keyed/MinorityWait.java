@@ -63,7 +63,8 @@ public final class MinorityWait {
   private long deadline;
 
   /**
-   * Whether the member list has shown a minority during this wait. Only then are takeovers delayed.
+   * Whether the member list or another member has shown this member to be in the minority during
+   * this wait. Only then are takeovers delayed.
    */
   private boolean minority;
 
@@ -137,6 +138,14 @@ public final class MinorityWait {
     if (state == Standing.JOINED) {
       enter(Standing.RETURNING, now + INCIDENT_MILLIS);
     }
+  }
+
+  /** Notes that another member had declared this one failed. */
+  void replaced(long now) {
+    doubt(now);
+    // A cut can end when this member has lost only one server, which has taken its keys. Without a
+    // wait for that server, it would save over the newer instances.
+    minority |= state == Standing.CUT_OFF;
   }
 
   /** Applies the answers and the deadline. */

@@ -124,6 +124,25 @@ class HeldSavesTest {
     assertThat(m.warnings).filteredOn(text -> text.contains("holding its saves")).hasSize(2);
   }
 
+  @ParameterizedTest(name = "the others had declared it failed: {0}")
+  @ValueSource(booleans = {false, true})
+  void aServerThatWasLostDuringACutIsAwaitedOnlyAfterAReplacement(boolean replaced) {
+    List<Node> others = form("a", "b");
+    Node b = others.get(1);
+    others.forEach(other -> cluster.setLink(m, other, false));
+    cluster.run(7_000);
+    m.see(others.get(0), MemberEventType.FAILED, MemberState.DEAD);
+    if (replaced) {
+      b.see(m, MemberEventType.FAILED, MemberState.DEAD);
+      b.see(m, MemberEventType.JOIN, MemberState.ALIVE);
+    }
+    cluster.setLink(m, b, true);
+    cluster.run(6_000);
+    assertEquals(replaced, m.member.conditions().savesHeld());
+    cluster.run(6_000);
+    assertFalse(m.member.conditions().savesHeld());
+  }
+
   @Test
   void aFlappingMemberDoesNotRenewTheWaitForAFailedOne() {
     List<Node> others = form("a", "b");

@@ -153,6 +153,33 @@ class TakeoverTest {
   }
 
   @Test
+  void aReturningMemberAwaitsTheOnlyServerThatItHasDeclaredFailed() {
+    form(new Settings(false, 100, 9_000, 10_000));
+    String key =
+        keysOf("c", 20, "a", "b", "c").stream()
+            .filter(keysOf("a", 100, "a", "b")::contains)
+            .findFirst()
+            .orElseThrow();
+    assertEquals("c", outcome(c, key, 100));
+    List.of(a, b).forEach(node -> cluster.setLink(node, c, false));
+    cluster.run(7_000);
+    List.of(a, b).forEach(node -> node.see(c, MemberEventType.FAILED, MemberState.DEAD));
+    assertEquals("a", outcome(a, key, 6_000));
+    c.see(a, MemberEventType.FAILED, MemberState.DEAD);
+    cluster.events.clear();
+
+    cluster.setLink(b, c, true);
+    b.see(c, MemberEventType.JOIN, MemberState.ALIVE);
+    keysOf("a", 20, "a", "b", "c").forEach(c::request);
+    cluster.run(6_000);
+    assertEquals(0, cluster.count("c "), cluster.events::toString);
+
+    cluster.heal(c);
+    cluster.run(6_000);
+    assertEquals(1, cluster.count("c release " + key + " SUPERSEDED"));
+  }
+
+  @Test
   void aFalseFailureCostsNoInstance() {
     form(PLAIN);
     a.see(c, MemberEventType.FAILED, MemberState.DEAD);
