@@ -89,14 +89,23 @@ final class IgnoredMembers {
    * served.
    */
   private boolean containsHost(MemberAddress from) {
-    Bytes ip = from.folded().ip();
-    List<MemberAddress> onHost = addresses.stream().filter(each -> each.ip().equals(ip)).toList();
+    List<MemberAddress> onHost = addresses.stream().filter(each -> sameHost(each, from)).toList();
     return onHost.stream().anyMatch(this::contains)
         && context
             .members()
             .shown()
             .noneMatch(
-                entry ->
-                    !context.self().is(entry.name()) && entry.address().folded().ip().equals(ip));
+                entry -> !context.self().is(entry.name()) && sameHost(entry.address(), from));
+  }
+
+  /** Members at different loopback addresses all open their streams from 127.0.0.1. */
+  private static boolean sameHost(MemberAddress one, MemberAddress other) {
+    Bytes first = one.folded().ip();
+    Bytes second = other.folded().ip();
+    return first.equals(second) || (isLoopback(first) && isLoopback(second));
+  }
+
+  private static boolean isLoopback(Bytes ip) {
+    return ip.length() == 4 && ip.at(0) == 127;
   }
 }
