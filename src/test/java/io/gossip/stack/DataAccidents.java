@@ -89,7 +89,7 @@ final class DataAccidents {
         });
   }
 
-  private void fillMaps(Machine machine, long millis) {
+  void fillMaps(Machine machine, long millis) {
     if (machine.up() && machine.process.ready()) {
       cluster.journal.note(machine.process + " fills the maps for " + millis + " ms");
       cluster.faults.begin(Kind.FULL_MAPS, List.of()).endIn(millis);
@@ -105,6 +105,7 @@ final class DataAccidents {
           .agreement
           .map("filler")
           .compose(map -> map.put(bytes, new byte[bytes], until - process.now()))
+          .onSuccess(stored -> cluster.writers.succeeded(process))
           .onComplete(storedOrRefused -> fill(process, bytes / 2, until));
     }
   }

@@ -204,6 +204,20 @@ class ScenarioTest {
     assertThat(cluster.running()).hasSize(3).allMatch(cluster.writers::wasServed);
   }
 
+  /** On slow disks, it may be the only write that succeeds, and health rightly counts it. */
+  @Test
+  void aWriteThatFillsTheMapsCountsAsServed() {
+    Cluster cluster = startWithDefaultOptions(Backend.MEMORY, 1, 0);
+    cluster.writers.stop();
+    cluster.time.run(20_000);
+    Machine only = cluster.machines.get(0);
+    assertThat(cluster.writers.wasServed(only.process)).isFalse();
+
+    new DataAccidents(new Accidents(cluster)).fillMaps(only, 5_000);
+
+    assertTrue(cluster.await(5_000, () -> cluster.writers.wasServed(only.process)));
+  }
+
   /** Lock calls fit into datagrams, and a node without a replica misses no heartbeat. */
   @Test
   void largeWritesBehindABlockedTcpPortShowInHealthBeforeTheyTimeOut() {

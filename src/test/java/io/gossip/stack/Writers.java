@@ -43,6 +43,12 @@ final class Writers {
     return writing;
   }
 
+  /** Notes a successful write to any map. */
+  void succeeded(AppProcess process) {
+    waitingSince.remove(process);
+    served.add(process);
+  }
+
   boolean wasServed(AppProcess process) {
     return served.contains(process);
   }
@@ -67,8 +73,7 @@ final class Writers {
             (done, cause) -> {
               call.ended(cause == null ? null : String.valueOf(cause.getMessage()));
               if (cause == null) {
-                waitingSince.remove(process);
-                served.add(process);
+                succeeded(process);
                 cluster.copies.acknowledged(key, call);
                 if (cluster.setup.raft()) {
                   List<Copies.Write> writes = cluster.copies.writes;
