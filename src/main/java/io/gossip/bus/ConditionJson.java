@@ -32,7 +32,7 @@ public final class ConditionJson {
 
   /**
    * Appends a peer's own problems to the fields {@code problems}, {@code conditions} and {@code
-   * ownProblems}.
+   * ownProblems}. A notice goes only into the last, because alerts count the first.
    *
    * @hidden
    */
@@ -43,6 +43,9 @@ public final class ConditionJson {
     JsonArray typed = stats.getJsonArray(ProblemJson.OWN, new JsonArray()).copy();
     for (Problem problem : problems) {
       typed.add(ProblemJson.encode(PeerProblems.complete(problem)));
+      if (PeerProblems.isNotice(problem)) {
+        continue;
+      }
       String line = PeerProblems.line(problem);
       stats.put("problems", lines.add(line));
       if (!List.of(PeerProblems.OTHER, DataProblems.DISK_FAILED).contains(problem.code())) {

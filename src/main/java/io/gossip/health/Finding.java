@@ -1,5 +1,6 @@
 package io.gossip.health;
 
+import io.gossip.member.PeerProblems;
 import io.gossip.member.Problem;
 import io.gossip.member.SomeNames;
 import io.vertx.core.json.JsonArray;
@@ -66,7 +67,7 @@ public record Finding(
   public static Finding of(Problem problem) {
     return new Finding(
         problem.code(),
-        problem.critical() ? Severity.CRITICAL : Severity.WARNING,
+        severity(problem),
         problem.title(),
         Words.sentence(problem.text()),
         problem.advice(),
@@ -74,6 +75,13 @@ public record Finding(
         problem.since(),
         Map.of(),
         problem.subject());
+  }
+
+  private static Severity severity(Problem problem) {
+    if (problem.critical()) {
+      return Severity.CRITICAL;
+    }
+    return PeerProblems.isNotice(problem) ? Severity.NOTICE : Severity.WARNING;
   }
 
   Finding about(String name) {

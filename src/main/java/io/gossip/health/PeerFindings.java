@@ -6,6 +6,7 @@ import io.gossip.bus.internal.ProblemJson;
 import io.gossip.member.Condition;
 import io.gossip.member.Member;
 import io.gossip.member.MemberState;
+import io.gossip.member.PeerProblems;
 import io.gossip.member.Problem;
 import io.gossip.member.SomeNames;
 import io.vertx.core.json.JsonArray;
@@ -54,17 +55,23 @@ final class PeerFindings {
     return self()
         .filter(self -> self.state() == MemberState.LEFT || self.state() == MemberState.LEAVING)
         .stream()
-        .map(
-            self ->
-                new Finding(
-                    "left",
-                    Severity.WARNING,
-                    "This peer has left the cluster",
-                    "Its member list is no longer updated.",
-                    "Run 'gossip rejoin' to join again.",
-                    List.of(),
-                    self.state() == MemberState.LEFT ? self.since() : 0))
+        .map(self -> stopping().map(Finding::of).orElseGet(() -> left(self)))
         .toList();
+  }
+
+  private static Finding left(Member self) {
+    return new Finding(
+        "left",
+        Severity.WARNING,
+        "This peer has left the cluster",
+        "Its member list is no longer updated.",
+        "Run 'gossip rejoin' to join again.",
+        List.of(),
+        self.state() == MemberState.LEFT ? self.since() : 0);
+  }
+
+  private Optional<Problem> stopping() {
+    return own.stream().filter(each -> each.code().equals(PeerProblems.STOPPING)).findFirst();
   }
 
   /** One finding for each problem that only this peer lists. */
@@ -78,6 +85,7 @@ final class PeerFindings {
         .forEach(each -> findings.add(Finding.of(each)));
     String notReady = stats.getString("notReady", "");
     if (!notReady.isEmpty()
+        && stopping().isEmpty()
         && findings.stream().noneMatch(each -> each.severity() == Severity.CRITICAL)) {
       String title = "This peer is not ready";
       findings.add(

@@ -20,6 +20,7 @@ public final class PeerProblems {
   public static final String STORAGE = "storage";
   public static final String PREVIOUS_CLUSTER = "previous-cluster";
   public static final String LEFT_BEHIND = "left-behind";
+  public static final String STOPPING = "stopping";
 
   /** The advice for a peer whose view may be wrong. */
   public static final String UNRELIABLE = "Check another member before acting on this peer's view.";
@@ -57,6 +58,7 @@ public final class PeerProblems {
           entry(Condition.SIGNING_KEY, warning("A member has a new signing key")),
           entry(PREVIOUS_CLUSTER, warning("This peer has rejoined its previous cluster")),
           entry(LEFT_BEHIND, warning("This peer has left running members behind")),
+          entry(STOPPING, warning("This peer is stopping")),
           entry(
               STORAGE,
               warning(
@@ -98,6 +100,11 @@ public final class PeerProblems {
 
   private static Kind path(String title, String effect) {
     return new Kind(title, false, effect, true, "");
+  }
+
+  /** Whether a problem belongs to routine work. It is logged as information and raises no alert. */
+  public static boolean isNotice(Problem problem) {
+    return problem.code().equals(STOPPING);
   }
 
   /** Creates a problem without a subject, advice or members. */

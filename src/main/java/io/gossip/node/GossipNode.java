@@ -235,6 +235,7 @@ public final class GossipNode {
     needStarting();
     Contexts.requireOpen(context, "peer");
     thread = Thread.currentThread();
+    member.monitoring().stopsWith(vertx);
     // Vert.x does not call stop on a verticle that is still starting.
     removeEndHook = Contexts.onEnd(context, this::close);
     return KeyringFile.open(vertx, options)

@@ -49,6 +49,8 @@ final class RunningPeer {
   /** A join waits for the group's state for so long. */
   private static final long STATE_MILLIS = 1_000;
 
+  private static final String STOPPING = "this peer is stopping, because Vert.x is closing";
+
   private final String run;
   private final NodeParts parts;
   private final Peer peer;
@@ -291,7 +293,8 @@ final class RunningPeer {
   JsonObject stats(List<Problem> ofStore) {
     List<String> avoiding = avoided.names(now());
     List<String> overTcp = parts.fallback().overTcp();
-    JsonObject stats = PeerStats.of(peer, now(), unreachable(), monitoring.seeking());
+    String unavailable = monitoring.stopping() ? STOPPING : unreachable();
+    JsonObject stats = PeerStats.of(peer, now(), unavailable, monitoring.seeking());
     stats
         .getJsonObject("gauges")
         .put("routing.avoided", avoiding.size())
@@ -323,6 +326,9 @@ final class RunningPeer {
       problems.add(0, PeerProblems.of(Condition.ADDRESS, unreachable()));
     }
     parts.mirror().problem(parts.advertised().current()).ifPresent(problems::add);
+    if (monitoring.stopping()) {
+      problems.add(PeerProblems.of(PeerProblems.STOPPING, STOPPING));
+    }
     return problems;
   }
 

@@ -5,15 +5,18 @@ import io.gossip.calls.CallRecorder;
 import io.gossip.keyed.SeedSearch;
 import io.gossip.keyed.Settings;
 import io.gossip.member.Problem;
+import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonObject;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Where all layers of one member record their calls and report their problems. The peer logs and
@@ -42,6 +45,7 @@ public final class Monitoring {
   private volatile boolean storeMissed;
   private volatile boolean cutOff;
   private volatile SeedSearch seedSearch = SeedSearch.NONE;
+  private final AtomicReference<@Nullable Vertx> owner = new AtomicReference<>();
 
   public Monitoring() {
     this(() -> TimeUnit.NANOSECONDS.toMillis(System.nanoTime()));
@@ -114,6 +118,20 @@ public final class Monitoring {
     return search.remainingMillis(now(), Settings.DEFAULT_TAKEOVER_DELAY_MILLIS) > 0
         ? search.reason()
         : "";
+  }
+
+  /**
+   * Sets the Vert.x instance with which this member stops. The first call counts, because the peer
+   * of a cluster manager runs in a private instance that closes after the application's.
+   */
+  public void stopsWith(Vertx vertx) {
+    owner.compareAndSet(null, vertx);
+  }
+
+  /** Whether that instance has begun to close. The member leaves only after its users stop. */
+  public boolean stopping() {
+    Vertx vertx = owner.get();
+    return vertx != null && Contexts.closing(vertx);
   }
 
   /** Whether the running peer looked for a store when it started, and found none. */

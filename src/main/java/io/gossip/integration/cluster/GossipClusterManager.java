@@ -212,7 +212,11 @@ public final class GossipClusterManager implements ClusterManager {
    * of the quorum does not take every node out of service.
    */
   public Future<Boolean> ready() {
-    if (!isActive() || relay == null || peer().addressLost() || seeking()) {
+    if (!isActive()
+        || relay == null
+        || monitoring.stopping()
+        || peer().addressLost()
+        || seeking()) {
       return Future.succeededFuture(false);
     }
     // A node that is cut off must not ask for a copy of the data either.
@@ -268,6 +272,7 @@ public final class GossipClusterManager implements ClusterManager {
   @Override
   public void init(Vertx vertx) {
     application = vertx;
+    monitoring.stopsWith(vertx);
   }
 
   @Override

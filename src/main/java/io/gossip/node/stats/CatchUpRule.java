@@ -48,6 +48,7 @@ final class CatchUpRule {
           Condition.CONFLICT,
           PeerProblems.PREVIOUS_CLUSTER,
           PeerProblems.LEFT_BEHIND,
+          PeerProblems.STOPPING,
           DataProblems.DISK_FAILED);
 
   private record Reported(String member, String id) {}

@@ -15,8 +15,8 @@ public final class PeerStats {
   private PeerStats() {}
 
   /** The texts are further reasons not to be ready, or empty. */
-  public static JsonObject of(Peer peer, long now, String unreachable, String seeking) {
-    String notReady = unreachable.isEmpty() ? peer.notReady() : unreachable;
+  public static JsonObject of(Peer peer, long now, String unavailable, String seeking) {
+    String notReady = unavailable.isEmpty() ? peer.notReady() : unavailable;
     notReady = notReady.isEmpty() ? seeking : notReady;
     MemberCounts counts = peer.counts();
     JsonObject gauges =

@@ -1,5 +1,6 @@
 package io.gossip.node.stats;
 
+import io.gossip.member.PeerProblems;
 import io.gossip.member.Printable;
 import io.gossip.member.Problem;
 import java.util.LinkedHashMap;
@@ -23,13 +24,15 @@ final class ProblemLog {
     Map<String, Problem> next = new LinkedHashMap<>();
     problems.forEach(problem -> next.putIfAbsent(problem.id(), problem));
     for (Problem problem : current.values()) {
-      if (!next.containsKey(problem.id())) {
+      if (!next.containsKey(problem.id()) && !PeerProblems.isNotice(problem)) {
         log.info("This problem has ended: {}", Printable.of(problem.title()));
       }
     }
     for (Problem problem : next.values()) {
       Problem old = current.get(problem.id());
-      if (old == null || (problem.critical() && !old.critical())) {
+      if (old == null && PeerProblems.isNotice(problem)) {
+        log.info("{}", Printable.of(line(problem)));
+      } else if (old == null || (problem.critical() && !old.critical())) {
         log.warn("{}", Printable.of(line(problem)));
       }
     }
