@@ -21,6 +21,7 @@ public final class PeerProblems {
   public static final String PREVIOUS_CLUSTER = "previous-cluster";
   public static final String LEFT_BEHIND = "left-behind";
   public static final String STOPPING = "stopping";
+  public static final String SEEDS_MISSING = "seeds-missing";
 
   /** The advice for a peer whose view may be wrong. */
   public static final String UNRELIABLE = "Check another member before acting on this peer's view.";
@@ -59,6 +60,11 @@ public final class PeerProblems {
           entry(PREVIOUS_CLUSTER, warning("This peer has rejoined its previous cluster")),
           entry(LEFT_BEHIND, warning("This peer has left running members behind")),
           entry(STOPPING, warning("This peer is stopping")),
+          entry(
+              SEEDS_MISSING,
+              warning(
+                  "Some seeds are missing",
+                  "No action is needed if they are stopped or have not started yet. Otherwise check their names and ports.")),
           entry(
               STORAGE,
               warning(
@@ -104,7 +110,7 @@ public final class PeerProblems {
 
   /** Whether a problem belongs to routine work. It is logged as information and raises no alert. */
   public static boolean isNotice(Problem problem) {
-    return problem.code().equals(STOPPING);
+    return problem.code().equals(STOPPING) || problem.code().equals(SEEDS_MISSING);
   }
 
   /** Creates a problem without a subject, advice or members. */

@@ -294,7 +294,7 @@ final class RunningPeer {
     List<String> avoiding = avoided.names(now());
     List<String> overTcp = parts.fallback().overTcp();
     String unavailable = monitoring.stopping() ? STOPPING : unreachable();
-    JsonObject stats = PeerStats.of(peer, now(), unavailable, monitoring.seeking());
+    JsonObject stats = PeerStats.of(peer, now(), unavailable, waiting());
     stats
         .getJsonObject("gauges")
         .put("routing.avoided", avoiding.size())
@@ -330,6 +330,13 @@ final class RunningPeer {
       problems.add(PeerProblems.of(PeerProblems.STOPPING, STOPPING));
     }
     return problems;
+  }
+
+  private String waiting() {
+    int expected = monitoring.expectedNodes();
+    return expected > 1 && peer.startedAlone()
+        ? "no other seed is running, and expectNodes is " + expected
+        : monitoring.seeking();
   }
 
   private String unreachable() {

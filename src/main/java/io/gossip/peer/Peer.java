@@ -497,6 +497,11 @@ public final class Peer {
     return standing.notReady();
   }
 
+  /** Whether it counts as ready only because it is a seed and no other seed ran. */
+  public boolean startedAlone() {
+    return swim.startedAlone();
+  }
+
   /**
    * What this peer waits for before it knows whether it has a cluster. Empty once it has joined and
    * has the cluster's state, or every seed has refused the connection or is this peer itself.
@@ -507,10 +512,13 @@ public final class Peer {
 
   /** What is wrong between this peer and its group, a line each with what comes next. */
   public List<String> problems(long now) {
-    return currentProblems(now).stream().map(PeerProblems::line).toList();
+    return currentProblems(now).stream()
+        .filter(problem -> !PeerProblems.isNotice(problem))
+        .map(PeerProblems::line)
+        .toList();
   }
 
-  /** The same problems as {@link #problems}, each with its code. */
+  /** The same problems as {@link #problems}, each with its code, and the notices. */
   public List<Problem> currentProblems(long now) {
     return standing.problems(now, partitions);
   }

@@ -86,6 +86,10 @@ final class PeerDiagnosis {
   private long contactAt;
   private long checkedAt;
   private boolean joined;
+
+  /** When this peer was last the only one of its seeds to run. */
+  private long firstAt = Long.MIN_VALUE;
+
   private boolean reportedSilence;
 
   private @Nullable MemberAddress rival;
@@ -174,6 +178,9 @@ final class PeerDiagnosis {
       answeredAt = now; // no other member could have responded
     }
 
+    if (swim.firstSeed()) {
+      firstAt = now;
+    }
     checkIsolation(now, out);
     reportedSilence = !swim.leaving() && silent(now);
     out.problems(troubles(now));
@@ -217,6 +224,9 @@ final class PeerDiagnosis {
     if (refused.isPresent()) {
       return refusedBy(refused.get());
     }
+    if (swim.startedAlone()) {
+      return ""; // It keeps serving while the next seed starts and is being joined.
+    }
     List<String> awaited = swim.awaitedSeeds();
     if (!awaited.isEmpty()) {
       return "waiting for " + seeds(awaited) + " to list this peer as a member";
@@ -225,8 +235,15 @@ final class PeerDiagnosis {
       return "";
     }
     return door.seeking()
-        ? "this peer is trying to join through " + seedOutcomes()
+        ? "this peer is trying to join through " + seedOutcomes() + unresolvedHint()
         : "this peer has not caught up with the cluster yet: the views still differ";
+  }
+
+  /** A headless Service lists only ready pods by default, so its first pod would wait forever. */
+  private String unresolvedHint() {
+    return unresolved.isEmpty() || swim.anySeedWorks()
+        ? ""
+        : ". In Kubernetes, set publishNotReadyAddresses on the Service of the seeds";
   }
 
   private String seedOutcomes() {
@@ -247,7 +264,35 @@ final class PeerDiagnosis {
           PeerProblems.of(Condition.PARTITION, "", text, "", List.copyOf(partitions.there()))
               .withSince(partitions.since()));
     }
+    if (!swim.leaving()) {
+      missingSeeds(now, problems).ifPresent(problems::add);
+    }
     return problems;
+  }
+
+  /** Seeds are missing during every ordered start and restart, which must not raise a warning. */
+  private Optional<Problem> missingSeeds(long now, List<Problem> others) {
+    if (others.stream().anyMatch(each -> each.code().equals(Condition.NOT_JOINED))) {
+      return Optional.empty();
+    }
+    boolean waited = swim.startedAlone() || (swim.firstSeed() && overdue(now, startedAt));
+    if (waited && door.present() == 1) {
+      String text = "this peer is the only member, and is trying to join through " + seedOutcomes();
+      return Optional.of(PeerProblems.of(PeerProblems.SEEDS_MISSING, text));
+    }
+    List<String> names = unresolvedSeeds();
+    return names.isEmpty() || !swim.anySeedWorks()
+        ? Optional.empty()
+        : Optional.of(
+            PeerProblems.of(
+                PeerProblems.SEEDS_MISSING, "cannot resolve " + seeds(names) + retrying()));
+  }
+
+  private List<String> unresolvedSeeds() {
+    return unresolved.entrySet().stream()
+        .filter(each -> each.getValue().count() >= MOST_MISSES)
+        .map(Map.Entry::getKey)
+        .toList();
   }
 
   private List<Problem> troubles(long now) {
@@ -315,13 +360,12 @@ final class PeerDiagnosis {
       troubles.add(PeerProblems.of(Condition.STATE_FULL, "", text, advice, withoutRoom));
     }
     door.rejectedKeys(now).forEach(claim -> troubles.add(rejectedKey(claim)));
-    unresolved.forEach(
-        (seed, misses) -> {
-          if (misses.count() >= MOST_MISSES) {
-            String text = "cannot resolve seed " + seed + retrying();
-            troubles.add(PeerProblems.of(Condition.SEED, seed, text, "", List.of()));
-          }
-        });
+    if (!unresolved.isEmpty() && !swim.anySeedWorks()) {
+      for (String seed : unresolvedSeeds()) {
+        String text = "cannot resolve seed " + seed + retrying();
+        troubles.add(PeerProblems.of(Condition.SEED, seed, text, "", List.of()));
+      }
+    }
     return troubles;
   }
 
@@ -421,10 +465,15 @@ final class PeerDiagnosis {
   }
 
   private void notJoined(long now, List<Problem> troubles) {
-    if (now - startedAt > SILENT_PROBES * probeMillis) {
+    // The host of a seed that is starting can be silent for a moment.
+    if (!swim.firstSeed() && overdue(now, Math.max(startedAt, firstAt))) {
       String text = "this peer cannot join the cluster through " + seedOutcomes() + retrying();
       troubles.add(PeerProblems.of(Condition.NOT_JOINED, text));
     }
+  }
+
+  private boolean overdue(long now, long since) {
+    return now - since > SILENT_PROBES * probeMillis;
   }
 
   private String retrying() {

@@ -21,6 +21,7 @@ import io.gossip.protocol.detection.ResponsivenessProber;
 import io.gossip.protocol.dispatch.PacketDelivery;
 import io.gossip.protocol.dispatch.Rules;
 import io.gossip.protocol.membership.Plausibility;
+import io.gossip.protocol.sync.ClusterSearch;
 import io.gossip.protocol.sync.PreviousCluster;
 import io.gossip.protocol.table.Entry;
 import io.gossip.protocol.table.Members;
@@ -370,6 +371,7 @@ public final class Swim {
     core.self().leaving(false);
     core.self().merged(false);
     core.self().agreed(false);
+    core.self().startedAlone(false);
     rules.leaver().cancel();
     Entry own = core.self().entry();
     core.members().claimed(own, own.incarnation() + 1);
@@ -439,6 +441,21 @@ public final class Swim {
   /** Whether our view was once that of our group since we came, or nobody is there to have one. */
   public boolean settled() {
     return core.self().agreed() || core.self().ownSeed();
+  }
+
+  /** See {@link ClusterSearch#first}. */
+  public boolean firstSeed() {
+    return rules.rejoiner().search().first();
+  }
+
+  /** Whether this peer has stopped waiting as the {@link #firstSeed}, and has not settled since. */
+  public boolean startedAlone() {
+    return core.self().startedAlone() && !settled();
+  }
+
+  /** Whether a newcomer with this peer's seeds would find it or its cluster. */
+  public boolean anySeedWorks() {
+    return rules.rejoiner().anySeedWorks();
   }
 
   /** The time at which this peer last received anything; {@link Long#MIN_VALUE} for never. */

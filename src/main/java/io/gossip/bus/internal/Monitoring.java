@@ -44,6 +44,7 @@ public final class Monitoring {
   private volatile List<Problem> published = List.of();
   private volatile boolean storeMissed;
   private volatile boolean cutOff;
+  private volatile int expectedNodes = 1;
   private volatile SeedSearch seedSearch = SeedSearch.NONE;
   private final AtomicReference<@Nullable Vertx> owner = new AtomicReference<>();
 
@@ -132,6 +133,15 @@ public final class Monitoring {
   public boolean stopping() {
     Vertx vertx = owner.get();
     return vertx != null && Contexts.closing(vertx);
+  }
+
+  /** The cluster manager's {@code expectNodes}; 1 without a manager. */
+  public int expectedNodes() {
+    return expectedNodes;
+  }
+
+  public void expectedNodes(int nodes) {
+    expectedNodes = nodes;
   }
 
   /** Whether the running peer looked for a store when it started, and found none. */

@@ -331,6 +331,7 @@ public final class GossipClusterManager implements ClusterManager {
     Vertx vertx = Objects.requireNonNull(application, "init");
     member.registerIn(vertx, configuration.address());
     configuration.registerForManager(vertx);
+    monitoring.expectedNodes(configuration.options().getExpectNodes());
     return ClusterNode.join(configuration.options(), before, updated, member, peerTransport);
   }
 

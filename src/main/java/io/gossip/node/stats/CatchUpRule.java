@@ -49,6 +49,7 @@ final class CatchUpRule {
           PeerProblems.PREVIOUS_CLUSTER,
           PeerProblems.LEFT_BEHIND,
           PeerProblems.STOPPING,
+          PeerProblems.SEEDS_MISSING,
           DataProblems.DISK_FAILED);
 
   private record Reported(String member, String id) {}

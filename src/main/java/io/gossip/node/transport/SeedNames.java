@@ -120,7 +120,8 @@ public final class SeedNames {
         .onFailure(
             problem -> {
               if (!clients.isClosed() && firstFailure(seed)) {
-                LOG.warn("Cannot resolve seed {}: {}", seed, problem.toString());
+                // A seed that has not started yet has no address. Health warns if none works.
+                LOG.info("Cannot resolve seed {}: {}", seed, problem.toString());
               }
             });
   }

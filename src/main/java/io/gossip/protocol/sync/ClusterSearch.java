@@ -14,6 +14,9 @@ public final class ClusterSearch {
   /** A first lookup that takes longer counts as failed. */
   private static final long LOOKUP_MILLIS = 2_000;
 
+  /** Members that start together refuse each other at first, and should not be ready apart. */
+  private static final long TOGETHER_MILLIS = 5_000;
+
   private final SwimContext context;
   private final List<String> seeds;
   private final SeedOutcomes outcomes;
@@ -39,6 +42,29 @@ public final class ClusterSearch {
         seeds.stream().filter(seed -> !outcomes.answered(seed, context.self().address())).toList();
     // New seeds that refuse connections say nothing about the cluster of the old ones.
     return silent.isEmpty() && previous.mayRun() ? seeds : silent;
+  }
+
+  /**
+   * Whether this peer is the first of its seeds to run, as in an ordered start. It must be a seed
+   * itself, because a mistyped seed also refuses connections or has no address.
+   */
+  public boolean first() {
+    Self self = context.self();
+    return !self.merged()
+        && !self.ownSeed()
+        && context.others() == 0
+        && outcomes.onlyOwnRuns(self.address());
+  }
+
+  /** Called after every input. A peer that is {@link #first} stops waiting for the other seeds. */
+  void update() {
+    Self self = context.self();
+    if (!self.startedAlone()
+        && !self.merged()
+        && !self.youngerThan(context.now(), TOGETHER_MILLIS)
+        && first()) {
+      self.startedAlone(!self.youngerThan(context.now(), WAIT_MILLIS) || unanswered().isEmpty());
+    }
   }
 
   private boolean joined() {

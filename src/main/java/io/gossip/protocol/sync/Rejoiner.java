@@ -168,6 +168,7 @@ public final class Rejoiner implements NameGuard.Attempts {
     if (previous.moved()) {
       stored.clear();
     }
+    search.update();
     dialQueued(out);
     int dead = context.members().count(MemberState.DEAD);
     long min = context.config().repair().rejoinMinMillis();
@@ -186,6 +187,11 @@ public final class Rejoiner implements NameGuard.Attempts {
     }
     failedBefore = dead;
     leftBefore = left;
+  }
+
+  /** Whether a newcomer with these seeds would find this peer or its cluster. */
+  public boolean anySeedWorks() {
+    return outcomes.includes(context.self().address()) || seedIsMember();
   }
 
   private boolean seedIsMember() {

@@ -69,6 +69,18 @@ public final class SeedOutcomes {
     return addresses + seeds.stream().filter(this::unresolved).count() > number;
   }
 
+  /** Whether this peer is a seed, and every other seed refuses connections or has no address. */
+  boolean onlyOwnRuns(MemberAddress self) {
+    return includes(self)
+        && outcomes.keySet().containsAll(seeds)
+        && seeds.stream().flatMap(seed -> unanswered(seed, self)).findAny().isEmpty()
+        && addresses().noneMatch(this::hasResponded);
+  }
+
+  boolean includes(MemberAddress address) {
+    return addresses().anyMatch(address::samePlace);
+  }
+
   private boolean unresolved(String seed) {
     return outcomes.getOrDefault(seed, Map.of()).isEmpty();
   }

@@ -30,6 +30,9 @@ public final class Self {
   /** Whether the seeds were looked up and name nobody but us. */
   private boolean ownSeed;
 
+  /** Whether this peer has stopped waiting for its other seeds, because none of them ran. */
+  private boolean startedAlone;
+
   /** Whether a seed or the whole cluster refuses this peer. A refused peer accuses nobody. */
   private boolean refused;
 
@@ -119,6 +122,14 @@ public final class Self {
 
   public void ownSeed(boolean ownSeed) {
     this.ownSeed = ownSeed;
+  }
+
+  public boolean startedAlone() {
+    return startedAlone;
+  }
+
+  public void startedAlone(boolean startedAlone) {
+    this.startedAlone = startedAlone;
   }
 
   public boolean refused() {
