@@ -5,6 +5,7 @@ import io.gossip.member.PeerProblems;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 
 /** Applies this peer's standing to the findings that health derives from its view of the others. */
@@ -36,8 +37,9 @@ final class AbsenceFindings {
           each -> CLAIMS.contains(each.code()) ? each.withAdvice(CUT_OFF + each.advice()) : each);
     }
     findings.sort(Comparator.comparing(each -> !each.code().equals(PeerProblems.CATCHING_UP)));
-    if (!findings.isEmpty() && isOwnReturn(findings.get(0), seen)) {
-      long absentSince = findings.get(0).since();
+    Optional<Finding> own = findings.stream().filter(each -> isOwnReturn(each, seen)).findFirst();
+    if (own.isPresent()) {
+      long absentSince = own.get().since();
       Set<String> changed = new HashSet<>();
       seen.members().stream()
           .filter(each -> each.since() >= absentSince)

@@ -23,6 +23,9 @@ public final class PeerProblems {
   public static final String STOPPING = "stopping";
   public static final String SEEDS_MISSING = "seeds-missing";
 
+  /** The subject of a catch-up that follows the wait for the seeds. */
+  public static final String START = "start";
+
   /** The advice for a peer whose view may be wrong. */
   public static final String UNRELIABLE = "Check another member before acting on this peer's view.";
 
@@ -110,7 +113,11 @@ public final class PeerProblems {
 
   /** Whether a problem belongs to routine work. It is logged as information and raises no alert. */
   public static boolean isNotice(Problem problem) {
-    return problem.code().equals(STOPPING) || problem.code().equals(SEEDS_MISSING);
+    return switch (problem.code()) {
+      case STOPPING, SEEDS_MISSING -> true;
+      case CATCHING_UP -> problem.subject().equals(START) && !problem.critical();
+      default -> false;
+    };
   }
 
   /** Creates a problem without a subject, advice or members. */

@@ -143,6 +143,8 @@ class HealthAfterReturnTest {
     new StartAccidents(accidents).lateNetwork(cluster.add(true), 25_000);
 
     assertThat(watch(others, 40_000))
+        .anyMatch(each -> each.severity() == Severity.NOTICE)
+        .noneMatch(each -> each.severity() == Severity.WARNING)
         .allSatisfy(each -> assertThat(each.advice()).contains("check the seeds"))
         .allSatisfy(each -> assertThat(each.text()).doesNotContain("taken over"))
         .map(Finding::title)

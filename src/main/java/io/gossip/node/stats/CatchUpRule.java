@@ -228,7 +228,7 @@ final class CatchUpRule {
     boolean starting = back.kind() == OwnAbsence.Kind.SEEKING;
     return new Problem(
         PeerProblems.CATCHING_UP,
-        "",
+        starting ? PeerProblems.START : "",
         ownWithheld.stream().anyMatch(Problem::critical),
         present.self() + " " + what + " for " + seconds + " s and is catching up",
         starting

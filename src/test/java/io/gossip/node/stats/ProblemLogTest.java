@@ -2,6 +2,7 @@ package io.gossip.node.stats;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.gossip.member.PeerProblems;
 import io.gossip.member.Problem;
 import java.util.ArrayDeque;
 import java.util.List;
@@ -35,6 +36,21 @@ class ProblemLogTest {
             "WARN disk full: nothing is free. Act.",
             "INFO This problem has ended: Disk full"),
         events.stream().map(ProblemLogTest::line).toList());
+  }
+
+  @Test
+  void aCatchUpIsAWarningOnlyAfterAnAbsenceOrWithACriticalProblem() {
+    log.update(List.of(catchUp(PeerProblems.START, false)));
+    log.update(List.of(catchUp(PeerProblems.START, true)));
+    log.update(List.of(catchUp(PeerProblems.START, true), catchUp("", false)));
+    assertEquals(
+        List.of("INFO Back. Text.", "WARN Back. Text.", "WARN Back. Text."),
+        events.stream().map(ProblemLogTest::line).toList());
+  }
+
+  private static Problem catchUp(String subject, boolean critical) {
+    return new Problem(
+        PeerProblems.CATCHING_UP, subject, critical, "Back", "Text", "", List.of("a"), 0);
   }
 
   private static String line(SubstituteLoggingEvent event) {
