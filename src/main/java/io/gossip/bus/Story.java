@@ -54,7 +54,8 @@ final class Story {
             event ->
                 event.type() == MemberEventType.FAILED
                     || event.type() == MemberEventType.LEAVE
-                    || event.reason().equals(EventReasons.REPLACED))
+                    || event.reason().equals(EventReasons.REPLACED)
+                    || event.reason().equals(EventReasons.FORGOTTEN))
         .reduce((earlier, later) -> later);
   }
 

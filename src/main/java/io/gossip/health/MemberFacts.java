@@ -95,12 +95,13 @@ final class MemberFacts {
       case LEAVE -> add(leave(event, before), event, Fact.UNKNOWN);
       case UPDATE -> updated(event, before);
       case REAP -> {
-        boolean replaced = event.reason().equals(EventReasons.REPLACED);
+        boolean unknown =
+            List.of(EventReasons.REPLACED, EventReasons.FORGOTTEN).contains(event.reason());
         add(
             Kind.REMOVED,
             event,
             Fact.UNKNOWN,
-            Sentence.of(replaced ? " (no longer known to the cluster)" : ""));
+            Sentence.of(unknown ? " (no longer known to the cluster)" : ""));
       }
     }
   }

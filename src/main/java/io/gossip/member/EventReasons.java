@@ -8,6 +8,9 @@ public final class EventReasons {
   /** A member of the previous run is no longer known to the cluster. */
   public static final String REPLACED = "replaced while this peer was down";
 
+  /** A member of the previous run is unknown to the cluster, and this peer had left before it. */
+  public static final String FORGOTTEN = "not seen since this peer left";
+
   /** A failed member was marked as left by an operator. */
   public static final String FORCE_LEAVE = "removed with force-leave";
 

@@ -147,6 +147,7 @@ public final class GossipNode {
     this.options.checkTogether();
     this.protocol = options.toProtocolConfig();
     this.listeners.add(event -> calls.changed(event.member()));
+    this.listeners.add(event -> setup.changed(event.member()));
     this.listeners.add(listener);
     this.userState = userState;
     if (userState != UserState.NONE && options.toDialect() != Dialect.MEMBERLIST) {

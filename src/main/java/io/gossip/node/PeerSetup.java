@@ -2,7 +2,9 @@ package io.gossip.node;
 
 import io.gossip.bus.LocalBus;
 import io.gossip.bus.internal.SetupAddresses;
+import io.gossip.member.Member;
 import io.gossip.member.MemberAddress;
+import io.gossip.member.MemberState;
 import io.gossip.peer.Peer;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonArray;
@@ -18,7 +20,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Records in the store how a peer is configured, so that what an earlier run has stored never
- * overrides a changed configuration. Used on the node's context only.
+ * overrides a changed configuration, and whether it has left. Used on the node's context only.
  */
 @NullMarked
 final class PeerSetup {
@@ -38,6 +40,9 @@ final class PeerSetup {
 
   /** Whether this run or an earlier one was given its name. */
   private boolean nameConfigured;
+
+  private boolean leftBefore;
+  private boolean left;
 
   private boolean keepTags;
   private Map<String, String> tags;
@@ -81,6 +86,7 @@ final class PeerSetup {
     seeds = setup.containsKey("seeds") ? texts(setup, "seeds") : seeds;
     ignored = texts(setup, "ignored").stream().map(MemberAddress::parse).toList();
     nameConfigured |= setup.getBoolean("nameConfigured", false);
+    leftBefore |= setup.getBoolean("left", false);
     keepTags = reply.getBoolean("keepTags");
     if (keepTags && setup.containsKey("tags")) {
       tags = KeptTags.restore(setup.getJsonObject("tags"), options);
@@ -120,6 +126,14 @@ final class PeerSetup {
     return tagsStored;
   }
 
+  /** Records this peer's own leave and its return. */
+  void changed(Member member) {
+    if (member.self() && left != (member.state() == MemberState.LEFT)) {
+      left = !left;
+      save();
+    }
+  }
+
   /** Tells a peer that is about to start what has changed, and updates the record. */
   void prepare(Peer peer, NodeKeys keys) {
     if (!Set.copyOf(seeds).equals(Set.copyOf(options.getSeeds()))
@@ -130,6 +144,9 @@ final class PeerSetup {
     boolean labeled =
         !options.getLabel().isEmpty() || (keys.encrypted() && options.isVerifyOutgoing());
     peer.ignore(ignored);
+    if (leftBefore) {
+      peer.leftBefore();
+    }
     // The old seeds stay on record until it has settled, or a restart would mix both clusters.
     peer.resume(
         seeds,
@@ -147,6 +164,7 @@ final class PeerSetup {
     JsonObject setup =
         new JsonObject()
             .put("nameConfigured", nameConfigured)
+            .put("left", left)
             .put("seeds", new JsonArray(seeds))
             .put("ignored", new JsonArray(ignored.stream().map(MemberAddress::toString).toList()));
     if (keepTags) {

@@ -68,6 +68,7 @@ final class Door implements SerfEffects {
   @Override
   public void shown(MemberChange change) {
     reachability.changed(change, out);
+    standing.changed(change);
     publisher.publish(now, change, out);
     state.changed(now, change);
   }

@@ -151,6 +151,11 @@ public final class Peer {
     swim.resume(oldSeeds, labeled, settled);
   }
 
+  /** See {@link Swim#leftBefore}. */
+  public void leftBefore() {
+    swim.leftBefore();
+  }
+
   /** What it says of itself at its start. */
   public Identity identity() {
     return new Identity(

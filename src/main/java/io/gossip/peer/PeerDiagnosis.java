@@ -1,14 +1,15 @@
 package io.gossip.peer;
 
 import io.gossip.member.Condition;
-import io.gossip.member.Member;
 import io.gossip.member.MemberAddress;
 import io.gossip.member.MemberCounts;
+import io.gossip.member.MemberEventType;
 import io.gossip.member.MemberState;
 import io.gossip.member.PeerProblems;
 import io.gossip.member.Problem;
 import io.gossip.member.SomeNames;
 import io.gossip.protocol.LayerDoor;
+import io.gossip.protocol.MemberChange;
 import io.gossip.protocol.MemberRecord;
 import io.gossip.protocol.NotListed;
 import io.gossip.protocol.RejectedKey;
@@ -17,6 +18,7 @@ import io.gossip.protocol.Transport;
 import io.gossip.state.States;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -77,7 +79,7 @@ final class PeerDiagnosis {
    * The members that were present when the previous run ended. They may still run behind a
    * partition.
    */
-  private List<String> remembered;
+  private final Set<String> remembered = new HashSet<>();
 
   private final Map<String, Misses> unresolved = new TreeMap<>();
 
@@ -110,11 +112,9 @@ final class PeerDiagnosis {
     this.door = swim.door();
     this.seeds = config.seeds();
     this.probeMillis = config.protocol().probing().intervalMillis();
-    this.remembered =
-        config.remembered().stream()
-            .filter(member -> member.state().present() && !member.name().equals(config.name()))
-            .map(Member::name)
-            .toList();
+    config.remembered().stream()
+        .filter(member -> member.state().present() && !member.name().equals(config.name()))
+        .forEach(member -> remembered.add(member.name()));
     this.rejoinMillis = config.protocol().repair().rejoinMaxMillis();
   }
 
@@ -149,7 +149,13 @@ final class PeerDiagnosis {
 
   /** The stored members belong to another cluster, so none of them is expected. */
   void changedCluster() {
-    remembered = List.of();
+    remembered.clear();
+  }
+
+  void changed(MemberChange change) {
+    if (change.type() == MemberEventType.REAP) {
+      remembered.remove(change.record().name());
+    }
   }
 
   void joined() {

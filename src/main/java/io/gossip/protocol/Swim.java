@@ -110,6 +110,11 @@ public final class Swim {
     rules.previous().resume(oldSeeds, labeled, settled);
   }
 
+  /** The previous run ended with a graceful leave; before the start. */
+  public void leftBefore() {
+    rules.unseen().leftBefore();
+  }
+
   /** See {@link PreviousCluster#refuses}. */
   public boolean refuses(MemberAddress from, GossipMessage request) {
     return rules.previous().refuses(from, request);

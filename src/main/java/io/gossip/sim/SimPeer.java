@@ -64,6 +64,7 @@ public final class SimPeer {
   private @Nullable List<String> storedSeeds;
 
   private List<MemberAddress> ignored = List.of();
+  private boolean left;
   private boolean labeled;
 
   /** Its key pair, which has a file of its own. */
@@ -119,6 +120,9 @@ public final class SimPeer {
     peer = new Peer(config, name + "#" + generation, random, simulation.shared().codecs, Keys.NONE);
     storedSeeds = storedSeeds == null ? seeds : storedSeeds;
     peer.ignore(ignored);
+    if (left) {
+      peer.leftBefore();
+    }
     peer.resume(
         storedSeeds,
         labeled,
@@ -145,6 +149,7 @@ public final class SimPeer {
     watches.crashed();
     generation++;
     disk = others();
+    left = peer.leaving();
     peer = null;
     unpause();
   }
@@ -163,6 +168,7 @@ public final class SimPeer {
     nextIncarnation = 1;
     disk = List.of();
     storedSeeds = null;
+    left = false;
     ignored = List.of();
     state.forgetDisk();
   }

@@ -12,7 +12,9 @@ import io.gossip.protocol.ProtocolConfig;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** What a restarted peer lists for members that disappeared while it was down. */
 class UnseenMembersTest {
@@ -70,6 +72,49 @@ class UnseenMembersTest {
     for (String name : List.of("peer-0", OBSERVER, "peer-2")) {
       assertEquals(MemberState.DEAD, sim.peer(name).stateOf("peer-3"), name);
       assertEquals(3, sim.peer(name).peer().counts().alive(), name);
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource({"SERF, 0", "SERF, 150", "SERF, 3000", "MEMBERLIST, 0", "MEMBERLIST, 3000"})
+  void aSmallerReturnAfterAGracefulStopIsNoFailure(Dialect dialect, long apartMillis) {
+    sim.dialect(dialect);
+    sim.startGroup(4);
+    sim.runFor(MINUTE);
+    for (SimPeer peer : sim.peers()) {
+      sim.leave(peer.name());
+      sim.after(1_000, () -> sim.crash(peer.name()));
+      sim.runFor(apartMillis);
+    }
+    sim.runFor(MINUTE);
+    sim.restart("peer-0", true);
+    sim.runFor(MINUTE);
+    restartObserver(MINUTE);
+    for (SimPeer peer : List.of(sim.peer("peer-0"), sim.peer(OBSERVER))) {
+      assertEquals(2, peer.peer().counts().alive());
+      assertEquals(0, peer.peer().counts().failed());
+      assertEquals(List.of(), peer.peer().unseen());
+      assertEquals(List.of(), peer.peer().problems(peer.now()));
+      assertEquals("", peer.peer().agreement(peer.now()).why());
+      assertTrue(peer.events().stream().noneMatch(each -> each.type() == MemberEventType.FAILED));
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(longs = {0, 5 * MINUTE})
+  void aFailureThatAnotherPeerWitnessedOutlastsAGracefulStop(long aloneMillis) {
+    sim.startGroup(4);
+    sim.runFor(MINUTE);
+    leaveAndStop(OBSERVER);
+    sim.crash("peer-2");
+    sim.runFor(MINUTE);
+    List.of("peer-0", "peer-3").forEach(this::leaveAndStop);
+    SimPeer observer = restartObserver(aloneMillis);
+    sim.restart("peer-0", true);
+    sim.runFor(2 * MINUTE);
+    for (SimPeer peer : List.of(sim.peer("peer-0"), observer)) {
+      assertEquals(MemberState.DEAD, peer.stateOf("peer-2"));
+      assertNull(peer.stateOf("peer-3"));
     }
   }
 

@@ -28,7 +28,8 @@ import org.jspecify.annotations.Nullable;
  * A join transfers only present members, so this peer asks other peers about the rest.
  *
  * <p>A member that no peer knows by the end of the longest suspicion is listed as failed, unless
- * new members have taken its place. The outcome is local and is never gossiped.
+ * new members have taken its place or this peer had left the cluster. The outcome is local and is
+ * never gossiped.
  */
 public final class UnseenMembers {
   private static final int QUESTIONS_PER_PROBE = 16;
@@ -42,11 +43,15 @@ public final class UnseenMembers {
   private long probes;
 
   private boolean accompanied;
+  private boolean leftBefore;
 
   private static final class Unseen {
     final MemberRecord record;
     long waitingSince;
     long askedAt;
+
+    /** Forgotten while this peer was alone. The first member to return may have seen it fail. */
+    boolean forgotten;
 
     Unseen(MemberRecord record) {
       this.record = record;
@@ -58,6 +63,11 @@ public final class UnseenMembers {
     this.streams = streams;
   }
 
+  /** The previous run ended with a graceful leave. */
+  public void leftBefore() {
+    leftBefore = true;
+  }
+
   public void remember(MemberRecord record) {
     remembered.add(record.name());
     unseen.put(record.name(), new Unseen(record));
@@ -65,7 +75,11 @@ public final class UnseenMembers {
 
   /** The members that are still unaccounted for, sorted by name. */
   public List<String> names() {
-    return unseen.keySet().stream().filter(name -> context.members().get(name) == null).toList();
+    return unseen.values().stream()
+        .filter(member -> !member.forgotten)
+        .map(member -> member.record.name())
+        .filter(name -> context.members().get(name) == null)
+        .toList();
   }
 
   /** Called once per probe interval. */
@@ -128,12 +142,24 @@ public final class UnseenMembers {
         continue;
       }
       if (replaced()) {
-        unseen.remove(member.record.name());
-        MemberRecord gone = inState(member.record, MemberState.LEFT, now);
-        out.changed(new MemberChange(MemberEventType.REAP, gone, EventReasons.REPLACED));
+        forget(now, member, EventReasons.REPLACED, out);
+      } else if (leftBefore) {
+        // When all members stop, the first to leave hears of no other leave.
+        forget(now, member, EventReasons.FORGOTTEN, out);
       } else {
         list(now, member.record, MemberState.DEAD, null, out);
       }
+    }
+  }
+
+  private void forget(long now, Unseen member, String reason, Effects out) {
+    if (accompanied) {
+      unseen.remove(member.record.name());
+    }
+    if (!member.forgotten) {
+      member.forgotten = true;
+      MemberRecord gone = inState(member.record, MemberState.LEFT, now);
+      out.changed(new MemberChange(MemberEventType.REAP, gone, reason));
     }
   }
 
