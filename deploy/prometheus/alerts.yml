@@ -35,12 +35,19 @@ groups:
         annotations:
           summary: "{{ $labels.job }}: {{ $labels.instance }} is not responding. Check that the process and its peer are running"
           runbook_url: http://127.0.0.1:8080/docs/operate.html#peer-silent
+      # Earlier releases do not count replaced members.
+      - record: job:gossip_members_failed_unreplaced:max
+        expr: |
+          max by (job) (
+            gossip_members{state="failed"} - ignoring (state) gossip_replaced_members
+            or ignoring (state) gossip_members{state="failed"}
+          )
       - alert: GossipMembersFailed
         expr: |
           (
-            max by (job) (gossip_members{state="failed"})
+            job:gossip_members_failed_unreplaced:max
               - count by (job) (max by (job, member) (gossip_member_maintenance{state="failed"}))
-            or max by (job) (gossip_members{state="failed"})
+            or job:gossip_members_failed_unreplaced:max
           ) > 0
           unless on (job) gossip_cluster_findings{code=~"partition|outage"}
         for: 5m

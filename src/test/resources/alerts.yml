@@ -366,6 +366,30 @@ tests:
           - {labels: '{alertname="GossipMembersFailed"}', value: 1}
           - {labels: '{alertname="GossipQuorumLost"}', value: 1}
 
+  - name: a replacement ends the alert of one failed member
+    interval: 1m
+    input_series:
+      - {series: 'gossip_up{job="gossip", instance="a"}', values: "1x40"}
+      - {series: 'gossip_members{job="gossip", instance="a", state="failed"}', values: "0 1x19 2x19"}
+      - {series: 'gossip_replaced_members{job="gossip", instance="a"}', values: "0x9 1x30"}
+      - {series: 'gossip_cluster_findings{job="gossip", instance="a", code="replaced", severity="notice"}', values: "_x10 1x30"}
+      - {series: 'gossip_members{job="gossip", instance="new", state="failed"}', values: "_x10 0x10 1x19"}
+      - {series: 'gossip_replaced_members{job="gossip", instance="new"}', values: "_x10 0x30"}
+    promql_expr_test:
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 9m
+        exp_samples:
+          - {labels: '{alertname="GossipMembersFailed"}', value: 1}
+      - {expr: 'count_over_time(ALERTS[9m])', eval_time: 20m}
+    alert_rule_test:
+      - alertname: GossipMembersFailed
+        eval_time: 30m
+        exp_alerts:
+          - exp_labels: {job: gossip, severity: critical}
+            exp_annotations:
+              summary: "gossip: failed members: 1. Run gossip why NAME, or gossip force-leave NAME for a decommissioned member"
+              runbook_url: http://127.0.0.1:8080/docs/operate.html#finding-failed
+
   - name: a cold start and ten idle minutes
     interval: 1m
     input_series:

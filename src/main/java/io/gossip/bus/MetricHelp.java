@@ -29,6 +29,7 @@ final class MetricHelp {
     say("calls", "Calls that have ended on this member, by kind and subject");
     say("calls.failed", "Calls that failed, except with errors that a handler returned on purpose");
     say("calls.seconds", "Total duration of the calls that have ended");
+    say("replaced.members", "Failed members whose place a new member has taken");
     say("partitions", "Partitions suspected and healed");
     say("conflicts", "Name conflicts with other peers");
     say("names.lost", "Name conflict votes lost by this peer");

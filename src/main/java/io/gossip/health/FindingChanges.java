@@ -47,7 +47,10 @@ public final class FindingChanges {
   public List<HistoryNote> next(long now, Health health) {
     Map<String, Finding> current = new LinkedHashMap<>();
     for (Finding finding : health.findings()) {
-      if (finding.severity() != Severity.NOTICE && !RECORDED_ELSEWHERE.contains(finding.code())) {
+      // Without this notice, a replay would show the failure as critical until it is reaped.
+      boolean matters =
+          finding.severity() != Severity.NOTICE || finding.code().equals(MemberFindings.REPLACED);
+      if (matters && !RECORDED_ELSEWHERE.contains(finding.code())) {
         current.merge(finding.id(), merge(finding, finding), FindingChanges::merge);
       }
     }

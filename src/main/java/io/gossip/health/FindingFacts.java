@@ -34,7 +34,12 @@ final class FindingFacts {
           && previous.members().equals(finding.members())) {
         continue; // recorded by a second server of the same peer
       }
-      if (note.ends()) {
+      if (finding.code().equals(MemberFindings.REPLACED)) {
+        // It resolves a failure, and ends only when the member is removed or returns.
+        if (!note.ends()) {
+          facts.add(Fact.of(Kind.RESOLVED, at, describe(finding)));
+        }
+      } else if (note.ends()) {
         Long since = began.remove(finding.id());
         String after = since == null ? "" : " after " + Words.duration(at - since);
         facts.add(

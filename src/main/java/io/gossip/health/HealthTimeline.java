@@ -35,6 +35,7 @@ public final class HealthTimeline {
   private final Map<String, HistoryNote> latest = new LinkedHashMap<>();
   private final Set<String> partitioned = new TreeSet<>();
   private final Map<String, Finding> findings = new LinkedHashMap<>();
+  private final Set<String> replaced = new TreeSet<>();
   private String run;
   private long changedAt;
 
@@ -124,6 +125,7 @@ public final class HealthTimeline {
     changedAt = event.at();
     unseen.remove(member.name());
     refusing.remove(member.name());
+    replaced.remove(member.name());
     if (event.type() == MemberEventType.REAP) {
       members.remove(member.name());
     } else {
@@ -149,7 +151,9 @@ public final class HealthTimeline {
   }
 
   private void apply(FindingNote note) {
-    if (note.ends()) {
+    if (note.finding().code().equals(MemberFindings.REPLACED)) {
+      replaced.addAll(note.ends() ? List.of() : note.finding().members());
+    } else if (note.ends()) {
       findings.remove(note.finding().id());
     } else {
       findings.put(note.finding().id(), note.finding());
@@ -165,6 +169,7 @@ public final class HealthTimeline {
     JsonObject stats =
         new JsonObject()
             .put("unseen", new JsonArray(List.copyOf(unseen)))
+            .put(MemberFindings.REPLACED, new JsonArray(List.copyOf(replaced)))
             .put("agreement", new JsonObject().put("differing", new JsonArray(differing)));
     if (!partitioned.isEmpty()) {
       ConditionJson.addTo(

@@ -17,6 +17,9 @@ import java.util.function.Predicate;
 
 /** The rules for unreachable members. Each such member appears in exactly one finding. */
 final class MemberFindings {
+  /** The code of the finding, and the field of {@code gossip.stats} from which it comes. */
+  static final String REPLACED = "replaced";
+
   /** The longest time between the first and the last failure of one zone outage. */
   private static final long OUTAGE_MILLIS = 120_000;
 
@@ -48,6 +51,7 @@ final class MemberFindings {
                     .count();
     maintenance();
     partition();
+    replaced();
     outage();
     failedAndSuspect();
     unseen();
@@ -95,6 +99,23 @@ final class MemberFindings {
         add(Condition.PARTITION, Severity.CRITICAL, title, shared(lost), CHECK_NETWORK, lost);
       }
     }
+  }
+
+  private void replaced() {
+    Set<String> names = Set.copyOf(PeerFindings.texts(seen.stats(), REPLACED));
+    List<Member> replaced =
+        unreported(member -> member.state() == MemberState.DEAD && names.contains(member.name()));
+    String title =
+        Words.number(replaced.size())
+            + Words.choose(replaced.size(), " failed member has", " failed members have")
+            + " been replaced";
+    add(
+        REPLACED,
+        Severity.NOTICE,
+        title,
+        Sentence.EMPTY,
+        "No action is needed. To end this notice early, run 'gossip force-leave NAME'.",
+        replaced);
   }
 
   private boolean lost(Map.Entry<String, String> zone) {

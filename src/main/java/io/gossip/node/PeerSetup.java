@@ -5,6 +5,8 @@ import io.gossip.bus.internal.SetupAddresses;
 import io.gossip.member.Member;
 import io.gossip.member.MemberAddress;
 import io.gossip.member.MemberState;
+import io.gossip.member.Printable;
+import io.gossip.member.SomeNames;
 import io.gossip.peer.Peer;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonArray;
@@ -20,12 +22,14 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Records in the store how a peer is configured, so that what an earlier run has stored never
- * overrides a changed configuration, and whether it has left. Used on the node's context only.
+ * overrides a changed configuration, and what the stored members do not show: whether it has left,
+ * and which have been replaced. Used on the node's context only.
  */
 @NullMarked
 final class PeerSetup {
   private static final Logger LOG = LoggerFactory.getLogger(GossipNode.class);
   private static final long STORE_MILLIS = 10_000;
+  private static final int MOST_NAMES = 8;
 
   private final GossipOptions options;
   private final SetupAddresses addresses;
@@ -43,6 +47,7 @@ final class PeerSetup {
 
   private boolean leftBefore;
   private boolean left;
+  private List<String> replaced = List.of();
 
   private boolean keepTags;
   private Map<String, String> tags;
@@ -87,6 +92,7 @@ final class PeerSetup {
     ignored = texts(setup, "ignored").stream().map(MemberAddress::parse).toList();
     nameConfigured |= setup.getBoolean("nameConfigured", false);
     leftBefore |= setup.getBoolean("left", false);
+    replaced = texts(setup, "replaced");
     keepTags = reply.getBoolean("keepTags");
     if (keepTags && setup.containsKey("tags")) {
       tags = KeptTags.restore(setup.getJsonObject("tags"), options);
@@ -134,6 +140,16 @@ final class PeerSetup {
     }
   }
 
+  private void replacedChanged(List<String> current) {
+    Set<String> known = Set.copyOf(replaced);
+    List<String> added = current.stream().filter(name -> !known.contains(name)).toList();
+    if (!added.isEmpty()) {
+      LOG.info("A new member has replaced {}", Printable.of(SomeNames.of(added, MOST_NAMES)));
+    }
+    replaced = current;
+    save();
+  }
+
   /** Tells a peer that is about to start what has changed, and updates the record. */
   void prepare(Peer peer, NodeKeys keys) {
     if (!Set.copyOf(seeds).equals(Set.copyOf(options.getSeeds()))
@@ -144,6 +160,7 @@ final class PeerSetup {
     boolean labeled =
         !options.getLabel().isEmpty() || (keys.encrypted() && options.isVerifyOutgoing());
     peer.ignore(ignored);
+    peer.resumeReplaced(replaced, this::replacedChanged);
     if (leftBefore) {
       peer.leftBefore();
     }
@@ -165,6 +182,7 @@ final class PeerSetup {
         new JsonObject()
             .put("nameConfigured", nameConfigured)
             .put("left", left)
+            .put("replaced", new JsonArray(replaced))
             .put("seeds", new JsonArray(seeds))
             .put("ignored", new JsonArray(ignored.stream().map(MemberAddress::toString).toList()));
     if (keepTags) {

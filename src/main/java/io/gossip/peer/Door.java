@@ -68,7 +68,7 @@ final class Door implements SerfEffects {
   @Override
   public void shown(MemberChange change) {
     reachability.changed(change, out);
-    standing.changed(change);
+    standing.changed(now, change);
     publisher.publish(now, change, out);
     state.changed(now, change);
   }
@@ -127,7 +127,7 @@ final class Door implements SerfEffects {
 
   @Override
   public void joined(MemberAddress by) {
-    standing.joined();
+    standing.joined(now);
     dialect.joined();
     state.joined(now, by, this);
   }

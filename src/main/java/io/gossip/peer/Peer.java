@@ -56,6 +56,7 @@ public final class Peer {
   private final WatchInputs watches;
   private final Canary canary;
   private final Partitions partitions;
+  private final Replacements replacements;
   private final PeerDiagnosis standing;
   private final Reachability reachability;
   private final TagConfirmations tagConfirmations;
@@ -79,8 +80,11 @@ public final class Peer {
         new Reachability(swim.door(), new SplittableRandom(config.name().hashCode()));
     Responders responders = new Responders(swim.door());
     this.state = new SharedState(swim.door(), config.state(), random);
-    this.standing = new PeerDiagnosis(swim, config, reachability, responders, state.states());
     this.partitions = new Partitions(swim.door(), reachability, responders, percent, this::suspect);
+    this.replacements = new Replacements(swim, responders, partitions::there, config.remembered());
+    swim.replaceUnseenWith(replacements::replaceUnseen);
+    this.standing =
+        new PeerDiagnosis(swim, config, reachability, responders, replacements, state.states());
     reachability.onCrash(partitions::crashed);
     this.publisher = new Publisher(run, swim, tags, partitions);
     this.firstJoin = new FirstJoin(swim, state);
@@ -154,6 +158,15 @@ public final class Peer {
   /** See {@link Swim#leftBefore}. */
   public void leftBefore() {
     swim.leftBefore();
+  }
+
+  /**
+   * Restores which stored members had been {@link #replaced}; before the start.
+   *
+   * @param changed is given the names for the next run whenever they change
+   */
+  public void resumeReplaced(List<String> before, Consumer<List<String>> changed) {
+    replacements.resume(before, changed);
   }
 
   /** What it says of itself at its start. */
@@ -541,6 +554,11 @@ public final class Peer {
   /** Members of the previous run that are not accounted for yet, sorted by name. */
   public List<String> unseen() {
     return swim.unseen();
+  }
+
+  /** The failed members whose place a new member has taken, sorted by name. */
+  public List<String> replaced() {
+    return replacements.names();
   }
 
   /** Whether all hold the same view, and if not, what speaks against it. */

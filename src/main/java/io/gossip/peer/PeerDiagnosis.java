@@ -2,7 +2,6 @@ package io.gossip.peer;
 
 import io.gossip.member.Condition;
 import io.gossip.member.MemberAddress;
-import io.gossip.member.MemberCounts;
 import io.gossip.member.MemberEventType;
 import io.gossip.member.MemberState;
 import io.gossip.member.PeerProblems;
@@ -70,6 +69,7 @@ final class PeerDiagnosis {
   private final LayerDoor door;
   private final Reachability reachability;
   private final Responders responders;
+  private final Replacements replacements;
   private final States states;
   private final List<String> seeds;
   private final long probeMillis;
@@ -104,7 +104,9 @@ final class PeerDiagnosis {
       PeerConfig config,
       Reachability reachability,
       Responders responders,
+      Replacements replacements,
       States states) {
+    this.replacements = replacements;
     this.states = states;
     this.reachability = reachability;
     this.responders = responders;
@@ -152,13 +154,15 @@ final class PeerDiagnosis {
     remembered.clear();
   }
 
-  void changed(MemberChange change) {
+  void changed(long now, MemberChange change) {
+    replacements.changed(now, change);
     if (change.type() == MemberEventType.REAP) {
       remembered.remove(change.record().name());
     }
   }
 
-  void joined() {
+  void joined(long now) {
+    replacements.joined(now);
     joined = true;
   }
 
@@ -187,6 +191,7 @@ final class PeerDiagnosis {
     if (swim.firstSeed()) {
       firstAt = now;
     }
+    replacements.look(now);
     checkIsolation(now, out);
     reportedSilence = !swim.leaving() && silent(now);
     out.problems(troubles(now));
@@ -306,20 +311,18 @@ final class PeerDiagnosis {
     if (swim.leaving()) {
       return troubles;
     }
-    MemberCounts counts = swim.counts();
+    int failed = swim.counts().failed() - replacements.names().size();
     int others = door.present() - 1;
     if (silent(now)) {
       troubles.add(silence(now, others));
-    } else if (others == 0 && counts.failed() > 0) {
+    } else if (others == 0 && failed > 0) {
       troubles.add(
           PeerProblems.of(
               Condition.ISOLATED,
               "this peer is isolated: it considers "
-                  + (counts.failed() == 1
+                  + (failed == 1
                       ? "the only other member"
-                      : counts.failed() == 2
-                          ? "both other members"
-                          : "all " + counts.failed() + " other members")
+                      : failed == 2 ? "both other members" : "all " + failed + " other members")
                   + " failed. It tries to reconnect at least every "
                   + seconds(rejoinMillis)));
     } else if (others == 0
@@ -490,6 +493,7 @@ final class PeerDiagnosis {
   ViewAgreement agreement(long now, Partitions partitions) {
     List<String> differing = swim.differing();
     Set<String> unheard = new TreeSet<>(reachability.unreachable());
+    replacements.names().forEach(unheard::remove);
     unheard.addAll(partitions.there());
     if (now - startedAt < REMEMBERED_MILLIS) {
       remembered.stream().filter(name -> !door.shows(name)).forEach(unheard::add);

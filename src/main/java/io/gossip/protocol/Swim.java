@@ -23,6 +23,7 @@ import io.gossip.protocol.dispatch.Rules;
 import io.gossip.protocol.membership.Plausibility;
 import io.gossip.protocol.sync.ClusterSearch;
 import io.gossip.protocol.sync.PreviousCluster;
+import io.gossip.protocol.sync.UnseenMembers;
 import io.gossip.protocol.table.Entry;
 import io.gossip.protocol.table.Members;
 import io.gossip.protocol.table.Self;
@@ -113,6 +114,11 @@ public final class Swim {
   /** The previous run ended with a graceful leave; before the start. */
   public void leftBefore() {
     rules.unseen().leftBefore();
+  }
+
+  /** See {@link UnseenMembers#replaceWith}; before the start. */
+  public void replaceUnseenWith(BooleanSupplier newcomer) {
+    rules.unseen().replaceWith(newcomer);
   }
 
   /** See {@link PreviousCluster#refuses}. */

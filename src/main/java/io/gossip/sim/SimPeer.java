@@ -64,6 +64,7 @@ public final class SimPeer {
   private @Nullable List<String> storedSeeds;
 
   private List<MemberAddress> ignored = List.of();
+  private List<String> replaced = List.of();
   private boolean left;
   private boolean labeled;
 
@@ -120,6 +121,7 @@ public final class SimPeer {
     peer = new Peer(config, name + "#" + generation, random, simulation.shared().codecs, Keys.NONE);
     storedSeeds = storedSeeds == null ? seeds : storedSeeds;
     peer.ignore(ignored);
+    peer.resumeReplaced(replaced, names -> replaced = names);
     if (left) {
       peer.leftBefore();
     }
@@ -168,6 +170,7 @@ public final class SimPeer {
     nextIncarnation = 1;
     disk = List.of();
     storedSeeds = null;
+    replaced = List.of();
     left = false;
     ignored = List.of();
     state.forgetDisk();

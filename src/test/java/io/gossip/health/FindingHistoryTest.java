@@ -4,6 +4,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.gossip.bus.Film;
 import io.gossip.bus.HistoryNote;
+import io.gossip.bus.SampleMembers;
+import io.gossip.member.Member;
+import io.gossip.member.MemberState;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.ArrayList;
@@ -81,6 +84,17 @@ class FindingHistoryTest {
     observe(2, LOST);
     notes.add(new FindingNote(LOST).at(1_500));
     assertEquals(List.of("1000 critical Title (b and c). Text."), steps());
+  }
+
+  @Test
+  void aReplacementResolvesTheFailureInTheHistoryAndInAReplay() {
+    observe(5, finding("replaced", Severity.NOTICE, "b"));
+    assertEquals(List.of("1000 resolved Title (b). Text."), steps());
+    List<Member> members = List.of(SampleMembers.plain("b", MemberState.DEAD, 1));
+    Film film = new Film("a", 0, now, "r", 0, members, List.of(), false);
+    assertEquals(
+        List.of(Severity.CRITICAL, Severity.NOTICE),
+        HealthTimeline.of(film, notes).values().stream().map(Health::status).toList());
   }
 
   @Test

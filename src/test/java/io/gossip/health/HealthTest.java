@@ -81,6 +81,17 @@ class HealthTest {
   }
 
   @Test
+  void aReplacedMemberIsANoticeThatHidesNoOtherFailure() {
+    members.add(member("c", MemberState.DEAD));
+    stats.put("replaced", new JsonArray().add("c"));
+    assertEquals(List.of("notice replaced"), findings());
+    assertEquals("1 failed member has been replaced", health().headline());
+    members.add(member("d", MemberState.DEAD));
+    assertEquals(List.of("critical failed", "notice replaced"), findings());
+    assertEquals(List.of("d"), health().findings().get(0).members());
+  }
+
+  @Test
   void anUnseenMemberIsNeverGreen() {
     stats.put("unseen", new JsonArray().add("c"));
     assertEquals("1 of 3 members has not been seen since this peer restarted", health().headline());

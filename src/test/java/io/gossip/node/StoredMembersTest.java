@@ -4,12 +4,15 @@ import static io.gossip.Futures.within;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossip.Slow;
+import io.gossip.bus.Schemas;
 import io.gossip.member.MemberState;
 import io.gossip.storage.StorageOptions;
+import io.vertx.core.json.JsonObject;
 import java.nio.file.Path;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -34,6 +37,24 @@ class StoredMembersTest {
   @AfterEach
   void close() throws Exception {
     rig.peers.close();
+  }
+
+  @Test
+  void aReplacedMemberStaysReplacedAfterARestart() throws Exception {
+    within(30, second.node().close());
+    rig.peers.awaitState("a", 30, "b", MemberState.DEAD);
+    rig.start(StoredPeers.options("c", first));
+    rig.until(first.node()::stats, stats -> stats.containsKey("replaced"));
+    rig.stop("c");
+    rig.stop("a");
+
+    JsonObject stats = within(30, rig.start(StoredPeers.options("a")).node().stats());
+
+    Schemas.assertValid("stats", stats);
+    assertThat(stats.getJsonArray("replaced")).containsExactly("b");
+    assertThat(stats.getJsonObject("gauges").getInteger("members.failed")).isEqualTo(1);
+    assertThat(stats.getJsonObject("gauges").getInteger("replaced.members")).isEqualTo(1);
+    assertThat(stats.getJsonArray("problems")).isNull();
   }
 
   @ParameterizedTest

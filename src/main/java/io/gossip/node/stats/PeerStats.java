@@ -18,6 +18,7 @@ public final class PeerStats {
   public static JsonObject of(Peer peer, long now, String unavailable, String seeking) {
     String notReady = unavailable.isEmpty() ? peer.notReady() : unavailable;
     notReady = notReady.isEmpty() ? seeking : notReady;
+    List<String> replaced = peer.replaced();
     MemberCounts counts = peer.counts();
     JsonObject gauges =
         new JsonObject()
@@ -28,6 +29,7 @@ public final class PeerStats {
             .put("members.leaving", counts.leaving())
             .put("members.left", counts.left())
             .put("members.failed", counts.failed())
+            .put("replaced.members", replaced.size())
             .put("blocked.udp", peer.blocked(Transport.UDP).size())
             .put("blocked.tcp", peer.blocked(Transport.TCP).size())
             .put("seq", peer.seq())
@@ -41,6 +43,9 @@ public final class PeerStats {
     List<String> unseen = peer.unseen();
     if (!unseen.isEmpty()) {
       stats.put("unseen", new JsonArray(unseen));
+    }
+    if (!replaced.isEmpty()) {
+      stats.put("replaced", new JsonArray(replaced));
     }
     return stats.put("gauges", gauges).put("agreement", agreement(peer, now));
   }

@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -44,6 +45,7 @@ public final class UnseenMembers {
 
   private boolean accompanied;
   private boolean leftBefore;
+  private BooleanSupplier assignNewcomer = () -> false;
 
   private static final class Unseen {
     final MemberRecord record;
@@ -66,6 +68,11 @@ public final class UnseenMembers {
   /** The previous run ended with a graceful leave. */
   public void leftBefore() {
     leftBefore = true;
+  }
+
+  /** Sets what assigns a new member to a missing one, and returns whether there was one left. */
+  public void replaceWith(BooleanSupplier newcomer) {
+    assignNewcomer = newcomer;
   }
 
   public void remember(MemberRecord record) {
@@ -141,7 +148,7 @@ public final class UnseenMembers {
       if (member.askedAt == 0 || probes - member.waitingSince <= patience) {
         continue;
       }
-      if (replaced()) {
+      if (!member.forgotten && (assignNewcomer.getAsBoolean() || onlyNewMembers())) {
         forget(now, member, EventReasons.REPLACED, out);
       } else if (leftBefore) {
         // When all members stop, the first to leave hears of no other leave.
@@ -163,12 +170,11 @@ public final class UnseenMembers {
     }
   }
 
-  /** Whether the cluster has regained its former size, or consists of new members only. */
-  private boolean replaced() {
-    return context.others() >= remembered.size()
-        || (context.others() > 0
-            && context.members().ring().stream()
-                .noneMatch(entry -> entry.present() && remembered.contains(entry.name())));
+  /** After a rolling update to new names, no member is left that knows how the others ended. */
+  private boolean onlyNewMembers() {
+    return context.others() > 0
+        && context.members().ring().stream()
+            .noneMatch(entry -> entry.present() && remembered.contains(entry.name()));
   }
 
   private void list(

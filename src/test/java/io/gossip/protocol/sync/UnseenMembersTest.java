@@ -159,10 +159,10 @@ class UnseenMembersTest {
   }
 
   @Test
-  void aMemberCountsAsReplacedIfTheClusterHasItsFormerSize() {
+  void aMemberCountsAsReplacedIfANewcomerTakesItsPlace() {
     remember("lost", "peer");
     peer.ours("peer", 1);
-    peer.ours("new", 2);
+    unseen.replaceWith(() -> true);
     probe(1);
     MemberChange change = onlyChangeAfter(PATIENCE + 1);
     assertEquals(MemberEventType.REAP, change.type());

@@ -1,0 +1,200 @@
+package io.gossip.sim;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.gossip.member.Member;
+import io.gossip.member.MemberState;
+import io.gossip.protocol.ProtocolConfig;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Which failed members count as replaced, and that all members agree on it. */
+class ReplacementsTest {
+  private static final long MINUTE = 60_000;
+  private static final String LOST = "peer-2";
+
+  private Simulation sim;
+
+  private void form(long seed, int size) {
+    sim = new Simulation(seed, ProtocolConfig.lan(), Conditions.LAN);
+    sim.startGroup(size);
+    sim.runFor(2 * MINUTE);
+  }
+
+  private void add(String name, long thenRunMillis) {
+    sim.start(name, sim.peer("peer-0").address().toString());
+    sim.runFor(thenRunMillis);
+  }
+
+  private void loseHost(String name, long thenRunMillis) {
+    sim.partition(List.of(name));
+    sim.crash(name);
+    sim.runFor(thenRunMillis);
+  }
+
+  private void crash(String name) {
+    sim.crash(name);
+    sim.runFor(MINUTE);
+  }
+
+  private void stop(String name) {
+    sim.leave(name);
+    sim.runFor(2_000);
+    sim.crash(name);
+  }
+
+  private void restart(String name) {
+    sim.restart(name, true);
+    sim.runFor(MINUTE);
+  }
+
+  private static List<String> unreplaced(SimPeer peer) {
+    return peer.peer().members(peer.now()).stream()
+        .filter(member -> member.state() == MemberState.DEAD)
+        .map(Member::name)
+        .filter(name -> !peer.peer().replaced().contains(name))
+        .toList();
+  }
+
+  private void assertAllReplaced() {
+    assertThat(sim.peer("peer-0").stateOf(LOST)).isEqualTo(MemberState.DEAD);
+    assertThat(sim.peers())
+        .filteredOn(SimPeer::running)
+        .allSatisfy(peer -> assertThat(unreplaced(peer)).as(peer.name()).isEmpty());
+  }
+
+  private void assertStillFailed(String... names) {
+    for (String observer : List.of("peer-0", "peer-1")) {
+      assertThat(unreplaced(sim.peer(observer))).as(observer).containsExactlyInAnyOrder(names);
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(longs = {0, 500, 1_500, 3_000, 6_000, 10 * MINUTE})
+  void aNewNameReplacesALostHostWheneverItJoins(long afterMillis) {
+    for (int seed = 0; seed < 10; seed++) {
+      form(seed, 3 + seed);
+      loseHost(LOST, afterMillis);
+      add("new", MINUTE);
+      assertAllReplaced();
+      SimPeer old = sim.peer("peer-0");
+      assertThat(old.peer().agreement(old.now()).unheard()).isEmpty();
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(longs = {10_000, 10 * MINUTE})
+  void anEarlierScaleOutIsNoReplacement(long beforeMillis) {
+    form(1, 3);
+    add("new", beforeMillis);
+    loseHost(LOST, MINUTE);
+    assertStillFailed(LOST);
+    assertThat(unreplaced(sim.peer("new"))).containsExactly(LOST);
+  }
+
+  @Test
+  void membersThatStartedTogetherDoNotReplaceEachOther() {
+    sim = new Simulation(1, ProtocolConfig.lan(), Conditions.LAN);
+    sim.startGroup(3);
+    sim.runFor(500);
+    add("last", 500);
+    loseHost(LOST, MINUTE);
+    assertStillFailed(LOST);
+    assertThat(unreplaced(sim.peer("last"))).containsExactly(LOST);
+  }
+
+  @Test
+  void oneNewcomerReplacesOneMemberAndPassesOnIfThatOneReturns() {
+    form(1, 4);
+    crash(LOST);
+    crash("peer-3");
+    add("new", MINUTE);
+    assertStillFailed(LOST);
+    restart("peer-3");
+    assertAllReplaced();
+    crash("peer-3");
+    assertStillFailed("peer-3");
+  }
+
+  @Test
+  void neitherARestartNorTheSuccessorOfALeaveIsAReplacement() {
+    form(1, 4);
+    crash(LOST);
+    stop("peer-3");
+    restart("peer-3");
+    assertStillFailed(LOST);
+    stop("peer-3");
+    add("successor", MINUTE);
+    assertStillFailed(LOST);
+    add("new", MINUTE);
+    assertAllReplaced();
+  }
+
+  @Test
+  void aScaleInBeforeOrAfterChangesNothing() {
+    form(1, 5);
+    stop("peer-4");
+    loseHost(LOST, 20_000);
+    add("new", 20_000);
+    stop("peer-3");
+    assertAllReplaced();
+  }
+
+  @Test
+  void aMemberInMaintenanceIsNotReplaced() {
+    form(1, 3);
+    SimPeer away = sim.peer(LOST);
+    away.peer().away(away.now(), 10 * MINUTE, away.world());
+    sim.runFor(2_000);
+    crash(LOST);
+    add("new", 20 * MINUTE);
+    assertStillFailed(LOST);
+  }
+
+  @Test
+  void aPartitionIsNoReplacement() {
+    form(1, 5);
+    sim.partition(List.of(LOST, "peer-3"));
+    sim.runFor(MINUTE);
+    add("new", 0);
+    add("newer", MINUTE);
+    assertStillFailed(LOST, "peer-3");
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {0, 1, 2})
+  void aRestartedMemberAgreesWhateverItHasMissed(int stepsWitnessed) {
+    form(1, 3);
+    List<Runnable> steps = List.of(() -> loseHost(LOST, MINUTE), () -> add("new", MINUTE));
+    steps.subList(0, stepsWitnessed).forEach(Runnable::run);
+    stop("peer-1");
+    sim.runFor(10 * MINUTE);
+    steps.subList(stepsWitnessed, 2).forEach(Runnable::run);
+    restart("peer-1");
+    assertThat(sim.peer("peer-1").peer().replaced()).containsExactly(LOST);
+  }
+
+  @Test
+  void aFullRestartKeepsAReplacementAndInventsNone() {
+    form(1, 4);
+    crash(LOST);
+    add("new", MINUTE);
+    crash("peer-3");
+    List<String> running = List.of("peer-0", "peer-1", "new");
+    running.forEach(this::stop);
+    running.forEach(this::restart);
+    assertStillFailed("peer-3");
+  }
+
+  @Test
+  void theLastMemberIsNotIsolatedFromAReplacedOne() {
+    form(1, 3);
+    loseHost(LOST, MINUTE);
+    add("new", MINUTE);
+    List.of("peer-1", "new").forEach(this::stop);
+    SimPeer last = sim.peer("peer-0");
+    assertThat(last.peer().problems(last.now())).isEmpty();
+  }
+}
