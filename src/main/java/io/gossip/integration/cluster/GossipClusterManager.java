@@ -203,13 +203,19 @@ public final class GossipClusterManager implements ClusterManager {
 
   /**
    * A readiness check for deployments: whether older nodes may now be stopped. Call it repeatedly.
-   * It becomes true once this node has joined and has reached the event bus of another node (unless
-   * no other node is known to work), the Raft group has all its voters, and this node or a newer
-   * one holds a copy, which the first call requests. If no group exists and {@code dataId} is not
-   * set, {@code expectNodes} nodes other than clients must be present instead. It is false while
-   * the node {@linkplain GossipClusterOptions#setTakeoverDelayMillis waits for its seeds}. Once
-   * true, it stays so while the node is a member and its host has its address, so that a later loss
-   * of the quorum does not take every node out of service.
+   * It becomes true once this node has reached the event bus of another node (unless no other node
+   * is known to work), the Raft group has all its voters, and this node or a newer one holds a
+   * copy, which the first call requests. If no group exists and {@code dataId} is not set, {@code
+   * expectNodes} nodes other than clients must be present instead.
+   *
+   * <p>Unlike {@code /health/ready}, it does not prove that this node has joined others. It is
+   * false while the node {@linkplain GossipClusterOptions#setTakeoverDelayMillis waits for its
+   * seeds}, but that wait ends after the delay, or at once if all seeds refuse connections. Set
+   * {@code expectNodes} to keep a node with a mistyped seed from becoming ready alone.
+   *
+   * <p>Once true, it stays so while the node is a member, its host has its address and Vert.x has
+   * not begun to close. A later loss of the quorum therefore does not take every node out of
+   * service.
    */
   public Future<Boolean> ready() {
     if (!isActive()
