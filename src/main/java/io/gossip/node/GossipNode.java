@@ -436,6 +436,15 @@ public final class GossipNode {
   }
 
   /**
+   * Returns whether this peer is a seed, and all other seeds refuse connections or have no address.
+   *
+   * @hidden
+   */
+  public Future<Boolean> firstSeed() {
+    return get(running -> running.peer().firstSeed());
+  }
+
+  /**
    * Replaces this peer's tags and returns them. Fails with {@link io.gossip.member.LimitExceeded}
    * if they are too large.
    */

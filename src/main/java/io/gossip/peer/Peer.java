@@ -515,6 +515,11 @@ public final class Peer {
     return standing.notReady();
   }
 
+  /** Whether it is a seed, and all other seeds refuse connections or have no address. */
+  public boolean firstSeed() {
+    return swim.firstSeed();
+  }
+
   /** Whether it counts as ready only because it is a seed and no other seed ran. */
   public boolean startedAlone() {
     return swim.startedAlone();

@@ -1,9 +1,13 @@
 package io.gossip.integration.cluster;
 
 import static io.gossip.Futures.within;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.InstanceOfAssertFactories.STRING;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import io.gossip.client.GossipClient;
+import io.gossip.config.Logged;
+import io.gossip.interop.LoopbackPorts;
 import io.gossip.member.HostAndPort;
 import io.gossip.node.Waiting;
 import io.vertx.core.Future;
@@ -15,6 +19,8 @@ import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** When a node that has not used shared data becomes ready. */
 @Timeout(120)
@@ -52,6 +58,22 @@ class ReadinessTest {
 
     within(60, manager.peer().join(HostAndPort.parse(managers.seed(), 0)));
     awaitReady(manager);
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void startingAloneIsAWarningUnlessTheNodeIsASeed(boolean seed) {
+    GossipClusterOptions options = managers.options().setJoinMillis(1_000);
+    String refusing = "127.0.0.1:" + LoopbackPorts.next();
+    options.getGossip().setSeeds(seed ? List.of(managers.seed(), refusing) : List.of(refusing));
+    GossipClusterManager manager = new GossipClusterManager(options);
+
+    String log =
+        Logged.during(() -> started.add(Managers.start(manager, new VertxOptions()).await()));
+
+    assertThat(log.lines().filter(line -> line.contains("Starting as a single-node cluster")))
+        .singleElement(STRING)
+        .contains(seed ? " INFO " : " WARN ");
   }
 
   @Test

@@ -47,6 +47,8 @@ import org.slf4j.LoggerFactory;
 public final class InnerPeer {
   private static final Logger LOG =
       LoggerFactory.getLogger("io.gossip.integration.cluster.GossipClusterManager");
+  private static final String STARTING_ALONE =
+      "Starting as a single-node cluster and retrying the seeds in the background";
 
   /** For the store's queries and for host name lookups. */
   private static final int WORKERS = 2;
@@ -133,7 +135,21 @@ public final class InnerPeer {
                     "Starting now; their consumers appear as they become known"));
   }
 
+  /** The first node of an ordered start finds no other seed, which is no cause for a warning. */
   private Future<Void> alone() {
+    return peer.node()
+        .firstSeed()
+        .compose(
+            first -> {
+              if (!first || !options.isStartAlone()) {
+                return withoutSeeds();
+              }
+              LOG.info("No other seed is running. {}", STARTING_ALONE);
+              return Future.succeededFuture();
+            });
+  }
+
+  private Future<Void> withoutSeeds() {
     return peer.node()
         .stats()
         .map(stats -> stats.getString("notReady", options.getGossip().getSeeds().toString()))
@@ -142,7 +158,7 @@ public final class InnerPeer {
                 startAnyway(
                     "No seed responded within %d ms: %s"
                         .formatted(options.getJoinMillis(), Printable.of(reason)),
-                    "Starting as a single-node cluster and retrying the seeds in the background"));
+                    STARTING_ALONE));
   }
 
   private Future<Void> startAnyway(String problem, String consequence) {
