@@ -60,9 +60,14 @@ public final class MemberReport {
   private static final Comparator<Problem> WORST_FIRST = Comparator.comparing(p -> !p.critical());
   private static final Logger LOG = LoggerFactory.getLogger("io.gossip.node.GossipNode");
 
-  /** The local problems that their layers log in more detail. */
+  /** The local problems that their layers log in more detail. The application logs its stop. */
   private static final Set<String> LOGGED_ELSEWHERE =
-      Set.of(Condition.PARTITION, Condition.ADDRESS, PeerProblems.OTHER, DataProblems.DISK_FAILED);
+      Set.of(
+          Condition.PARTITION,
+          Condition.ADDRESS,
+          PeerProblems.OTHER,
+          PeerProblems.STOPPING,
+          DataProblems.DISK_FAILED);
 
   private final Monitoring monitoring;
   private final LongSupplier clock;
