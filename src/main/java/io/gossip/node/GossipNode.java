@@ -436,7 +436,7 @@ public final class GossipNode {
   }
 
   /**
-   * Returns whether this peer is a seed, and all other seeds refuse connections or have no address.
+   * Returns whether this peer is a seed, and no other seed runs, as far as the network tells.
    *
    * @hidden
    */

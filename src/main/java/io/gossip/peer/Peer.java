@@ -515,7 +515,7 @@ public final class Peer {
     return standing.notReady();
   }
 
-  /** Whether it is a seed, and all other seeds refuse connections or have no address. */
+  /** Whether it is a seed, and no other seed runs, as far as the network tells. */
   public boolean firstSeed() {
     return swim.firstSeed();
   }

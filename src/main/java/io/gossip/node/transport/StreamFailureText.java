@@ -4,6 +4,7 @@ import io.gossip.protocol.StreamFailure;
 import io.gossip.wire.DropReason;
 import io.netty.channel.ConnectTimeoutException;
 import java.net.ConnectException;
+import java.net.NoRouteToHostException;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -19,6 +20,9 @@ final class StreamFailureText {
   static String ofConnect(Throwable cause) {
     if (cause instanceof ConnectTimeoutException) {
       return "";
+    }
+    if (cause instanceof NoRouteToHostException) {
+      return StreamFailure.NO_ROUTE;
     }
     return cause instanceof ConnectException
         ? StreamFailure.REFUSED.text()
