@@ -36,7 +36,7 @@ groups:
           summary: "{{ $labels.job }}: {{ $labels.instance }} is not responding. Check that the process and its peer are running"
           runbook_url: http://127.0.0.1:8080/docs/operate.html#peer-silent
       # Earlier releases do not count replaced members.
-      - record: job:gossip_members_failed_unreplaced:max
+      - record: job:gossip_members:max_unreplaced
         expr: |
           max by (job) (
             gossip_members{state="failed"} - ignoring (state) gossip_replaced_members
@@ -45,9 +45,9 @@ groups:
       - alert: GossipMembersFailed
         expr: |
           (
-            job:gossip_members_failed_unreplaced:max
+            job:gossip_members:max_unreplaced
               - count by (job) (max by (job, member) (gossip_member_maintenance{state="failed"}))
-            or job:gossip_members_failed_unreplaced:max
+            or job:gossip_members:max_unreplaced
           ) > 0
           unless on (job) gossip_cluster_findings{code=~"partition|outage"}
         for: 5m
