@@ -27,7 +27,8 @@ import org.jspecify.annotations.Nullable;
  * <p>All callers in a Vert.x instance share one member for each event bus address, and must agree
  * on its options. A caller's share ends after its verticle has stopped, with {@link #close}, or
  * with Vert.x. After the last share, the verticles are undeployed in reverse order. A member that
- * the cluster manager runs is shared in the same way, but ends only with Vert.x.
+ * the cluster manager runs is shared in the same way, but ends only with Vert.x. If other code
+ * undeploys any of the verticles, the next call stops the rest and starts a new member.
  *
  * <p>The dashboard's {@code actions} default to {@code token}. Thread-safe; futures complete on the
  * caller's context.

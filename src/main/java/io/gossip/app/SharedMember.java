@@ -17,7 +17,10 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** One run of a member, from its first user to its last. Confined to its context. */
+/**
+ * One run of a member, which lasts until its last user has left or one of its verticles is
+ * undeployed. Confined to its context.
+ */
 final class SharedMember {
   private static final Logger LOG = LoggerFactory.getLogger(Gossip.class);
 
@@ -29,9 +32,9 @@ final class SharedMember {
   private final Configuration configuration;
   private final Composition parts;
   private final Promise<Void> unused = Promise.promise();
-  private final Promise<Void> ended = Promise.promise();
   private Future<Void> started = Future.succeededFuture();
   private @Nullable Future<GossipDashboard> mounted;
+  private @Nullable Future<Void> ended;
   private int users;
 
   SharedMember(Context context, Configuration configuration) {
@@ -60,12 +63,17 @@ final class SharedMember {
     return started;
   }
 
-  Future<Void> ended() {
-    return ended.future();
+  boolean ended() {
+    return ended != null && ended.isComplete();
+  }
+
+  /** Completes on any thread once a verticle of the member begins to stop. */
+  Future<Void> partStopping() {
+    return parts.partStopping();
   }
 
   boolean available() {
-    return users > 0 && !started.failed();
+    return users > 0 && !started.failed() && !partStopping().isComplete();
   }
 
   SharedMember addUser(Configuration wanted) {
@@ -81,17 +89,31 @@ final class SharedMember {
       return Future.succeededFuture();
     }
     unused.tryComplete();
-    if (Contexts.closing(vertx)) {
-      return Future.succeededFuture(); // Vert.x stops the parts, possibly after this hook.
+    // A closing Vert.x stops the parts, possibly after this hook.
+    return Contexts.closing(vertx) ? Future.succeededFuture() : end();
+  }
+
+  /**
+   * Stops whatever still runs. The end of a part does not call this: a framework that undeploys one
+   * verticle after another would fail on those that had disappeared.
+   */
+  Future<Void> end() {
+    if (ended == null) {
+      ended =
+          Contexts.after(context, started)
+              .compose(running -> closeDashboard())
+              .transform(closed -> parts.stop());
     }
-    return Contexts.after(context, started)
-        .compose(running -> closeDashboard())
-        .transform(closed -> parts.stop())
-        .onComplete(ended);
+    return ended;
   }
 
   Future<GossipDashboard> dashboard() {
-    if (mounted == null || mounted.failed()) {
+    if (!available()) {
+      throw new IllegalStateException("The member was undeployed; call Gossip.start again");
+    }
+    if (mounted == null
+        || mounted.failed()
+        || (mounted.succeeded() && !mounted.result().running())) {
       mounted = GossipDashboard.create(vertx, DashboardOptions.mounted(configuration));
     }
     return mounted;

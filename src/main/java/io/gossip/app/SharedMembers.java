@@ -92,8 +92,11 @@ final class SharedMembers implements Shareable {
     if (managed.isPresent()) {
       member.useManager();
     } else {
-      // A member that is still leaving holds the port and the store.
-      member.startAfter(previous == null ? Future.succeededFuture() : previous.ended());
+      // What remains of the previous member holds the port and the store.
+      member.startAfter(previous == null ? Future.succeededFuture() : previous.end());
+      member
+          .partStopping()
+          .onComplete(stopping -> context.runOnContext(now -> configurations.clear()));
     }
     return member;
   }
@@ -108,8 +111,7 @@ final class SharedMembers implements Shareable {
     if (member == null || !member.available()) {
       configurations.clear();
     }
-    return released.onComplete(
-        done -> byAddress.values().removeIf(each -> each.ended().isComplete()));
+    return released.onComplete(done -> byAddress.values().removeIf(SharedMember::ended));
   }
 
   private Future<Configuration> once(JsonObject source, Callable<Configuration> read) {

@@ -10,6 +10,7 @@ import io.vertx.core.Context;
 import io.vertx.core.Deployable;
 import io.vertx.core.DeploymentOptions;
 import io.vertx.core.Future;
+import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import java.util.ArrayList;
 import java.util.List;
@@ -32,6 +33,7 @@ public final class Composition {
   private final String address;
   private final List<Supplier<Future<String>>> beforePeer = new ArrayList<>();
   private final List<Context> contexts = new CopyOnWriteArrayList<>();
+  private final Promise<Void> partStopping = Promise.promise();
   private @Nullable StorageVerticle store;
   private @Nullable GossipVerticle peer;
   private @Nullable WebVerticle dashboard;
@@ -103,6 +105,11 @@ public final class Composition {
     return started;
   }
 
+  /** Completes on any thread when the first part begins to stop, whoever has undeployed it. */
+  public Future<Void> partStopping() {
+    return partStopping.future();
+  }
+
   /** Waits for a start in progress, and then stops all parts. May be called again. */
   public Future<Void> stop() {
     return started.transform(ended -> undeployAll());
@@ -128,11 +135,15 @@ public final class Composition {
     return ended.otherwiseEmpty();
   }
 
-  /** A closing Vert.x undeploys each part itself, and logs an error if it is not the first to. */
   private Future<Void> undeploy(Context part) {
-    return Contexts.closing(vertx) || Contexts.ended(part)
-        ? Future.succeededFuture()
-        : vertx.undeploy(part.deploymentID());
+    if (Contexts.closing(vertx)) {
+      // A closing Vert.x undeploys each part itself, and logs an error if it is not the first to.
+      return Future.succeededFuture();
+    }
+    // Vert.x refuses to undeploy a part that is already stopping, but it still holds its resources.
+    return Contexts.ended(part)
+        ? Contexts.undeployed(part)
+        : vertx.undeploy(part.deploymentID()).recover(refused -> Contexts.undeployed(part));
   }
 
   /** A closing Vert.x stops all its verticles at once, so each part waits for the later ones. */
@@ -155,6 +166,7 @@ public final class Composition {
 
     @Override
     public Future<?> undeploy(Context context) {
+      partStopping.tryComplete();
       return Contexts.closing(vertx)
           ? Contexts.after(context, users.get())
               .compose(unused -> laterPartsEnded(context))

@@ -100,6 +100,16 @@ public final class GossipDashboard {
   }
 
   /**
+   * Whether the dashboard has been neither closed nor undeployed.
+   *
+   * @hidden
+   */
+  @SuppressWarnings("InvalidBlockTag") // Javadoc allows @hidden on methods.
+  public boolean running() {
+    return verticle.running();
+  }
+
+  /**
    * Ends all event streams and sessions. Later requests pass to the application's next route.
    * Closing a closed dashboard has no effect.
    */

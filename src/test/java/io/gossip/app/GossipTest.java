@@ -16,6 +16,7 @@ import io.gossip.member.MemberState;
 import io.gossip.node.GossipOptions;
 import io.gossip.node.GossipVerticle;
 import io.gossip.storage.StorageOptions;
+import io.gossip.web.GossipDashboard;
 import io.gossip.web.WebOptions;
 import io.vertx.core.Deployable;
 import io.vertx.core.DeploymentOptions;
@@ -24,6 +25,8 @@ import io.vertx.core.ThreadingModel;
 import io.vertx.core.VerticleBase;
 import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonObject;
+import io.vertx.ext.web.Router;
+import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.file.Files;
@@ -220,6 +223,58 @@ class GossipTest {
     assertThat(Gossip.start(vertx).await().client().self().await().name()).isEqualTo("b");
   }
 
+  /** The numbers select from the store, the peer, the dashboard and the mounted dashboard. */
+  @ParameterizedTest
+  @ValueSource(strings = {"0123", "3210", "0", "1", "2"})
+  void aCallAfterAnUndeploymentStartsANewMemberFromTheCurrentFile(String undeployed)
+      throws Exception {
+    Router router = Router.router(vertx);
+    CopyOnWriteArrayList<String> started = new CopyOnWriteArrayList<>();
+    // Each part sends a message to its predecessor while it starts, which reveals their order.
+    vertx
+        .eventBus()
+        .addOutboundInterceptor(
+            message -> {
+              started.addAllAbsent(vertx.deploymentIDs());
+              message.next();
+            });
+    writeFile("1");
+    Gossip old = Gossip.start(vertx).await();
+    GossipDashboard oldDashboard = old.mount(router, "/gossip").await();
+    started.addAllAbsent(vertx.deploymentIDs());
+    List<String> parts = List.copyOf(started);
+
+    undeployed.chars().forEach(part -> vertx.undeploy(parts.get(part - '0')).await());
+    writeFile("2");
+    Gossip current = Gossip.start(vertx).await();
+
+    assertThat(current.client().self().await().tags()).containsEntry("version", "2");
+    assertThat(oldDashboard.running()).isFalse();
+    assertThat(current.mount(router, "/gossip").await().running()).isTrue();
+    assertThatThrownBy(() -> old.mount(router, "/old").await()).hasMessageContaining("undeployed");
+    old.close().await();
+    assertThat(vertx.deploymentIDs()).hasSize(4).doesNotContainAnyElementsOf(parts);
+    current.close().await();
+    assertNothingRuns();
+  }
+
+  @Test
+  void theManagersMemberGetsANewDashboardAfterAnUndeployment() {
+    vertx.close().await();
+    GossipClusterOptions options = new GossipClusterOptions().setGossip(peer);
+    vertx =
+        Vertx.builder()
+            .withClusterManager(new GossipClusterManager(options))
+            .buildClustered()
+            .await();
+    Router router = Router.router(vertx);
+    Gossip.start(vertx).await().mount(router, "/gossip").await();
+
+    List.copyOf(vertx.deploymentIDs()).forEach(id -> vertx.undeploy(id).await());
+
+    assertThat(Gossip.start(vertx).await().mount(router, "/gossip").await().running()).isTrue();
+  }
+
   @Test
   void aClusteredVertxSharesTheManagersMember() {
     vertx.close().await();
@@ -240,6 +295,16 @@ class GossipTest {
   private Future<Gossip> start() {
     return Gossip.start(
         vertx, new StorageOptions().setFile(folder.resolve("a.db").toString()), peer, web);
+  }
+
+  private void writeFile(String version) throws IOException {
+    JsonObject options =
+        new JsonObject()
+            .put("storage", JsonObject.of("file", folder.resolve("a.db").toString()))
+            .put("gossip", peer.setTags(Map.of("version", version)).toJson())
+            .put("web", JsonObject.of("port", web.getPort()));
+    Path file = Files.writeString(folder.resolve("member.json"), options.encode());
+    System.setProperty(ConfigFile.PROPERTY, file.toString());
   }
 
   private void assertNothingRuns() {
