@@ -133,6 +133,7 @@ final class SharedMember {
           String.join(", ", configuration.managerOnly()));
     }
     GossipClusterOptions options = configuration.options();
+    LOG.info(configuration.source().summary(options.getGossip()));
     if (options.getStorage() == null && options.getGossip().isStorage()) {
       LOG.info(
           "No store is configured; set storage.file or GOSSIP_DB to keep members and their history");

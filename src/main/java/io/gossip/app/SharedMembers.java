@@ -64,14 +64,14 @@ final class SharedMembers implements Shareable {
 
   /** Takes options that were set in code. */
   Future<Configuration> accept(GossipClusterOptions options) {
-    Configuration given = Configuration.of(options);
     return once(
             JsonObject.of("options", options.toJson()),
             () -> {
               ClusterVariables.warnIfIgnored(options, System.getenv(), "Gossip.start(vertx)");
-              return given;
+              return Configuration.of(options);
             })
-        .map(given);
+        // Options that are equal as JSON can differ in whether web.actions was chosen.
+        .map(first -> Configuration.of(options, first.source()));
   }
 
   /**
@@ -87,6 +87,11 @@ final class SharedMembers implements Shareable {
     Optional<Configuration> managed =
         Configuration.ofManager(vertx)
             .filter(manager -> manager.address().equals(wanted.address()));
+    // The file describes one member, so any further member needs options of its own.
+    if (Configuration.ofManager(vertx).isEmpty()
+        && byAddress.values().stream().noneMatch(SharedMember::available)) {
+      wanted.source().warnOfUnreadFiles();
+    }
     SharedMember member = new SharedMember(context, managed.orElse(wanted)).addUser(wanted);
     byAddress.put(wanted.address(), member);
     if (managed.isPresent()) {

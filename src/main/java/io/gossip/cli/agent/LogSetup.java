@@ -11,7 +11,10 @@ public final class LogSetup {
   private static final String PREFIX = "org.slf4j.simpleLogger.";
 
   private static final List<String> PEERS =
-      List.of("io.gossip.node.GossipNode", "io.gossip.storage.StorageVerticle");
+      List.of(
+          "io.gossip.node.GossipNode",
+          "io.gossip.storage.StorageVerticle",
+          "io.gossip.integration.cluster.GossipClusterManager");
 
   private static final Map<String, String> SETTINGS =
       Map.of(

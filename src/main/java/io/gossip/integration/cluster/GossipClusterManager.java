@@ -335,6 +335,8 @@ public final class GossipClusterManager implements ClusterManager {
 
   private Future<ClusterNode> join(Configuration configuration, RegistrationListener updated) {
     Vertx vertx = Objects.requireNonNull(application, "init");
+    configuration.source().warnOfUnreadFiles();
+    LOG.info(configuration.source().summary(configuration.options().getGossip()));
     member.registerIn(vertx, configuration.address());
     configuration.registerForManager(vertx);
     monitoring.expectedNodes(configuration.options().getExpectNodes());

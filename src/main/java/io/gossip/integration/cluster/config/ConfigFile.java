@@ -12,7 +12,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.LoggerFactory;
 
 /**
  * Options that the application does not pass in code: the file named by the system property {@value
@@ -22,8 +21,8 @@ import org.slf4j.LoggerFactory;
 public final class ConfigFile {
   public static final String PROPERTY = "vertx.gossip.config";
 
-  private static final String NO_FILE = "the defaults";
-  private static final List<String> RESOURCES =
+  static final String NO_FILE = "the defaults";
+  static final List<String> RESOURCES =
       List.of("vertx-gossip.json", "vertx-gossip.yaml", "vertx-gossip.yml");
 
   private ConfigFile() {}
@@ -55,10 +54,6 @@ public final class ConfigFile {
       return options(NO_FILE, new JsonObject(), environment);
     }
     URL used = found.get(0);
-    for (URL ignored : found.subList(1, found.size())) {
-      LoggerFactory.getLogger("io.gossip.integration.cluster.ConfigFile")
-          .warn("Ignoring {} because {} takes precedence; remove one of them", ignored, used);
-    }
     return options(used.toString(), reader.read(used), environment);
   }
 
@@ -87,14 +82,20 @@ public final class ConfigFile {
             .filter(
                 field -> !Configuration.SECTIONS.contains(field) && json.getValue(field) != null)
             .toList();
+    List<String> variables = ClusterVariables.present(environment);
+    OptionSource source =
+        new OptionSource(
+            variables.isEmpty() ? file : file + " and " + String.join(", ", variables),
+            new UnreadFiles(file, written, options).warnings());
     return new Configuration(
         options,
         managerOnly,
         () -> ClusterVariables.access(fromFile, environment),
-        !file.equals(NO_FILE) || !ClusterVariables.present(environment).isEmpty());
+        !file.equals(NO_FILE) || !variables.isEmpty(),
+        source);
   }
 
-  private static List<URL> resources() {
+  static List<URL> resources() {
     return RESOURCES.stream().map(ConfigFile::resource).filter(Objects::nonNull).toList();
   }
 

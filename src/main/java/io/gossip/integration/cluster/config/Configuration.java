@@ -22,20 +22,29 @@ public record Configuration(
     GossipClusterOptions options,
     List<String> managerOnly,
     Supplier<WebOptions> access,
-    boolean given)
+    boolean given,
+    OptionSource source)
     implements Shareable {
   /** The fields of the file that configure the three verticles. */
   static final List<String> SECTIONS = List.of("storage", "gossip", "web");
 
+  private static final String CODE = "the application's code";
   private static final String MANAGER = "manager";
 
-  /** Wraps options that were set in code. */
+  /** Wraps options that were set in code. Blocks, to look for files that they replace. */
   public static Configuration of(GossipClusterOptions options) {
+    List<String> unread = new UnreadFiles(CODE, options.toJson(), options).warnings();
+    return of(options, new OptionSource(CODE, unread));
+  }
+
+  /** Wraps options that were set in code, and whose source is already known. */
+  public static Configuration of(GossipClusterOptions options, OptionSource source) {
     return new Configuration(
         options,
         List.of(),
         () -> Objects.requireNonNullElseGet(options.getWeb(), WebOptions::new),
-        true);
+        true,
+        source);
   }
 
   /** Returns the settings of the cluster manager, if this library clusters the instance. */
