@@ -6,6 +6,7 @@ import io.gossip.config.Placeholders.Use;
 import io.gossip.member.Printable;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -32,6 +33,7 @@ public final class Expansion {
   private final String file;
   private final Map<String, String> environment;
   private final Set<String> switches;
+  private final Set<String> checkedVariables = new HashSet<>();
 
   /**
    * Creates the expansion of one file.
@@ -141,7 +143,11 @@ public final class Expansion {
     if (type == List.class && !text.isBlank()) {
       return SettingText.list(text);
     }
-    return changed && type == Map.class ? SettingText.tags(text) : text;
+    if (changed && type == Map.class) {
+      MisreadVariables.warnOfJoinedTags(source(field), text);
+      return SettingText.tags(text);
+    }
+    return text;
   }
 
   private String text(String field, String written, Use use) {
@@ -154,6 +160,11 @@ public final class Expansion {
                     name,
                     "${" + name + "}"));
     String text = Placeholders.expand(written, environment, use);
+    for (String variable : Placeholders.variables(written, environment, use)) {
+      if (checkedVariables.add(variable)) {
+        MisreadVariables.warnOfPlaceholder(variable, environment);
+      }
+    }
     if (use == Use.TEXT && !text.equals(written) && !SettingText.plain(text).equals(text.strip())) {
       LOG.warn(
           "{}: the quotes around the variable's content become part of the value", source(field));

@@ -6,6 +6,7 @@ import io.gossip.bus.OptionRule;
 import io.gossip.cli.common.WrongUsage;
 import io.gossip.config.Expansion;
 import io.gossip.config.MisnamedVariables;
+import io.gossip.config.MisreadVariables;
 import io.gossip.config.MissingKey;
 import io.gossip.config.Replacement;
 import io.gossip.config.Variable;
@@ -64,6 +65,7 @@ public final class SettingLayers {
    */
   SettingLayers environment(Map<String, String> environment) {
     variables = environment;
+    MisreadVariables.warn(environment);
     for (AgentSetting setting : AgentSetting.values()) {
       if (setting.shared().isSet(variables)) {
         put(setting, setting.variable(), () -> setting.shared().read(variables).orElseThrow());

@@ -3,6 +3,7 @@ package io.gossip.integration.cluster.config;
 import io.gossip.bus.OptionRule;
 import io.gossip.config.DataPaths;
 import io.gossip.config.MisnamedVariables;
+import io.gossip.config.MisreadVariables;
 import io.gossip.config.Replacement;
 import io.gossip.config.SettingText;
 import io.gossip.config.Variable;
@@ -56,6 +57,7 @@ public final class ClusterVariables {
           "Ignoring GOSSIP_CONFIG, which names an agent's file; set the system property {}",
           ConfigFile.PROPERTY);
     }
+    MisreadVariables.warn(environment);
     GossipClusterOptions result = new ClusterVariables(options, environment).applied();
     Replacement.warnOfRemoved(
         (Variable.TAGS.isSet(environment) ? Variable.TAGS : Variable.GOSSIP).variable(),
