@@ -40,8 +40,7 @@ public final class OptionRule {
       Object value = given.getValue(key);
       if (!known.containsKey(key)) {
         // Its value is not shown: a misspelt field may hold a key.
-        throw new IllegalArgumentException(
-            key + " is not a known option" + DidYouMean.hint(key, known.keySet()));
+        throw new IllegalArgumentException(key + " is not a known option" + hint(key, known));
       }
       String type = value == null ? "" : mismatch(known.get(key), value);
       if (!type.isEmpty()) {
@@ -50,6 +49,27 @@ public final class OptionRule {
         throw broken(key, "be " + type, JsonText.described(value) + element);
       }
     }
+  }
+
+  /** An exact match in a section is more likely meant than a similar name beside it. */
+  private static String hint(String unknown, Map<String, Type> known) {
+    Map<String, Set<String>> sections = new TreeMap<>();
+    known.forEach(
+        (name, type) -> {
+          if (type instanceof Class<?> section && section.getName().endsWith("Options")) {
+            sections.put(name, names(section));
+          }
+        });
+    List<String> owners =
+        sections.keySet().stream().filter(name -> sections.get(name).contains(unknown)).toList();
+    if (!owners.isEmpty()) {
+      return "; move it into the section " + String.join(" or ", owners);
+    }
+    String similar = DidYouMean.hint(unknown, known.keySet());
+    return similar.isEmpty() && !sections.isEmpty()
+        ? "; pass only this library's settings, whose sections are "
+            + String.join(", ", sections.keySet())
+        : similar;
   }
 
   /**

@@ -65,6 +65,25 @@ class GossipClusterOptionsTest {
     assertEquals(millis, new GossipClusterOptions(options.toJson()).getTakeoverDelayMillis());
   }
 
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      quoteCharacter = '"',
+      textBlock =
+          """
+          port     | move it into the section gossip or web
+          gosip    | did you mean gossip?
+          greeting | pass only this library's settings, whose sections are gossip, storage, web
+          """)
+  void anUnknownFieldGetsAHint(String field, String hint) {
+    assertEquals(
+        field + " is not a known option; " + hint,
+        assertThrows(
+                IllegalArgumentException.class,
+                () -> new GossipClusterOptions(JsonObject.of(field, 1)))
+            .getMessage());
+  }
+
   @Test
   void aClientHasNoDataDirectory() {
     GossipClusterOptions options = new GossipClusterOptions().setClient(true).setDataDirectory("d");
@@ -93,7 +112,7 @@ class GossipClusterOptionsTest {
             "{\"web\":8081}",
             "web must be an object, was 8081",
             "{\"seeds\":[]}",
-            "seeds is not a known option")
+            "seeds is not a known option; move it into the section gossip")
         .forEach(
             (json, message) ->
                 assertEquals(
