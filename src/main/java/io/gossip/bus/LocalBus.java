@@ -14,6 +14,7 @@ import io.vertx.core.eventbus.ReplyFailure;
 import io.vertx.core.json.JsonObject;
 import java.util.concurrent.Callable;
 import java.util.function.Function;
+import java.util.function.Supplier;
 
 /**
  * The event bus, never beyond this JVM: in a clustered Vert.x each JVM speaks only to its own peer
@@ -24,8 +25,15 @@ public final class LocalBus {
 
   private final Vertx vertx;
   private final EventBus bus;
+  private final Supplier<String> remedy;
 
   public LocalBus(Vertx vertx) {
+    this(vertx, () -> "");
+  }
+
+  /** Appends a remedy, which may be empty, to the failure of a request that nobody serves. */
+  public LocalBus(Vertx vertx, Supplier<String> remedy) {
+    this.remedy = remedy;
     this.vertx = vertx;
     this.bus = vertx.eventBus();
   }
@@ -106,14 +114,17 @@ public final class LocalBus {
         .recover(problem -> Future.failedFuture(explained(address, problem)));
   }
 
-  private static ReplyException explained(String address, Throwable problem) {
+  private ReplyException explained(String address, Throwable problem) {
     if (problem instanceof ReplyException failure) {
       if (failure.failureType() == ReplyFailure.NO_HANDLERS) {
         // A handler can also pass on this failure of a request to another address.
         return String.valueOf(failure.getMessage()).endsWith(" " + address)
             ? new NotDeliveredException(
                 FailureCode.NOT_STARTED,
-                "no handler is registered for " + address + " in this Vert.x instance")
+                "no handler is registered for "
+                    + address
+                    + " in this Vert.x instance"
+                    + remedy.get())
             : FailureCode.NOT_STARTED.failure(String.valueOf(failure.getMessage()));
       }
       if (failure.failureType() == ReplyFailure.TIMEOUT) {

@@ -62,9 +62,16 @@ final class BusGossipClient implements GossipClient {
 
   BusGossipClient(Vertx vertx, Addresses addresses) {
     this.vertx = vertx;
-    this.bus = new LocalBus(vertx);
+    this.bus = new LocalBus(vertx, () -> remedy(vertx, addresses));
     this.addresses = addresses;
     this.talk = new BusTalk(bus, addresses);
+  }
+
+  /** A running member can also lack a handler, for example if it has no store. */
+  private static String remedy(Vertx vertx, Addresses addresses) {
+    return LocalMember.of(vertx, addresses.prefix()).calls() == null
+        ? "; start a member with Gossip.start, and wait for its result"
+        : "";
   }
 
   @Override

@@ -7,6 +7,7 @@ import io.gossip.OnNewestVertx;
 import io.gossip.Slow;
 import io.gossip.bus.FilmRequest;
 import io.gossip.bus.internal.LocalMember;
+import io.gossip.client.GossipClient;
 import io.gossip.config.Logged;
 import io.gossip.integration.cluster.GossipClusterManager;
 import io.gossip.integration.cluster.GossipClusterOptions;
@@ -209,6 +210,17 @@ class GossipTest {
 
     assertThat(log).containsOnlyOnce("only the cluster manager uses: voters, expectNodes");
     assertThat(vertx.deploymentIDs()).as("the verticle and one peer").hasSize(2);
+  }
+
+  @Test
+  void aClientSuggestsStartingAMemberOnlyIfThereIsNone() {
+    GossipClient client = GossipClient.create(vertx);
+    assertThatThrownBy(() -> client.members().await()).hasMessageContaining("Gossip.start");
+
+    Gossip.start(vertx, null, peer, null).await();
+
+    assertThatThrownBy(() -> client.film(FilmRequest.ALL).await())
+        .hasMessageNotContaining("Gossip.start");
   }
 
   @Test

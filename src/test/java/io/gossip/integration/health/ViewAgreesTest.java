@@ -68,7 +68,7 @@ class ViewAgreesTest {
     CheckResult down = check(checks("none", 3));
     assertFalse(down.getUp());
     assertEquals(
-        "no handler is registered for none.members.list in this Vert.x instance",
+        "no handler is registered for none.members.list in this Vert.x instance; start a member with Gossip.start, and wait for its result",
         down.getData().getString("reason"));
   }
 
