@@ -2,6 +2,7 @@ package io.gossip.cli;
 
 import io.gossip.bus.MemberJson;
 import io.gossip.cli.common.Answer;
+import io.gossip.cli.common.CommandFailed;
 import io.gossip.cli.common.DurationText;
 import io.gossip.cli.common.GroupFlags;
 import io.gossip.cli.common.MemberTable;
@@ -9,6 +10,7 @@ import io.gossip.cli.common.SmallVertx;
 import io.gossip.cli.common.WrongUsage;
 import io.gossip.member.HostAndPort;
 import io.gossip.remote.PlainCall;
+import io.gossip.remote.ProbeFailure;
 import io.gossip.remote.RemoteGossipClient;
 import io.gossip.remote.RemoteMembers;
 import io.gossip.remote.RemoteOptions;
@@ -76,12 +78,34 @@ final class MembersCommand implements Callable<Integer> {
       throw new WrongUsage(
           "--timeout must be between 1ms and 10m, was " + DurationText.of(timeout.toMillis()));
     }
-    RemoteMembers list = ask(asked, group.applyTo(RemoteOptions.plain(timeout.toMillis())));
+    RemoteMembers list;
+    try {
+      list = ask(asked, group.applyTo(RemoteOptions.plain(timeout.toMillis())));
+    } catch (ProbeFailure failure) {
+      throw new CommandFailed(failure.getMessage() + hint(failure), failure);
+    }
     group.check(list);
     answer.print(
         MemberJson.encodeList(list.run(), list.seq(), list.members()),
         MemberTable.of(list.members()));
     return 0;
+  }
+
+  /** A member does not say why it drops a request, and over UDP it is merely silent. */
+  private String hint(ProbeFailure failure) {
+    boolean mayBeForeign =
+        switch (failure.trouble()) {
+          case CLOSED, NO_KEY, WRONG_KEY -> true;
+          case SILENT -> udp();
+          default -> false;
+        };
+    return mayBeForeign
+        ? "; check that --encrypt (or --keyring) and --label match the cluster"
+        : "";
+  }
+
+  private boolean udp() {
+    return transport != null && transport.udp;
   }
 
   private HostAndPort address() {
@@ -93,7 +117,7 @@ final class MembersCommand implements Callable<Integer> {
   }
 
   private RemoteMembers ask(HostAndPort asked, RemoteOptions options) throws Exception {
-    if (transport == null || !transport.udp) {
+    if (!udp()) {
       return new PlainCall(options).list(asked);
     }
     Vertx vertx = SmallVertx.create(1);
