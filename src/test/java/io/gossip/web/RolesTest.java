@@ -260,7 +260,7 @@ class RolesTest {
     assertEquals(200, local.get("/api/v1/members").status());
     assertProblem(
         421,
-        "Host must be localhost or a loopback address or one of allowedHosts, was evil.example",
+        "Host must be localhost, a loopback address or a name in the web option allowedHosts, was evil.example",
         local.get("/api/v1/members", "host", "evil.example"));
     assertEquals(
         421, local.get("/api/v1/members", "x-forwarded-host", "evil.example:8080").status());
@@ -273,7 +273,13 @@ class RolesTest {
                 .setPort(0)
                 .setAddress("roles")
                 .setAllowedHosts(List.of("gossip.example")));
-    assertEquals(421, everywhere.get("/api/v1/members", "host", "evil.example").status());
+    // Health checks and metrics name members and addresses too.
+    for (String path : List.of("/api/v1/members", "/health/ready", "/metrics")) {
+      assertProblem(
+          421,
+          "Host must be localhost, an IP address or a name in the web option allowedHosts, was evil.example",
+          everywhere.get(path, "host", "evil.example"));
+    }
     assertEquals(200, everywhere.get("/api/v1/members", "host", "10.9.9.1:80").status());
     assertEquals(200, everywhere.get("/api/v1/members", "host", "[2001:db8::1]:80").status());
   }

@@ -57,10 +57,14 @@ public final class HostGuard implements SecurityPolicyHandler {
   }
 
   private void refuse(RoutingContext rc, String header, String was) {
-    String names = allowed.isEmpty() ? "" : " or one of allowedHosts";
+    String address = loopbackOnly ? "a loopback address" : "an IP address";
     Problem.send(
         rc,
         MISDIRECTED,
-        header + " must be localhost or a loopback address" + names + ", was " + was);
+        header
+            + " must be localhost, "
+            + address
+            + " or a name in the web option allowedHosts, was "
+            + was);
   }
 }
