@@ -19,8 +19,8 @@ public class App {
     Runtime.getRuntime().addShutdownHook(new Thread(() -> vertx.close().await()));
     vertx.eventBus().localConsumer("gossip.members", event -> System.out.println(event.body()));
     Gossip.start(vertx, storage, gossip, web)
-        .onFailure(Throwable::printStackTrace)
-        .onFailure(cause -> vertx.close());
+        .onFailure(cause -> vertx.close())
+        .await(); // throws if the start fails
     // end::main[]
   }
 }

@@ -1,11 +1,14 @@
 package io.gossip.procedures;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import examples.App;
+import io.gossip.ChildJvm;
 import io.gossip.harness.Processes;
 import io.gossip.interop.InstalledProgram;
+import io.gossip.interop.LoopbackPorts;
 import java.io.File;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -37,6 +40,22 @@ class ReadmeLogIT {
 
   @TempDir(cleanup = CleanupMode.ON_SUCCESS)
   private Path folder;
+
+  @Test
+  void aFailedStartEndsTheProcessWithAnErrorCode() throws Exception {
+    Path log = folder.resolve("log");
+    int port = LoopbackPorts.next();
+    // A directory in place of the store fails the start before any port is opened.
+    Files.createDirectory(folder.resolve("gossip-" + port + ".db"));
+    ProcessBuilder builder =
+        ChildJvm.process("-cp", ChildJvm.classPath(), App.class.getName(), String.valueOf(port))
+            .directory(folder.toFile())
+            .redirectErrorStream(true)
+            .redirectOutput(log.toFile());
+
+    assertEquals(1, Processes.run(builder, 60).exitCode());
+    assertThat(log).content().contains("Exception", "gossip-" + port + ".db");
+  }
 
   @Test
   void aStartAndARestartLogWhatTheManualShows() throws Exception {
