@@ -25,3 +25,9 @@ scrape_configs:
     dns_sd_configs:
       - {names: [orders-metrics], type: A, port: 8081, refresh_interval: 15s}
       - {names: [orders-metrics], type: AAAA, port: 8081, refresh_interval: 15s}
+  # member/storefront.yaml
+  - job_name: gossip-storefront
+    metrics_path: /metrics
+    dns_sd_configs:
+      - {names: [storefront-metrics], type: A, port: 8081, refresh_interval: 15s}
+      - {names: [storefront-metrics], type: AAAA, port: 8081, refresh_interval: 15s}

@@ -130,7 +130,8 @@ class DeployFilesTest {
       strings = {
         "kubernetes/gossip.yaml",
         "kubernetes/clustered/vertx.yaml",
-        "kubernetes/clustered/statefulset.yaml"
+        "kubernetes/clustered/statefulset.yaml",
+        "kubernetes/member/storefront.yaml"
       })
   void theClusterItselfMergesTheManifests(String file) throws IOException {
     List<String> commands =

@@ -42,6 +42,7 @@ class KubernetesIT {
   private static final String GROUP = "deploy/kubernetes";
   private static final String CLUSTERED = "deploy/kubernetes/clustered/vertx.yaml";
   private static final String DURABLE = "deploy/kubernetes/clustered/statefulset.yaml";
+  private static final String MEMBER = "deploy/kubernetes/member/storefront.yaml";
 
   private static final Set<String> ORDERS = Set.of("orders-0", "orders-1", "orders-2");
 
@@ -111,17 +112,31 @@ class KubernetesIT {
     await(3, () -> names("shop", "pods").size());
   }
 
+  @Test
+  void theMemberApplicationStartsAllPodsWithTheKeyOfItsSecret() throws Exception {
+    kubectl("create namespace storefront");
+    kubectl("label namespace storefront pod-security.kubernetes.io/enforce=restricted");
+    JsonObject secret = apply("storefront", MEMBER);
+    await(3, () -> names("storefront", "pods").size());
+    assertEquals(3, names("storefront", "persistentvolumeclaims").size());
+    JsonObject reference =
+        new JsonObject(kubectl("get pod storefront-0 -o 'jsonpath={..secretKeyRef}'"));
+    assertEquals(Set.of(reference.getString("name")), names("storefront", "secrets"));
+    assertEquals(
+        32, Base64.getDecoder().decode(secret.getString(reference.getString("key"))).length);
+  }
+
   /** The test plays the scheduler. */
   @Test
   void eachPodLearnsTheZoneOfItsHost() throws Exception {
     kubectl("create namespace zones");
     apply("zones", DURABLE);
-    run("kubectl apply --server-side -f " + CLUSTERED + " -f " + GROUP);
+    run("kubectl apply --server-side -f " + CLUSTERED + " -f " + GROUP + " -f " + MEMBER);
     String label = "topology.kubernetes.io/zone";
     kubectl(
         "create -f - <<<'{apiVersion: v1, kind: Node, metadata: {name: east-1, labels: {%s: east}}}'"
             .formatted(label));
-    for (String application : List.of("orders", "shop", "gossip")) {
+    for (String application : List.of("orders", "shop", "gossip", "storefront")) {
       String pods = "pods -l app.kubernetes.io/name=" + application;
       await(3, () -> names("zones", pods).size());
       String name = names("zones", pods).iterator().next();
@@ -393,8 +408,16 @@ class KubernetesIT {
   @Test
   void aLaterChangeOfThePortKeepsTcpAndUdp() throws Exception {
     Map<String, String> services =
-        Map.of(GROUP, "gossip", CLUSTERED, "shop-cluster", DURABLE, "orders-cluster");
-    for (String files : List.of(GROUP, CLUSTERED, DURABLE)) {
+        Map.of(
+            GROUP,
+            "gossip",
+            CLUSTERED,
+            "shop-cluster",
+            DURABLE,
+            "orders-cluster",
+            MEMBER,
+            "storefront-cluster");
+    for (String files : List.of(GROUP, CLUSTERED, DURABLE, MEMBER)) {
       String service = services.get(files);
       String namespace = "later-" + service;
       kubectl("create namespace " + namespace);
@@ -410,7 +433,7 @@ class KubernetesIT {
           new JsonObject(kubectl("-n " + namespace + " get service " + service + " -o json"));
       JsonArray ports = after.getJsonObject("spec").getJsonArray("ports");
       assertEquals(
-          files.equals(GROUP)
+          files.equals(GROUP) || files.equals(MEMBER)
               ? Set.of("TCP 7950", "UDP 7950")
               : Set.of("TCP 7950", "UDP 7950", "TCP 15701"),
           ports(ports),

@@ -13,7 +13,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Runs a {@link MonitoredPod} for each clustered manifest, in namespaces of its own. */
+/** Runs a {@link MonitoredPod} for each application's manifest, in namespaces of its own. */
 class ManifestToAlertIT {
   private static final String NETWORK =
       """
@@ -36,7 +36,8 @@ class ManifestToAlertIT {
         "network namespaces need root, iproute2 and IPv6");
     Map<String, Process> pods = new HashMap<>();
     try {
-      for (String manifest : List.of("vertx.yaml", "statefulset.yaml")) {
+      for (String manifest :
+          List.of("clustered/vertx.yaml", "clustered/statefulset.yaml", "member/storefront.yaml")) {
         pods.put(manifest, start(manifest));
       }
       for (Map.Entry<String, Process> pod : pods.entrySet()) {
@@ -48,7 +49,7 @@ class ManifestToAlertIT {
   }
 
   private Process start(String manifest) throws IOException {
-    Path directory = Files.createDirectory(folder.resolve(manifest));
+    Path directory = Files.createDirectories(folder.resolve(manifest));
     Files.writeString(
         directory.resolve("resolv.conf"),
         "nameserver 127.0.0.1\nsearch " + MonitoredPod.DOMAIN + "\noptions ndots:5\n");
@@ -66,7 +67,7 @@ class ManifestToAlertIT {
                 "-cp",
                 System.getProperty("java.class.path"),
                 MonitoredPod.class.getName(),
-                "deploy/kubernetes/clustered/" + manifest,
+                "deploy/kubernetes/" + manifest,
                 directory.toString())
             .redirectErrorStream(true)
             .redirectOutput(directory.resolve("log").toFile()));

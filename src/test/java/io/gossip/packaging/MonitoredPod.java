@@ -6,6 +6,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import examples.Storefront;
+import io.gossip.ChildJvm;
 import io.gossip.cli.common.AgentApi;
 import io.gossip.harness.Processes;
 import io.gossip.integration.cluster.GossipClusterManager;
@@ -18,6 +20,7 @@ import io.vertx.core.http.HttpClientResponse;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
+import java.io.File;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;
@@ -26,16 +29,19 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Base64;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.slf4j.LoggerFactory;
 import picocli.CommandLine;
 
 /**
- * One pod of a clustered manifest, the DNS records of its Services, and Prometheus with the shipped
- * files. The pod is alone, so it is not ready and its shared data calls fail. The process ends with
- * 0 once that has raised an alert. It needs the namespaces of {@link ManifestToAlertIT}.
+ * One pod of an application's manifest, the DNS records of its Services, and Prometheus with the
+ * shipped files. A clustered pod is alone, so it is not ready and its shared data calls fail. The
+ * process ends with 0 once that has raised an alert. The pod of {@code Gossip.start} must pass its
+ * probes instead. It needs the namespaces of {@link ManifestToAlertIT}.
  */
 final class MonitoredPod {
   static final String IPV4 = "198.18.0.5";
@@ -43,6 +49,8 @@ final class MonitoredPod {
   static final String DOMAIN = "default.svc.cluster.local";
 
   private static final int PROMETHEUS_PORT = 9090;
+  private static final String KEY = Base64.getEncoder().encodeToString(new byte[32]);
+  private static final String CONTAINER = "/spec/template/spec/containers/0";
 
   private final Vertx vertx = Vertx.vertx();
   private final HttpClient http = vertx.createHttpClient();
@@ -71,13 +79,22 @@ final class MonitoredPod {
   private void run() throws Exception {
     publishServices();
     Process prometheus = startPrometheus();
+    Process application = null;
     try {
-      Vertx node = startNode();
-      node.setPeriodic(0, 500, due -> node.sharedData().getCounter("n").compose(n -> n.get()));
+      if (clustered()) {
+        Vertx node = startNode();
+        node.setPeriodic(0, 500, due -> node.sharedData().getCounter("n").compose(n -> n.get()));
+      } else {
+        application = startStorefront();
+        awaitProbes();
+      }
       int port = containerPort("metrics");
-      String job = "gossip-" + at(workload, "/metadata/name");
+      Set<String> job = Set.of("gossip-" + at(workload, "/metadata/name"));
       await("gossip_up == 1", "instance", Set.of(IPV4 + ":" + port, "[" + IPV6 + "]:" + port));
-      await("ALERTS{alertname='GossipCallsFail', alertstate='firing'}", "job", Set.of(job));
+      await(
+          clustered() ? "ALERTS{alertname='GossipCallsFail', alertstate='firing'}" : "gossip_up",
+          "job",
+          job);
 
       assertEquals(401, action(IPV4, IPV4, port));
       assertEquals(401, action(IPV6, IPV6, port));
@@ -88,34 +105,104 @@ final class MonitoredPod {
           .post("away", JsonObject.of("durationMillis", 0));
     } finally {
       Processes.kill(prometheus);
+      if (application != null) {
+        Processes.kill(application);
+      }
     }
+  }
+
+  private boolean clustered() {
+    return !ofKind("ConfigMap").isEmpty();
+  }
+
+  /** Runs the manual's application with its file, and with the variables of the manifest. */
+  private Process startStorefront() throws IOException {
+    Map<String, String> fields =
+        Map.of(
+            "metadata.name", "storefront-0",
+            "status.podIP", IPV4,
+            "metadata.labels['topology.kubernetes.io/zone']", "");
+    ProcessBuilder builder =
+        ChildJvm.process(
+                "-cp",
+                ChildJvm.classPath() + File.pathSeparator + "conf/member",
+                "io.vertx.launcher.application.VertxApplication",
+                Storefront.class.getName())
+            .inheritIO();
+    Map<String, String> environment = builder.environment();
+    String volume = at(workload, CONTAINER + "/volumeMounts/0/mountPath").toString();
+    for (JsonObject variable : objectsAt(workload, CONTAINER + "/env")) {
+      String value;
+      if (variable.containsKey("value")) {
+        value =
+            Pattern.compile("\\$\\((\\w+)\\)")
+                .matcher(variable.getString("value").replace(volume, folder.toString()))
+                .replaceAll(reference -> environment.get(reference.group(1)));
+      } else if (variable.getJsonObject("valueFrom").containsKey("secretKeyRef")) {
+        value = KEY;
+      } else {
+        value = fields.get(at(variable, "/valueFrom/fieldRef/fieldPath").toString());
+      }
+      environment.put(variable.getString("name"), value);
+    }
+    return Processes.start(builder);
+  }
+
+  /** The kubelet sends its probes to the pod's address. */
+  private void awaitProbes() throws Exception {
+    for (String probe : List.of("startupProbe", "livenessProbe", "readinessProbe")) {
+      JsonObject get = (JsonObject) at(workload, CONTAINER + "/" + probe + "/httpGet");
+      awaitOk(containerPort(get.getString("port")), get.getString("path"));
+    }
+    awaitOk(containerPort("http"), "/members");
+    assertTrue(Files.exists(folder.resolve("gossip/keyring")), "the keyring is on the volume");
+  }
+
+  private void awaitOk(int port, String path) throws Exception {
+    Waiting.until(
+        vertx,
+        80,
+        () ->
+            vertx
+                .timer(200)
+                .compose(due -> http.request(HttpMethod.GET, port, IPV4, path))
+                .compose(request -> request.send().map(HttpClientResponse::statusCode))
+                .otherwise(0),
+        status -> status == 200);
   }
 
   /** The records that Kubernetes creates for a pod that is not ready. */
   private void publishServices() throws Exception {
     LoopbackDns dns = new LoopbackDns(vertx, "127.0.0.1", 53);
     for (JsonObject service : ofKind("Service")) {
-      assertEquals("None", at(service, "/spec/clusterIP"));
-      assertEquals(true, at(service, "/spec/publishNotReadyAddresses"));
       assertEquals(at(workload, "/spec/template/metadata/labels"), at(service, "/spec/selector"));
       for (JsonObject port : objectsAt(service, "/spec/ports")) {
         assertEquals(containerPort(port.getString("targetPort")), port.getInteger("port"));
       }
-      dns.host(at(service, "/metadata/name") + "." + DOMAIN, IPV4, IPV6);
+      String name = at(service, "/metadata/name").toString();
+      if (name.equals(at(workload, "/metadata/name"))) {
+        continue; // The application's own Service lists only ready pods.
+      }
+      assertEquals("None", at(service, "/spec/clusterIP"));
+      assertEquals(true, at(service, "/spec/publishNotReadyAddresses"));
+      if (clustered() || name.endsWith("-metrics")) {
+        dns.host(name + "." + DOMAIN, IPV4, IPV6);
+      } else {
+        dns.host(name + "." + DOMAIN, IPV4); // The member listens only on status.podIP.
+      }
     }
-    String launcherPort = "-Dvertx.eventBus.options.port=" + containerPort("eventbus");
-    assertTrue(workload.encode().contains(launcherPort), launcherPort);
   }
 
   /** Only the paths of the volumes differ from the manifest. */
   private Vertx startNode() throws Exception {
+    String launcherPort = "-Dvertx.eventBus.options.port=" + containerPort("eventbus");
+    assertTrue(workload.encode().contains(launcherPort), launcherPort);
     String config =
         at(ofKind("ConfigMap").get(0), "/data/cluster.json")
             .toString()
             .replace("/etc/gossip", folder.toString())
             .replace("/var/lib/orders", folder.toString());
-    String key = Base64.getEncoder().encodeToString(new byte[32]);
-    Files.writeString(folder.resolve("keyring"), JsonArray.of(key).encode());
+    Files.writeString(folder.resolve("keyring"), JsonArray.of(KEY).encode());
     JsonObject options = new JsonObject(config);
     options.getJsonObject("gossip").put("advertiseHost", IPV6); // stands for GOSSIP_ADVERTISE
     Path file = Files.writeString(folder.resolve("cluster.json"), options.encode());
@@ -176,7 +263,7 @@ final class MonitoredPod {
   }
 
   private int containerPort(String name) {
-    return objectsAt(workload, "/spec/template/spec/containers/0/ports").stream()
+    return objectsAt(workload, CONTAINER + "/ports").stream()
         .filter(port -> name.equals(port.getString("name")))
         .findFirst()
         .orElseThrow()

@@ -19,10 +19,17 @@ class ServicePortsTest {
           "gossip-udp", "udp",
           "eventbus", "tcp",
           "web", "http",
+          "http", "http",
           "metrics", "http");
 
   @ParameterizedTest
-  @ValueSource(strings = {"gossip.yaml", "clustered/vertx.yaml", "clustered/statefulset.yaml"})
+  @ValueSource(
+      strings = {
+        "gossip.yaml",
+        "clustered/vertx.yaml",
+        "clustered/statefulset.yaml",
+        "member/storefront.yaml"
+      })
   void everyServicePortDeclaresItsProtocol(String manifest) throws IOException {
     List<JsonObject> ports =
         YamlFile.documents(Path.of("deploy/kubernetes", manifest)).stream()
