@@ -23,7 +23,7 @@ public final class PeerProblems {
   public static final String STOPPING = "stopping";
   public static final String SEEDS_MISSING = "seeds-missing";
 
-  /** The subject of a catch-up that follows the wait for the seeds. */
+  /** The subject of a catch-up that follows the wait for the seeds, and withholds no problem. */
   public static final String START = "start";
 
   /** The advice for a peer whose view may be wrong. */

@@ -228,7 +228,8 @@ final class CatchUpRule {
     boolean starting = back.kind() == OwnAbsence.Kind.SEEKING;
     return new Problem(
         PeerProblems.CATCHING_UP,
-        starting ? PeerProblems.START : "",
+        // A notice must not stand for a problem, such as calls that are still waiting.
+        starting && ownWithheld.isEmpty() ? PeerProblems.START : "",
         ownWithheld.stream().anyMatch(Problem::critical),
         present.self() + " " + what + " for " + seconds + " s and is catching up",
         starting
