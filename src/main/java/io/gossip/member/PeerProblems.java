@@ -22,6 +22,7 @@ public final class PeerProblems {
   public static final String LEFT_BEHIND = "left-behind";
   public static final String STOPPING = "stopping";
   public static final String SEEDS_MISSING = "seeds-missing";
+  public static final String RETIRED_KEY = "retired-key";
 
   /** The subject of a catch-up that follows the wait for the seeds, and withholds no problem. */
   public static final String START = "start";
@@ -69,6 +70,11 @@ public final class PeerProblems {
                   "Some seeds are missing",
                   "No action is needed if they are stopped or have not started yet. Otherwise check their names and ports.")),
           entry(
+              RETIRED_KEY,
+              warning(
+                  "The configured key is outdated",
+                  "Put the current key into the configuration. This notice ends when the peer next starts with it.")),
+          entry(
               STORAGE,
               warning(
                   "Storage problem",
@@ -114,7 +120,7 @@ public final class PeerProblems {
   /** Whether a problem belongs to routine work. It is logged as information and raises no alert. */
   public static boolean isNotice(Problem problem) {
     return switch (problem.code()) {
-      case STOPPING, SEEDS_MISSING -> true;
+      case STOPPING, SEEDS_MISSING, RETIRED_KEY -> true;
       case CATCHING_UP -> problem.subject().equals(START) && !problem.critical();
       default -> false;
     };

@@ -296,7 +296,8 @@ public final class GossipOptions extends ProtocolOptions<GossipOptions> {
    * Path of the keyring file, which persists key rotations. It uses Serf's format: a JSON array of
    * base64-encoded keys, with the primary key first. The file is read at startup and rewritten
    * whenever a key is installed, made primary or removed. If it does not exist, {@code encrypt}
-   * provides the first key. If it exists, {@code encrypt} must be unset or match one of its keys.
+   * provides the first key. If it exists, {@code encrypt} must be unset, one of its keys, or a key
+   * that this peer has removed from it.
    */
   public GossipOptions setKeyring(String value) {
     keyring = Rule.text("keyring", value, 4_096);

@@ -5,6 +5,7 @@ import io.gossip.bus.SecretFile;
 import io.gossip.bus.TextFile;
 import io.gossip.isolation.JsonFormat;
 import io.gossip.isolation.Workers;
+import io.gossip.member.Bytes;
 import io.gossip.wire.Keyring;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
@@ -21,9 +22,11 @@ final class KeyringFile {
   private static final Logger LOG = LoggerFactory.getLogger(GossipNode.class);
 
   private final String path;
+  private final RetiredKeys retired;
 
   private KeyringFile(String path) {
     this.path = path;
+    this.retired = new RetiredKeys(path);
   }
 
   /**
@@ -32,7 +35,7 @@ final class KeyringFile {
    */
   static Future<NodeKeys> open(Vertx vertx, GossipOptions options) {
     return options.getKeyring() == null
-        ? Future.succeededFuture(new NodeKeys(given(options), null))
+        ? Future.succeededFuture(new NodeKeys(given(options), null, given(options).keys()))
         : Workers.FILES.run(vertx, () -> new KeyringFile(options.getKeyring()).keys(options));
   }
 
@@ -43,17 +46,15 @@ final class KeyringFile {
   }
 
   private NodeKeys keys(GossipOptions options) {
+    List<Bytes> configured = given(options).keys();
     // Vert.x would look in vertx.cwd and on the class path, and a missed file would be overwritten.
     if (Files.exists(Path.of(path))) {
       Keyring keyring = read();
       SecretFile.restrictIfPublic(Path.of(path), LOG::warn);
-      if (options.getEncrypt() != null && !keyring.toBase64().contains(canonical(options))) {
-        throw Rule.broken(
-            "encrypt",
-            "be omitted once the keyring " + path + " exists, or be one of its keys",
-            "a different key");
-      }
-      return new NodeKeys(keyring, this);
+      configured.stream()
+          .filter(key -> !keyring.keys().contains(key))
+          .forEach(this::requireRetired);
+      return new NodeKeys(keyring, this, configured);
     }
     if (options.getEncrypt() == null) {
       throw Rule.broken(
@@ -61,12 +62,29 @@ final class KeyringFile {
     }
     Keyring keyring = given(options);
     write(keyring.toBase64());
-    return new NodeKeys(keyring, this);
+    return new NodeKeys(keyring, this, configured);
   }
 
-  /** As the file has it: padding may be left out in the options. */
-  private static String canonical(GossipOptions options) {
-    return given(options).toBase64().get(0);
+  /** An unknown key may be that of another cluster, which the keyring must not silently replace. */
+  private void requireRetired(Bytes configured) {
+    if (!retired.contains(configured)) {
+      throw Rule.broken(
+          "encrypt",
+          "be omitted once the keyring " + path + " exists, or be one of its keys",
+          "a different key");
+    }
+  }
+
+  /** Records a removal. A failure must not keep a compromised key in use, so it is only logged. */
+  void retire(Bytes key) {
+    try {
+      retired.add(key);
+    } catch (IOException | IllegalArgumentException e) {
+      LOG.warn(
+          "Cannot write {}, so this peer will not start if the option encrypt has the removed key: {}",
+          retired.file(),
+          e.toString());
+    }
   }
 
   private Keyring read() {

@@ -1,22 +1,28 @@
 package io.gossip.node;
 
 import io.gossip.member.Bytes;
+import io.gossip.member.PeerProblems;
+import io.gossip.member.Problem;
 import io.gossip.serf.Keys;
 import io.gossip.wire.Keyring;
 import io.gossip.wire.WireOptions;
 import java.util.List;
+import java.util.Optional;
 
 /** The keys of a running node: in use by its sockets, and kept in a file if there is one. */
 final class NodeKeys implements Keys {
   private final Keyring keyring;
   private final KeyringFile file;
+  private final List<Bytes> configured;
 
   /**
    * @param file {@code null} if the keys are not kept
+   * @param configured the key of the option {@code encrypt}, if it is set
    */
-  NodeKeys(Keyring keyring, KeyringFile file) {
+  NodeKeys(Keyring keyring, KeyringFile file, List<Bytes> configured) {
     this.keyring = keyring;
     this.file = file;
+    this.configured = configured;
   }
 
   /** What the group of these options has agreed on. */
@@ -26,6 +32,19 @@ final class NodeKeys implements Keys {
         .withKeyring(keyring)
         .withVerification(options.isVerifyIncoming(), options.isVerifyOutgoing())
         .withCompression(options.isCompression());
+  }
+
+  /** Asks for an update of the configuration once a rotation has removed its key. */
+  Optional<Problem> notice() {
+    if (keyring.keys().containsAll(configured)) {
+      return Optional.empty();
+    }
+    String text =
+        "a rotation has removed the key in the option encrypt. "
+            + (file == null
+                ? "This peer has no keyring, so it cannot rejoin with that key after a restart"
+                : "This peer uses its keyring, but a new member cannot join with that key");
+    return Optional.of(PeerProblems.of(PeerProblems.RETIRED_KEY, text));
   }
 
   @Override
@@ -52,7 +71,12 @@ final class NodeKeys implements Keys {
 
   @Override
   public void remove(Bytes key) {
+    boolean installed = keyring.keys().contains(key);
     keyring.remove(key);
+    // First, so that a crash cannot leave a keyring that lacks the key without a record of why.
+    if (installed && file != null) {
+      file.retire(key);
+    }
     keep();
   }
 

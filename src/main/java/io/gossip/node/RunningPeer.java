@@ -326,6 +326,7 @@ final class RunningPeer {
       problems.add(0, PeerProblems.of(Condition.ADDRESS, unreachable()));
     }
     parts.mirror().problem(parts.advertised().current()).ifPresent(problems::add);
+    parts.keys().notice().ifPresent(problems::add);
     if (monitoring.stopping()) {
       problems.add(PeerProblems.of(PeerProblems.STOPPING, STOPPING));
     }

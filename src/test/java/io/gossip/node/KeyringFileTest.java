@@ -1,11 +1,16 @@
 package io.gossip.node;
 
+import static io.gossip.Futures.await;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.gossip.member.Bytes;
 import io.vertx.core.Vertx;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Base64;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import jdk.jfr.Recording;
@@ -17,6 +22,8 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(60)
 class KeyringFileTest {
   private static final String KEY = "MTIzNDU2Nzg5MDEyMzQ1Ng==";
+  private static final String SECOND = "AAECAwQFBgcICQoLDA0ODw==";
+  private static final String THIRD = "EBESExQVFhcYGRobHB0eHw==";
 
   @TempDir private Path folder;
 
@@ -42,5 +49,61 @@ class KeyringFileTest {
     assertEquals(2, forced.size(), forced.toString());
     assertTrue(forced.get(0).startsWith(keyring + "."), forced.get(0));
     assertEquals(folder.toString(), forced.get(1));
+  }
+
+  /** The configuration can be several rotations behind, and a restart may lie between them. */
+  @Test
+  void aPeerStartsWithItsKeyringIfItHasRetiredTheConfiguredKey() throws Exception {
+    rotate(open(KEY), KEY, SECOND);
+    rotate(open(KEY), SECOND, THIRD);
+
+    for (String configured : List.of(KEY, SECOND, THIRD)) {
+      NodeKeys keys = open(configured);
+      assertEquals(List.of(bytes(THIRD)), keys.all());
+      assertEquals(configured.equals(THIRD), keys.notice().isEmpty());
+    }
+    assertThat(Files.readString(folder.resolve("keys.retired")))
+        .matches("([0-9a-f]{64}\\n){2}")
+        .doesNotContain(bytes(KEY).hex());
+  }
+
+  @Test
+  void anUnknownKeyIsRefusedEvenAfterACommandToRemoveIt() throws Exception {
+    NodeKeys keys = open(KEY);
+    rotate(keys, KEY, SECOND);
+    keys.remove(bytes(THIRD));
+
+    assertThatThrownBy(() -> open(THIRD)).hasMessageContaining("encrypt must be omitted once");
+  }
+
+  @Test
+  void aKeyIsRemovedEvenIfThatCannotBeRecorded() throws Exception {
+    Files.createDirectory(folder.resolve("keys.retired"));
+    rotate(open(KEY), KEY, SECOND);
+
+    assertEquals(List.of(bytes(SECOND)), open(SECOND).all());
+  }
+
+  private static void rotate(NodeKeys keys, String from, String to) {
+    keys.install(bytes(to));
+    keys.use(bytes(to));
+    keys.remove(bytes(from));
+  }
+
+  private NodeKeys open(String configured) throws Exception {
+    Vertx vertx = Vertx.vertx();
+    try {
+      return await(KeyringFile.open(vertx, options(configured)));
+    } finally {
+      await(vertx.close());
+    }
+  }
+
+  private GossipOptions options(String key) {
+    return new GossipOptions().setEncrypt(key).setKeyring(folder.resolve("keys").toString());
+  }
+
+  private static Bytes bytes(String key) {
+    return Bytes.wrap(Base64.getDecoder().decode(key));
   }
 }

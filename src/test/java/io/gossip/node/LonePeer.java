@@ -60,7 +60,7 @@ final class LonePeer {
         new GossipVerticle.SocketAndTimer(vertx),
         options,
         options.toProtocolConfig(),
-        new NodeKeys(Keyring.off(), null),
+        new NodeKeys(Keyring.off(), null, List.of()),
         to ->
             new MemberReport(
                 new Monitoring(),

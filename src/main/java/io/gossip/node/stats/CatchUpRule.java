@@ -50,6 +50,7 @@ final class CatchUpRule {
           PeerProblems.LEFT_BEHIND,
           PeerProblems.STOPPING,
           PeerProblems.SEEDS_MISSING,
+          PeerProblems.RETIRED_KEY,
           DataProblems.DISK_FAILED);
 
   private record Reported(String member, String id) {}
