@@ -14,6 +14,7 @@ import io.gossip.integration.cluster.eventbus.BusProbe;
 import io.gossip.integration.cluster.eventbus.BusTls;
 import io.gossip.integration.cluster.eventbus.ContextualNodeListener;
 import io.gossip.integration.cluster.eventbus.InnerPeer;
+import io.gossip.integration.cluster.eventbus.NodeLookup;
 import io.gossip.integration.cluster.replicated.EngineVersion;
 import io.gossip.integration.cluster.replicated.ProblemReporter;
 import io.gossip.integration.cluster.replicated.RaftAgreement;
@@ -479,17 +480,11 @@ public final class GossipClusterManager implements ClusterManager {
 
   @Override
   public void getNodeInfo(String id, Completable<NodeInfo> done) {
-    NodeInfo info = node().nodes().info(id);
-    if (info == null) {
-      done.fail(
-          "Cannot get the node info of " + id + ": the node is unknown, has left or has failed");
-    } else if (node().callbacks().isCurrent()) {
-      // Vert.x binds its new connection to the current context. That of a held message may be
-      // blocked or undeployed.
-      node().callbacks().to(done).succeed(info);
-    } else {
-      done.succeed(info);
-    }
+    Future<NodeInfo> info = NodeLookup.find(node().peer(), node().nodes(), id);
+    // Vert.x binds its new connection to the current context. That must be neither the peer's, nor
+    // that of a held message, which may be blocked or undeployed.
+    boolean here = info.failed() || (info.succeeded() && !node().callbacks().isCurrent());
+    info.onComplete(here ? done : node().callbacks().to(done));
   }
 
   @Override

@@ -80,6 +80,10 @@ public final class ClusterNodes implements io.gossip.node.NodeListener {
   private final Map<String, Boolean> probeable = Newest.added(MAX_PROBEABLE);
 
   private final Map<String, NodeInfo> infos = new ConcurrentHashMap<>();
+
+  /** The members that are present, each with the id of its last node that is gone, or else "". */
+  private final Map<String, String> present = new ConcurrentHashMap<>();
+
   private final Set<String> localOnly = ConcurrentHashMap.newKeySet();
   private final Consumers consumers = new Consumers();
   private final RegistrationListener selector;
@@ -135,6 +139,12 @@ public final class ClusterNodes implements io.gossip.node.NodeListener {
   /** The event bus endpoint of a node; {@code null} if the node is not listed. */
   public @Nullable NodeInfo info(String id) {
     return infos.get(id);
+  }
+
+  /** Whether a node that is not listed may be one whose state has not arrived yet. */
+  boolean mayAppear(String id) {
+    String gone = present.get(VertxNode.member(id));
+    return gone != null && !gone.equals(id);
   }
 
   /** The weighted registrations of an address on all listed nodes. */
@@ -327,6 +337,11 @@ public final class ClusterNodes implements io.gossip.node.NodeListener {
       if (!sameRun) {
         show(id, told, after.run());
       }
+    }
+    if (told.present) {
+      present.put(member, lastIds.getOrDefault(member, ""));
+    } else {
+      present.remove(member);
     }
     if (told.nothing()) {
       members.remove(member);
