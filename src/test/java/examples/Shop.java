@@ -2,11 +2,13 @@ package examples;
 
 import io.gossip.integration.cluster.GossipClusterManager;
 import io.vertx.core.Future;
+import io.vertx.core.VerticleBase;
 import io.vertx.core.Vertx;
 import io.vertx.core.VertxOptions;
 import io.vertx.core.eventbus.EventBusOptions;
 import io.vertx.core.eventbus.Message;
 import io.vertx.core.http.ClientAuth;
+import io.vertx.core.http.HttpServer;
 import io.vertx.core.net.PemKeyCertOptions;
 import io.vertx.core.net.PemTrustOptions;
 import io.vertx.core.shareddata.Counter;
@@ -14,7 +16,9 @@ import io.vertx.ext.web.Router;
 import io.vertx.ext.web.RoutingContext;
 import org.slf4j.LoggerFactory;
 
-public class Shop {
+public class Shop extends VerticleBase {
+  private HttpServer server;
+
   public static void main(String[] args) {
     String tls = System.getenv("TLS_DIR");
     var identity =
@@ -34,7 +38,7 @@ public class Shop {
               .buildClustered()
               .await();
       Runtime.getRuntime().addShutdownHook(new Thread(() -> vertx.close().await()));
-      vertx.deployVerticle(context -> serve(vertx)).await();
+      vertx.deployVerticle(new Shop()).await();
     } catch (Exception e) {
       LoggerFactory.getLogger(Shop.class).error("Cannot start", e);
       System.exit(1);
@@ -42,13 +46,20 @@ public class Shop {
   }
 
   /** Replace the orders with your own application, and keep the readiness check. */
-  private static Future<?> serve(Vertx vertx) {
+  @Override
+  public Future<?> start() {
     Router router = Router.router(vertx);
     router.get("/ready").handler(Shop::ready);
     router.post("/orders").handler(Shop::order);
-    var server = vertx.createHttpServer().requestHandler(router);
-    var consumer = vertx.eventBus().consumer("orders", order -> number(vertx, order));
+    server = vertx.createHttpServer().requestHandler(router);
+    var consumer = vertx.eventBus().consumer("orders", this::number);
     return consumer.completion().compose(v -> server.listen(8080, System.getenv("NODE_ADDRESS")));
+  }
+
+  /** The node is no longer ready. Serve requests until the load balancer has noticed. */
+  @Override
+  public Future<?> stop() {
+    return vertx.timer(2_000).compose(noticed -> server.shutdown());
   }
 
   private static void ready(RoutingContext http) {
@@ -61,7 +72,7 @@ public class Shop {
     reply.onSuccess(message -> http.end(message.body() + "\n")).onFailure(http::fail);
   }
 
-  private static void number(Vertx vertx, Message<?> order) {
+  private void number(Message<?> order) {
     vertx
         .sharedData()
         .getCounter("orders")

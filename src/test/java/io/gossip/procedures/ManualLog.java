@@ -52,12 +52,15 @@ final class ManualLog {
     return comparable(log.replace(directory.toRealPath().toString(), "/srv/app"));
   }
 
-  /** Leaves out what differs between runs: order, threads, host name and remembered members. */
+  /** Leaves out what differs between runs: order, threads, host name, class path and members. */
   private static List<String> comparable(String log) {
     return SpeedLimits.withoutLoadWarnings(log.lines().toList()).stream()
         .filter(line -> !line.startsWith("Picked up JAVA_TOOL_OPTIONS"))
+        // These depend on which node is the first to run.
+        .filter(line -> !line.matches(".*(Some seeds are missing|No other seed is running).*"))
         .map(line -> line.replaceFirst("^\\[[^]]*] ", ""))
         .map(line -> line.replaceAll("\\S+-vertx-", "web-vertx-"))
+        .map(line -> line.replaceFirst("file:\\S+/vertx-gossip", "file:vertx-gossip"))
         .map(line -> line.replaceFirst("with \\d other members? known", "with N known"))
         .sorted()
         .toList();
