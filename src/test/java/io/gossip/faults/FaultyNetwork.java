@@ -11,10 +11,13 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /**
- * Network namespaces whose packets can be dropped. The test's own port of the switch always reaches
- * them. Needs root, iproute2 and nftables.
+ * Network namespaces whose packets can be dropped. The test's own port of the switch reaches them
+ * unless a partition names it. Needs root, iproute2 and nftables.
  */
 public final class FaultyNetwork implements AutoCloseable {
+  /** The name of the test's own port of the switch, for {@link #partition}. */
+  public static final String OWN_PORT = "leg";
+
   private static final int PREFIX = 22;
 
   /**

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gossip.NoRetry;
+import io.gossip.harness.ManualCommands;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
@@ -64,7 +65,7 @@ class DurabilityProceduresIT {
   void thePageHasNoUntestedCommands() throws IOException {
     assertEquals(
         "decommission remove-voter backup export recover survivor data-conflict",
-        String.join(" ", ManualSection.anchorsWithCommands(DURABILITY)));
+        String.join(" ", ManualCommands.anchorsWithBlocks(DURABILITY)));
   }
 
   @Test

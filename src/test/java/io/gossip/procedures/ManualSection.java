@@ -5,8 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gossip.cli.Console;
+import io.gossip.harness.ManualCommands;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -18,9 +18,6 @@ import java.util.stream.Stream;
 
 /** Runs the commands of one section of the manual, as they are written and in order. */
 final class ManualSection implements AutoCloseable {
-  private static final Pattern SECTION =
-      Pattern.compile("(?ms)^\\[#([\\w-]+)]\\n(.*?)(?=^\\[#|\\z)");
-  private static final Pattern BLOCK = Pattern.compile("(?ms)^\\[source,sh]\\n----\\n(.*?)^----$");
   private static final Pattern ARGUMENTS = Pattern.compile("gossip(?:\\.jar)? (.*)");
 
   private final Deployment deployment;
@@ -28,24 +25,7 @@ final class ManualSection implements AutoCloseable {
 
   ManualSection(Path page, String anchor, Deployment deployment) throws IOException {
     this.deployment = deployment;
-    String text =
-        SECTION
-            .matcher(Files.readString(page))
-            .results()
-            .filter(section -> section.group(1).equals(anchor))
-            .findFirst()
-            .orElseThrow(() -> new AssertionError(page + " has no section " + anchor))
-            .group(2);
-    BLOCK.matcher(text).results().flatMap(block -> block.group(1).lines()).forEach(commands::add);
-  }
-
-  static List<String> anchorsWithCommands(Path page) throws IOException {
-    return SECTION
-        .matcher(Files.readString(page))
-        .results()
-        .filter(section -> BLOCK.matcher(section.group(2)).find())
-        .map(section -> section.group(1))
-        .toList();
+    ManualCommands.blocks(page, anchor).stream().flatMap(String::lines).forEach(commands::add);
   }
 
   String runNext(Machine machine) {

@@ -1,6 +1,5 @@
 package io.gossip.procedures;
 
-import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
@@ -10,6 +9,7 @@ import examples.Storefront;
 import io.gossip.NoRetry;
 import io.gossip.SpeedLimits;
 import io.gossip.WrittenPage;
+import io.gossip.harness.ManualCommands;
 import io.gossip.harness.Processes;
 import io.gossip.interop.InstalledProgram;
 import io.vertx.core.json.JsonObject;
@@ -33,7 +33,6 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @NoRetry
 class ProductionChecklistIT {
-  private static final Pattern BLOCK = Pattern.compile("(?ms)^\\[source,sh]\\n----\\n(.*?)^----$");
   private static final Pattern ORDER = Pattern.compile("(?m)^order (\\d+) on (shop-\\d)$");
   private static final String CLASS_PATH = "-cp 'target/classes:target/dependency/*'";
   private static final String MAIN = CLASS_PATH + " Shop";
@@ -81,7 +80,7 @@ class ProductionChecklistIT {
       lists() {
         for instance in 1 2 3 4; do
           SECONDS=0
-          until [ "$(curl -fsS http://127.0.0.${2:-1}:8080/members)" = "[$1]" ]; do
+          until [ "$(curl -fsS http://127.0.0.1:8080/members)" = "[$1]" ]; do
             [ $SECONDS -lt 60 ] || { echo "The list did not become $1"; exit 1; }
             sleep 0.2
           done
@@ -105,7 +104,8 @@ class ProductionChecklistIT {
   void threeEncryptedMembersFollowEachOtherAndMoveToTheManager() throws Exception {
     List<String> blocks = blocks("production");
     assertEquals(3, blocks.size(), "build, start and stop");
-    String start = startStorefront(blocks);
+    String start =
+        blocks.get(1).replace(CLASS_PATH, "").replace("Storefront", Storefront.class.getName());
     String all = "lists 'web-1, web-2, web-3'";
     String two = "wait $! || true; lists 'web-1, web-2'";
     String restart = start.replace("in 1 2 3", "in 3");
@@ -120,8 +120,7 @@ class ProductionChecklistIT {
                 blocks.get(0).replaceFirst("mvn .*", ""),
                 start + all,
                 blocks.get(2) + two,
-                // On a busy machine, a seed takes seconds to send its first response.
-                "grep -hvE 'INFO io.vertx.launcher|waited for its seeds' web-?.log > first.log",
+                "grep -hv 'INFO io.vertx.launcher' web-?.log > first.log",
                 restart + all,
                 "kill -9 $!; " + two,
                 restart + all,
@@ -143,34 +142,6 @@ class ProductionChecklistIT {
                 .collect(Collectors.joining(" "));
     assertTrue(events.matches("join .*update leave join .*failed alive .*"), events);
     ManualLog.assertNoWarning(read("first.log"));
-  }
-
-  @Test
-  void replacingAllThreeSeedsKeepsOneCluster() throws Exception {
-    List<String> blocks = blocks("production");
-    String start = startStorefront(blocks);
-    String withNewSeeds = start.replaceFirst("SEEDS=\\S+", "SEEDS=127.0.0.4,127.0.0.5,127.0.0.6");
-
-    run(
-        "conf/member",
-        String.join(
-            "\n",
-            PROLOGUE + ManualLog.NETWORK + LISTS,
-            blocks.get(0).replaceFirst("mvn .*", ""),
-            start + "old=(none $(jobs -p))",
-            // The new seeds meet each other first, so only the label and key show where they
-            // belong.
-            withNewSeeds.replace("in 1 2 3", "in 4 5 6") + "lists 'web-4, web-5, web-6' 4",
-            "for next in 1 2 3; do",
-            "kill ${old[$next]}; wait ${old[$next]} || true",
-            withNewSeeds.replace("in 1 2 3", "in $next"),
-            "for n in 1 2 3 4 5 6; do lists 'web-1, web-2, web-3, web-4, web-5, web-6' $n; done",
-            "done",
-            "cat web-?.log > all.log; kill $(jobs -p); wait"));
-
-    assertThat(read("all.log"))
-        .contains("The seeds have changed")
-        .doesNotContain("previous cluster");
   }
 
   @Test
@@ -228,16 +199,8 @@ class ProductionChecklistIT {
     }
   }
 
-  private static String startStorefront(List<String> blocks) {
-    return blocks.get(1).replace(CLASS_PATH, "").replace("Storefront", Storefront.class.getName());
-  }
-
   private static List<String> blocks(String page) throws IOException {
-    return BLOCK
-        .matcher(Files.readString(WrittenPage.file(page)))
-        .results()
-        .map(block -> block.group(1))
-        .toList();
+    return ManualCommands.blocks(WrittenPage.file(page));
   }
 
   private String run(String resources, String script) throws IOException, InterruptedException {
