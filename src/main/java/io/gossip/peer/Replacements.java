@@ -45,7 +45,7 @@ final class Replacements {
   /** The stored members and those that are gone. A restart of one of them replaces no other. */
   private final Set<String> absent = new HashSet<>();
 
-  /** When the recent members joined, as seen by this peer. */
+  /** When this peer first saw each recent name. A restart does not make a member recent. */
   private final Map<String, Long> joinedAt = new HashMap<>();
 
   /** The recent members with new names that have replaced nobody yet, with their join times. */
@@ -143,10 +143,12 @@ final class Replacements {
   }
 
   private void arrived(long now, String name) {
-    joinedAt.put(name, now);
     removeVacancy(name);
     Long replacedAt = replaced.remove(name);
     boolean known = absent.remove(name);
+    if (!known) {
+      joinedAt.put(name, now);
+    }
     if (replacedAt != null) {
       fillVacancy(now, replacedAt); // Its replacement was meant for another member.
     } else if (!known && !fillVacancy(now, now)) {

@@ -105,6 +105,20 @@ class ReplacementsTest {
     assertThat(unreplaced(sim.peer("last"))).containsExactly(LOST);
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"peer-1", LOST})
+  void aRestartJustBeforeTheLossChangesNothing(String restarted) {
+    for (int seed = 0; seed < 10; seed++) {
+      form(seed, 3);
+      stop(restarted);
+      sim.restart(restarted, true);
+      sim.runFor(3_000);
+      loseHost(LOST, 500);
+      add("new", MINUTE);
+      assertAllReplaced();
+    }
+  }
+
   @Test
   void oneNewcomerReplacesOneMemberAndPassesOnIfThatOneReturns() {
     form(1, 4);
