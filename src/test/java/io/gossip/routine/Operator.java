@@ -121,11 +121,16 @@ final class Operator {
   }
 
   void replaceLostHost() throws IOException, InterruptedException {
+    boolean replacedBeforeNoticed = random.nextBoolean();
+    if (replacedBeforeNoticed) {
+      // Within the longest suspicion of other new members, it would be one of the same scale-out.
+      site.await("the newest member to age", () -> site.sinceNewestName().toSeconds() > 35);
+    }
     Member lost = any();
     site.removeHost(lost);
     site.kill(List.of(lost));
-    if (random.nextBoolean()) {
-      observer.awaitOneCluster(); // Otherwise the replacement joins before the failure is known.
+    if (!replacedBeforeNoticed) {
+      observer.awaitOneCluster();
     }
     Member replacement = successorOf(lost);
     start(replacement);

@@ -38,6 +38,7 @@ final class Site extends ProcessCluster<Member> implements AutoCloseable {
   private final Map<String, String> variables = new HashMap<>();
   private String classPath = "";
   private int names;
+  private long namedAt;
 
   Site(Path folder, Example example) throws IOException, InterruptedException {
     super(new Poll(Duration.ofSeconds(100), 100));
@@ -75,7 +76,12 @@ final class Site extends ProcessCluster<Member> implements AutoCloseable {
 
   /** A member with a new name on a new host, which does not run yet. */
   Member newMember() throws IOException {
+    namedAt = System.nanoTime();
     return onNewHost(example.prefix() + ++names);
+  }
+
+  Duration sinceNewestName() {
+    return Duration.ofNanos(System.nanoTime() - namedAt);
   }
 
   Member onNewHost(String name) throws IOException {
