@@ -3,6 +3,7 @@ package io.gossip.raft;
 import static io.gossip.raft.SimulatedCluster.HANDOVER_MILLIS;
 import static io.gossip.raft.model.Later.ignore;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -11,6 +12,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A change of the voters that a directory has forgotten, or that overlaps a change of leader. */
 class SeatChangeTest {
@@ -65,6 +67,24 @@ class SeatChangeTest {
     cluster.await(closed);
     cluster.startOn(leader.disk);
     cluster.assertIntact(10);
+  }
+
+  /** Followers have not talked to each other, so the successor's connections must open first. */
+  @ParameterizedTest
+  @ValueSource(ints = {0, 50, 100, 150})
+  void aLeaderThatHandsOverDoesNotRunAgainstItsSuccessor(int heartbeatPhase) {
+    Node leader = cluster.durable(3, 1).get(0);
+    cluster.startOn(new SimulatedDisk(network));
+    network.run(2_000 + heartbeatPhase);
+    Runnable open = network.breakLinks((from, to) -> !from.equals(leader) && !to.equals(leader));
+
+    var done = leader.consensus.decommission(HANDOVER_MILLIS);
+    assertTrue(network.runUntil(10_000, () -> !leader.consensus.status().leads()));
+
+    assertFalse(network.runUntil(400, () -> leader.consensus.status().leads()));
+    open.run();
+    cluster.await(done);
+    cluster.assertIntact(1);
   }
 
   @Test

@@ -21,6 +21,9 @@ final class Elections {
   /** After this time, a voter that still wants a pre-vote has asked again. */
   private static final long REQUEST_MILLIS = 200;
 
+  /** Shorter than the leader timeout, so that the old leader can still save a failed handover. */
+  private static final long SUCCESSOR_MILLIS = 500;
+
   private final Host host;
   private final Endpoint self;
   private final RaftNode raft;
@@ -42,6 +45,8 @@ final class Elections {
 
   /** When the latest leader was lost, or the latest term without one began. */
   private long leaderlessSince;
+
+  private long handoverEndsAt = Long.MIN_VALUE;
 
   Elections(Host host, Endpoint self, RaftNode raft, RaftClock clock, Runnable checkLeader) {
     this.host = host;
@@ -81,6 +86,14 @@ final class Elections {
     }
   }
 
+  /**
+   * This leader asks another voter to take over. Followers whose connection to that voter is still
+   * opening would elect this one again, and MicroRaft would log an error.
+   */
+  void handingOver() {
+    handoverEndsAt = host.now() + SUCCESSOR_MILLIS;
+  }
+
   /** Returns whether MicroRaft should handle the message. */
   boolean received(RaftMessage message) {
     if (message instanceof PreVoteRequest request) {
@@ -118,7 +131,8 @@ final class Elections {
   boolean mayStand(List<String> voters) {
     // A running election gets a turn too, or a new term would interrupt it just before it ends.
     long running = termsWithoutLeader() > 0 ? 1 : 0;
-    return host.now() - leaderlessSince >= (turn(voters) + running) * clock.roundMillis() * 3 / 4;
+    return host.now() >= handoverEndsAt
+        && host.now() - leaderlessSince >= (turn(voters) + running) * clock.roundMillis() * 3 / 4;
   }
 
   /** Voters that are gone get no turn: the others would wait for them in every term. */

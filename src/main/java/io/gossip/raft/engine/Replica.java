@@ -33,6 +33,7 @@ import io.microraft.model.message.InstallSnapshotRequest;
 import io.microraft.model.message.PreVoteRequest;
 import io.microraft.model.message.PreVoteResponse;
 import io.microraft.model.message.RaftMessage;
+import io.microraft.model.message.TriggerLeaderElectionRequest;
 import io.microraft.report.RaftGroupMembers;
 import io.microraft.report.RaftNodeReport;
 import io.microraft.report.RaftTerm;
@@ -464,6 +465,9 @@ public final class Replica {
       }
       if (message instanceof PreVoteResponse response) {
         elections.responding(target, response, effectiveView().voterNodes());
+      }
+      if (message instanceof TriggerLeaderElectionRequest) {
+        elections.handingOver();
       }
       RaftMessage adapted = followers().sending(target, message, snapshots.latest());
       outbox.send(target.node(), new ControlMessage.Raft(group, target.number(), adapted));
