@@ -15,6 +15,9 @@ import java.util.Random;
 
 /** Does the routine work as the manual describes it. Each step ends with three members. */
 final class Operator {
+  /** Members keep contacting their seeds, which would hide a split that the third member shows. */
+  private static final int SEEDS = 2;
+
   private final Site site;
   private final Example example;
   private final LoadBalancer balancer;
@@ -31,23 +34,23 @@ final class Operator {
 
   /** Each member starts when the one before it is ready, as in an ordered StatefulSet. */
   void startInOrder(String release) throws IOException, InterruptedException {
-    startInOrder(install(release));
+    startInOrder(install(release, 3));
     example.afterFirstDeployment(site);
     finish("the first start", FAILED_REQUESTS);
   }
 
   /** With the previous release, the first member is not ready until the second runs. */
   void startPreviousRelease(String release) throws IOException, InterruptedException {
-    startTogether(install(release));
+    startTogether(install(release, SEEDS));
     observer.awaitValues();
     example.afterFirstDeployment(site);
     observer.review("the first start", FAILED_REQUESTS_AND_WARNINGS);
   }
 
-  private List<Member> install(String release) throws IOException, InterruptedException {
+  private List<Member> install(String release, int seeds) throws IOException, InterruptedException {
     List<Member> members = List.of(site.newMember(), site.newMember(), site.newMember());
     example.createSecrets(site, members.get(0));
-    site.useSeeds(names(members));
+    site.useSeeds(names(members.subList(0, seeds)));
     site.useRelease(release);
     return members;
   }
@@ -88,6 +91,7 @@ final class Operator {
   /** The new seeds meet each other first, and two old members never learn of them. */
   void replaceSeeds() throws IOException, InterruptedException {
     List<Member> old = shuffled();
+    old.sort(Comparator.comparing(this::isSeed));
     List<Member> seeds = List.of(site.newMember(), site.newMember());
     site.useSeeds(names(seeds));
     for (Member seed : seeds) {
@@ -146,7 +150,7 @@ final class Operator {
     Collections.shuffle(members, random);
     Member absent = members.remove(0);
     // Only a seed becomes ready alone.
-    members.sort(Comparator.comparing(member -> !site.seeds().contains(member.name())));
+    members.sort(Comparator.comparing(member -> !isSeed(member)));
     startInOrder(members);
     example.giveUp(site, absent);
     finish("the smaller return", FAILED_REQUESTS_AND_WARNINGS);
@@ -197,8 +201,8 @@ final class Operator {
     site.removeHost(member);
     observer.awaitOneCluster();
     // Later starts need seeds that exist.
-    if (site.seeds().contains(member.name())) {
-      site.useSeeds(names(site.running()));
+    if (isSeed(member)) {
+      site.useSeeds(names(site.running().subList(0, SEEDS)));
     }
   }
 
@@ -251,6 +255,10 @@ final class Operator {
       throws IOException, InterruptedException {
     observer.awaitSettled();
     observer.review(step, allowed);
+  }
+
+  private boolean isSeed(Member member) {
+    return site.seeds().contains(member.name());
   }
 
   private Member any() {

@@ -156,9 +156,11 @@ final class Site extends ProcessCluster<Member> implements AutoCloseable {
   }
 
   @Override
-  public void close() throws IOException, InterruptedException {
+  public void close() throws IOException {
     try (network) {
       kill(all());
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
     }
   }
 }
