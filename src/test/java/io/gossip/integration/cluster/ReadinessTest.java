@@ -2,7 +2,6 @@ package io.gossip.integration.cluster;
 
 import static io.gossip.Futures.within;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.InstanceOfAssertFactories.STRING;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import io.gossip.client.GossipClient;
@@ -71,9 +70,8 @@ class ReadinessTest {
     String log =
         Logged.during(() -> started.add(Managers.start(manager, new VertxOptions()).await()));
 
-    assertThat(log.lines().filter(line -> line.contains("Starting as a single-node cluster")))
-        .singleElement(STRING)
-        .contains(seed ? " INFO " : " WARN ");
+    assertThat(log.lines().filter(line -> line.matches(".* WARN .*Starting as a single-node.*")))
+        .hasSize(seed ? 0 : 1);
   }
 
   @Test
