@@ -30,6 +30,9 @@ final class BusHealth {
   /** A node that starts normally has passed its check by then. */
   private static final int STARTING_ROUNDS = 3;
 
+  /** The first TLS handshakes of JVMs that start together on a busy host can take this long. */
+  private static final int CONNECTING_ROUNDS = 20;
+
   /**
    * Another node that is present and not closing.
    *
@@ -63,6 +66,9 @@ final class BusHealth {
    */
   private final Map<String, BusReport> blameless = new HashMap<>();
 
+  /** The round until which each node's first response may take, unless it has arrived. */
+  private final Map<String, Long> connectingUntil = new HashMap<>();
+
   private boolean reachedAny;
   private long round;
   private int roundsWithWaitingNode;
@@ -82,6 +88,8 @@ final class BusHealth {
    */
   Round next(long now, SortedMap<String, Other> others, Set<String> inUse) {
     round++;
+    connectingUntil.keySet().retainAll(others.keySet());
+    others.keySet().forEach(node -> connectingUntil.putIfAbsent(node, round + CONNECTING_ROUNDS));
     boolean waiting = others.values().stream().anyMatch(BusHealth::waiting);
     roundsWithWaitingNode = waiting ? roundsWithWaitingNode + 1 : 0;
     boolean inDoubt = roundsWithWaitingNode >= STARTING_ROUNDS || targets.anyOverdue();
@@ -107,7 +115,8 @@ final class BusHealth {
             now,
             wanted,
             node -> others.containsKey(node) && other(others, node).probeable(),
-            node -> selfProbe.silent() || other(others, node).suspect()),
+            node -> selfProbe.silent() || other(others, node).suspect(),
+            node -> round < connectingUntil.getOrDefault(node, 0L)),
         probeSelf);
   }
 
@@ -125,6 +134,7 @@ final class BusHealth {
 
   void responded(String node, long now) {
     targets.responded(node, now);
+    connectingUntil.put(node, 0L);
     reachedAny = true;
     readiness.pass();
   }

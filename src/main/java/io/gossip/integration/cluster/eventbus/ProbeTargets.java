@@ -73,9 +73,14 @@ final class ProbeTargets {
    * @param wanted the nodes to probe. A node whose probes keep failing is probed regardless.
    * @param present whether a node is still in the cluster
    * @param excused whether a node's silence has another explanation at the moment
+   * @param connecting whether the first connections with a node may still be opening
    */
   List<Attempt> next(
-      long now, Set<String> wanted, Predicate<String> present, Predicate<String> excused) {
+      long now,
+      Set<String> wanted,
+      Predicate<String> present,
+      Predicate<String> excused,
+      Predicate<String> connecting) {
     round++;
     for (String node : List.copyOf(targets.keySet())) {
       if (!present.test(node) || !(wanted.contains(node) || target(node).failing(now))) {
@@ -89,7 +94,7 @@ final class ProbeTargets {
           if (excused.test(node)) {
             target.probing = false;
           } else if (target.probing) {
-            countSilence(target, now);
+            countSilence(target, now, connecting.test(node) && target.diagnosis.inconclusive());
           }
         });
     List<Attempt> attempts = attempts(now, true, excused);
@@ -103,9 +108,9 @@ final class ProbeTargets {
   }
 
   /** Counts rounds instead of time, so that a pause of this process is not held against others. */
-  private static void countSilence(Target target, long now) {
+  private static void countSilence(Target target, long now, boolean patient) {
     target.overdue = true;
-    if (++target.silentRounds >= TIMEOUT_ROUNDS) {
+    if (++target.silentRounds >= TIMEOUT_ROUNDS && !patient) {
       target.probing = false;
       target.responded = false;
       target.series.failed(target.startedAt, now, NO_RESPONSE);

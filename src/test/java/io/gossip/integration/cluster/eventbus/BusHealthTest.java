@@ -189,6 +189,19 @@ class BusHealthTest {
   }
 
   @Test
+  void slowFirstConnectionsOfANewNodeAreReportedOnlyIfTheyNeverOpen() {
+    Node old = started("old");
+    Node slow = new Node("slow");
+    slow.loopBlocked = true;
+    old.inUse.add(slow.id);
+    runWithoutProblems(15);
+    assertFalse(slow.ready());
+
+    run(10);
+    assertEquals(List.of("event-bus-unreachable[slow]"), old.codes());
+  }
+
+  @Test
   void briefPauseOfEitherNodeIsNotReported() {
     Node a = started("a");
     Node b = started("b");
