@@ -56,6 +56,7 @@ class PagesIT {
           new Elsewhere("simulation.adoc", "./mvnw test", "StackTest runs by itself"),
           new Elsewhere("kubernetes.adoc", "kubectl", KUBERNETES),
           new Elsewhere("kubernetes.adoc", "deploy/kubernetes", KUBERNETES),
+          new Elsewhere("security.adoc", "gossip keys", "needs a cluster: RoutineIT runs it"),
           new Elsewhere("security.adoc", "gossip why b --web https", TLS),
           new Elsewhere("security.adoc", "gossip tags --web https", TLS),
           new Elsewhere(
