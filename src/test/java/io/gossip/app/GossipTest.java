@@ -327,6 +327,7 @@ class GossipTest {
   /** Uses the member late in its stop, when a peer that had not waited would be leaving. */
   private class User extends VerticleBase {
     private Gossip gossip;
+    private Future<?> stopped;
 
     @Override
     public Future<?> start() {
@@ -342,10 +343,16 @@ class GossipTest {
 
     @Override
     public Future<?> stop() {
-      return vertx
-          .timer(50)
-          .compose(due -> gossip.client().self())
-          .map(self -> statesAtStop.add(self.state()));
+      // Vert.x stops an instance twice if it closes while another instance starts. The end of the
+      // first stop would cancel the timer of the second, for which Vert.x would wait forever.
+      if (stopped == null) {
+        stopped =
+            vertx
+                .timer(50)
+                .compose(due -> gossip.client().self())
+                .map(self -> statesAtStop.add(self.state()));
+      }
+      return stopped;
     }
   }
 }
