@@ -171,9 +171,9 @@ public final class HealthTimeline {
             .put("unseen", new JsonArray(List.copyOf(unseen)))
             .put(MemberFindings.REPLACED, new JsonArray(List.copyOf(replaced)))
             .put("agreement", new JsonObject().put("differing", new JsonArray(differing)));
-    if (!partitioned.isEmpty()) {
-      ConditionJson.addTo(
-          stats, List.of(new Condition(Condition.PARTITION, "", List.copyOf(partitioned), 0)));
+    List<String> apart = partitioned.stream().filter(name -> !replaced.contains(name)).toList();
+    if (!apart.isEmpty()) {
+      ConditionJson.addTo(stats, List.of(new Condition(Condition.PARTITION, "", apart, 0)));
     }
     return new Observation(
         at,

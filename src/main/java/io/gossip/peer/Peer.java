@@ -568,7 +568,7 @@ public final class Peer {
 
   /** Whether all hold the same view, and if not, what speaks against it. */
   public ViewAgreement agreement(long now) {
-    return standing.agreement(now, partitions);
+    return standing.agreement(now);
   }
 
   /** Lifeguard's health score, 0 (healthy) up to the awareness maximum less one. */

@@ -264,15 +264,16 @@ final class PeerDiagnosis {
   /** The current problems, worst first. */
   List<Problem> problems(long now, Partitions partitions) {
     List<Problem> problems = troubles(now);
-    if (!partitions.there().isEmpty() && !swim.leaving()) {
+    Set<String> apart = replacements.apart();
+    if (!apart.isEmpty() && !swim.leaving()) {
       String text =
           "a partition is suspected: no response from "
-              + names(partitions.there())
+              + names(apart)
               + " for "
               + seconds(now - partitions.since())
               + ". Both sides keep running and merge automatically when the network recovers";
       problems.add(
-          PeerProblems.of(Condition.PARTITION, "", text, "", List.copyOf(partitions.there()))
+          PeerProblems.of(Condition.PARTITION, "", text, "", List.copyOf(apart))
               .withSince(partitions.since()));
     }
     if (!swim.leaving()) {
@@ -490,11 +491,11 @@ final class PeerDiagnosis {
   }
 
   /** Whether all members have the same view, and if not, the reason. */
-  ViewAgreement agreement(long now, Partitions partitions) {
+  ViewAgreement agreement(long now) {
     List<String> differing = swim.differing();
     Set<String> unheard = new TreeSet<>(reachability.unreachable());
     replacements.names().forEach(unheard::remove);
-    unheard.addAll(partitions.there());
+    unheard.addAll(replacements.apart());
     if (now - startedAt < REMEMBERED_MILLIS) {
       remembered.stream().filter(name -> !door.shows(name)).forEach(unheard::add);
     }

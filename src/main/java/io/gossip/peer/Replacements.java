@@ -19,6 +19,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -93,12 +94,22 @@ final class Replacements {
     return decided().stream().filter(name -> door.state(name) == MemberState.DEAD).toList();
   }
 
-  /** Members behind a partition may still be running, however many others join. */
+  /**
+   * The members behind a suspected partition, sorted. They may still be running, so a scale-out
+   * must not hide some of them. A lost machine with several members looks the same, however, so
+   * none is left once all have been replaced.
+   */
+  Set<String> apart() {
+    Set<String> apart = new TreeSet<>(partitioned.get());
+    reported.forEach(apart::remove);
+    return replaced.keySet().containsAll(apart) ? Set.of() : apart;
+  }
+
   private List<String> decided() {
     if (replaced.isEmpty()) {
       return List.of();
     }
-    Set<String> apart = partitioned.get();
+    Set<String> apart = apart();
     return replaced.keySet().stream().filter(name -> !apart.contains(name)).toList();
   }
 

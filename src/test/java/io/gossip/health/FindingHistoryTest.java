@@ -90,11 +90,20 @@ class FindingHistoryTest {
   void aReplacementResolvesTheFailureInTheHistoryAndInAReplay() {
     observe(5, finding("replaced", Severity.NOTICE, "b"));
     assertEquals(List.of("1000 resolved Title (b). Text."), steps());
+    assertEquals(List.of(Severity.CRITICAL, Severity.NOTICE), replayWithFailedMember());
+  }
+
+  private List<Severity> replayWithFailedMember() {
     List<Member> members = List.of(SampleMembers.plain("b", MemberState.DEAD, 1));
     Film film = new Film("a", 0, now, "r", 0, members, List.of(), false);
-    assertEquals(
-        List.of(Severity.CRITICAL, Severity.NOTICE),
-        HealthTimeline.of(film, notes).values().stream().map(Health::status).toList());
+    return HealthTimeline.of(film, notes).values().stream().map(Health::status).toList();
+  }
+
+  @Test
+  void aReplacementEndsAPartitionInAReplay() {
+    notes.add(new HistoryNote(0, HistoryNote.PARTITION, List.of("b"), ""));
+    observe(5, finding("replaced", Severity.NOTICE, "b"));
+    assertEquals(List.of(Severity.CRITICAL, Severity.NOTICE), replayWithFailedMember());
   }
 
   @Test

@@ -2,8 +2,11 @@ package io.gossip.sim;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.gossip.LongSimulation;
+import io.gossip.member.Condition;
 import io.gossip.member.Member;
 import io.gossip.member.MemberState;
+import io.gossip.member.Problem;
 import io.gossip.protocol.ProtocolConfig;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -11,6 +14,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Which failed members count as replaced, and that all members agree on it. */
+@LongSimulation
 class ReplacementsTest {
   private static final long MINUTE = 60_000;
   private static final String LOST = "peer-2";
@@ -167,14 +171,53 @@ class ReplacementsTest {
     assertStillFailed(LOST);
   }
 
+  /** Both members run on one machine, whose loss looks like a partition. */
+  private void loseMachine(long thenRunMillis) {
+    sim.partition(List.of(LOST, "peer-3"));
+    List.of(LOST, "peer-3").forEach(sim::crash);
+    sim.runFor(thenRunMillis);
+  }
+
+  private List<String> problemCodes(String name) {
+    SimPeer peer = sim.peer(name);
+    return peer.peer().currentProblems(peer.now()).stream().map(Problem::code).toList();
+  }
+
+  @ParameterizedTest
+  @ValueSource(longs = {3_000, 15_000, 10 * MINUTE})
+  void aLostMachineIsNoProblemOnceAllItsMembersAreReplaced(long afterMillis) {
+    for (int size = 3; size <= 6; size++) {
+      form(size, size + 1);
+      loseMachine(afterMillis);
+      add("new", 0);
+      add("newer", MINUTE);
+      assertAllReplaced();
+      assertThat(problemCodes("peer-0")).isEmpty();
+      SimPeer old = sim.peer("peer-0");
+      assertThat(old.peer().agreement(old.now()).unheard()).isEmpty();
+    }
+  }
+
   @Test
-  void aPartitionIsNoReplacement() {
+  void aPartitionLastsWhileOneOfItsMembersIsNotReplaced() {
     form(1, 5);
     sim.partition(List.of(LOST, "peer-3"));
     sim.runFor(MINUTE);
-    add("new", 0);
-    add("newer", MINUTE);
+    add("new", MINUTE);
     assertStillFailed(LOST, "peer-3");
+    assertThat(problemCodes("peer-0")).containsExactly(Condition.PARTITION);
+  }
+
+  @Test
+  void aPartitionIsReportedAfterAMachineWasReplaced() {
+    form(1, 5);
+    loseMachine(MINUTE);
+    add("new", 0);
+    add("newer", 10 * MINUTE);
+    sim.partition(List.of("new", "newer"));
+    sim.runFor(MINUTE);
+    assertThat(problemCodes("peer-0")).containsExactly(Condition.PARTITION);
+    assertStillFailed("new", "newer");
   }
 
   @ParameterizedTest
