@@ -13,7 +13,7 @@ import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonObject;
 import io.vertx.ext.web.Router;
-import java.util.function.Function;
+import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -63,7 +63,7 @@ public final class Gossip {
   /** Like {@link #start(Vertx)}, with JSON that takes the place of the file unless it is empty. */
   public static Future<Gossip> start(Vertx vertx, JsonObject config) {
     JsonObject copy = config.copy();
-    return share(vertx, members -> members.read(copy));
+    return share(vertx, (members, loader) -> members.read(copy, loader));
   }
 
   /**
@@ -80,19 +80,21 @@ public final class Gossip {
       @Nullable WebOptions web) {
     GossipClusterOptions copy =
         new GossipClusterOptions().setStorage(storage).setGossip(gossip).setWeb(web);
-    return share(vertx, members -> members.accept(copy));
+    return share(vertx, (members, loader) -> members.accept(copy, loader));
   }
 
   private static Future<Gossip> share(
-      Vertx vertx, Function<SharedMembers, Future<Configuration>> settings) {
+      Vertx vertx,
+      BiFunction<SharedMembers, @Nullable ClassLoader, Future<Configuration>> settings) {
     if (Contexts.closing(vertx)) {
       return Future.failedFuture(
           new IllegalStateException("Cannot start a member: Vert.x is closed"));
     }
     Context caller = vertx.getOrCreateContext();
+    ClassLoader loader = Thread.currentThread().getContextClassLoader();
     SharedMembers members = SharedMembers.of(vertx);
     Share share = new Share(members);
-    Future<String> opened = share.open(caller, () -> settings.apply(members));
+    Future<String> opened = share.open(caller, () -> settings.apply(members, loader));
     return whileDeployed(caller, opened).map(address -> new Gossip(vertx, share, address));
   }
 

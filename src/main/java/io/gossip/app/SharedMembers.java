@@ -53,19 +53,21 @@ final class SharedMembers implements Shareable {
   }
 
   /** Applies the variables to the JSON or, if that is empty, to the configuration file. */
-  Future<Configuration> read(JsonObject json) {
+  Future<Configuration> read(JsonObject json, @Nullable ClassLoader caller) {
     if (!json.isEmpty()) {
-      return once(JsonObject.of("json", json), () -> ConfigFile.read(json, System.getenv()));
+      return once(
+          JsonObject.of("json", json), caller, () -> ConfigFile.read(json, System.getenv()));
     }
     return Configuration.ofManager(vertx)
         .map(Future::succeededFuture)
-        .orElseGet(() -> once(json, () -> ConfigFile.read(System.getenv())));
+        .orElseGet(() -> once(json, caller, () -> ConfigFile.read(System.getenv())));
   }
 
   /** Takes options that were set in code. */
-  Future<Configuration> accept(GossipClusterOptions options) {
+  Future<Configuration> accept(GossipClusterOptions options, @Nullable ClassLoader caller) {
     return once(
             JsonObject.of("options", options.toJson()),
+            caller,
             () -> {
               ClusterVariables.warnIfIgnored(options, System.getenv(), "Gossip.start(vertx)");
               return Configuration.of(options);
@@ -119,7 +121,22 @@ final class SharedMembers implements Shareable {
     return released.onComplete(done -> byAddress.values().removeIf(SharedMember::ended));
   }
 
-  private Future<Configuration> once(JsonObject source, Callable<Configuration> read) {
-    return configurations.computeIfAbsent(source, first -> Workers.FILES.run(context, read));
+  private Future<Configuration> once(
+      JsonObject source, @Nullable ClassLoader caller, Callable<Configuration> read) {
+    return configurations.computeIfAbsent(
+        source, first -> Workers.FILES.run(context, () -> readWith(caller, read)));
+  }
+
+  /** The context keeps its first class loader, which has lost its files after a reload. */
+  private static Configuration readWith(@Nullable ClassLoader caller, Callable<Configuration> read)
+      throws Exception {
+    Thread worker = Thread.currentThread();
+    ClassLoader previous = worker.getContextClassLoader();
+    worker.setContextClassLoader(caller);
+    try {
+      return read.call();
+    } finally {
+      worker.setContextClassLoader(previous);
+    }
   }
 }

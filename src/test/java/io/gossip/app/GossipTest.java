@@ -30,6 +30,8 @@ import io.vertx.ext.web.Router;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
+import java.net.URL;
+import java.net.URLClassLoader;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -268,6 +270,31 @@ class GossipTest {
     assertThat(vertx.deploymentIDs()).hasSize(4).doesNotContainAnyElementsOf(parts);
     current.close().await();
     assertNothingRuns();
+  }
+
+  @Test
+  void aReloadedApplicationGetsTheFileOfItsOwnClassLoader() throws IOException {
+    Thread thread = Thread.currentThread();
+    ClassLoader original = thread.getContextClassLoader();
+    try (URLClassLoader first = application("1");
+        URLClassLoader second = application("2")) {
+      thread.setContextClassLoader(first);
+      Gossip.start(vertx).await();
+      List.copyOf(vertx.deploymentIDs()).forEach(id -> vertx.undeploy(id).await());
+      thread.setContextClassLoader(second);
+
+      assertThat(Gossip.start(vertx).await().client().self().await().tags())
+          .containsEntry("version", "2");
+    } finally {
+      thread.setContextClassLoader(original);
+    }
+  }
+
+  private URLClassLoader application(String version) throws IOException {
+    Path classes = Files.createDirectory(folder.resolve(version));
+    JsonObject file = JsonObject.of("gossip", peer.setTags(Map.of("version", version)).toJson());
+    Files.writeString(classes.resolve("vertx-gossip.json"), file.encode());
+    return new URLClassLoader(new URL[] {classes.toUri().toURL()});
   }
 
   @Test
