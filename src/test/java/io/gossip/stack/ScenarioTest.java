@@ -17,6 +17,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Random;
 import java.util.Set;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -160,8 +161,8 @@ class ScenarioTest {
     assertThat(cluster.groups.separate()).isTrue();
   }
 
-  /** Scales three nodes down to one, and starts two of which it hears up to 1 s late. */
-  private static Cluster lastNodeWithTwoReplacements(long seed) {
+  /** Scales three nodes down to one, which closes as two start of which it hears up to 1 s late. */
+  private static Cluster replaceLastNodeWithTwo(long seed) {
     Cluster cluster =
         new Cluster(Setup.of(Backend.MEMORY, 5).asPods(1_000), Platform.PLAIN, new Random(seed));
     Accidents accidents = new Accidents(cluster);
@@ -172,24 +173,27 @@ class ScenarioTest {
 
     cluster.start(cluster.add(true));
     cluster.start(cluster.add(true));
+    accidents.retire(cluster.machines.get(0));
+    cluster.time.run(60_000);
     return cluster;
   }
 
   @Test
   void fewerReplacementsThanExpectNodesInheritTheDataOfANodeThatCloses() {
-    Cluster cluster = lastNodeWithTwoReplacements(0);
-    new Accidents(cluster).retire(cluster.machines.get(0));
-    cluster.time.run(60_000);
+    Cluster cluster = replaceLastNodeWithTwo(0);
 
     assertThat(cluster.running()).hasSize(2).allMatch(cluster.writers::wasServed);
   }
 
   @Test
   void fewerReplacementsThanExpectNodesReportItAndRecoverWithOneMore() {
-    // With this seed, the node closes without a handover.
-    Cluster cluster = lastNodeWithTwoReplacements(5);
-    new Accidents(cluster).retire(cluster.machines.get(0));
-    cluster.time.run(60_000);
+    // With about one seed in six, the node closes without a handover.
+    Cluster cluster =
+        LongStream.range(0, 100)
+            .mapToObj(ScenarioTest::replaceLastNodeWithTwo)
+            .filter(each -> !each.running().stream().allMatch(each.writers::wasServed))
+            .findFirst()
+            .orElseThrow();
 
     assertThat(cluster.running())
         .hasSize(2)
