@@ -1,9 +1,7 @@
 package io.gossip.app;
 
-import io.gossip.bus.OptionRule;
 import io.gossip.integration.cluster.config.Configuration;
 import io.gossip.web.WebOptions;
-import io.gossip.web.auth.Login;
 import io.vertx.core.json.JsonObject;
 import org.jspecify.annotations.Nullable;
 
@@ -19,19 +17,8 @@ final class DashboardOptions {
     return web == null ? null : withDefaults(web, configuration);
   }
 
-  /**
-   * Options that leave a private port open must not open the application's public one as well.
-   *
-   * @throws IllegalArgumentException if they would
-   */
   static WebOptions mounted(Configuration configuration) {
     WebOptions web = withDefaults(configuration.access().get(), configuration);
-    if (!Login.guardsReading(web, true)) {
-      throw OptionRule.broken(
-          "web.actions",
-          "be token for a mounted dashboard unless web.reading is login",
-          web.getActions());
-    }
     JsonObject json = web.setHost("0.0.0.0").toJson();
     json.fieldNames().removeIf(name -> name.startsWith("tls")); // The application owns the server.
     return new WebOptions(json);

@@ -6,14 +6,17 @@ import io.gossip.integration.cluster.GossipClusterOptions;
 import io.gossip.integration.cluster.config.Configuration;
 import io.gossip.node.GossipOptions;
 import io.gossip.storage.StorageOptions;
+import io.gossip.web.DashboardRole;
 import io.gossip.web.GossipDashboard;
 import io.gossip.web.WebOptions;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonObject;
+import io.vertx.ext.auth.User;
 import io.vertx.ext.web.Router;
 import java.util.function.BiFunction;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -117,6 +120,25 @@ public final class Gossip {
   public Future<GossipDashboard> mount(Router router, String path) {
     Context caller = vertx.getOrCreateContext();
     return whileDeployed(caller, share.dashboard()).map(dashboard -> dashboard.mount(router, path));
+  }
+
+  /**
+   * Like {@link #mount(Router, String)}, but the application's own login opens the dashboard, so it
+   * needs no token, users file or sticky sessions. Add the authentication handler first:
+   *
+   * <pre>{@code
+   * router.route("/gossip/*").handler(login);
+   * gossip.mount(router, "/gossip", user -> admins.match(user) ? DashboardRole.ADMIN : null);
+   * }</pre>
+   *
+   * @param roles returns the role of a request's user, or {@code null} to deny access
+   * @see GossipDashboard#mount(Router, String, Function)
+   */
+  public Future<GossipDashboard> mount(
+      Router router, String path, Function<User, @Nullable DashboardRole> roles) {
+    Context caller = vertx.getOrCreateContext();
+    return whileDeployed(caller, share.dashboard())
+        .map(dashboard -> dashboard.mount(router, path, roles));
   }
 
   /**

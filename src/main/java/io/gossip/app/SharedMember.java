@@ -114,7 +114,9 @@ final class SharedMember {
     if (mounted == null
         || mounted.failed()
         || (mounted.succeeded() && !mounted.result().running())) {
-      mounted = GossipDashboard.create(vertx, DashboardOptions.mounted(configuration));
+      mounted =
+          GossipDashboard.create(vertx, DashboardOptions.mounted(configuration))
+              .map(GossipDashboard::requireCredentials);
     }
     return mounted;
   }

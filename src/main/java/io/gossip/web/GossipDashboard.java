@@ -2,27 +2,34 @@ package io.gossip.web;
 
 import io.gossip.bus.OptionRule;
 import io.gossip.isolation.JsonFormat;
+import io.gossip.web.auth.Login;
+import io.gossip.web.auth.Role;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.shareddata.LocalMap;
 import io.vertx.core.shareddata.Shareable;
+import io.vertx.ext.auth.User;
 import io.vertx.ext.web.Router;
 import io.vertx.ext.web.RoutingContext;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Function;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.LoggerFactory;
 
 /**
  * The dashboard and HTTP API, served under a path of an application's own {@link Router}. It has
  * the routes and access rules of {@link WebVerticle} but opens no port. Thread-safe.
  *
- * <p>Set {@link WebOptions#setActions actions} to {@code token}, so that all data and actions
- * except health checks require the {@link #ownerToken owner token} or a login. The default trusts
- * local clients and logs a warning, because a proxy can make every client appear local.
+ * <p>Unless you {@linkplain #mount(Router, String, Function) use the application's login}, set
+ * {@link WebOptions#setActions actions} to {@code token}, so that all data and actions except
+ * health checks require the {@link #ownerToken owner token} or a login. The default trusts local
+ * clients and logs a warning, because a proxy can make every client appear local.
  *
  * <p>With the default {@link WebOptions#setHost host}, clients that are recognizably remote are
  * rejected, wherever the application listens. Set it to {@code 0.0.0.0} to serve other clients too.
@@ -37,9 +44,13 @@ public final class GossipDashboard {
 
   private final Vertx vertx;
   private final MountVerticle verticle;
+  private final WebOptions options;
+  private final AtomicBoolean warned = new AtomicBoolean();
+  private volatile boolean requiresCredentials;
   private @Nullable Future<Void> closed;
 
-  private GossipDashboard(Vertx vertx, MountVerticle verticle) {
+  private GossipDashboard(Vertx vertx, MountVerticle verticle, WebOptions options) {
+    this.options = options;
     this.vertx = vertx;
     this.verticle = verticle;
   }
@@ -63,11 +74,12 @@ public final class GossipDashboard {
     if (existing != null) {
       return Future.fromCompletionStage(existing.dashboard(), caller);
     }
-    MountVerticle verticle = new MountVerticle(options, () -> dashboards.remove(key));
+    WebOptions copy = new WebOptions(options);
+    MountVerticle verticle = new MountVerticle(copy, () -> dashboards.remove(key));
     vertx
         .deployVerticle(verticle)
         .onComplete(
-            id -> created.complete(new GossipDashboard(vertx, verticle)),
+            id -> created.complete(new GossipDashboard(vertx, verticle, copy)),
             failure -> {
               dashboards.remove(key);
               created.completeExceptionally(failure);
@@ -83,11 +95,60 @@ public final class GossipDashboard {
    * @throws IllegalArgumentException if the path is the root or contains a wildcard or parameter
    */
   public GossipDashboard mount(Router router, String path) {
+    if (requiresCredentials && !Login.guardsReading(options, true)) {
+      throw OptionRule.broken(
+          "web.actions",
+          "be token for a mounted dashboard unless web.reading is login",
+          options.getActions());
+    }
+    if (options.trustsAddressesByDefault() && !warned.getAndSet(true)) {
+      LoggerFactory.getLogger(GossipDashboard.class)
+          .warn(
+              "The mounted dashboard trusts clients that appear to be local, which behind a proxy can be"
+                  + " anyone. Set actions to token, to require the owner token or a login");
+    }
+    return addRoute(router, path, null);
+  }
+
+  /**
+   * Like {@link #mount(Router, String)}, for the users that an earlier handler of the application
+   * has authenticated. This mount accepts neither tokens nor the logins of a users file, and gives
+   * no access to other mounts. Only its static files and health checks need no role.
+   *
+   * <p>An event stream ends within 60 seconds, so that the client must pass the login again. The
+   * options {@code host}, {@code allowedHosts} and {@code actions: off} still apply.
+   *
+   * @param roles returns the role of {@link RoutingContext#user()}, or {@code null} to deny access,
+   *     as an exception also does. It runs on the context of each request, and must not block
+   */
+  public GossipDashboard mount(
+      Router router, String path, Function<User, @Nullable DashboardRole> roles) {
+    Objects.requireNonNull(roles, "roles must not be null");
+    return addRoute(
+        router,
+        path,
+        user -> Optional.ofNullable(roles.apply(user)).map(DashboardRole::permissions));
+  }
+
+  /**
+   * Refuses any later mount that could be read without credentials. Options that leave a private
+   * port open must not open the application's public one as well.
+   *
+   * @hidden
+   */
+  @SuppressWarnings("InvalidBlockTag") // Javadoc allows @hidden on methods.
+  public GossipDashboard requireCredentials() {
+    requiresCredentials = true;
+    return this;
+  }
+
+  private GossipDashboard addRoute(
+      Router router, String path, @Nullable Function<User, Optional<Role>> roles) {
     if (!PATH.matcher(path).matches()) {
       throw OptionRule.broken("path", "be a literal sub-path such as /gossip", path);
     }
     String prefix = withoutTrailingSlash(path);
-    router.route(prefix + "/*").handler(rc -> handle(rc, prefix));
+    router.route(prefix + "/*").handler(rc -> handle(rc, prefix, roles));
     return this;
   }
 
@@ -121,7 +182,8 @@ public final class GossipDashboard {
     return closed;
   }
 
-  private void handle(RoutingContext rc, String prefix) {
+  private void handle(
+      RoutingContext rc, String prefix, @Nullable Function<User, Optional<Role>> roles) {
     String base = withoutTrailingSlash(Objects.requireNonNullElse(rc.mountPoint(), "")) + prefix;
     String path = rc.normalizedPath();
     String query = rc.request().query() == null ? "" : "?" + rc.request().query();
@@ -132,7 +194,7 @@ public final class GossipDashboard {
       String location = prefix.substring(prefix.lastIndexOf('/') + 1) + "/" + query;
       rc.response().setStatusCode(FOUND).putHeader("location", location).end();
     } else {
-      verticle.serve(rc, path.substring(base.length()) + query);
+      verticle.serve(rc, path.substring(base.length()) + query, roles);
     }
   }
 

@@ -2,8 +2,10 @@ package io.gossip.web;
 
 import io.gossip.bus.OptionRule;
 import io.gossip.bus.internal.HttpRoute;
+import io.gossip.web.auth.ApplicationLogin;
 import io.gossip.web.auth.Audit;
 import io.gossip.web.auth.Login;
+import io.gossip.web.auth.Role;
 import io.gossip.web.http.Loopback;
 import io.gossip.web.http.MountedRequest;
 import io.gossip.web.http.RequestBodies;
@@ -13,11 +15,14 @@ import io.vertx.core.Promise;
 import io.vertx.core.VerticleBase;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpServerRequest;
+import io.vertx.ext.auth.User;
+import io.vertx.ext.web.Router;
 import io.vertx.ext.web.RoutingContext;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
@@ -33,32 +38,29 @@ import org.slf4j.LoggerFactory;
 final class MountVerticle extends VerticleBase {
   private static final int UNAVAILABLE = 503;
 
+  private record Entry(MountedRequest request, @Nullable ApplicationLogin login) {}
+
   private final WebOptions options;
   private final Runnable onStop;
   private volatile @Nullable WebRoutes routes;
+  private @Nullable Router applicationRouter;
 
   /** Set while {@link #dispatch} calls the router, which accepts no argument but the request. */
-  private @Nullable MountedRequest entering;
+  private @Nullable Entry entering;
 
   MountVerticle(WebOptions options, Runnable onStop) {
-    this.options = new WebOptions(options);
+    this.options = options;
     this.onStop = onStop;
   }
 
   @Override
   public Future<?> start() {
     checkOptions();
-    if (options.trustsAddressesByDefault()) {
-      LoggerFactory.getLogger(GossipDashboard.class)
-          .warn(
-              "The mounted dashboard trusts clients that appear to be local, which behind a proxy can be"
-                  + " anyone. Set actions to token, to require the owner token or a login");
-    }
     return WebRoutes.open(
             vertx, options, true, Login.Lifetime.USUAL, LoggerFactory.getLogger(Audit.LOGGER)::info)
         .map(
             opened -> {
-              opened.router().route().order(-1).handler(this::enter);
+              withEntry(opened.router());
               routes = opened;
               return opened;
             });
@@ -106,21 +108,32 @@ final class MountVerticle extends VerticleBase {
    * Takes over a request. Called on the application's context.
    *
    * @param uri the path below the mount point, and the query
+   * @param roles {@code null} unless the mount uses the application's login
    */
-  void serve(RoutingContext application, String uri) {
+  void serve(
+      RoutingContext application, String uri, @Nullable Function<User, Optional<Role>> roles) {
+    ApplicationLogin login =
+        roles == null ? null : ApplicationLogin.of(application.user(), roles, this::roleFailed);
     Promise<Void> ended = Promise.promise();
     application.addEndHandler(done -> context.runOnContext(turn -> ended.tryComplete()));
     MultiMap headers = inheritedHeaders(application);
     Consumer<Buffer> handOver =
         body -> {
           MountedRequest mounted = new MountedRequest(uri, body, headers, ended.future());
-          context.runOnContext(turn -> dispatch(application.request(), mounted));
+          context.runOnContext(turn -> dispatch(application.request(), new Entry(mounted, login)));
         };
     if (ExplainRoute.serves(uri) && !application.request().isEnded()) {
       RequestBodies.defer(application);
       handOver.accept(Buffer.buffer());
     } else {
       RequestBodies.read(application, HttpRoute.MAX_STATE_BYTES, handOver);
+    }
+  }
+
+  private void roleFailed(Exception failure) {
+    WebRoutes open = routes;
+    if (open != null) {
+      open.problems().roleFailures().add(failure);
     }
   }
 
@@ -135,7 +148,7 @@ final class MountVerticle extends VerticleBase {
     return headers;
   }
 
-  private void dispatch(HttpServerRequest request, MountedRequest mounted) {
+  private void dispatch(HttpServerRequest request, Entry entry) {
     if (request.response().ended()) {
       return; // The application has answered, for example after a timeout.
     }
@@ -144,19 +157,35 @@ final class MountVerticle extends VerticleBase {
       request.response().setStatusCode(UNAVAILABLE).end();
       return;
     }
-    entering = mounted;
+    entering = entry;
     try {
-      open.router().handle(request);
+      (entry.login() == null ? open.router() : applicationRouter(open)).handle(request);
     } finally {
       entering = null;
     }
   }
 
+  private Router applicationRouter(WebRoutes open) {
+    if (applicationRouter == null) {
+      applicationRouter = withEntry(open.newApplicationRouter());
+    }
+    return applicationRouter;
+  }
+
+  private Router withEntry(Router router) {
+    router.route().order(-1).handler(this::enter);
+    return router;
+  }
+
   /** Runs twice: it removes the mount point, then restores the headers that rerouting clears. */
   private void enter(RoutingContext rc) {
-    MountedRequest mounted = Objects.requireNonNull(entering);
+    Entry entry = Objects.requireNonNull(entering);
+    MountedRequest mounted = entry.request();
     if (MountedRequest.of(rc) == null) {
       mounted.attachTo(rc);
+      if (entry.login() != null) {
+        entry.login().attachTo(rc);
+      }
       rc.reroute(mounted.uri());
     } else {
       rc.response().headers().addAll(mounted.responseHeaders());

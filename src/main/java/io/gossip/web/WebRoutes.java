@@ -65,9 +65,23 @@ final class WebRoutes {
   private final PeerWatch watch;
   private final WebProblems problems;
   private final RecentNotes notes = new RecentNotes();
+  private final boolean mounted;
+  private final PeerRequests peer;
+  private final Sampler sampler;
+  private final ActionCounts counts = new ActionCounts();
+  private final AuditTrail trail;
+  private final HealthMonitor monitor;
+  private final FilmRoute films;
+  private final ServiceRoutes services;
+  private final ExplainRoute explain = new ExplainRoute();
   private final Router router;
 
-  private WebRoutes(Vertx vertx, WebOptions options, @Nullable Login login) {
+  private WebRoutes(
+      Vertx vertx,
+      WebOptions options,
+      @Nullable Login login,
+      boolean mounted,
+      Consumer<String> audit) {
     this.vertx = vertx;
     this.options = options;
     this.login = login;
@@ -80,6 +94,13 @@ final class WebRoutes {
     this.watch =
         new PeerWatch(GossipClient.create(vertx, options.getAddress()), log, streams::pump);
     this.problems = new WebProblems(login);
+    this.mounted = mounted;
+    this.peer = new PeerRequests(new LocalBus(vertx), new Addresses(options.getAddress()));
+    this.sampler = new Sampler(peer);
+    this.trail = new AuditTrail(peer, counts, audit);
+    this.monitor = new HealthMonitor(vertx, peer, watch, notes, problems::current);
+    this.films = new FilmRoute(peer, log, notes);
+    this.services = new ServiceRoutes(vertx, options.getAddress(), peer);
     this.router = Router.router(vertx);
   }
 
@@ -98,15 +119,25 @@ final class WebRoutes {
     return Login.open(vertx, options, sessions, mounted)
         .map(
             login -> {
-              WebRoutes routes = new WebRoutes(vertx, options, login.orElse(null));
+              WebRoutes routes = new WebRoutes(vertx, options, login.orElse(null), mounted, audit);
               routes.subscribe();
-              routes.addRoutes(mounted, audit);
+              routes.addOwnRoutes();
               return routes;
             });
   }
 
   Router router() {
     return router;
+  }
+
+  /**
+   * Builds a router for the application's login. It shares no guard with {@link #router}, so
+   * neither accepts the credentials of the other.
+   */
+  Router newApplicationRouter() {
+    Router added = Router.router(vertx);
+    addRoutes(added, ActionGuard.forApplicationLogin(options.getActions()), null, true);
+    return added;
   }
 
   WebProblems problems() {
@@ -157,28 +188,23 @@ final class WebRoutes {
           streams.note("conflict", conflict);
         });
     watch.start();
+    sampler.start(vertx);
+    // A peer that has both kinds of dashboard must not store each finding twice.
+    BooleanSupplier stores = () -> !mounted || !PortClaim.exists(vertx, options.getAddress());
+    new FindingRecorder(monitor, peer, notes, stores).start(vertx);
     if (login != null) {
       vertx.setPeriodic(WebProblems.CHECK_MILLIS, timer -> problems.check());
     }
   }
 
-  private void addRoutes(boolean mounted, Consumer<String> audit) {
-    PeerRequests peer = new PeerRequests(new LocalBus(vertx), new Addresses(options.getAddress()));
-    Sampler sampler = new Sampler(peer);
-    sampler.start(vertx);
+  private void addOwnRoutes() {
     ActionGuard guard = new ActionGuard(options.getActions(), login, owner);
+    addRoutes(router, guard, login, Login.guardsReading(options, mounted));
+  }
+
+  private void addRoutes(Router router, ActionGuard guard, @Nullable Login login, boolean closed) {
     Source source = new Source(new TrustedProxies(options.getTrustedProxies()));
-    ActionCounts counts = new ActionCounts();
-    AuditTrail trail = new AuditTrail(peer, counts, audit);
-    boolean closed = Login.guardsReading(options, mounted);
-    HealthMonitor monitor = new HealthMonitor(vertx, peer, watch, notes, problems::current);
-    // A peer that has both kinds of dashboard must not store each finding twice.
-    BooleanSupplier stores = () -> !mounted || !PortClaim.exists(vertx, options.getAddress());
-    new FindingRecorder(monitor, peer, notes, stores).start(vertx);
     HealthRoutes health = new HealthRoutes(peer, watch, monitor, !closed);
-    FilmRoute films = new FilmRoute(peer, log, notes);
-    ServiceRoutes services = new ServiceRoutes(vertx, options.getAddress(), peer);
-    ExplainRoute explain = new ExplainRoute();
     Route all = router.route().handler(new Audit(source, trail)).handler(new SecurityHeaders());
     if (mounted && Loopback.is(options.getHost())) {
       all.handler(new LocalClientGuard());

@@ -13,6 +13,7 @@ import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.HttpVersion;
 import io.vertx.core.json.JsonObject;
 import io.vertx.ext.web.Route;
+import io.vertx.ext.web.Router;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Base64;
@@ -145,7 +146,11 @@ class TokenAccessTest {
 
   private String logOf(JsonObject json) throws Exception {
     return Logged.during(
-        () -> GossipDashboard.create(vertx, new WebOptions(json)).timeout(30, SECONDS).await());
+        () ->
+            GossipDashboard.create(vertx, new WebOptions(json))
+                .timeout(30, SECONDS)
+                .await()
+                .mount(Router.router(vertx), "/gossip"));
   }
 
   private AgentApi commandLine() {

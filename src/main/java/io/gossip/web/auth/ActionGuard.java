@@ -44,6 +44,7 @@ public final class ActionGuard {
   private final String actions;
   private final Login login;
   private final OwnerToken owner;
+  private final boolean application;
   private final ReaderCookie reader = new ReaderCookie();
 
   /**
@@ -55,9 +56,22 @@ public final class ActionGuard {
    *     token}
    */
   public ActionGuard(String actions, @Nullable Login login, @Nullable OwnerToken owner) {
+    this(actions, login, owner, false);
+  }
+
+  private ActionGuard(
+      String actions, @Nullable Login login, @Nullable OwnerToken owner, boolean application) {
+    this.application = application;
     this.actions = actions;
     this.login = login;
     this.owner = owner;
+  }
+
+  /**
+   * A guard that accepts only an {@link ApplicationLogin}. Of the modes, only {@code off} applies.
+   */
+  public static ActionGuard forApplicationLogin(String actions) {
+    return new ActionGuard(actions.equals("off") ? "off" : "on", null, null, true);
   }
 
   /** Guards what changes something. */
@@ -89,7 +103,7 @@ public final class ActionGuard {
         rc ->
             unlessRefused(
                 rc,
-                login == null ? refusal(rc) : Optional.empty(),
+                login == null && !application ? refusal(rc) : Optional.empty(),
                 () -> onlyWith(Role.OPERATOR, rc));
     return withSession(route).handler(seeing);
   }
@@ -105,7 +119,7 @@ public final class ActionGuard {
   public Route guardUpload(Route route) {
     SecurityPolicyHandler sameSite =
         rc -> {
-          String refusal = anotherSite(rc.request(), ownOrigins(rc.request()), "Uploads");
+          String refusal = crossSite(rc.request(), "Uploads");
           unlessRefused(rc, Optional.ofNullable(refusal), () -> onlyJson(rc, rc::next));
         };
     return route.handler(sameSite);
@@ -135,6 +149,9 @@ public final class ActionGuard {
 
   /** Asks again whether whoever has been let in to look may do so; yes if all may. */
   public Supplier<Future<Boolean>> stillLooks(RoutingContext rc) {
+    if (application) {
+      return ApplicationLogin.streamLease();
+    }
     return login == null ? () -> Future.succeededFuture(true) : login.still(rc);
   }
 
@@ -149,11 +166,17 @@ public final class ActionGuard {
     return Optional.ofNullable(
         switch (actions) {
           case "off" -> OFF;
-          case "on" -> anotherSite(request, ownOrigins(request));
+          case "on" -> crossSite(request, "Actions");
           // Another site cannot send the token, and a proxy may hide the page's own origin.
           case "token" -> proven(rc) ? null : anotherSite(request, ownOrigins(request));
           default -> notFromHere(request);
         });
+  }
+
+  private @Nullable String crossSite(HttpServerRequest request, String what) {
+    return application
+        ? ApplicationLogin.crossSiteRefusal(request).orElse(null)
+        : anotherSite(request, ownOrigins(request), what);
   }
 
   /** Why nobody may log in from there. */
@@ -198,6 +221,9 @@ public final class ActionGuard {
 
   /** Who asks: empty for the owner, or if nobody has to say; fails with a {@link LoginFailure}. */
   Future<Optional<Caller>> who(RoutingContext rc) {
+    if (application) {
+      return ApplicationLogin.callerOf(rc).map(Optional::of);
+    }
     if (proven(rc)) {
       return Future.succeededFuture(Optional.empty());
     }

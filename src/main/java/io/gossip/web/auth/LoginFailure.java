@@ -39,6 +39,25 @@ final class LoginFailure extends AccessFailure {
         .formatted(needed.text(), caller.name(), caller.role().text());
   }
 
+  /** Not 401, which requires a challenge that only the application's handler knows. */
+  static LoginFailure noApplicationUser() {
+    return new LoginFailure(
+        FORBIDDEN,
+        "Log in to the application first. If you have, its authentication handler does not run before the dashboard.",
+        0);
+  }
+
+  static LoginFailure noRole(String user) {
+    return new LoginFailure(FORBIDDEN, "The application gives " + user + " no dashboard role.", 0);
+  }
+
+  static LoginFailure roleUnknown(String user) {
+    return new LoginFailure(
+        FORBIDDEN,
+        "The application's role function failed for " + user + ". See the member's log.",
+        0);
+  }
+
   static LoginFailure wrongToken() {
     return new LoginFailure(UNAUTHORIZED, "The token is invalid, revoked or expired.", 0);
   }
