@@ -52,7 +52,7 @@ function takeToken(hash) {
   }
 }
 
-const withToken = (headers) => token ? { ...headers, authorization: `Bearer ${token}` } : headers;
+const withToken = (headers) => token ? { ...headers, "x-gossip-token": token } : headers;
 
 /** A failed request: what the server says is wrong, and its status. */
 export class Refused extends Error {

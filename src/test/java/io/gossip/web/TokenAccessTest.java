@@ -16,6 +16,7 @@ import io.vertx.ext.web.Route;
 import io.vertx.ext.web.Router;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Clock;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
@@ -110,6 +111,23 @@ class TokenAccessTest {
     assertThat(post(site, API + "leave", "authorization", ada)).isEqualTo(200);
     commandLine().post("leave", new JsonObject());
     assertThat(peer.commands()).containsExactly("leave", "leave");
+  }
+
+  @Test
+  void tokensWorkBesideThePasswordOfAProxy(@TempDir Path folder) throws Exception {
+    Path users = folder.resolve("users");
+    String reader = ApiToken.add(users, "prometheus", "reader", 0, Clock.systemUTC());
+    options.setUsers(users.toString());
+    Site site = mount();
+    String owner = application.dashboard().ownerToken().orElseThrow();
+    String proxy = "Basic " + Base64.getEncoder().encodeToString("proxy:secret".getBytes(UTF_8));
+    for (var expected : Map.of(owner, 200, reader, 403, "wrong", 401).entrySet()) {
+      assertThat(
+              post(
+                  site, API + "leave", "authorization", proxy, "X-Gossip-Token", expected.getKey()))
+          .isEqualTo(expected.getValue());
+    }
+    assertThat(peer.commands()).containsExactly("leave");
   }
 
   @Test

@@ -200,7 +200,7 @@ public final class ActionGuard {
   }
 
   private boolean proven(RoutingContext rc) {
-    return owner != null && owner.fits(rc.request().getHeader("authorization"));
+    return owner != null && owner.fits(TokenHeader.authorization(rc.request()));
   }
 
   private SecurityPolicyHandler ownerOnly() {

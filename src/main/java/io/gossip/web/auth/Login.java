@@ -191,7 +191,7 @@ public final class Login {
     if (!named.isEmpty() && proxies.knowUsers(Source.remoteAddress(request))) {
       return byProxy(named);
     }
-    String authorization = request.getHeader("authorization");
+    String authorization = TokenHeader.authorization(request);
     if (authorization != null && is(BASIC, authorization)) {
       return basic(request, authorization);
     }
