@@ -23,6 +23,7 @@ import io.gossip.web.auth.AuditTrail;
 import io.gossip.web.auth.HostGuard;
 import io.gossip.web.auth.LocalClientGuard;
 import io.gossip.web.auth.Login;
+import io.gossip.web.auth.MemberGuard;
 import io.gossip.web.auth.OwnerToken;
 import io.gossip.web.auth.SessionRoutes;
 import io.gossip.web.http.Loopback;
@@ -205,15 +206,16 @@ final class WebRoutes {
   private void addRoutes(Router router, ActionGuard guard, @Nullable Login login, boolean closed) {
     Source source = new Source(new TrustedProxies(options.getTrustedProxies()));
     HealthRoutes health = new HealthRoutes(peer, watch, monitor, !closed);
+    MemberGuard member = new MemberGuard(watch::name, closed);
     Route all = router.route().handler(new Audit(source, trail)).handler(new SecurityHeaders());
     if (mounted && Loopback.is(options.getHost())) {
       all.handler(new LocalClientGuard());
     }
-    all.handler(new HostGuard(options)).handler(new PathGuard());
+    all.handler(new HostGuard(options)).handler(new PathGuard()).handler(member);
     for (String api : List.of("/api/v1", "/api")) {
-      new SessionRoutes(options, closed, guard, login).mount(router, api);
+      new SessionRoutes(options, closed, guard, login).mount(router, api, member);
       if (closed) {
-        guard.guardLooking(router.route(api + "/*"));
+        guard.guardLooking(router.route(api + "/*"), member);
       }
       new PeerRoutes(peer, watch, log).mount(router, api);
       services.mount(router, api);
@@ -238,7 +240,7 @@ final class WebRoutes {
     health.mount(router);
     DocRoutes.mount(vertx, router);
     if (closed) {
-      guard.guardLooking(router.route(MetricsRoute.PATH));
+      guard.guardLooking(router.route(MetricsRoute.PATH), member);
     }
     new MetricsRoute(peer, monitor, problems::certificateExpiry, counts).mount(router);
     PageAssets.mount(vertx, router, mounted);

@@ -32,6 +32,7 @@ public final class PeerWatch implements MemberFollower {
 
   private long changedAt;
   private boolean gone;
+  private String name = "";
   private String nameLost = "";
 
   public PeerWatch(GossipClient client, EventLog log, Runnable changed) {
@@ -46,6 +47,11 @@ public final class PeerWatch implements MemberFollower {
 
   public Future<Void> close() {
     return following.close();
+  }
+
+  /** The peer's name; empty until it has responded. */
+  public String name() {
+    return name;
   }
 
   /** Why the peer cannot be seen; empty while it can. */
@@ -113,6 +119,7 @@ public final class PeerWatch implements MemberFollower {
   @Override
   public void listed(MemberView view) {
     this.view = view;
+    name = view.members().stream().filter(Member::self).map(Member::name).findAny().orElse("");
     notLeft = Optional.empty();
     problem = "";
     gone = false;
@@ -128,6 +135,7 @@ public final class PeerWatch implements MemberFollower {
   public void changed(MemberEvent event, MemberView view) {
     notLeft = Optional.empty();
     if (event.member().self() && event.type() == MemberEventType.JOIN) {
+      name = event.member().name();
       nameLost = "";
     }
     if (event.type() == MemberEventType.FAILED && event.evidence().refused()) {

@@ -126,13 +126,18 @@ public final class ActionGuard {
   }
 
   /** What is no action: anybody who is known may look, if that is asked at all. */
-  public void guardLooking(Route route) {
+  public void guardLooking(Route route, MemberGuard member) {
     SecurityPolicyHandler looking =
         rc -> {
+          Runnable admit =
+              () -> {
+                member.reveal(rc);
+                rc.next();
+              };
           if (reader.isIn(rc.request())) {
-            rc.next();
+            admit.run();
           } else {
-            whoever(rc, caller -> rc.next());
+            whoever(rc, caller -> admit.run());
           }
         };
     withSession(route).handler(looking);

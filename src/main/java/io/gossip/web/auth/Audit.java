@@ -35,6 +35,7 @@ public final class Audit implements PlatformHandler {
 
   private static final String WHO = "gossip.audit.who";
   private static final String GUARDED = "gossip.audit.guarded";
+  private static final String OMITTED = "gossip.audit.omitted";
   private static final String ABOUT = "gossip.audit.about";
   private static final String OUTCOME = "gossip.audit.outcome";
   private static final String NOBODY = "-";
@@ -84,6 +85,11 @@ public final class Audit implements PlatformHandler {
   /** Notes that the request matches an existing action. */
   static void guarded(RoutingContext rc) {
     rc.put(GUARDED, true);
+  }
+
+  /** Creates no entry for this request. */
+  static void omit(RoutingContext rc) {
+    rc.put(OMITTED, true);
   }
 
   /** Notes the authenticated user. */
@@ -152,6 +158,9 @@ public final class Audit implements PlatformHandler {
   }
 
   private void ended(RoutingContext rc, long at, String action, Future<Buffer> body) {
+    if (rc.get(OMITTED) != null) {
+      return;
+    }
     int status = rc.response().headWritten() ? rc.response().getStatusCode() : 0;
     if (status == 405 || (status == 404 && rc.get(GUARDED) == null)) {
       return; // There is no such action.

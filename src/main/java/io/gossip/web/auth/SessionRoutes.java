@@ -42,11 +42,10 @@ public final class SessionRoutes {
     this.login = login;
   }
 
-  public void mount(Router router, String api) {
+  public void mount(Router router, String api, MemberGuard member) {
     guard
         .withSession(router.get(api + "/session"))
-        .handler(
-            rc -> tell(rc).onSuccess(json -> JsonResponse.sendShort(rc, json)).onFailure(rc::fail));
+        .handler(rc -> tell(rc).onSuccess(json -> send(rc, json, member)).onFailure(rc::fail));
     guard
         .guardLogin(router.post(api + "/login"))
         .handler(RequestBodies.upTo(MAX_BODY_BYTES))
@@ -55,6 +54,15 @@ public final class SessionRoutes {
         .guardLogin(router.post(api + "/logout"))
         .handler(RequestBodies.upTo(MAX_BODY_BYTES))
         .handler(rc -> PeerRoutes.answer(rc, AuditedCommands.run(rc, this::end)));
+  }
+
+  private static void send(RoutingContext rc, JsonObject session, MemberGuard member) {
+    if (session.getBoolean("mayRead")) {
+      member.reveal(rc);
+    } else {
+      MemberGuard.releaseConnection(rc); // Another member may accept the credentials.
+    }
+    JsonResponse.sendShort(rc, session);
   }
 
   private Future<JsonObject> tell(RoutingContext rc) {
