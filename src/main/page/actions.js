@@ -2,22 +2,23 @@
 // What an operator can do here: for each action what it asks for, what it will do and what came of it.
 import { h } from "./lib/vue.js";
 import { cluster, members, self } from "./cluster.js";
-import { act } from "./dialog.js";
+import { act, actingMember } from "./dialog.js";
 import { DrainEffects } from "./drain.js";
 import { Check, Choose, Lines, pairOf, Pairs, Text } from "./fields.js";
 import { addressOf } from "./filter.js";
 import { LANGUAGE } from "./language.js";
 import { Mark } from "./marks.js";
 import { Name as Shown } from "./names.js";
+import { post } from "./requests.js";
 import { KeyRotation } from "./rotation.js";
-import { base64, post } from "./session.js";
+import { base64 } from "./session.js";
 import { Ago, exact, peerNow, span, timeOfDay } from "./time.js";
 import { quorumLoss } from "./voting.js";
 
 const MINUTE = 60_000;
 const AWAY = [[5 * MINUTE, "5 minutes"], [15 * MINUTE, "15 minutes"], [60 * MINUTE, "1 hour"], [240 * MINUTE, "4 hours"], [1440 * MINUTE, "1 day"], [10_080 * MINUTE, "7 days"]];
 
-const me = () => self.value?.name ?? "this peer";
+const me = () => actingMember() ?? "this peer";
 const Name = (name) => h("strong", h(Shown, { name }));
 export const living = () => cluster.counts.alive + cluster.counts.suspect;
 export const counted = (n, noun) => `${n.toLocaleString(LANGUAGE)} ${noun}${n === 1 ? "" : "s"}`;

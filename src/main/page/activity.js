@@ -1,7 +1,7 @@
 // The figures of keyed services and singletons. Each request makes the peer ask other members, which costs them throughput.
 import { cluster, events } from "./cluster.js";
-import { get } from "./feed.js";
 import { polled } from "./polling.js";
+import { get } from "./requests.js";
 import { peerNow } from "./time.js";
 
 const REFRESH_MILLIS = 2000;

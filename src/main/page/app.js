@@ -5,11 +5,13 @@ import { Rejoin } from "./actions.js";
 import { Charts } from "./charts.js";
 import { cluster, expected, outside, self } from "./cluster.js";
 import { ClusterPage } from "./clusterpage.js";
+import { STAY_ADVICE } from "./delivery.js";
 import { Demo } from "./demo.js";
 import { ActionDialog, act } from "./dialog.js";
 import { Entrance } from "./entrance.js";
 import { follow, link, linkState, pause } from "./feed.js";
 import { addressOf, filter, rows, turn } from "./filter.js";
+import { followed } from "./followed.js";
 import { ROUND_TRIPS } from "./groups.js";
 import { findings, HealthLine } from "./health.js";
 import { History } from "./history.js";
@@ -89,6 +91,10 @@ function Trust() {
     h("button", { type: "button", class: "button resume", onClick: () => pause(false) }, "Resume")) : null;
 }
 
+const Moved = () => !followed.previous || !self.value || clock.past != null ? null : Bar("moved", "status",
+  h("strong", ["This page now shows ", h(Name, { name: self.value.name }), ". "]), "Its requests no longer reached ", h(Name, { name: followed.previous }),
+  `, which may have stopped. ${STAY_ADVICE} `, h("button", { type: "button", class: "button", onClick: () => { followed.previous = ""; } }, "Dismiss"));
+
 /** What is shown one at a time. */
 const Pages = () => h("div", { class: "bar" }, [Tabs(), clock.past == null ? Actions() : null]);
 
@@ -124,9 +130,10 @@ const App = {
     h("header", { class: "top" }, [Icon(), h("div", { class: "who" }, Who()), Live()]),
     h(Demo),
     Trust(),
+    Moved(),
     h(TimeMachine),
     Pages(),
-    h("main", { class: { old: ["stale", "outside"].includes(linkState.value.name) } }, Main()),
+    h("main", { key: followed.changes, class: { old: ["stale", "outside"].includes(linkState.value.name) } }, Main()),
     h(ActionDialog),
     h("footer", [
       "This is one peer's view of the cluster; other members may differ. ",

@@ -39,8 +39,8 @@ function noCounts() {
   return Object.fromEntries(STATES.map((state) => [state, 0]));
 }
 
-/** Takes a whole list and the events known so far. */
-export function relisted(list, page) {
+/** Takes a whole list and the events known so far. After a move to another server, the earlier events are not this member's. */
+export function relisted(list, page, moved) {
   const restarted = cluster.listed && cluster.run !== list.run;
   const previous = self.value?.name;
   members.value = new Map(list.members.map((member) => [member.name, member]));
@@ -50,7 +50,7 @@ export function relisted(list, page) {
   for (const member of list.members) {
     cluster.counts[member.state] += 1;
   }
-  const earlier = events.value.filter((event) => event.run !== list.run && !(page.notices && event.run === SAID));
+  const earlier = moved ? [] : events.value.filter((event) => event.run !== list.run && !(page.notices && event.run === SAID));
   if (restarted) {
     earlier.unshift(restartOf(list, previous));
   }

@@ -1,7 +1,6 @@
 // The Shared data page: the Raft group, shared data and event bus addresses of a clustered Vert.x.
 import { h, ref } from "./lib/vue.js";
 import { members } from "./cluster.js";
-import { get } from "./feed.js";
 import { count, Figures, number, percent, raftCondition, size } from "./figures.js";
 import { findings, withCommands } from "./health.js";
 import { About, MemberLink, Names } from "./links.js";
@@ -9,6 +8,7 @@ import { NotKept } from "./machine.js";
 import { visible } from "./names.js";
 import { nameCell, Notice, Part, StateLabel } from "./parts.js";
 import { polled } from "./polling.js";
+import { get } from "./requests.js";
 import { signals } from "./signals.js";
 import { Ago, clock, Dash, exact, shortTime, timeOfDay } from "./time.js";
 import { quorumLoss } from "./voting.js";

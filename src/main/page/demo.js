@@ -1,11 +1,12 @@
 // The controls of `gossip demo`, and what its peers measured after the last action. Other dashboards show nothing.
 import { h, onMounted, onUnmounted, shallowRef } from "./lib/vue.js";
-import { get } from "./feed.js";
+import { ANY_MEMBER } from "./delivery.js";
 import { count, number } from "./figures.js";
 import { MemberLink } from "./links.js";
 import { Mark } from "./marks.js";
 import { prose } from "./prose.js";
-import { askSession, post, refusalOf } from "./session.js";
+import { post, readFrom } from "./requests.js";
+import { askSession, refusalOf } from "./session.js";
 
 /** @typedef {"crash" | "pause" | "cut" | "restart" | "add"} Action */
 /** @typedef {"starting" | "running" | "paused" | "cut off" | "crashed" | "restarting"} PeerState */
@@ -193,7 +194,7 @@ const Controls = {
     async function load() {
       if (!loading && !document.hidden) {
         loading = true;
-        await show(get("demo")).catch(() => { status.value = null; }); // the page reports the lost connection
+        await show(readFrom(ANY_MEMBER, "demo").then((response) => response.json())).catch(() => { status.value = null; }); // the page reports the lost connection
         loading = false;
       }
     }
@@ -207,7 +208,7 @@ const Controls = {
       // The buttons follow the suggestion again. While it names no peer, they stay with the broken one.
       choice.value = "";
       acted = action === "add" ? "" : peer;
-      await show(post(`demo/${action}`, { peer })).catch((/** @type {Error} */ failure) => { problem.value = failure.message; });
+      await show(post(`demo/${action}`, { peer }, ANY_MEMBER)).catch((/** @type {Error} */ failure) => { problem.value = failure.message; });
     }
 
     onMounted(() => {

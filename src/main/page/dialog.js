@@ -1,13 +1,20 @@
 // @ts-nocheck
 // One action at a time: what it needs, what it will do, and what came of it.
 import { h, nextTick, onMounted, onUnmounted, reactive, ref, shallowReactive, watch } from "./lib/vue.js";
+import { self } from "./cluster.js";
 import { linkState } from "./feed.js";
 import { Login, Unlock } from "./login.js";
 import { Mark } from "./marks.js";
 import { askSession, locked, session } from "./session.js";
 
 /** `step`: form, confirm, busy, done or failed. */
-const open = shallowReactive({ action: null, values: null, step: "", answer: null, problem: "", wrong: "" });
+const open = shallowReactive({ action: null, values: null, member: "", step: "", answer: null, problem: "", wrong: "" });
+
+/** The member that the open dialog names. It stays the same if the page moves to another. */
+export const actingMember = () => (open.action && open.member) || self.value?.name;
+
+const moved = () => open.action.closes || actingMember() === self.value?.name ? ""
+  : `This action is for ${open.member}, but the page now shows ${self.value?.name}. Nothing was sent. Close this dialog, and choose the action again.`;
 
 /** Opens an action; `given` are the values that are known, such as the member. */
 export function act(action, given = {}) {
@@ -15,7 +22,7 @@ export function act(action, given = {}) {
     act(Unlock, { next: () => act(action, given) });
     return;
   }
-  Object.assign(open, { action, values: reactive({ ...action.start?.(given), ...given }), answer: null, problem: "", wrong: "" });
+  Object.assign(open, { action, values: reactive({ ...action.start?.(given), ...given }), member: self.value?.name, answer: null, problem: "", wrong: "" });
   open.step = action.fields ? "form" : "confirm";
   askSession();
 }
@@ -30,6 +37,9 @@ async function run() {
   let step = "done";
   let outcome = {};
   try {
+    if (moved()) {
+      throw new Error(moved());
+    }
     outcome = { answer: await action.run(values) };
   } catch (failure) {
     step = action.closes ? "form" : "failed"; // a wrong password is put right where it stands
@@ -63,6 +73,9 @@ const textOf = (given, values) => typeof given === "function" ? given(values) : 
 
 /** What everyone should know before they say yes. */
 function Doubts() {
+  if (moved()) {
+    return h("p", { class: "doubt" }, moved());
+  }
   if (!session.allowed && session.known) {
     return h("p", { class: "doubt" }, session.reason);
   }

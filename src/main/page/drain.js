@@ -1,8 +1,8 @@
 // What happens to the keyed services of this peer when it enters maintenance or leaves.
 import { h, onMounted, shallowRef } from "./lib/vue.js";
-import { get } from "./feed.js";
 import { number } from "./figures.js";
 import { visible } from "./names.js";
+import { get } from "./requests.js";
 
 /** @param {{ total: number, items: string[] }} names */
 const listed = ({ total, items }) => h("strong", items.map((name) => visible(name)).join(", ") + (total > items.length ? ` and ${number(total - items.length)} more` : ""));

@@ -1,7 +1,9 @@
 // @ts-nocheck
 // Members that are set otherwise than this peer, and the versions that run.
 import { onMounted, shallowRef } from "./lib/vue.js";
-import { get, link, whileLookedAt } from "./feed.js";
+import { link, whileLookedAt } from "./feed.js";
+import { onMemberChange } from "./followed.js";
+import { get } from "./requests.js";
 
 const ASK_MILLIS = 15_000;
 
@@ -9,6 +11,7 @@ const ASK_MILLIS = 15_000;
 const NONE = { differ: 0, differing: [], versions: [] };
 
 export const drift = shallowRef(NONE);
+onMemberChange(() => { drift.value = NONE; });
 
 async function ask() {
   if (!document.hidden && !link.paused) {

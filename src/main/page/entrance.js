@@ -1,7 +1,7 @@
 // The form that replaces the dashboard when reading requires a login or the owner token.
 import { h, onMounted, reactive, ref } from "./lib/vue.js";
 import { Login, Unlock } from "./login.js";
-import { askSession, locked, session } from "./session.js";
+import { locked, session } from "./session.js";
 
 /**
  * @template {object} V
@@ -48,10 +48,17 @@ const formOf = (method) => ({
 const LoginForm = formOf(Login);
 const TokenForm = formOf(Unlock);
 
-/** Without a users file, a proxy authenticates the user, so there is nothing to enter. */
-const Denied = () => h("p", { role: "status" }, [session.reason, " ", h("button", { type: "button", class: "button", onClick: askSession }, "Retry")]);
+/** Without a users file, a proxy or the application authenticates the user, so there is nothing to enter. */
+const Denied = () => h("p", { role: "status" }, [session.reason, " ", h("button", { type: "button", class: "button", onClick: () => location.reload() }, "Reload")]);
+
+const Balanced = () => h("p", { class: "notice" }, [
+  h("strong", "Several members respond at this address. "),
+  `${session.login ? "This login" : "An owner token"} is valid at only one of them, until it restarts. `,
+  h("a", { href: "docs/dashboard.html#mount" }, "Use the application's login"), ", enable sticky sessions, or open one member's own address.",
+]);
 
 export const Entrance = () => h("main", h("section", { class: "entrance act", "aria-labelledby": "entrance-title" }, [
   h("h2", { id: "entrance-title" }, session.login ? "Log in" : locked() ? Unlock.label : "Authentication required"),
-  session.login ? h(LoginForm) : locked() ? [h("p", Unlock.about), h(TokenForm)] : Denied(),
+  session.balanced ? Balanced() : null,
+  session.login ? h(LoginForm) : locked() ? [h("p", Unlock.about()), h(TokenForm)] : Denied(),
 ]));

@@ -3,11 +3,13 @@ import { computed, h, onMounted, shallowRef } from "./lib/vue.js";
 import { cluster, total } from "./cluster.js";
 import { drift, settingsOf } from "./drift.js";
 import { Export } from "./exports.js";
-import { get, whileLookedAt } from "./feed.js";
+import { whileLookedAt } from "./feed.js";
 import { rows } from "./filter.js";
+import { onMemberChange } from "./followed.js";
 import { LANGUAGE } from "./language.js";
 import { MemberLink } from "./links.js";
 import { KEY } from "./opinions.js";
+import { get } from "./requests.js";
 import { isInternal } from "./shared.js";
 import { differing, signals } from "./signals.js";
 import { Dash, exact } from "./time.js";
@@ -18,7 +20,9 @@ const KEYS = 8; // columns
 const DRAWN = 200; // members
 const LIVING = ["alive", "suspect", "leaving"]; // others tell nothing any more
 
-const told = shallowRef({ entries: /** @type {Api.State[]} */ ([]), problem: "Loading…", asked: false });
+const LOADING = { entries: /** @type {Api.State[]} */ ([]), problem: "Loading…", asked: false };
+const told = shallowRef(LOADING);
+onMemberChange(() => { told.value = LOADING; });
 
 /** @param {boolean} all */
 async function ask(all) {

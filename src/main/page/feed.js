@@ -2,15 +2,17 @@
 // The way of the data into the page: list once, follow the stream, list again when told or lost.
 import { computed, onMounted, onUnmounted, reactive, watch } from "./lib/vue.js";
 import { caughtUp, cluster, happened, outside, refreshed, relisted, said, total } from "./cluster.js";
-import { askSession, Refused, session } from "./session.js";
+import { responderOf, Unreachable } from "./delivery.js";
+import { followed, followMember } from "./followed.js";
+import { get, openStream, readFrom } from "./requests.js";
+import { askSession, session } from "./session.js";
 import { measured, signals } from "./signals.js";
+import { readEvents } from "./sse.js";
 import { adjustClock, clock } from "./time.js";
 
-const API = "api/v1";
 const SILENCE_MILLIS = 8000; // the server speaks every 5 s
 const RENEWAL_MILLIS = 3000; // a connection that is only renewed is back by then
 const REFRESH_MILLIS = 15_000;
-const PATIENCE_MILLIS = 35_000; // the server itself gives up after 30 s
 const HEALTH_GAP_MILLIS = 250; // between health requests during a burst of events
 const SETTLING_MILLIS = 10_000; // after a membership change
 const SETTLING_REFRESH_MILLIS = 1000;
@@ -80,14 +82,21 @@ async function start() {
   const mine = starts; // whoever holds the view and goes on quickly has begun another one meanwhile
   close();
   try {
-    const [list, soon] = await Promise.all([get("members"), get("events")]);
-    const page = soon.run === list.run && soon.seq < list.seq ? await get("events") : soon;
+    // This chooses the member. It also avoids a 401, after which browsers forget a proxy's password.
+    await askSession();
+    if (!session.mayRead) {
+      return;
+    }
+    const { member } = session;
+    const recent = () => readFrom(member, "events").then((response) => response.json());
+    const [listed, soon] = await Promise.all([readFrom(member, "members"), recent()]);
+    const list = await listed.json();
+    const page = soon.run === list.run && soon.seq < list.seq ? await recent() : soon;
     if (link.paused || mine !== starts) {
       return;
     }
-    relisted(list, page);
+    relisted(list, page, followMember(responderOf(listed)));
     heard();
-    failures = 0;
     link.problem = "";
     open();
     measure();
@@ -96,12 +105,16 @@ async function start() {
       return;
     }
     link.problem = failure.message;
+    followMember(followed); // Views can now report their own errors.
     session.mayRead && again();
   }
 }
 
 /** Whoever logs out sees nothing new, and whoever logs in sees all of it. */
 watch(() => session.mayRead, (may) => may ? startIn(0) : close());
+
+/** A load balancer that drains a member keeps its stream open, but sends it no further request. */
+watch(() => link.open && session.member.name !== "" && session.member.name !== followed.name, (lost) => lost && relist());
 
 /** After a failure: later and later, and not all pages at once. */
 function again() {
@@ -122,39 +135,72 @@ function startIn(millis) {
   }
 }
 
-function open() {
+async function open() {
+  const mine = new AbortController();
+  stream = mine;
   openedAt = Date.now();
   caught = false;
-  const from = new URLSearchParams({ run: cluster.run, since: cluster.seq });
-  stream = new EventSource(`${API}/events?${from}`);
-  stream.onopen = () => {
-    Object.assign(link, { open: true, resting: false });
-    heard();
-    assess();
-    catchUp();
-  };
-  stream.onmessage = (message) => {
-    heard();
-    if (!happened(JSON.parse(message.data))) {
-      relist();
-    }
-    changedAt = Date.now();
-    assess();
-  };
-  stream.addEventListener("relist", relist);
-  stream.addEventListener("now", (message) => told(JSON.parse(message.data)));
-  stream.addEventListener("partition", () => { heard(); assess(); });
-  stream.addEventListener("foreign", () => { heard(); measure(); });
-  for (const type of ["user-event", "conflict", "recovery"]) {
-    stream.addEventListener(type, (message) => { heard(); said(type, JSON.parse(message.data)); type === "user-event" || assess(); });
+  try {
+    const response = await openStream(`events?${new URLSearchParams({ run: cluster.run, since: cluster.seq })}`, mine.signal);
+    mine === stream && opened();
+    const orderly = await readEvents(response, (type, data) => mine === stream && received(type, data));
+    // A server ends a stream to check the login again, which must not look like a lost connection.
+    mine === stream && (orderly && Date.now() - openedAt > LEAST_WAIT_MILLIS ? open() : reconnect());
+  } catch (failure) {
+    mine === stream && failed(failure);
   }
-  stream.onerror = () => {
-    link.resting = false;
-    closed();
-    if (stream?.readyState === EventSource.CLOSED) {
-      again();
-    }
-  };
+}
+
+function opened() {
+  failures = 0;
+  Object.assign(link, { open: true, resting: false });
+  heard();
+  assess();
+  catchUp();
+}
+
+function received(type, data) {
+  heard();
+  switch (type) {
+    case "":
+      happened(data) || relist();
+      changedAt = Date.now();
+      return assess();
+    case "relist":
+      return relist();
+    case "now":
+      return told(data);
+    case "partition":
+      return assess();
+    case "foreign":
+      return measure();
+    case "user-event":
+      return said(type, data);
+    case "conflict":
+    case "recovery":
+      said(type, data);
+      return assess();
+  }
+}
+
+function failed(failure) {
+  if (failure.status === 0) {
+    reconnect();
+  } else if (failure instanceof Unreachable && !failures) {
+    failures = 1;
+    relist();
+  } else {
+    link.problem = failure instanceof Unreachable ? failure.message : link.problem;
+    again();
+  }
+}
+
+/** Resumes the stream without a new list, unless it has been closed or replaced by then. */
+function reconnect() {
+  const ended = stream;
+  link.resting = false;
+  closed();
+  setTimeout(() => ended === stream && open(), LEAST_WAIT_MILLIS);
 }
 
 /** What people sent before the stream began, or while the browser connected it again, it does not tell. */
@@ -207,7 +253,7 @@ function heard() {
 
 function close() {
   link.resting = false;
-  stream?.close();
+  stream?.abort();
   stream = null;
   closed();
 }
@@ -296,37 +342,4 @@ async function refresh() {
       refreshed(list);
     }
   }
-}
-
-export async function get(path, retry = true) {
-  // A network that is gone without a word would hold the few connections that browsers open.
-  const patience = new AbortController();
-  const timer = setTimeout(() => patience.abort(), PATIENCE_MILLIS);
-  const response = await fetch(`${API}/${path}`, { headers: { accept: "application/json" }, signal: patience.signal })
-    .catch(() => { throw new Refused(0, "The server is not responding."); })
-    .finally(() => clearTimeout(timer));
-  if (!response.ok) {
-    const problem = await response.json().catch(() => ({}));
-    if (response.status === 401) {
-      await askSession(); // it may be over while the stream goes on
-      if (retry && session.mayRead) {
-        return get(path, false); // the owner token was just exchanged for a cookie
-      }
-    }
-    throw new Refused(response.status, problem.detail ?? `The server returned status ${response.status}.`);
-  }
-  return response.json();
-}
-
-/**
- * Reads a resource of a member. Browsers resolve `.` and `..` in a path, and proxies may decode a slash, so such names go into the query.
- *
- * @param {string} name
- * @param {string} resource
- * @param {Record<string, string>} [parameters]
- */
-export function getOfMember(name, resource, parameters = {}) {
-  const inQuery = /^\.\.?$|[/\\]/.test(name);
-  const query = String(new URLSearchParams(inQuery ? { ...parameters, name } : parameters));
-  return get(`members/${inQuery ? "-" : encodeURIComponent(name)}/${resource}${query && `?${query}`}`);
 }

@@ -3,7 +3,7 @@ import { h, onUnmounted, ref, shallowRef, watch } from "./lib/vue.js";
 import { copied } from "./clipboard.js";
 import { cluster, self } from "./cluster.js";
 import { save } from "./exports.js";
-import { get, link, whileLookedAt } from "./feed.js";
+import { link, whileLookedAt } from "./feed.js";
 import { filter } from "./filter.js";
 import { LANGUAGE } from "./language.js";
 import { About, Names } from "./links.js";
@@ -11,7 +11,8 @@ import { elsewhere, machine, recording } from "./machine.js";
 import { Mark } from "./marks.js";
 import { tagsText, visible } from "./names.js";
 import { prose } from "./prose.js";
-import { askSession, getAsOperator, session } from "./session.js";
+import { get } from "./requests.js";
+import { askSession, session } from "./session.js";
 import { clock, dayOf, exact, longTime, peerNow } from "./time.js";
 
 /** @type {[string, number][]} */
@@ -111,7 +112,7 @@ async function historyOf(from, until) {
   const period = `from=${Math.floor(from)}&until=${Math.ceil(until)}`;
   session.known || await askSession();
   const audited = session.allowed || ["operator", "admin"].includes(session.role);
-  return audited ? getAsOperator(`history/audited?${period}`).catch((failure) => [401, 403].includes(failure.status) ? get(`history?${period}`) : Promise.reject(failure))
+  return audited ? get(`history/audited?${period}`).catch((failure) => [401, 403].includes(failure.status) ? get(`history?${period}`) : Promise.reject(failure))
     : get(`history?${period}`);
 }
 

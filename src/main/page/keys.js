@@ -5,7 +5,7 @@ import { MemberLink, Names } from "./links.js";
 import { visible } from "./names.js";
 import { Part } from "./parts.js";
 import { polled } from "./polling.js";
-import { getAsOperator, post } from "./session.js";
+import { get, post } from "./requests.js";
 import { peerNow, timeOfDay } from "./time.js";
 import { rateText } from "./traffic.js";
 
@@ -70,7 +70,7 @@ export const KeyLookup = defineComponent({
 export const BusiestKeys = defineComponent({
   props: { service: { type: String, required: true } },
   setup(props) {
-    const busiest = polled(/** @returns {Promise<Api.ServiceKeys>} */ () => getAsOperator(`services/keys?${new URLSearchParams({ service: props.service })}`), REFRESH_MILLIS);
+    const busiest = polled(/** @returns {Promise<Api.ServiceKeys>} */ () => get(`services/keys?${new URLSearchParams({ service: props.service })}`), REFRESH_MILLIS);
     return () => {
       const { data, problem } = busiest.value;
       const items = problem ? [] : data?.keys ?? [];

@@ -2,7 +2,8 @@
 // Who wants to act says who they are: by a password, or by the token of the user who runs the peer.
 import { Text } from "./fields.js";
 import { h } from "./lib/vue.js";
-import { askSession, post, prove, session } from "./session.js";
+import { post } from "./requests.js";
+import { askSession, prove, session } from "./session.js";
 
 export const Login = {
   id: "login",
@@ -18,7 +19,7 @@ export const Login = {
   waiting: "Logging in…",
   closes: true,
   async run({ user, password }) {
-    await post("login", { user, password });
+    await post("login", { user, password }, session.member);
     await askSession();
   },
 };
@@ -27,7 +28,7 @@ export const Login = {
 export const Unlock = {
   id: "unlock",
   label: "Owner token required",
-  about: "The owner token proves that you run this peer. To display it, run this command on the peer's host:",
+  about: () => `The owner token proves that you run this peer. To display it, run this command on ${session.member.name ? `the host of ${session.member.name}` : "the peer's host"}:`,
   start: () => ({ token: "", next: null }),
   fields: (values) => [
     h("pre", { class: "command", key: "command" }, h("code", `cat ${session.tokenFile}`)),

@@ -3,11 +3,11 @@
 import { computed, h, reactive, ref, shallowRef, watch } from "./lib/vue.js";
 import { recalled, shown } from "./cluster.js";
 import { save } from "./exports.js";
-import { get, pause } from "./feed.js";
+import { pause } from "./feed.js";
 import { filter } from "./filter.js";
 import { checked, countUntil, density, eventsOf, healthAt, MAX_BYTES, stateAt } from "./film.js";
 import { LANGUAGE } from "./language.js";
-import { post } from "./session.js";
+import { get, post } from "./requests.js";
 import { put, signals, taken } from "./signals.js";
 import { clock, dayOf, exact, shortTime, timeOfDay } from "./time.js";
 

@@ -2,12 +2,12 @@
 import { h } from "./lib/vue.js";
 import { polledServices } from "./activity.js";
 import { cluster, events } from "./cluster.js";
-import { get } from "./feed.js";
 import { Figures, raftCondition } from "./figures.js";
 import { Health } from "./health.js";
 import { Notice } from "./parts.js";
 import { MoreLink, Picture } from "./picture.js";
 import { polled } from "./polling.js";
+import { get } from "./requests.js";
 import { clock, timeOfDay } from "./time.js";
 import { Item } from "./timeline.js";
 import { Coverage, Traffic } from "./traffic.js";

@@ -4,7 +4,8 @@ import { h, onUnmounted, ref } from "./lib/vue.js";
 import { bytesOf, counted, living } from "./actions.js";
 import { members } from "./cluster.js";
 import { Choose, Lines, Text } from "./fields.js";
-import { base64, postAndHear, textOf } from "./session.js";
+import { postAndHear } from "./requests.js";
+import { base64, textOf } from "./session.js";
 
 const WAITS = [[500, "0.5 seconds"], [2000, "2 seconds"], [5000, "5 seconds"], [15_000, "15 seconds"], [50_000, "50 seconds"]];
 

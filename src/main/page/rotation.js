@@ -6,7 +6,7 @@ import { cluster } from "./cluster.js";
 import { closeDialog } from "./dialog.js";
 import { Text } from "./fields.js";
 import { Mark } from "./marks.js";
-import { getKeys, post } from "./session.js";
+import { get, post } from "./requests.js";
 
 const KEY_BYTES = [16, 24, 32];
 const STEPS = [
@@ -43,7 +43,7 @@ const whole = (answer) => answer && answer.members > 0 && answer.obeyed === answ
 async function list(state) {
   state.problem = "";
   try {
-    state.listed = await getKeys();
+    state.listed = await get("keys");
     state.old = Object.keys(state.listed.keys);
   } catch (failure) {
     state.problem = failure.message;

@@ -1,12 +1,17 @@
 // @ts-nocheck
 // Round trips between all pairs: asked for while somebody looks at them.
 import { onMounted, reactive, watch } from "./lib/vue.js";
-import { get, whileLookedAt } from "./feed.js";
+import { whileLookedAt } from "./feed.js";
+import { onMemberChange } from "./followed.js";
 import { groupKey } from "./groups.js";
+import { get } from "./requests.js";
 
 const REFRESH_MILLIS = 10_000;
 
-export const rtts = reactive({ names: [], total: 0, rttMillis: [], problem: "Asking.", asked: false });
+const NONE = { names: [], total: 0, rttMillis: [], problem: "Asking.", asked: false };
+
+export const rtts = reactive({ ...NONE });
+onMemberChange(() => Object.assign(rtts, NONE));
 
 async function ask() {
   try {

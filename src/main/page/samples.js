@@ -1,22 +1,26 @@
 // @ts-nocheck
 // The last hour of what the peer counts, as the server has sampled it; asked for while somebody looks.
 import { onMounted, shallowRef } from "./lib/vue.js";
-import { get, whileLookedAt } from "./feed.js";
+import { whileLookedAt } from "./feed.js";
+import { followed, onMemberChange } from "./followed.js";
+import { get } from "./requests.js";
 
 const REFRESH_MILLIS = 5000;
 const KEPT_MILLIS = 3_600_000;
 const GROUPS = ["rates", "gauges", "p50", "p99"];
+const NONE = { times: [], rows: new Map(), problem: "Asking.", asked: false };
 
 /** `rows` holds for each `group:name` a value for each of `times`, null where none is known. */
-export const samples = shallowRef({ times: [], rows: new Map(), problem: "Asking.", asked: false });
+export const samples = shallowRef(NONE);
+onMemberChange(() => { samples.value = NONE; });
 
 async function ask() {
   const known = samples.value;
   const last = known.times.at(-1) ?? 0;
-  try {
-    samples.value = joined(known, await get(last ? `samples?since=${last}` : "samples"));
-  } catch (failure) {
-    samples.value = { ...known, problem: failure.message };
+  const { changes } = followed;
+  const next = await get(last ? `samples?since=${last}` : "samples").then((page) => joined(known, page), (failure) => ({ ...known, problem: failure.message }));
+  if (changes === followed.changes) {
+    samples.value = next;
   }
 }
 

@@ -1,12 +1,19 @@
 // @ts-nocheck
 // Who looks, and whether they may change something: the server says so, and decides again on each action.
 import { reactive } from "./lib/vue.js";
+import { ANY_MEMBER, deliver, demandsLogin, maxAttempts, Refused, responderOf } from "./delivery.js";
 
-const API = "api/v1";
+const PATIENCE_MILLIS = 35_000; // the server itself gives up after 30 s
+
+/** A server that responds this often in a row is taken to be the only one. */
+const SOLE_SERVER_RESPONSES = 6;
+
+export const LOGIN_ENDED = "Your login has ended or was not accepted. Reload the page to log in again. Behind a load balancer, every member must accept the login.";
 
 const NOBODY = { user: "", role: "", reason: "", allowed: false, login: false, owner: true, tokenFile: "", mayRead: true };
 
-export const session = reactive({ ...NOBODY, known: false, actions: "", reading: "open" });
+/** `member` has sent this answer, and the page follows it. `balanced` says that several servers have responded. */
+export const session = reactive({ ...NOBODY, member: ANY_MEMBER, balanced: false, known: false, actions: "", reading: "open" });
 
 /** Whether the owner token is the only way to gain access. */
 export const locked = () => !session.allowed && !session.login && session.tokenFile !== "";
@@ -52,20 +59,65 @@ function takeToken(hash) {
   }
 }
 
-const withToken = (headers) => token ? { ...headers, "x-gossip-token": token } : headers;
+export const withToken = (headers) => token ? { ...headers, "x-gossip-token": token } : headers;
 
-/** A failed request: what the server says is wrong, and its status. */
-export class Refused extends Error {
-  constructor(status, detail) {
-    super(detail);
-    this.status = status;
-  }
+/** A network that is gone without a word would hold the few connections that browsers open. */
+export function withPatience(request) {
+  const patience = new AbortController();
+  const timer = setTimeout(() => patience.abort(), PATIENCE_MILLIS);
+  return request(patience.signal).finally(() => clearTimeout(timer));
 }
 
-export async function askSession() {
-  const answer = await fetch(`${API}/session`, { headers: withToken({}) }).then((response) => response.ok ? response.json() : null).catch(() => null);
-  // A server that is away for a moment does not log anybody out.
-  Object.assign(session, NOBODY, answer ?? { reason: "The server is not responding.", mayRead: session.mayRead }, { known: true });
+async function sessionAt(member) {
+  const response = await withPatience((signal) => deliver(member, "session", { headers: withToken({}), signal }));
+  if (demandsLogin(response)) {
+    return { mayRead: false, reason: LOGIN_ENDED };
+  }
+  if (!response.ok) {
+    throw new Refused(response.status, `The server returned status ${response.status}.`);
+  }
+  return { ...await response.json(), member: responderOf(response) };
+}
+
+/** Stays with the current member while it responds. An owner token or a dashboard login is valid at one member, which this looks for. */
+async function findSession() {
+  const kept = session.member.name ? await sessionAt(session.member).catch(() => null) : null;
+  let answer = kept ?? await sessionAt(ANY_MEMBER);
+  const servers = new Set();
+  for (let attempts = 1; !answer.mayRead && (answer.login || answer.tokenFile); attempts += 1) {
+    servers.add(answer.member.server);
+    session.balanced = servers.size > 1;
+    if (attempts >= (session.balanced ? maxAttempts() : SOLE_SERVER_RESPONSES)) {
+      break;
+    }
+    answer = await sessionAt(ANY_MEMBER).catch(() => answer);
+  }
+  return answer;
+}
+
+let latest = Promise.resolve();
+let queued = false;
+
+/** Sends one request at a time, because concurrent ones could choose different members. */
+export function askSession() {
+  if (!queued) {
+    queued = true;
+    latest = latest.then(async () => {
+      queued = false;
+      const answer = await findSession().catch(() => null);
+      // A server that is away for a moment does not log anybody out.
+      Object.assign(session, NOBODY, answer ?? { reason: "The server is not responding.", mayRead: session.mayRead }, { known: true });
+    });
+  }
+  return latest;
+}
+
+/** Looks for a successor of a member that requests no longer reach. */
+export function giveUp({ name }) {
+  if (name === session.member.name) {
+    session.member = ANY_MEMBER;
+    askSession();
+  }
 }
 
 takeToken(location.hash);
@@ -75,62 +127,6 @@ window.addEventListener("hashchange", (event) => {
   takeToken(new URL(event.newURL).hash);
   askSession();
 });
-
-async function exchange(path, options) {
-  const headers = withToken(options.headers);
-  return answered(await fetch(`${API}/${path}`, { ...options, headers }).catch(() => { throw new Refused(0, "The server is not responding."); }));
-}
-
-async function answered(response) {
-  const body = await response.json().catch(() => ({}));
-  if (response.status === 401) {
-    await askSession();
-  }
-  if (!response.ok) {
-    throw new Refused(response.status, body.detail ?? `The server returned HTTP ${response.status}.`);
-  }
-  return body;
-}
-
-export const post = (path, body = {}) =>
-  exchange(path, { method: "POST", headers: { "content-type": "application/json" }, body: JSON.stringify(body) });
-
-/** Posts and hears what comes as it comes: `heard(event, body)` for each; resolves with the body of `done`. */
-export async function postAndHear(path, body, heard) {
-  const headers = withToken({ "content-type": "application/json", accept: "text/event-stream" });
-  const response = await fetch(`${API}/${path}`, { method: "POST", headers, body: JSON.stringify(body) })
-    .catch(() => { throw new Refused(0, "The server is not responding."); });
-  if (!response.ok) {
-    return answered(response);
-  }
-  const reader = response.body.pipeThrough(new TextDecoderStream()).getReader();
-  let rest = "";
-  for (;;) {
-    const { done, value } = await reader.read().catch(() => ({ done: true }));
-    if (done) {
-      throw new Refused(0, "The connection closed before the response was complete.");
-    }
-    const blocks = (rest + value).split("\n\n");
-    rest = blocks.pop();
-    for (const block of blocks) {
-      const [, event, data] = /^event: (.*)\ndata: (.*)$/.exec(block) ?? [];
-      if (event === "problem") {
-        throw new Refused(0, JSON.parse(data).detail);
-      }
-      if (event === "done") {
-        return JSON.parse(data);
-      }
-      if (event) {
-        heard(event, JSON.parse(data));
-      }
-    }
-  }
-}
-
-/** For what is read under the rule of actions, so this fails as they do. */
-export const getAsOperator = (path) => exchange(path, { headers: { accept: "application/json" } });
-
-export const getKeys = () => getAsOperator("keys");
 
 /** Bytes travel as base64. */
 export function base64(text) {

@@ -7,7 +7,8 @@ import { Export } from "./exports.js";
 import { Choose, Lines, Text } from "./fields.js";
 import { LANGUAGE } from "./language.js";
 import { visible } from "./names.js";
-import { post, session } from "./session.js";
+import { post } from "./requests.js";
+import { session } from "./session.js";
 import { Ago, clock, Dash, exact, isoOf, peerNow, span, timeOfDay } from "./time.js";
 
 const MINUTE = 60_000;

@@ -1,9 +1,11 @@
 // @ts-nocheck
 // What this peer says of the group as a whole and of itself: whether views agree, and what looks wrong.
 import { computed, reactive } from "./lib/vue.js";
+import { onMemberChange } from "./followed.js";
 
 /** `known` once the peer has told its numbers; `agreement` is null if they say nothing about it. */
 export const signals = reactive(nothing());
+onMemberChange(() => put(nothing()));
 
 /**
  * @returns {{ known: boolean, agreement: Api.Stats["agreement"] | null, problems: string[], notReady: string, health: Api.ClusterHealth | null, healthProblem: string,

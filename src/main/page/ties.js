@@ -2,11 +2,13 @@
 // Who watches and probes whom: asked for the member that is pointed at, or else for this peer, and drawn as lines over the map.
 import { h, nextTick, onMounted, onUnmounted, reactive, ref, watch } from "./lib/vue.js";
 import { members, self } from "./cluster.js";
-import { getOfMember, whileLookedAt } from "./feed.js";
+import { whileLookedAt } from "./feed.js";
 import { filter, rows, rttOf } from "./filter.js";
+import { onMemberChange } from "./followed.js";
 import { groupKey } from "./groups.js";
 import { LANGUAGE } from "./language.js";
 import { prose } from "./prose.js";
+import { getOfMember } from "./requests.js";
 import { rtts, rttText } from "./rtts.js";
 import { clock } from "./time.js";
 
@@ -20,6 +22,7 @@ const HINT = "Hover over or focus a member to see its monitoring connections.";
 const NONE = { of: "", watchers: 0, watches: [], watchedBy: [], problem: "" };
 
 export const ties = reactive({ ...NONE });
+onMemberChange(() => Object.assign(ties, NONE));
 
 const probed = (member) => !member.self && rttOf(member) != null;
 

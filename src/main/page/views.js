@@ -3,8 +3,9 @@
 import { computed, h, onMounted, shallowRef } from "./lib/vue.js";
 import { members } from "./cluster.js";
 import { Export } from "./exports.js";
-import { get, whileLookedAt } from "./feed.js";
+import { whileLookedAt } from "./feed.js";
 import { rows } from "./filter.js";
+import { onMemberChange } from "./followed.js";
 import { collator } from "./groups.js";
 import { LANGUAGE } from "./language.js";
 import { MemberLink } from "./links.js";
@@ -12,6 +13,7 @@ import { Mark } from "./marks.js";
 import { Name } from "./names.js";
 import { compare, KEY } from "./opinions.js";
 import { lostTogether } from "./outage.js";
+import { get } from "./requests.js";
 import { differing, signals } from "./signals.js";
 import { Ago, isoOf } from "./time.js";
 
@@ -22,7 +24,9 @@ const WORDS = { alive: "alive", not: "not alive", unknown: "not reported", itsel
 const LIT = { "one-way": "one-way link", differs: "differs from the majority", "": "" };
 const SHAPES = { alive: "alive", not: "failed", unknown: "reap" };
 
-const told = shallowRef({ entries: [], problem: "Loading…", asked: false });
+const LOADING = { entries: [], problem: "Loading…", asked: false };
+const told = shallowRef(LOADING);
+onMemberChange(() => { told.value = LOADING; });
 
 async function ask() {
   try {

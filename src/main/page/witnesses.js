@@ -2,10 +2,10 @@
 import { h, onUnmounted, shallowRef, watch } from "./lib/vue.js";
 import { causeIn } from "./causes.js";
 import { members } from "./cluster.js";
-import { getOfMember } from "./feed.js";
 import { MemberLink, Names } from "./links.js";
 import { Mark } from "./marks.js";
 import { prose } from "./prose.js";
+import { getOfMember } from "./requests.js";
 import { sentence } from "./signals.js";
 import { exact, shortTime } from "./time.js";
 

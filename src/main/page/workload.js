@@ -1,9 +1,9 @@
 // What one member runs: its keyed services, singletons, locks and event bus addresses.
 import { defineComponent, h } from "./lib/vue.js";
-import { getOfMember } from "./feed.js";
 import { number, percent } from "./figures.js";
 import { nameCell, Part, ServiceState } from "./parts.js";
 import { polled } from "./polling.js";
+import { getOfMember } from "./requests.js";
 import { Ago } from "./time.js";
 import { ServiceLink } from "./traffic.js";
 

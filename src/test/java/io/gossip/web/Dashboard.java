@@ -8,6 +8,7 @@ import com.microsoft.playwright.BrowserContext;
 import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.PlaywrightException;
+import com.microsoft.playwright.Route;
 import com.microsoft.playwright.options.ColorScheme;
 import com.microsoft.playwright.options.ReducedMotion;
 import com.microsoft.playwright.options.ScreenshotAnimations;
@@ -20,6 +21,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 
 /** The page in a browser that reaches its own server and nothing else; complaints are kept. */
 final class Dashboard implements AutoCloseable {
@@ -142,6 +144,15 @@ final class Dashboard implements AutoCloseable {
   Dashboard expects(String text) {
     page.onConsoleMessage(message -> complaints.removeIf(noted -> noted.contains(text)));
     return this;
+  }
+
+  /** Responds in place of the member that the request names. */
+  static void respond(Route route, String body) {
+    String member = "x-gossip-member";
+    route.fulfill(
+        new Route.FulfillOptions()
+            .setHeaders(Map.of(member, route.request().headers().get(member)))
+            .setBody(body));
   }
 
   Locator find(String selector) {

@@ -4,7 +4,6 @@ import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertTha
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.microsoft.playwright.Route;
 import com.microsoft.playwright.options.BoundingBox;
 import io.gossip.member.MemberEventType;
 import io.gossip.member.MemberState;
@@ -75,7 +74,7 @@ class OverviewIT extends NineOnThePage {
         """;
     look.page.route(
         url -> url.endsWith("/services?activity=true"),
-        route -> route.fulfill(new Route.FulfillOptions().setBody(services)));
+        route -> Dashboard.respond(route, services));
     // With this clock, a pause never ends by itself.
     look.page.addInitScript("performance.now = () => 1");
     assertThat(look.at("").find(".is-traffic")).containsText("carts");

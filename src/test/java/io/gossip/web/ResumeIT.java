@@ -49,10 +49,7 @@ class ResumeIT extends NineOnThePage {
         route -> {
           if (opened.getAndIncrement() == 0) {
             peer.says(new JsonObject("{\"name\":\"deploy\",\"payload\":\"djI=\",\"lamport\":3}"));
-            route.fulfill(
-                new Route.FulfillOptions()
-                    .setContentType("text/event-stream")
-                    .setBody("retry: 100\n\n"));
+            Dashboard.respond(route, "retry: 100\n\n");
           } else {
             untilNoted("deploy");
             route.resume();

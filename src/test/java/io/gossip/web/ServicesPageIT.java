@@ -205,12 +205,10 @@ class ServicesPageIT extends InTheBrowser {
       // connected.
       dashboard.page.addInitScript(
           """
-          window.EventSource = class {
-            addEventListener(type, listener) {
-              if (type === "user-event") setInterval(listener, 1000, { data: '{"name":"tick"}' });
-            }
-            close() {}
-          };
+          const real = window.fetch;
+          const tick = new TextEncoder().encode('event: user-event\\ndata: {"name":"tick"}\\n\\n');
+          window.fetch = async (url, options) => !url.includes("events?run=") ? real(url, options)
+            : new Response(new ReadableStream({ start(stream) { setInterval(() => stream.enqueue(tick), 1000); } }), { headers: options.headers });
           """);
       assertThat(dashboard.at("").find(".is-traffic")).containsText("Serving");
       long now = monitoring.now();

@@ -8,7 +8,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.microsoft.playwright.Download;
 import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
-import com.microsoft.playwright.Route;
 import com.microsoft.playwright.options.AriaRole;
 import com.microsoft.playwright.options.FilePayload;
 import io.gossip.bus.Schemas;
@@ -31,8 +30,7 @@ class ViewsIT extends NineOnThePage {
     JsonObject hour = hour();
     Schemas.assertValid("samples", hour);
     look.page.route(
-        Pattern.compile(".*/api/v1/samples.*"),
-        route -> route.fulfill(new Route.FulfillOptions().setBody(hour.encode())));
+        Pattern.compile(".*/api/v1/samples.*"), route -> Dashboard.respond(route, hour.encode()));
     look.at("");
     look.find("nav.pages a", "Metrics").click();
     assertThat(look.page).hasURL(Pattern.compile("\\?page=charts$"));
@@ -66,7 +64,7 @@ class ViewsIT extends NineOnThePage {
             "rates", JsonObject.of("packets.out", JsonArray.of(4, 9, 5, 8, 6)));
     look.page.route(
         Pattern.compile(".*/api/v1/samples.*"),
-        route -> route.fulfill(new Route.FulfillOptions().setBody(samples.encode())));
+        route -> Dashboard.respond(route, samples.encode()));
     look.at("?page=charts");
     Locator line = chart("packets").locator(".plot path.line-0");
     assertThat(line).hasAttribute("d", Pattern.compile("^M0[. ]"));
