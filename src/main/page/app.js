@@ -16,7 +16,7 @@ import { ROUND_TRIPS } from "./groups.js";
 import { findings, HealthLine } from "./health.js";
 import { History } from "./history.js";
 import { LANGUAGE } from "./language.js";
-import { attend, enter, NotKept, TimeMachine } from "./machine.js";
+import { attend, elsewhere, enter, NotKept, TimeMachine } from "./machine.js";
 import { GroupChoice, Topology } from "./map.js";
 import { Matrix, SaveRoundTrips } from "./matrix.js";
 import { Members, Toolbar } from "./members.js";
@@ -54,12 +54,15 @@ const Live = () => {
 
 const Icon = () => h("img", { class: "icon", src: "icon.svg", alt: "", width: 32, height: 32 });
 
+/** A recording can be of another cluster. */
+const label = () => elsewhere() ? "" : followed.label;
+
 function Who() {
   if (!self.value) {
     return [h("h1", "gossip"), h("p", { class: "sub" }, cluster.listed ? "This view has no local member." : "Loading members…")];
   }
   return [
-    h("h1", `${expected.value.toLocaleString(LANGUAGE)} member${expected.value === 1 ? "" : "s"}`),
+    h("h1", [label() && [h("bdi", { class: "cluster-label", title: label() }, label()), " · "], `${expected.value.toLocaleString(LANGUAGE)} member${expected.value === 1 ? "" : "s"}`]),
     h("p", { class: "sub" }, ["seen from ", h("strong", { class: "self" }, h(Name, { name: self.value.name })), " ", h("code", addressOf(self.value))]),
   ];
 }
@@ -156,7 +159,7 @@ function alarm() {
 watchEffect(() => {
   const { alive, failed } = cluster.counts;
   const subject = filter.member ? [filter.member, "gossip"] : self.value ? [failed && `${failed} failed`, `${alive}/${expected.value} alive`, self.value.name] : ["gossip"];
-  document.title = session.mayRead ? [alarm(), ...subject].filter(Boolean).join(" · ") : "gossip";
+  document.title = session.mayRead ? [alarm(), ...subject, label()].filter(Boolean).join(" · ") : "gossip";
 });
 
 createApp(App).mount("#app");

@@ -274,6 +274,9 @@ function watchSilence() {
 async function measure() {
   assess();
   const stats = await get("stats").catch(() => null); // the stream will tell what is wrong
+  if (stats) {
+    followed.label = stats.label ?? "";
+  }
   if (stats && !link.paused) {
     measured(stats);
   }

@@ -2,7 +2,7 @@
 import { reactive, watch } from "./lib/vue.js";
 
 /** `changes` counts the moves to another member, and `previous` names the one that was lost until that is dismissed. */
-export const followed = reactive({ name: "", server: "", previous: "", changes: 0 });
+export const followed = reactive({ name: "", server: "", previous: "", label: "", changes: 0 });
 
 let known = false;
 let release = () => {};

@@ -38,6 +38,7 @@ import org.slf4j.LoggerFactory;
 
 /** What a running node consists of beside its peer. */
 record NodeParts(
+    String label,
     MonotonicClock clock,
     Counters counters,
     Faults faults,
@@ -109,6 +110,7 @@ record NodeParts(
         new OutboundStreams(vertx, timeout, inputs, streams, counters, foreign);
     outbound.doubtRefusals(fallback::sidecarMayRefuse);
     return new NodeParts(
+        options.getLabel(),
         clock,
         counters,
         faults,

@@ -305,6 +305,9 @@ final class RunningPeer {
         .put("wakeups", parts.wakeups().size())
         .put("streams.in", parts.inbound().open())
         .put("streams.out", parts.outbound().open());
+    if (!parts.label().isEmpty()) {
+      stats.put("label", parts.label());
+    }
     if (!avoiding.isEmpty()) {
       stats.put("avoided", new JsonArray(avoiding));
     }
