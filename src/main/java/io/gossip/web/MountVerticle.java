@@ -2,6 +2,8 @@ package io.gossip.web;
 
 import io.gossip.bus.OptionRule;
 import io.gossip.bus.internal.HttpRoute;
+import io.gossip.bus.internal.LocalMember;
+import io.gossip.bus.internal.Monitoring;
 import io.gossip.web.auth.ApplicationLogin;
 import io.gossip.web.auth.Audit;
 import io.gossip.web.auth.Login;
@@ -42,6 +44,8 @@ final class MountVerticle extends VerticleBase {
 
   private final WebOptions options;
   private final Runnable onStop;
+  private final RoleFailures roleFailures = new RoleFailures(System::nanoTime);
+  private Runnable stopReporting = () -> {};
   private volatile @Nullable WebRoutes routes;
   private @Nullable Router applicationRouter;
 
@@ -61,6 +65,10 @@ final class MountVerticle extends VerticleBase {
         .map(
             opened -> {
               withEntry(opened.router());
+              stopReporting =
+                  LocalMember.of(vertx, options.getAddress())
+                      .monitoring()
+                      .report(Monitoring.Scope.LOCAL, roleFailures::problems);
               routes = opened;
               return opened;
             });
@@ -70,6 +78,7 @@ final class MountVerticle extends VerticleBase {
   public Future<?> stop() {
     WebRoutes open = routes;
     routes = null;
+    stopReporting.run();
     onStop.run();
     return open == null ? Future.succeededFuture() : open.close();
   }
@@ -113,7 +122,7 @@ final class MountVerticle extends VerticleBase {
   void serve(
       RoutingContext application, String uri, @Nullable Function<User, Optional<Role>> roles) {
     ApplicationLogin login =
-        roles == null ? null : ApplicationLogin.of(application.user(), roles, this::roleFailed);
+        roles == null ? null : ApplicationLogin.of(application.user(), roles, roleFailures::add);
     Promise<Void> ended = Promise.promise();
     application.addEndHandler(done -> context.runOnContext(turn -> ended.tryComplete()));
     MultiMap headers = inheritedHeaders(application);
@@ -127,13 +136,6 @@ final class MountVerticle extends VerticleBase {
       handOver.accept(Buffer.buffer());
     } else {
       RequestBodies.read(application, HttpRoute.MAX_STATE_BYTES, handOver);
-    }
-  }
-
-  private void roleFailed(Exception failure) {
-    WebRoutes open = routes;
-    if (open != null) {
-      open.problems().roleFailures().add(failure);
     }
   }
 

@@ -2,7 +2,6 @@ package io.gossip.web;
 
 import io.gossip.member.Problem;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import org.slf4j.Logger;
@@ -11,13 +10,16 @@ import org.slf4j.LoggerFactory;
 /** Reports exceptions of an application's role function in the log and in health. Thread-safe. */
 final class RoleFailures {
   private static final Logger LOG = LoggerFactory.getLogger("io.gossip.web.GossipDashboard");
-  private static final long REPORT_NANOS = TimeUnit.MINUTES.toNanos(1);
+
+  /** Long enough for an alert, because a refused page sends no further request. */
+  private static final long REPORT_NANOS = TimeUnit.MINUTES.toNanos(5);
+
   private static final Problem PROBLEM =
       new Problem(
-          "web",
+          "dashboard-role",
           "",
           false,
-          "HTTP server problem",
+          "The dashboard's role function fails",
           "The dashboard refused a user because the application's role function failed",
           "See the log for the exception. The function must return null for a user without a role.",
           List.of(),
@@ -33,16 +35,16 @@ final class RoleFailures {
     this.loggedAt = failedAt;
   }
 
-  /** Logs once a minute at most, because every request calls the function. */
+  /** Limits the stack traces in the log, because every request calls the function. */
   synchronized void add(Exception failure) {
     failedAt = nanos.getAsLong();
     if (failedAt - loggedAt >= REPORT_NANOS) {
       loggedAt = failedAt;
-      LOG.warn(PROBLEM.text(), failure);
+      LOG.warn("The role function of a mounted dashboard threw an exception", failure);
     }
   }
 
-  synchronized Optional<Problem> problem() {
-    return nanos.getAsLong() - failedAt < REPORT_NANOS ? Optional.of(PROBLEM) : Optional.empty();
+  synchronized List<Problem> problems() {
+    return nanos.getAsLong() - failedAt < REPORT_NANOS ? List.of(PROBLEM) : List.of();
   }
 }

@@ -11,26 +11,20 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Problems of the HTTP server that the peer cannot know: an invalid users file, a failing role
- * function, and a certificate that expires. Confined to the server's event loop.
+ * Problems of the HTTP server that the peer cannot know: an invalid users file, and a certificate
+ * that expires. Confined to the server's event loop.
  */
 final class WebProblems {
   static final long CHECK_MILLIS = 2_000;
   private static final String ADVICE = "Correct or replace the file. The server reloads it.";
 
   private final @Nullable Login login;
-  private final RoleFailures roleFailures = new RoleFailures(System::nanoTime);
   private @Nullable TlsReload certificate;
   private Optional<String> usersFile = Optional.empty();
   private Future<?> checking = Future.succeededFuture();
 
   WebProblems(@Nullable Login login) {
     this.login = login;
-  }
-
-  /** May be called on any thread. */
-  RoleFailures roleFailures() {
-    return roleFailures;
   }
 
   void watch(TlsReload certificate) {
@@ -46,13 +40,11 @@ final class WebProblems {
 
   List<Problem> current() {
     Optional<String> tls = Optional.ofNullable(certificate).flatMap(TlsReload::validityProblem);
-    Stream<Problem> files =
-        Stream.concat(usersFile.stream(), tls.stream())
-            .map(
-                text ->
-                    new Problem(
-                        "web", "", false, "HTTP server problem", text, ADVICE, List.of(), 0));
-    return Stream.concat(files, roleFailures.problem().stream()).toList();
+    return Stream.concat(usersFile.stream(), tls.stream())
+        .map(
+            text ->
+                new Problem("web", "", false, "HTTP server problem", text, ADVICE, List.of(), 0))
+        .toList();
   }
 
   /** Empty without TLS. */

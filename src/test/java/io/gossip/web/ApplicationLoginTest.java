@@ -7,7 +7,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.gossip.Slow;
 import io.gossip.config.Logged;
 import io.gossip.harness.Poll;
+import io.gossip.interop.LoopbackPorts;
 import io.gossip.node.LoopbackPeers;
+import io.vertx.core.http.HttpClientOptions;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.json.JsonObject;
 import io.vertx.ext.web.Router;
@@ -180,7 +182,8 @@ class ApplicationLoginTest {
 
   @Test
   void aFailingFunctionIsReportedInTheLogAndInHealth() throws Exception {
-    start(null);
+    int port = LoopbackPorts.next();
+    start(new WebOptions().setPort(port));
     String failed = "role function failed";
     String log =
         Logged.during(
@@ -192,8 +195,14 @@ class ApplicationLoginTest {
                 assertThat(refusal.body()).contains(failed).doesNotContain("No enum constant");
               }
             });
-    assertThat(log).containsOnlyOnce(failed).contains("No enum constant");
+    assertThat(log).containsOnlyOnce("No enum constant");
+    Site ownPort = new Site(application.vertx, "", port, new HttpClientOptions());
+    assertThat(
+            ownPort.awaitBody(
+                application.vertx, "/metrics", body -> body.contains("dashboard-role")))
+        .contains("gossip_cluster_findings{code=\"dashboard-role\",severity=\"warning\"} 1");
     assertThat(read("health")).contains(failed);
+    assertThat(ownPort.get("/health/ready").status()).isEqualTo(200);
   }
 
   private List<String> audit() throws Exception {

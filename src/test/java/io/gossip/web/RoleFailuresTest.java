@@ -8,16 +8,16 @@ import org.junit.jupiter.api.Test;
 
 class RoleFailuresTest {
   @Test
-  void theProblemEndsAMinuteAfterTheLastFailure() {
+  void theProblemEndsFiveMinutesAfterTheLastFailure() {
     AtomicLong nanos = new AtomicLong();
     RoleFailures failures = new RoleFailures(nanos::get);
-    assertThat(failures.problem()).isEmpty();
+    assertThat(failures.problems()).isEmpty();
     for (int i = 0; i < 2; i++) {
       failures.add(new IllegalStateException("no such claim"));
-      nanos.addAndGet(SECONDS.toNanos(59));
-      assertThat(failures.problem()).isPresent();
+      nanos.addAndGet(SECONDS.toNanos(299));
+      assertThat(failures.problems()).hasSize(1);
     }
     nanos.addAndGet(SECONDS.toNanos(1));
-    assertThat(failures.problem()).isEmpty();
+    assertThat(failures.problems()).isEmpty();
   }
 }
