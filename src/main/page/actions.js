@@ -2,6 +2,7 @@
 // What an operator can do here: for each action what it asks for, what it will do and what came of it.
 import { h } from "./lib/vue.js";
 import { cluster, members, self } from "./cluster.js";
+import { balancer } from "./delivery.js";
 import { act, actingMember } from "./dialog.js";
 import { DrainEffects } from "./drain.js";
 import { Check, Choose, Lines, pairOf, Pairs, Text } from "./fields.js";
@@ -67,6 +68,7 @@ export const Leave = {
   effect: () => [
     P(Name(me()), ` will notify ${others()} that it is leaving. Its process keeps running.`),
     P("They will list it as left and raise no alert. It receives no updates until it rejoins."),
+    balancer.noticed ? P("The load balancer may stop sending it requests. To rejoin, you must then open its own address, or restart it.") : null,
     h(DrainEffects, { singletons: "Its singleton verticles stop, and start on another candidate if there is one." }),
   ],
   verb: () => "Leave the cluster",

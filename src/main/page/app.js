@@ -3,7 +3,7 @@
 import { createApp, h, watch, watchEffect } from "./lib/vue.js";
 import { Rejoin } from "./actions.js";
 import { Charts } from "./charts.js";
-import { cluster, expected, outside, self } from "./cluster.js";
+import { cluster, expected, members, outside, self } from "./cluster.js";
 import { ClusterPage } from "./clusterpage.js";
 import { STAY_ADVICE } from "./delivery.js";
 import { Demo } from "./demo.js";
@@ -94,9 +94,12 @@ function Trust() {
     h("button", { type: "button", class: "button resume", onClick: () => pause(false) }, "Resume")) : null;
 }
 
+/** A member that has stopped needs no advice. */
+const cause = (name) => members.value.get(name)?.state === "alive" ? `, which may have restarted or may not be ready. ${STAY_ADVICE} ` : ". ";
+
 const Moved = () => !followed.previous || !self.value || clock.past != null ? null : Bar("moved", "status",
   h("strong", ["This page now shows ", h(Name, { name: self.value.name }), ". "]), "Its requests no longer reached ", h(Name, { name: followed.previous }),
-  `, which may have stopped. ${STAY_ADVICE} `, h("button", { type: "button", class: "button", onClick: () => { followed.previous = ""; } }, "Dismiss"));
+  cause(followed.previous), h("button", { type: "button", class: "button", onClick: () => { followed.previous = ""; } }, "Dismiss"));
 
 /** What is shown one at a time. */
 const Pages = () => h("div", { class: "bar" }, [Tabs(), clock.past == null ? Actions() : null]);

@@ -1,4 +1,5 @@
 // Delivers a request to one member. A load balancer may pass it to any member, and the others refuse it.
+import { reactive } from "./lib/vue.js";
 import { cluster } from "./cluster.js";
 
 const API = "api/v1";
@@ -23,6 +24,9 @@ const MAX_PAUSE_MILLIS = 20;
 
 /** @type {Responder} */
 export const ANY_MEMBER = { name: "", server: "" };
+
+/** Whether several servers have responded at the page's address. */
+export const balancer = reactive({ noticed: false });
 
 export const STAY_ADVICE = "To stay with one member, enable sticky sessions in the load balancer, or open the member's own address.";
 
@@ -103,6 +107,7 @@ export async function deliver(member, path, options) {
     if (server && server === member.server) {
       break; // The member's server now has another peer.
     }
+    balancer.noticed ||= server !== "";
     if (attempts >= ATTEMPTS_WITHOUT_PAUSE && !document.hidden) { // Browsers delay the timers of a hidden page.
       await pause();
     }

@@ -1,5 +1,6 @@
 // The form that replaces the dashboard when reading requires a login or the owner token.
 import { h, onMounted, reactive, ref } from "./lib/vue.js";
+import { balancer } from "./delivery.js";
 import { Login, Unlock } from "./login.js";
 import { locked, session } from "./session.js";
 
@@ -59,6 +60,6 @@ const Balanced = () => h("p", { class: "notice" }, [
 
 export const Entrance = () => h("main", h("section", { class: "entrance act", "aria-labelledby": "entrance-title" }, [
   h("h2", { id: "entrance-title" }, session.login ? "Log in" : locked() ? Unlock.label : "Authentication required"),
-  session.balanced ? Balanced() : null,
+  balancer.noticed ? Balanced() : null,
   session.login ? h(LoginForm) : locked() ? [h("p", Unlock.about()), h(TokenForm)] : Denied(),
 ]));

@@ -1,5 +1,6 @@
 // @ts-nocheck
 // Who wants to act says who they are: by a password, or by the token of the user who runs the peer.
+import { balancer } from "./delivery.js";
 import { Text } from "./fields.js";
 import { h } from "./lib/vue.js";
 import { post } from "./requests.js";
@@ -24,14 +25,18 @@ export const Login = {
   },
 };
 
+/** Behind a load balancer, a client that may not read cannot know whose token file was named. */
+const anyMember = () => balancer.noticed && !session.member.name;
+const host = () => anyMember() ? "any member's host" : session.member.name ? `the host of ${session.member.name}` : "the peer's host";
+
 /** Comes before what only the user who runs the peer may do; `next` is that. */
 export const Unlock = {
   id: "unlock",
   label: "Owner token required",
-  about: () => `The owner token proves that you run this peer. To display it, run this command on ${session.member.name ? `the host of ${session.member.name}` : "the peer's host"}:`,
+  about: () => `The owner token proves that you run this peer. To display it, run this command on ${host()}:`,
   start: () => ({ token: "", next: null }),
   fields: (values) => [
-    h("pre", { class: "command", key: "command" }, h("code", `cat ${session.tokenFile}`)),
+    h("pre", { class: "command", key: "command" }, h("code", `cat ${anyMember() ? session.tokenFile.replace(/\d+\.token$/, "*.token") : session.tokenFile}`)),
     Text(values, "token", "Token", { type: "password", autocomplete: "off" }),
   ],
   check: ({ token }) => /^\s*[\w-]{43}\s*$/.test(token) ? "" : "The token must be 43 characters long and contain only letters, digits, - and _.",

@@ -1,7 +1,7 @@
 // @ts-nocheck
 // Who looks, and whether they may change something: the server says so, and decides again on each action.
 import { reactive } from "./lib/vue.js";
-import { ANY_MEMBER, deliver, demandsLogin, maxAttempts, Refused, responderOf } from "./delivery.js";
+import { ANY_MEMBER, balancer, deliver, demandsLogin, maxAttempts, Refused, responderOf } from "./delivery.js";
 
 const PATIENCE_MILLIS = 35_000; // the server itself gives up after 30 s
 
@@ -12,8 +12,8 @@ export const LOGIN_ENDED = "Your login has ended or was not accepted. Reload the
 
 const NOBODY = { user: "", role: "", reason: "", allowed: false, login: false, owner: true, tokenFile: "", mayRead: true };
 
-/** `member` has sent this answer, and the page follows it. `balanced` says that several servers have responded. */
-export const session = reactive({ ...NOBODY, member: ANY_MEMBER, balanced: false, known: false, actions: "", reading: "open" });
+/** `member` has sent this answer, and the page follows it. */
+export const session = reactive({ ...NOBODY, member: ANY_MEMBER, known: false, actions: "", reading: "open" });
 
 /** Whether the owner token is the only way to gain access. */
 export const locked = () => !session.allowed && !session.login && session.tokenFile !== "";
@@ -86,8 +86,8 @@ async function findSession() {
   const servers = new Set();
   for (let attempts = 1; !answer.mayRead && (answer.login || answer.tokenFile); attempts += 1) {
     servers.add(answer.member.server);
-    session.balanced = servers.size > 1;
-    if (attempts >= (session.balanced ? maxAttempts() : SOLE_SERVER_RESPONSES)) {
+    balancer.noticed = servers.size > 1;
+    if (attempts >= (balancer.noticed ? maxAttempts() : SOLE_SERVER_RESPONSES)) {
       break;
     }
     answer = await sessionAt(ANY_MEMBER).catch(() => answer);
