@@ -1,7 +1,8 @@
 # Three pods of an application that calls Gossip.start: that of "Going to production" in the manual.
 # Its image has conf/member/vertx-gossip.yaml on the class path, and the variables below complete that file.
-# Create the cluster key once, then apply the manifest:
-#   kubectl create secret generic storefront-gossip --from-literal=key="$(java -jar target/gossip.jar keygen)"
+# Create the cluster key and the dashboard's password once, then apply the manifest:
+#   kubectl create secret generic storefront-gossip --from-literal=key="$(java -jar target/gossip.jar keygen)" \
+#     --from-literal=logins="user.admin=$(java -jar target/gossip.jar keygen)"
 #   kubectl apply --server-side -f deploy/kubernetes/member/storefront.yaml
 # Use --server-side: client-side apply mishandles changes to a port that has both TCP and UDP entries.
 
@@ -113,6 +114,8 @@ spec:
               valueFrom: {secretKeyRef: {name: storefront-gossip, key: key}}
             - name: DATA_DIR
               value: /var/lib/storefront/gossip
+            - name: LOGINS
+              value: /etc/storefront/logins
             # Kubernetes 1.35 and later set this label. See "Zones" on the Kubernetes page of the manual.
             - name: ZONE
               valueFrom: {fieldRef: {fieldPath: "metadata.labels['topology.kubernetes.io/zone']"}}
@@ -146,7 +149,13 @@ spec:
           volumeMounts:
             - {name: data, mountPath: /var/lib/storefront}
             - {name: tmp, mountPath: /tmp}
+            - {name: logins, mountPath: /etc/storefront, readOnly: true}
       volumes:
+        - name: logins
+          secret:
+            secretName: storefront-gossip
+            items: [{key: logins, path: logins}]
+            defaultMode: 0440
         - name: tmp
           emptyDir: {sizeLimit: 64Mi}
   # SQLite requires block storage. If the default storage class is NFS, EFS or Azure Files, set

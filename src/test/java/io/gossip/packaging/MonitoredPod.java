@@ -131,12 +131,19 @@ final class MonitoredPod {
             .inheritIO();
     Map<String, String> environment = builder.environment();
     String volume = at(workload, CONTAINER + "/volumeMounts/0/mountPath").toString();
+    String secrets = at(workload, CONTAINER + "/volumeMounts/2/mountPath").toString();
+    String logins = at(workload, "/spec/template/spec/volumes/0/secret/items/0/path").toString();
+    Files.writeString(folder.resolve(logins), "user.admin=secret");
     for (JsonObject variable : objectsAt(workload, CONTAINER + "/env")) {
       String value;
       if (variable.containsKey("value")) {
         value =
             Pattern.compile("\\$\\((\\w+)\\)")
-                .matcher(variable.getString("value").replace(volume, folder.toString()))
+                .matcher(
+                    variable
+                        .getString("value")
+                        .replace(volume, folder.toString())
+                        .replace(secrets, folder.toString()))
                 .replaceAll(reference -> environment.get(reference.group(1)));
       } else if (variable.getJsonObject("valueFrom").containsKey("secretKeyRef")) {
         value = KEY;

@@ -119,6 +119,7 @@ class ProductionChecklistIT {
                 PROLOGUE + ManualLog.NETWORK + LISTS,
                 blocks.get(0).replaceFirst("mvn .*", ""),
                 start + all,
+                "curl -fsS -u admin:$(cut -d= -f2- logins.properties) http://127.0.0.1:8080/gossip/api/v1/session > session.json",
                 blocks.get(2) + two,
                 "grep -hv 'INFO io.vertx.launcher' web-?.log > first.log",
                 restart + all,
@@ -130,6 +131,7 @@ class ProductionChecklistIT {
                 "curl -fsS http://127.0.0.1:8081/api/v1/film > film.json",
                 stop));
 
+    assertEquals("admin", new JsonObject(read("session.json")).getString("role"));
     assertTrue(output.contains("gossip_members{"), output);
     assertTrue(read("data/1/keyring").contains(read("cluster.key").strip()));
     assertTrue(read("cluster.json").contains("web-3"), read("cluster.json"));

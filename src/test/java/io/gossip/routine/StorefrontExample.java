@@ -49,6 +49,7 @@ final class StorefrontExample implements Example {
   @Override
   public void createSecrets(Site site, Member member) throws IOException, InterruptedException {
     site.shell(member, Example.commands("production", "members").get(1));
+    site.variables().put("LOGINS", "logins.properties");
   }
 
   @Override

@@ -19,6 +19,11 @@ import java.util.stream.Stream;
 
 /** Compiles an earlier release from the Git history, against the dependencies of this build. */
 public final class Release {
+  /**
+   * Each release runs its own version of this example, because a later one can need a later API.
+   */
+  private static final String EXAMPLE = "src/test/java/examples/Storefront.java";
+
   private Release() {}
 
   /** A class path with the release in place of this build. It is kept in {@code target}. */
@@ -39,7 +44,14 @@ public final class Release {
   private static Path compile(String commit, Path root, String libraries)
       throws IOException, InterruptedException {
     String archive = root.resolve("sources.tar").toString();
-    run(List.of("git", "archive", "-o", archive, commit, "src/main/java", "src/main/resources"));
+    List<String> git =
+        new ArrayList<>(
+            List.of(
+                "git", "archive", "-o", archive, commit, "src/main/java", "src/main/resources"));
+    if (InstalledProgram.succeeds("git", "cat-file", "-e", commit + ":" + EXAMPLE)) {
+      git.add(EXAMPLE);
+    }
+    run(git);
     run(List.of("tar", "-xf", archive, "-C", root.toString()));
     Path output = root.resolve("src/main/resources");
     List<String> javac = new ArrayList<>();
@@ -48,7 +60,7 @@ public final class Release {
     javac.addAll(List.of("-encoding", "UTF-8", "-cp", libraries, "-d", output.toString()));
     javac.addAll(List.of("-processor", "io.vertx.codegen.processor.Processor"));
     javac.addAll(List.of("-s", Files.createTempDirectory(root, "generated").toString()));
-    try (Stream<Path> files = Files.walk(root.resolve("src/main/java"))) {
+    try (Stream<Path> files = Files.walk(root.resolve("src"))) {
       files.map(Path::toString).filter(name -> name.endsWith(".java")).forEach(javac::add);
     }
     run(javac);
