@@ -4,15 +4,19 @@ import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import examples.DashboardLogin;
 import io.gossip.Slow;
 import io.gossip.config.Logged;
 import io.gossip.harness.Poll;
 import io.gossip.interop.LoopbackPorts;
 import io.gossip.node.LoopbackPeers;
+import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpClientOptions;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.json.JsonObject;
+import io.vertx.ext.auth.authentication.UsernamePasswordCredentials;
 import io.vertx.ext.web.Router;
+import io.vertx.ext.web.handler.BasicAuthHandler;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
@@ -140,6 +144,31 @@ class ApplicationLoginTest {
     assertThat(sendEvent("admin")).isEqualTo(actions.equals("off") ? 403 : 200);
     assertThatThrownBy(() -> application.dashboard.mount(Router.router(application.vertx), "/open"))
         .hasMessageContaining("web.actions must be token");
+  }
+
+  @Test
+  void theManualsExampleWorksBehindBasicAuthentication() throws Exception {
+    start(null);
+    Vertx vertx = application.vertx;
+    Router router = Router.router(vertx);
+    DashboardLogin.mount(vertx, router, BasicAuthHandler.create(LoginApplication.PASSWORDS))
+        .await(30, SECONDS);
+    int port =
+        vertx
+            .createHttpServer()
+            .requestHandler(router)
+            .listen(0, "127.0.0.1")
+            .await(30, SECONDS)
+            .actualPort();
+    String support =
+        new UsernamePasswordCredentials("support", LoginApplication.PASSWORD).toHttpAuthorization();
+    assertThat(
+            new Site(vertx, "", port, new HttpClientOptions())
+                .get("/gossip/api/v1/session", AUTHORIZATION, support)
+                .json()
+                .getMap())
+        .containsEntry("user", "support")
+        .containsEntry("role", "reader");
   }
 
   @Test

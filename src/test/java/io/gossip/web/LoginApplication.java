@@ -35,6 +35,12 @@ import org.jspecify.annotations.Nullable;
  */
 final class LoginApplication implements AutoCloseable {
   static final String PASSWORD = "secret";
+  static final AuthenticationProvider PASSWORDS =
+      credentials ->
+          credentials instanceof UsernamePasswordCredentials given
+                  && given.getPassword().equals(PASSWORD)
+              ? Future.succeededFuture(User.fromName(given.getUsername()))
+              : Future.failedFuture("wrong password");
   private static final String SHARED_SECRET = "a secret that all members of the test share";
   private static final String FORM =
       """
@@ -87,12 +93,6 @@ final class LoginApplication implements AutoCloseable {
   }
 
   private void addLogins(Router router) {
-    AuthenticationProvider passwords =
-        credentials ->
-            credentials instanceof UsernamePasswordCredentials given
-                    && given.getPassword().equals(PASSWORD)
-                ? Future.succeededFuture(User.fromName(given.getUsername()))
-                : Future.failedFuture("wrong password");
     router.routeWithRegex("/(login|form|token).*").handler(sessions);
     router
         .get("/login")
@@ -100,8 +100,8 @@ final class LoginApplication implements AutoCloseable {
     router
         .post("/login")
         .handler(BodyHandler.create(false))
-        .handler(FormLoginHandler.create(passwords));
-    router.route("/form/*").handler(RedirectAuthHandler.create(passwords, "/login"));
+        .handler(FormLoginHandler.create(PASSWORDS));
+    router.route("/form/*").handler(RedirectAuthHandler.create(PASSWORDS, "/login"));
     router.route("/jwt/*").handler(JWTAuthHandler.create(tokens));
     router.errorHandler(401, rc -> rc.response().setStatusCode(401).end());
   }

@@ -70,6 +70,11 @@ final class RestPage {
       Access control:: xref:security.adoc#who[Security] describes who can read and act. `GET /api/v1/session` needs no login.
       To authenticate, obtain a session cookie from `POST /api/v1/login`, or send HTTP Basic credentials or a bearer token
       in each request, such as the xref:security.adoc#owner[owner token] for `$TOKEN` above. Bodies have a xref:limits.adoc[size limit], which is 8 KiB for a login.
+      A token can also be sent as `X-Gossip-Token: TOKEN`, which takes precedence over `Authorization`.
+
+      [[member-header]]Naming a member:: Behind a load balancer, send `X-Gossip-Member: NAME`, in percent-encoded UTF-8. Any other member responds with 409, and neither
+      acts nor audits the request, so you can repeat it. That response lacks the header. Other responses name their member in it, if the request did or the client may read.
+      `X-Gossip-Server` is a random ID that tells servers apart until they restart.
 
       Operations:: Parameters belong in the query unless noted. In a path, `+{name}+` is a member name. For a name that a path
       cannot hold, such as `..`, write `-` and pass the name in the query: `+members/-/why?name=..+`. Bodies are
@@ -115,6 +120,7 @@ final class RestPage {
 
       A client that stops reading for 30 seconds is disconnected. When `maxStreams` streams are open, a new request fails
       with 503, unless another client address has more open streams. In that case, the last stream of that address is closed.
+      With xref:dashboard.adoc#mount[the application's login], the server ends each stream regularly, and the client must resume it.
 
       ----
       $ curl -sN -H 'accept: text/event-stream' http://127.0.0.1:8080/api/v1/events
