@@ -4,9 +4,11 @@ import io.gossip.bus.HistoryNote;
 import io.gossip.health.Step.Kind;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /** Converts the notes of {@link FindingChanges} to sentences for the history. */
 final class FindingFacts {
@@ -56,14 +58,28 @@ final class FindingFacts {
   /** One sentence per finding that became critical, whether or not it has ended. */
   static List<Sentence> summary(List<HistoryNote> notes) {
     Map<String, String> titles = new LinkedHashMap<>();
-    notes.stream()
-        .flatMap(each -> FindingNote.of(each).stream())
-        .map(FindingNote::finding)
-        .filter(finding -> finding.severity() == Severity.CRITICAL)
-        .forEach(finding -> titles.put(finding.id(), finding.title()));
-    return titles.values().stream()
-        .map(title -> Sentence.of("Health became critical with “" + title + "”."))
+    Map<String, Integer> counts = new HashMap<>();
+    Set<String> critical = new HashSet<>();
+    for (FindingNote note :
+        notes.stream().flatMap(each -> FindingNote.of(each).stream()).toList()) {
+      Finding finding = note.finding();
+      if (finding.severity() == Severity.CRITICAL) {
+        titles.put(finding.id(), finding.title());
+        if (critical.add(finding.id())) {
+          counts.merge(finding.id(), 1, Integer::sum);
+        }
+      } else {
+        critical.remove(finding.id());
+      }
+    }
+    return titles.entrySet().stream()
+        .map(each -> becameCritical(each.getValue(), counts.getOrDefault(each.getKey(), 1)))
         .toList();
+  }
+
+  private static Sentence becameCritical(String title, int times) {
+    String count = times > 1 ? ", the last of " + Words.number(times) + " such findings" : "";
+    return Sentence.of("Health became critical with “" + title + "”" + count + ".");
   }
 
   private static Sentence describe(Finding finding) {

@@ -14,6 +14,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 
 /**
@@ -67,13 +68,22 @@ public record History(
               .words(" had failed before this period and had not come back by its end."));
     }
     summary.addAll(FindingFacts.summary(notes));
-    for (Kind kind : List.of(Kind.DATA_DISCARDED, Kind.RECOVERY, Kind.SINGLETON_OVERLAP)) {
-      steps.stream()
-          .filter(step -> step.kind() == kind)
-          .reduce((first, second) -> second)
-          .ifPresent(step -> summary.add(step.sentence()));
-    }
+    latest(facts, Kind.DATA_DISCARDED, "discards of shared data").ifPresent(summary::add);
+    latest(facts, Kind.RECOVERY, "recoveries").ifPresent(summary::add);
+    latest(facts, Kind.SINGLETON_OVERLAP, "singleton overlaps").ifPresent(summary::add);
     return new History(film.from(), film.until(), film.truncated(), summary, incidents, steps);
+  }
+
+  /** Counts facts, because one step can combine several. */
+  private static Optional<Sentence> latest(List<Fact> facts, Kind kind, String plural) {
+    List<Fact> all = facts.stream().filter(fact -> fact.kind() == kind).toList();
+    String count =
+        all.size() > 1
+            ? " This was the last of " + Words.number(all.size()) + " " + plural + "."
+            : "";
+    return all.stream()
+        .reduce((first, second) -> second)
+        .map(last -> last.detail().words("." + count));
   }
 
   private static Sentence overall(List<Incident> incidents, List<Step> steps) {

@@ -57,6 +57,42 @@ class FindingHistoryTest {
   }
 
   @Test
+  void theSummaryCountsHowOftenAFindingBecameCritical() {
+    observe(5, LOST);
+    observe(5, finding("quorum", Severity.CRITICAL, "b"));
+    observe(5);
+    observe(5, LOST);
+    assertEquals(
+        List.of("Health became critical with “Title”, the last of 2 such findings."),
+        summaryDetails());
+  }
+
+  @Test
+  void theSummaryCountsDiscardsRecoveriesAndOverlaps() {
+    for (int at = 1; at <= 3; at++) {
+      notes.add(new HistoryNote(at, HistoryNote.DATA_DISCARDED, List.of(), "Discarded"));
+    }
+    notes.add(new HistoryNote(4, HistoryNote.RECOVERY, List.of(), "Recovered on a"));
+    notes.add(new HistoryNote(5, HistoryNote.RECOVERY, List.of(), "Recovered on b"));
+    String overlap = "job ran twice for 2000 ms";
+    notes.add(new HistoryNote(6, HistoryNote.SINGLETON_OVERLAP, List.of("a", "b"), overlap));
+    notes.add(new HistoryNote(7, HistoryNote.SINGLETON_OVERLAP, List.of("b", "c"), overlap));
+    assertEquals(
+        List.of(
+            "Discarded. This was the last of 3 discards of shared data.",
+            "Recovered on b. This was the last of 2 recoveries.",
+            "The singleton job ran on both b and c for 2 seconds. This was the last of 2 singleton overlaps."),
+        summaryDetails());
+  }
+
+  private List<String> summaryDetails() {
+    return History.of(film(), notes, List.of()).summary().stream()
+        .skip(1)
+        .map(Sentence::toString)
+        .toList();
+  }
+
+  @Test
   void recordsChangesOfSeverityAndMembers() {
     observe(20, finding("new-code", Severity.WARNING, "b"));
     observe(
