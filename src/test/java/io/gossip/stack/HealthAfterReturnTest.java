@@ -77,7 +77,12 @@ class HealthAfterReturnTest {
           .as("seed %d", seed)
           .allMatch(each -> names.containsAll(each.members()))
           .anyMatch(
-              each -> each.title().matches(".* was " + fault + " for 1\\d s and is catching up"));
+              each ->
+                  each.title()
+                      .matches(
+                          absent > 1
+                              ? absent + " members are catching up"
+                              : ".* was " + fault + " for 1\\d s and is catching up"));
       assertThat(watch(cluster.machines, 15_000)).as("seed %d", seed).isEmpty();
     }
   }
@@ -132,7 +137,7 @@ class HealthAfterReturnTest {
 
     Machine isolated = cluster.machines.get(0);
     assertThat(watch(List.of(isolated), 15_000))
-        .anyMatch(each -> each.title().startsWith(isolated.process.name() + " was cut off"));
+        .anyMatch(each -> each.line().contains(isolated.process.name() + " was cut off"));
     assertThat(cluster.journal.failures()).isEmpty();
   }
 

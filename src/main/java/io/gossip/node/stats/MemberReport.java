@@ -206,7 +206,7 @@ public final class MemberReport {
       stats.put("calls", new JsonArray(calls));
     }
     // This member's problems come first, so that its own wording is preferred.
-    List<Problem> all = Problem.merge(Stream.concat(own().stream(), ofOthers()));
+    List<Problem> all = MergedProblems.of(Stream.concat(own().stream(), ofOthers()).toList());
     return ProblemJson.addTo(stats, all.stream().sorted(WORST_FIRST).limit(MAX_LISTED).toList());
   }
 

@@ -24,6 +24,8 @@ import java.util.OptionalLong;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class MemberReportTest {
   private final Monitoring monitoring = new Monitoring(() -> this.now);
@@ -92,6 +94,30 @@ class MemberReportTest {
 
     see(SampleMembers.plain("b", MemberState.DEAD, 1));
     assertEquals(List.of(problem("carts", false, "some fail", "a")), listed());
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "cpu-shortage, 2 members are short of CPU time",
+    "file-descriptors, 2 members are short of file descriptors",
+    "event-loop-blocked, 2 members have a blocked event loop",
+    "catching-up, 2 members are catching up",
+    "event-bus-port, 2 nodes have an event bus that others cannot reach",
+    "event-bus-unreachable, 2 nodes cannot reach the event bus of another node"
+  })
+  void aTitleCountsTheMembersIfSeveralReportTheProblem(String code, String title) {
+    for (String name : List.of("b", "c")) {
+      see(SampleMembers.plain(name, MemberState.ALIVE, 1));
+      receive(
+          name,
+          report(
+              new Problem(code, "", false, name + " is slow", "It waits", "", List.of(name), 5)));
+    }
+    assertThat(listed()).map(Problem::title).containsExactly(title);
+    assertThat(listed()).map(Problem::text).containsExactly("One reports \"b is slow\": It waits");
+
+    receive("b", "");
+    assertThat(listed()).map(Problem::title).containsExactly("c is slow");
   }
 
   @Test
