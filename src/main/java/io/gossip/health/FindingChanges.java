@@ -50,7 +50,10 @@ public final class FindingChanges {
       // Without this notice, a replay would show the failure as critical until it is reaped.
       boolean matters =
           finding.severity() != Severity.NOTICE || finding.code().equals(MemberFindings.REPLACED);
-      if (matters && !RECORDED_ELSEWHERE.contains(finding.code())) {
+      // It would take the place of the report that follows it, which says who was absent.
+      boolean provisional =
+          finding.code().equals(PeerProblems.CATCHING_UP) && finding.members().isEmpty();
+      if (matters && !provisional && !RECORDED_ELSEWHERE.contains(finding.code())) {
         current.merge(finding.id(), merge(finding, finding), FindingChanges::merge);
       }
     }

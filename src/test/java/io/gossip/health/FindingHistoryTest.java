@@ -116,6 +116,13 @@ class FindingHistoryTest {
   }
 
   @Test
+  void recordsACatchUpOnceItsMemberIsKnown() {
+    observe(1, finding("catching-up", Severity.CRITICAL));
+    observe(1, finding("catching-up", Severity.WARNING, "b"));
+    assertEquals(List.of("2000 warning Title (b). Text."), steps());
+  }
+
+  @Test
   void listsAFindingOnceIfTwoServersRecordIt() {
     observe(2, LOST);
     notes.add(new FindingNote(LOST).at(1_500));

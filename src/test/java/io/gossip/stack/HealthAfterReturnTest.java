@@ -7,8 +7,12 @@ import io.gossip.health.Finding;
 import io.gossip.health.Health;
 import io.gossip.health.Severity;
 import io.gossip.stack.Setup.Backend;
+import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -85,6 +89,51 @@ class HealthAfterReturnTest {
                               : ".* was " + fault + " for 1\\d s and is catching up"));
       assertThat(watch(cluster.machines, 15_000)).as("seed %d", seed).isEmpty();
     }
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "NONE, cut off, 1, 6000",
+    "NONE, cut off, 1, 15000",
+    "NONE, paused, 1, 15000",
+    "MEMORY, cut off, 1, 15000",
+    "MEMORY, cut off, 2, 15000",
+    "MEMORY, paused, 1, 15000"
+  })
+  void healthIsNotOkBetweenAProblemAndItsCatchUp(
+      Backend backend, String fault, int absent, long millis) {
+    for (int seed = 0; seed < SEEDS; seed++) {
+      Accidents accidents = start(backend, 5, seed);
+      List<Machine> apart = cluster.machines.subList(seed, seed + absent);
+      if (fault.equals("paused")) {
+        accidents.pause(apart.get(0), millis);
+      } else {
+        accidents.cut(apart, millis);
+      }
+      cluster.time.run(millis);
+
+      for (List<Health> results : sampleEachMember(5_000)) {
+        // A member that is cut off briefly may show no problem before its catch-up.
+        assertThat(
+                results.stream()
+                    .dropWhile(health -> health.status() == Severity.OK)
+                    .dropWhile(health -> health.status() != Severity.OK))
+            .as("seed %d", seed)
+            .isNotEmpty()
+            .flatMap(Health::findings)
+            .noneMatch(each -> each.code().equals("catching-up"));
+      }
+    }
+  }
+
+  private Collection<List<Health>> sampleEachMember(long millis) {
+    Map<Machine, List<Health>> results = new LinkedHashMap<>();
+    cluster.machines.forEach(each -> results.put(each, new ArrayList<>()));
+    for (long waited = 0; waited < millis; waited += 10) {
+      results.forEach((machine, seen) -> machine.process.health().onSuccess(seen::add));
+      cluster.time.run(10);
+    }
+    return results.values();
   }
 
   @Test

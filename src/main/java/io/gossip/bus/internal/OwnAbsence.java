@@ -38,6 +38,7 @@ public final class OwnAbsence {
   private long cutSince = NEVER;
   private long contactAt = NEVER;
   private long accusedAt = Long.MIN_VALUE;
+  private long silenceEndedAt = Long.MIN_VALUE;
   private boolean silent;
   private boolean minority;
 
@@ -78,6 +79,11 @@ public final class OwnAbsence {
     return cutSince != NEVER;
   }
 
+  /** When packets last arrived again after a suspected cut; far in the past if never. */
+  public long silenceEndedAt() {
+    return silenceEndedAt;
+  }
+
   /**
    * Call it at least once a second, because a longer gap counts as a pause.
    *
@@ -114,6 +120,9 @@ public final class OwnAbsence {
     boolean wasMinority = minority;
     silent = silentMillis >= SHORTEST_MILLIS;
     minority = wait.waitMillis(now) > 0 && wait.standing(now) == Standing.CUT_OFF;
+    if (wasSilent && !silent && awaitsReturn()) {
+      silenceEndedAt = now;
+    }
     if ((silent && accompanied) || (minority && !wasMinority)) {
       cutSince = Math.min(cutSince, silent ? now - silentMillis : suspectedSince);
       contactAt = NEVER;

@@ -58,6 +58,7 @@ final class CatchUpRule {
   private final Monitoring monitoring;
   private final PresentMembers present;
   private final OwnAbsence standing;
+  private final RestoredContact contact = new RestoredContact(EXCHANGE_MILLIS);
   private final long startedAt;
   private final Predicate<String> reportsCatchUp;
   private final Map<String, Long> silentSince = new HashMap<>();
@@ -96,6 +97,9 @@ final class CatchUpRule {
     long now = monitoring.now();
     String name = event.member().name();
     MemberState state = event.member().state();
+    boolean wasAbsent =
+        standing.awaitsReturn() || now - silentSince.getOrDefault(name, now) >= REFUTATION_MILLIS;
+    contact.changed(now, event, wasAbsent && own == null && !reportsCatchUp.test(name));
     if (event.type() != MemberEventType.REAP
         && (state == MemberState.SUSPECT || state == MemberState.DEAD)) {
       if (silentSince.putIfAbsent(name, now) == null) {
@@ -132,6 +136,17 @@ final class CatchUpRule {
     return unannounced;
   }
 
+  void sharesState(String member) {
+    contact.sharesState(member);
+  }
+
+  /** Stands for a catch-up that is expected. First pass all reports to {@link #current}. */
+  Optional<Problem> expected() {
+    return own == null
+        ? contact.problem(monitoring.now(), standing.silenceEndedAt())
+        : Optional.empty();
+  }
+
   /** Whether a member is present and not suspect. */
   boolean responds(String member) {
     return present.contains(member) && !silentSince.containsKey(member);
@@ -149,6 +164,9 @@ final class CatchUpRule {
           : NEVER_WITHHELD.contains(problem.code())
               || (began <= absentSince(member) && !covered.contains(reported))) {
         current.add(problem);
+        if (problem.code().equals(PeerProblems.CATCHING_UP) && !PeerProblems.isNotice(problem)) {
+          contact.reported(monitoring.now());
+        }
       } else if (member.equals(present.self())) {
         ownWithheld.add(problem);
       } else if (reportsCatchUp.test(member)) {

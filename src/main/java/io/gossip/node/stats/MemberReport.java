@@ -165,6 +165,9 @@ public final class MemberReport {
 
   public void stateChanged(StateEntry entry) {
     quorum.stateChanged(entry);
+    if (!entry.gone()) {
+      catchUp.sharesState(entry.peer());
+    }
     if (!entry.key().equals(KEY)) {
       return;
     }
@@ -206,7 +209,9 @@ public final class MemberReport {
       stats.put("calls", new JsonArray(calls));
     }
     // This member's problems come first, so that its own wording is preferred.
-    List<Problem> all = MergedProblems.of(Stream.concat(own().stream(), ofOthers()).toList());
+    List<Problem> all =
+        new ArrayList<>(MergedProblems.of(Stream.concat(own().stream(), ofOthers()).toList()));
+    catchUp.expected().ifPresent(all::add);
     return ProblemJson.addTo(stats, all.stream().sorted(WORST_FIRST).limit(MAX_LISTED).toList());
   }
 

@@ -140,6 +140,40 @@ class MemberReportTest {
     assertEquals(List.of(fault), listed());
   }
 
+  private void returnAfter(MemberState state, long millis, long incarnation) {
+    see(SampleMembers.plain("c", MemberState.ALIVE, 1));
+    see(SampleMembers.plain("b", state, 1));
+    check(millis);
+    see(SampleMembers.plain("b", MemberState.ALIVE, incarnation));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"SUSPECT, false", "DEAD, true"})
+  void aReturnKeepsItsSeverityForTwoSecondsIfNoReportArrives(MemberState state, boolean critical) {
+    receive("b", "{}");
+    returnAfter(state, 2_000, 2);
+    check(3_999);
+    assertThat(listed()).map(Problem::critical).containsExactly(critical);
+    check(4_000);
+    assertEquals(List.of(), listed());
+    assertEquals(List.of(), published);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"DEAD, 2000, 9", "DEAD, 2000, 1", "LEFT, 2000, 2", "SUSPECT, 500, 2"})
+  void noCatchUpIsExpectedAfterARestartOrABriefSuspicion(
+      MemberState state, long millis, long incarnation) {
+    receive("b", "{}");
+    returnAfter(state, millis, incarnation);
+    assertEquals(List.of(), listed());
+  }
+
+  @Test
+  void noCatchUpIsExpectedFromAMemberWithoutSharedState() {
+    returnAfter(MemberState.DEAD, 2_000, 2);
+    assertEquals(List.of(), listed());
+  }
+
   @Test
   void anInvalidReportIsIgnored() {
     see(SampleMembers.plain("b", MemberState.ALIVE, 1));
