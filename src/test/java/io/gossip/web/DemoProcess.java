@@ -30,7 +30,8 @@ final class DemoProcess {
     out.readLine();
     url = out.readLine().replace("dashboard ", "");
     assertTrue(out.readLine().contains("started"));
-    Dashboard page = new Dashboard(chromium, url).at("");
+    // When the demo shows another peer, a request for the previous one is refused.
+    Dashboard page = new Dashboard(chromium, url).expects("status of 409").at("");
     assertThat(page.find(".demo-keys i")).hasCount(40);
     assertThat(page.find(".demo-singleton")).hasCount(1);
     return page;
