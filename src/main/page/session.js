@@ -4,6 +4,7 @@ import { reactive } from "./lib/vue.js";
 import { ANY_MEMBER, balancer, deliver, demandsLogin, maxAttempts, Refused, responderOf } from "./delivery.js";
 
 const PATIENCE_MILLIS = 35_000; // the server itself gives up after 30 s
+const RECHECK_MILLIS = 10_000;
 
 /** A server that responds this often in a row is taken to be the only one. */
 const SOLE_SERVER_RESPONSES = 6;
@@ -119,6 +120,9 @@ export function giveUp({ name }) {
     askSession();
   }
 }
+
+// An unattended page must recover when the login of the application or a proxy works again.
+setInterval(() => session.mayRead || session.login || locked() || document.hidden || askSession(), RECHECK_MILLIS);
 
 takeToken(location.hash);
 

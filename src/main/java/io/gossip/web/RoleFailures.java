@@ -11,7 +11,7 @@ import org.slf4j.LoggerFactory;
 final class RoleFailures {
   private static final Logger LOG = LoggerFactory.getLogger("io.gossip.web.GossipDashboard");
 
-  /** Long enough for an alert, because a refused page sends no further request. */
+  /** Long enough for an alert, even if the refused user gives up at once. */
   private static final long REPORT_NANOS = TimeUnit.MINUTES.toNanos(5);
 
   private static final Problem PROBLEM =

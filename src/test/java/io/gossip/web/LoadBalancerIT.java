@@ -192,6 +192,12 @@ class LoadBalancerIT extends InTheBrowser {
     assertLive();
     assertEquals(List.of("live"), browser.page.evaluate("[...states]"));
 
+    var login = browser.page.context().cookies();
+    browser.page.context().clearCookies();
+    assertThat(browser.find(".entrance")).isVisible();
+    browser.page.context().addCookies(login);
+    assertLive();
+
     browser.page.context().clearCookies();
     assertThat(browser.find(".entrance")).containsText("Your login has ended");
     browser.shots("balanced-login-ended");
