@@ -66,7 +66,8 @@ export const demandsLogin = (response) => !responderOf(response).server && respo
  * @param {RequestInit} options
  */
 async function attempt(path, options) {
-  const url = `${API}/${path}`;
+  // A relative URL would inherit a password from the page's address, which fetch rejects.
+  const url = new URL(`${API}/${path}`, location.origin + location.pathname).href;
   const response = await fetch(url, { ...options, redirect: "manual" }).catch(() => { throw new Refused(0, "The server is not responding."); });
   return response.type === "opaqueredirect" ? fetch(url, options).catch(() => response) : response;
 }

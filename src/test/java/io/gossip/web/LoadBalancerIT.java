@@ -211,11 +211,12 @@ class LoadBalancerIT extends InTheBrowser {
   void theOwnerTokenPassesAProxysPasswordAndLastsAsLongAsItsMember() throws Exception {
     start("http-request auth unless { http_auth(staff) }");
     browser.page.unrouteAll();
+    String withPassword = url.replace("//", "//proxy:secret@");
     // The browser keeps this password as if the user had entered it.
-    browser.expects("status of 404").page.navigate(url.replace("//", "//proxy:secret@") + "/ready");
+    browser.expects("status of 404").page.navigate(withPassword + "/ready");
     List<Integer> statuses = new ArrayList<>();
     browser.page.onResponse(response -> statuses.add(response.status()));
-    browser.at("token/");
+    browser.page.navigate(withPassword + "/token/");
     assertThat(browser.find(".entrance")).containsText("Several members respond at this address.");
     browser.shots("balanced-token");
     browser.isAccessible();
