@@ -41,6 +41,7 @@ class HealthRoutesTest {
   @Test
   void healthReadsTheMemberListOnlyWhileAnEventIsMissing() throws Exception {
     peers.group("a", "b");
+    peers.awaitState("a", 30, "b", MemberState.ALIVE);
     Site site = Site.on(vertx, "a").following();
     AtomicInteger lists = new AtomicInteger();
     vertx
