@@ -76,6 +76,9 @@ public final class MemberJson {
             .put("type", event.type().text())
             .put("member", encode(event.member()))
             .put("counts", encode(event.counts()));
+    if (event.restarted()) {
+      json.put("restarted", true);
+    }
     if (!event.reason().isEmpty()) {
       json.put("reason", event.reason());
     }

@@ -17,5 +17,8 @@ public final class EventReasons {
   /** A failed member is listed as left by another member. */
   public static final String REPORTED_LEFT = "listed as left by another member";
 
+  /** Begins the reason of the first event about a known member's new run. */
+  public static final String RESTARTED = "restarted";
+
   private EventReasons() {}
 }

@@ -31,4 +31,13 @@ public record MemberEvent(
       String reason) {
     this(run, seq, at, type, member, counts, reason, Evidence.NONE);
   }
+
+  /**
+   * Returns whether this event reports that another listed member has restarted, and so has lost
+   * what it kept in memory. The type is then JOIN, ALIVE or UPDATE. A pause or a network partition
+   * is never reported as a restart. Serf agents and releases before 0.7.0 do not announce restarts.
+   */
+  public boolean restarted() {
+    return reason.startsWith(EventReasons.RESTARTED);
+  }
 }

@@ -80,6 +80,8 @@ public record Announcement(int version, long capabilities, List<Field> fields) {
           Signature,
           SignatureAsked,
           LinkHello,
+          Run,
+          Run.Asked,
           UnknownField {}
 
   /**

@@ -13,10 +13,12 @@ import io.gossip.message.GossipMessage;
 import io.gossip.message.Notice;
 import io.gossip.message.Origin;
 import io.gossip.message.Ping;
+import io.gossip.message.Run;
 import io.gossip.message.Signer;
 import io.gossip.message.StateMessage;
 import io.gossip.message.TagCodec;
 import io.gossip.message.Versions;
+import io.gossip.protocol.Hash64;
 import io.gossip.protocol.Identity;
 import io.gossip.protocol.Lane;
 import io.gossip.protocol.StreamFailure;
@@ -55,6 +57,7 @@ public final class Peer {
   private final SerfCommands serf;
   private final WatchInputs watches;
   private final Canary canary;
+  private final long runId;
   private final Partitions partitions;
   private final Replacements replacements;
   private final PeerDiagnosis standing;
@@ -74,6 +77,8 @@ public final class Peer {
     this.swim =
         new Swim(
             config.name(), versions, config.protocol(), config.seeds(), random, codecs.encoder());
+    this.runId = new Hash64().add(run).value() >>> Integer.SIZE;
+    swim.runId(runId);
 
     int percent = config.protocol().operations().partitionPercent();
     this.reachability =
@@ -172,7 +177,11 @@ public final class Peer {
   /** What it says of itself at its start. */
   public Identity identity() {
     return new Identity(
-        config.name(), config.address(), tags.encode(config.tags()), Versions.of(config.dialect()));
+            config.name(),
+            config.address(),
+            tags.encode(config.tags()),
+            Versions.of(config.dialect()))
+        .withRun(new Run(runId, config.incarnation()));
   }
 
   /**

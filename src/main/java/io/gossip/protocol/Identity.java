@@ -2,6 +2,7 @@ package io.gossip.protocol;
 
 import io.gossip.member.Bytes;
 import io.gossip.member.MemberAddress;
+import io.gossip.message.Run;
 import io.gossip.message.Signature;
 
 /**
@@ -12,17 +13,23 @@ import io.gossip.message.Signature;
  * @param versions six bytes, or none
  * @param signature of who said it, or of who said that the member is gone; {@link Signature#NONE}
  *     of those who do not sign
+ * @param run the last known run, which may be that of an earlier incarnation
  */
 public record Identity(
-    String name, MemberAddress address, Bytes meta, Bytes versions, Signature signature) {
+    String name, MemberAddress address, Bytes meta, Bytes versions, Signature signature, Run run) {
   /** What nobody has signed. */
   public Identity(String name, MemberAddress address, Bytes meta, Bytes versions) {
-    this(name, address, meta, versions, Signature.NONE);
+    this(name, address, meta, versions, Signature.NONE, Run.NONE);
   }
 
   /** The same with another signature. */
   public Identity signed(Signature by) {
-    return new Identity(name, address, meta, versions, by);
+    return new Identity(name, address, meta, versions, by, run);
+  }
+
+  /** Returns this identity with another run. */
+  public Identity withRun(Run other) {
+    return other.equals(run) ? this : new Identity(name, address, meta, versions, signature, other);
   }
 
   /** Where equal identities become one object. */

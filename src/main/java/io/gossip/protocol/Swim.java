@@ -85,6 +85,11 @@ public final class Swim {
     core.signatures(new MemberSignatures(signer, listed));
   }
 
+  /** Sets the unsigned 32-bit ID by which other peers recognize this run; before the start. */
+  public void runId(long id) {
+    core.self().runId(id);
+  }
+
   /** What the layer above may ask for. */
   public LayerDoor door() {
     return new LayerDoor(core, rules);

@@ -18,6 +18,7 @@ import io.gossip.message.Announcement.SignatureAsked;
 import io.gossip.message.Announcement.Speaker;
 import io.gossip.message.Announcement.UnknownField;
 import io.gossip.message.NodeState;
+import io.gossip.message.Run;
 import io.gossip.message.Signature;
 
 /** Writes the value of the key {@code _g}; the layout is that of wire §3. */
@@ -27,6 +28,8 @@ final class AnnouncementCodec {
   static final int LIST_PAGE = 2;
   static final int CARRIED = 3;
   static final int SPEAKER = 4;
+  static final int RUN = 5;
+  static final int RUN_ASKED = 6;
   static final int DIGEST = 10;
   static final int SELF_DOUBTED = 11;
   static final int AWAY = 30;
@@ -76,6 +79,13 @@ final class AnnouncementCodec {
     }
     if (field instanceof Speaker) {
       return SPEAKER;
+    }
+    if (field instanceof Run run) {
+      new VarWriter(out).number(run.id()).number(run.incarnation());
+      return RUN;
+    }
+    if (field instanceof Run.Asked) {
+      return RUN_ASKED;
     }
     if (field instanceof Digest digest) {
       out.fixed(digest.view(), Long.BYTES);

@@ -4,6 +4,7 @@ import io.gossip.message.Alive;
 import io.gossip.message.Announcement;
 import io.gossip.message.Encoded;
 import io.gossip.message.NodeState;
+import io.gossip.message.Run;
 import io.gossip.message.Versions;
 
 /**
@@ -32,15 +33,21 @@ final class ClaimCodec {
             claim.versions(),
             claim.announcement());
     ViewCodec.write(node, new VarWriter(out));
+    Run run = Run.of(claim);
+    if (run.known()) {
+      new VarWriter(out).number(run.id()); // earlier releases ignore what follows the node
+    }
     return out.toArray();
   }
 
   /** Whether nothing of it is lost this way. */
   private static boolean plain(Alive claim) {
     Announcement said = claim.announcement();
+    Run run = Run.of(claim);
     return !claim.meta().isNil()
         && claim.versions().length() == Versions.BYTES
-        && (said.equals(Announcement.PLAIN) || said.equals(Announcement.NONE));
+        && (said.equals(run.known() ? Announcement.of(run) : Announcement.PLAIN)
+            || said.equals(Announcement.NONE));
   }
 
   /** A rumour of a wave, which is all of these bytes. */
@@ -48,7 +55,11 @@ final class ClaimCodec {
     if (rumour[0] != MessageType.CLAIM) {
       return new Encoded(MessageReader.read(rumour, 0, rumour.length), rumour);
     }
-    NodeState node = ViewCodec.node(new VarReader(rumour, 1, rumour.length));
+    VarReader in = new VarReader(rumour, 1, rumour.length);
+    NodeState node = ViewCodec.node(in);
+    if (in.left() > 0 && node.announcement().announced()) {
+      node = node.with(new Run(in.number(0xffff_ffffL), node.incarnation()));
+    }
     return CODEC.encode(
         new Alive(
             node.incarnation(),

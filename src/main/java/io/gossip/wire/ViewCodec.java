@@ -6,6 +6,7 @@ import io.gossip.message.Announcement;
 import io.gossip.message.Announcement.Away;
 import io.gossip.message.Announcement.Field;
 import io.gossip.message.NodeState;
+import io.gossip.message.Run;
 import io.gossip.message.Signature;
 import io.gossip.message.ViewMessage;
 import java.util.ArrayList;
@@ -72,8 +73,8 @@ final class ViewCodec {
   }
 
   /**
-   * What members said of themselves beside it: a maintenance, a signature. Behind all that peers
-   * read who know of neither; nothing if there is none.
+   * What members said of themselves beside it: a maintenance, a signature, a run. Behind all that
+   * peers read who know of none; nothing if there is none.
    */
   private static void words(List<NodeState> nodes, VarWriter out) {
     for (int i = 0; i < nodes.size(); i++) {
@@ -111,6 +112,10 @@ final class ViewCodec {
     Signature by = Signature.in(announcement);
     if (!by.missing()) {
       words.add(by);
+    }
+    Run run = announcement.field(Run.class);
+    if (run != null) {
+      words.add(run);
     }
     return words;
   }

@@ -20,7 +20,10 @@ import org.jspecify.annotations.NullMarked;
  */
 @NullMarked
 final class RestoredContact {
-  /** A refutation adds one to the incarnation, and one may be missed. A restart adds more. */
+  /**
+   * A refutation adds one to the incarnation, and one may be missed. A larger step reveals the
+   * restart of an earlier release, which announces no run.
+   */
   private static final long MAX_REFUTATION_STEP = 2;
 
   private final long waitMillis;
@@ -61,7 +64,7 @@ final class RestoredContact {
     }
     if (member.state() == MemberState.SUSPECT || member.state() == MemberState.DEAD) {
       unreachable.put(member.name(), member);
-    } else if (event.type() == MemberEventType.JOIN) {
+    } else if (event.type() == MemberEventType.JOIN || event.restarted()) {
       memberStartedAt = now;
     } else if (before != null && member.state() == MemberState.ALIVE) {
       long step = member.incarnation() - before.incarnation();

@@ -94,6 +94,12 @@ public final class Contacts {
       // Go peers drop the key when they pass a claim on.
       pingOnce(member, out);
     }
+    if (!direct
+        && (newcomer || member.identity().run().known())
+        && OwnWord.lacksRun(core, member)) {
+      // The forwarder may have dropped a new run, and the next probe can be minutes away.
+      pingOnce(member, out);
+    }
   }
 
   private void pingOnce(Entry member, Effects out) {
@@ -110,8 +116,10 @@ public final class Contacts {
     for (int i = 0; i < BATCH && next.hasNext(); i++) {
       Entry member = core.members().get(next.next());
       next.remove();
-      if (member != null && member.present() && !member.announced()) {
-        greet(member, out);
+      if (member != null
+          && member.present()
+          && (!member.announced() || OwnWord.lacksRun(core, member))) {
+        send(member, ping(member, OwnWord.withGreeting(core, member)), out);
       }
     }
     waking = next.hasNext();

@@ -6,6 +6,7 @@ import io.gossip.member.Newest;
 import io.gossip.message.Alive;
 import io.gossip.message.Announcement;
 import io.gossip.message.Announcement.Away;
+import io.gossip.message.Run;
 import io.gossip.message.Signature;
 import io.gossip.message.Signature.Sense;
 import io.gossip.message.Signer;
@@ -80,16 +81,14 @@ public final class MemberSignatures {
     return !signer.key().isEmpty();
   }
 
-  /**
-   * The fields that accompany each alive message of a member: its maintenance window and signature.
-   */
+  /** The fields of a member's alive message: its maintenance window, signature and run. */
   public static Announcement announcement(SwimContext context, Entry entry) {
+    boolean own = entry == context.self().entry();
     Announcement said = Maintenance.announcement(context, entry);
-    Signature by =
-        entry == context.self().entry()
-            ? context.signatures().own(context, entry)
-            : entry.identity().signature();
-    return by.missing() ? said : said.with(by);
+    Signature by = own ? context.signatures().own(context, entry) : entry.identity().signature();
+    Announcement signed = by.missing() ? said : said.with(by);
+    Run run = own ? context.self().run() : entry.run();
+    return run.known() ? signed.with(run) : signed;
   }
 
   /** Signs this member's current description, unless it is signed already. */
@@ -253,8 +252,11 @@ public final class MemberSignatures {
     if (by.missing() || by.sense() != Sense.HERE) {
       return false;
     }
+    // The run is not signed, so changing it must not force another verification.
     return checked(
-        said, by, () -> by.text(said.name(), said.address(), said.meta(), said.versions()));
+        said.withRun(Run.NONE),
+        by,
+        () -> by.text(said.name(), said.address(), said.meta(), said.versions()));
   }
 
   private boolean checked(Record word, Signature by, Supplier<byte[]> text) {

@@ -8,6 +8,7 @@ import io.gossip.message.Announcement.SeenAt;
 import io.gossip.message.Announcement.SelfDoubted;
 import io.gossip.message.Announcement.SignatureAsked;
 import io.gossip.message.Ping;
+import io.gossip.message.Run;
 import io.gossip.message.Source;
 import io.gossip.protocol.table.Entry;
 import io.gossip.protocol.table.ViewDigest;
@@ -19,6 +20,9 @@ import java.util.List;
  * that we are one of ours.
  */
 public final class OwnWord {
+  /** A peer that reaches no other for this long is suspected, and its refutation names its run. */
+  private static final long NEW_RUN_MILLIS = 30_000;
+
   private OwnWord() {}
 
   /** Where the answer to a ping shall go: one of ours need not be told (wire §3). */
@@ -51,8 +55,34 @@ public final class OwnWord {
       if (core.signatures().on() && target.identity().signature().missing()) {
         fields.add(new SignatureAsked());
       }
+      exchangeRuns(core, now, target, fields);
     }
     return announcement(fields);
+  }
+
+  /** The fields of a ping to a member whose claim was forwarded without a run. */
+  static Announcement withGreeting(SwimContext core, Entry target) {
+    List<Field> fields = new ArrayList<>(2);
+    exchangeRuns(core, core.now(), target, fields);
+    return announcement(fields);
+  }
+
+  /** Whether this peer takes part in the exchange of runs, and does not know that of a member. */
+  static boolean lacksRun(SwimContext core, Entry member) {
+    return !member.run().known() && core.self().run().known();
+  }
+
+  /**
+   * A new run names itself in its pings. Without a store it may repeat the incarnation of the
+   * previous run, and then neither gossip nor a digest shows a difference.
+   */
+  private static void exchangeRuns(SwimContext core, long now, Entry target, List<Field> fields) {
+    if (lacksRun(core, target)) {
+      fields.add(core.self().run());
+      fields.add(new Run.Asked());
+    } else if (core.self().youngerThan(now, NEW_RUN_MILLIS) && core.self().run().known()) {
+      fields.add(core.self().run());
+    }
   }
 
   /** Takes to heart what a member told of itself. */

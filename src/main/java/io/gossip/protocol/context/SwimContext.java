@@ -6,6 +6,7 @@ import io.gossip.member.MemberAddress;
 import io.gossip.message.Alive;
 import io.gossip.message.Encoded;
 import io.gossip.message.GossipMessage;
+import io.gossip.message.Run;
 import io.gossip.message.Signature;
 import io.gossip.message.Versions;
 import io.gossip.protocol.Formulas;
@@ -260,18 +261,24 @@ public final class SwimContext {
       versions = versions.slice(0, Versions.BYTES);
     }
     Signature signature = Signature.in(claim.announcement());
-    return identity(claim.node(), claim.address(), claim.meta(), versions, signature);
+    return identity(
+        claim.node(), claim.address(), claim.meta(), versions, signature, Run.of(claim));
   }
 
   public Identity identity(String name, MemberAddress address, Bytes meta, Bytes versions) {
-    return identity(name, address, meta, versions, Signature.NONE);
+    return identity(name, address, meta, versions, Signature.NONE, Run.NONE);
   }
 
   private Identity identity(
-      String name, MemberAddress address, Bytes meta, Bytes versions, Signature signature) {
+      String name,
+      MemberAddress address,
+      Bytes meta,
+      Bytes versions,
+      Signature signature,
+      Run run) {
     // Most members have the same versions as this one, so they can share the object.
     Bytes same = versions.equals(self.versions) ? self.versions : versions;
-    return identities.shared(new Identity(name, address, meta, same, signature));
+    return identities.shared(new Identity(name, address, meta, same, signature, run));
   }
 
   /** Adds a flap penalty for a member that returned after a failure or refuted a suspicion. */

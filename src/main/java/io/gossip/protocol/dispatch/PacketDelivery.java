@@ -19,6 +19,7 @@ import io.gossip.message.Offer;
 import io.gossip.message.Ping;
 import io.gossip.message.PushPull;
 import io.gossip.message.Repair;
+import io.gossip.message.Run;
 import io.gossip.message.Suspect;
 import io.gossip.message.UserMessage;
 import io.gossip.message.Watch;
@@ -59,6 +60,7 @@ public final class PacketDelivery implements GossipMessage.Receiver {
       }
       if (by != null) {
         OwnWord.heard(core, now, by.name(), ping.announcement());
+        rules.aliveRule().runRule().compare(now, ping.announcement(), by, out);
       }
       answer(new Ack(ping.seqNo(), payload, OwnWord.withAck(core, now, ping, from)), back, ping);
     } else {
@@ -75,7 +77,7 @@ public final class PacketDelivery implements GossipMessage.Receiver {
       Dead held = new Dead(asker.incarnation(), asker.name(), core.self().name);
       List<Encoded> parts = List.of(core.encoder().encode(held), core.encoder().encode(ack));
       out.sendPacket(back, parts, false);
-    } else if (asksForSignature(ping)) {
+    } else if (asksForClaim(ping)) {
       Encoded claim = core.encoder().encode(rules.refutation().claim());
       out.sendPacket(back, List.of(claim, core.encoder().encode(ack)), false);
     } else if (carried == null) {
@@ -90,9 +92,10 @@ public final class PacketDelivery implements GossipMessage.Receiver {
   }
 
   /** The answer is larger than the question: only members get it. */
-  private boolean asksForSignature(Ping ping) {
-    return ping.announcement().field(SignatureAsked.class) != null
-        && core.signatures().on()
+  private boolean asksForClaim(Ping ping) {
+    boolean signature =
+        ping.announcement().field(SignatureAsked.class) != null && core.signatures().on();
+    return (signature || ping.announcement().field(Run.Asked.class) != null)
         && !core.self().leaving()
         && core.members().at(from) != null;
   }

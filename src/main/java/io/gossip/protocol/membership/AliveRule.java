@@ -6,6 +6,7 @@ import static io.gossip.member.MemberState.LEFT;
 import static io.gossip.member.MemberState.SUSPECT;
 
 import io.gossip.member.Bytes;
+import io.gossip.member.EventReasons;
 import io.gossip.member.Evidence;
 import io.gossip.member.MemberAddress;
 import io.gossip.member.MemberEventType;
@@ -14,6 +15,7 @@ import io.gossip.member.Newest;
 import io.gossip.message.Alive;
 import io.gossip.message.Dead;
 import io.gossip.message.GossipMessage;
+import io.gossip.message.Run;
 import io.gossip.message.Signature;
 import io.gossip.message.Suspect;
 import io.gossip.message.Versions;
@@ -49,6 +51,7 @@ public final class AliveRule {
   private final Contacts contacts;
   private final ClaimVerifier claimVerifier;
   private final RejectedPorts rejectedPorts;
+  private final RunRule runRule;
 
   /** When members were last told what we hold about them, so that stale claims cost few packets. */
   private final Map<String, Long> told = Newest.added(MAX_TOLD);
@@ -75,6 +78,11 @@ public final class AliveRule {
     this.refutation = refutation;
     this.addressCheck = addressCheck;
     this.reaper = reaper;
+    this.runRule = new RunRule(core);
+  }
+
+  public RunRule runRule() {
+    return runRule;
   }
 
   public void apply(long now, Alive claim, MemberAddress from, Effects out) {
@@ -111,7 +119,8 @@ public final class AliveRule {
     if (!news
         && claim.incarnation() == entry.incarnation()
         && entry.identity().signature().missing()) {
-      entry.identity(said); // a plain peer had told of it, without its key
+      // A plain peer had told of it, without its key.
+      entry.identity(said.withRun(entry.identity().run()));
     }
     MemberSignatures.Verdict verdict = core.signatures().of(now, claim, said, entry, news);
     if (verdict == MemberSignatures.Verdict.TRUE) {
@@ -182,6 +191,8 @@ public final class AliveRule {
     } else if (!entry.present()) {
       out.refused(Refusal.STALE, from);
       tellWhatWeHold(now, claim, entry, out);
+    } else {
+      runRule.repeated(now, claim, entry, from, out);
     }
   }
 
@@ -210,7 +221,8 @@ public final class AliveRule {
     boolean same =
         claim.incarnation() == own.incarnation()
             && claim.meta().equals(own.meta())
-            && claim.versions().equals(own.versions());
+            && claim.versions().equals(own.versions())
+            && !Run.of(claim).differsFrom(core.self().run());
     if (!same) {
       String reason =
           "refuted conflicting information about itself at incarnation " + claim.incarnation();
@@ -222,6 +234,7 @@ public final class AliveRule {
     final MemberState before = entry.state();
     final boolean changed = !entry.meta().equals(claim.meta());
     final boolean moved = !entry.address().samePlace(claim.address());
+    final boolean restarted = entry.shown() && Run.of(claim).differsFrom(entry.identity().run());
     final MemberAddress oldAddress = entry.address();
     final Evidence evidence = core.evidence(entry, entry.name(), from, entry.suspicion());
     rejectedPorts.announced(
@@ -247,7 +260,7 @@ public final class AliveRule {
     }
     String where = moved ? "moved from " + oldAddress + " to " + entry.address() : "";
     String news = away ? awayNews(entry) : where;
-    announce(now, entry, before, changed || moved || away, news, evidence, out);
+    announce(now, entry, before, changed || moved || away, restarted, news, evidence, out);
   }
 
   /** With the signature that is held, if the claim tells nothing that it does not cover. */
@@ -259,7 +272,8 @@ public final class AliveRule {
             && !held.parting()
             && sameContent(said, entry.identity())
             && !maintenance.news(now, claim, entry);
-    return covered ? entry.identity() : said;
+    Run run = said.run().known() ? said.run() : entry.identity().run();
+    return (covered ? entry.identity() : said).withRun(run);
   }
 
   private static String awayNews(Entry entry) {
@@ -271,6 +285,7 @@ public final class AliveRule {
       Entry entry,
       MemberState before,
       boolean changed,
+      boolean restarted,
       String where,
       Evidence evidence,
       Effects out) {
@@ -279,18 +294,23 @@ public final class AliveRule {
       core.members().leaving(entry, false);
     }
     core.members().show(entry, true);
+    String restart = join(EventReasons.RESTARTED, where);
     if (newcomer) {
-      publish(now, MemberEventType.JOIN, entry, where, evidence, out);
+      publish(now, MemberEventType.JOIN, entry, restarted ? restart : where, evidence, out);
     } else if (before == DEAD) {
       core.recordFlap(now, entry, true);
       returned = entry.name();
       returnedAt = now;
-      publish(now, MemberEventType.ALIVE, entry, join("is back", where), evidence, out);
+      String reason = restarted ? restart : join("is back", where);
+      publish(now, MemberEventType.ALIVE, entry, reason, evidence, out);
     } else if (before == SUSPECT) {
-      publish(now, MemberEventType.ALIVE, entry, join("refuted a suspicion", where), evidence, out);
-    }
-    if (changed && !newcomer && before != DEAD) {
-      publish(now, MemberEventType.UPDATE, entry, where, evidence, out);
+      String reason = restarted ? restart : join("refuted a suspicion", where);
+      publish(now, MemberEventType.ALIVE, entry, reason, evidence, out);
+      if (changed) {
+        publish(now, MemberEventType.UPDATE, entry, where, evidence, out);
+      }
+    } else if (changed || restarted) {
+      publish(now, MemberEventType.UPDATE, entry, restarted ? restart : where, evidence, out);
     }
   }
 

@@ -92,13 +92,17 @@ public final class Refutation {
 
   /** What we say about ourselves now. */
   public Alive claim() {
-    Entry own = core.self().entry();
+    return claim(core, core.self().entry());
+  }
+
+  /** The alive message that describes a member as it is held here. */
+  static Alive claim(SwimContext core, Entry entry) {
     return new Alive(
-        own.incarnation(),
-        own.name(),
-        own.address(),
-        own.meta(),
-        own.versions(),
-        MemberSignatures.announcement(core, own));
+        entry.incarnation(),
+        entry.name(),
+        entry.address(),
+        entry.meta(),
+        entry.versions(),
+        MemberSignatures.announcement(core, entry));
   }
 }

@@ -7,6 +7,7 @@ import io.gossip.message.Announcement.Speaker;
 import io.gossip.message.GossipMessage;
 import io.gossip.message.NodeState;
 import io.gossip.message.PushPull;
+import io.gossip.message.Run;
 import io.gossip.message.Signature;
 import io.gossip.message.ViewMessage;
 import io.gossip.protocol.Effects;
@@ -141,7 +142,8 @@ public final class ViewRepair {
   }
 
   private static boolean fitsCompactFormat(NodeState node) {
-    Announcement said = node.announcement().without(Speaker.class).without(Signature.class);
+    Announcement said =
+        node.announcement().without(Speaker.class).without(Signature.class).without(Run.class);
     return said.fields().isEmpty() && !node.meta().isNil();
   }
 

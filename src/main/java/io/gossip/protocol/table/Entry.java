@@ -3,6 +3,7 @@ package io.gossip.protocol.table;
 import io.gossip.member.Bytes;
 import io.gossip.member.MemberAddress;
 import io.gossip.member.MemberState;
+import io.gossip.message.Run;
 import io.gossip.message.Versions;
 import io.gossip.protocol.Identity;
 import io.gossip.protocol.MemberRecord;
@@ -81,6 +82,11 @@ public class Entry {
 
   public Bytes versions() {
     return identity.versions();
+  }
+
+  /** The run that has the current incarnation; {@link Run#NONE} if that is unknown. */
+  public Run run() {
+    return identity.run().incarnation() == incarnation() ? identity.run() : Run.NONE;
   }
 
   /** 0 to 2^32 - 1, as on the wire. */

@@ -2,6 +2,8 @@ package io.gossip.protocol.table;
 
 import io.gossip.member.Bytes;
 import io.gossip.member.MemberAddress;
+import io.gossip.message.Run;
+import java.util.OptionalLong;
 import java.util.function.BooleanSupplier;
 
 /** Who this peer is, and whether it is on its way out. */
@@ -14,6 +16,8 @@ public final class Self {
 
   /** When this run began, in epoch milliseconds; 0 for long ago. */
   private long startedAt;
+
+  private OptionalLong runId = OptionalLong.empty();
 
   /** Whether we have said that we leave: from then on we neither refute nor come back. */
   private boolean leaving;
@@ -66,6 +70,15 @@ public final class Self {
 
   public void entry(Entry entry) {
     this.entry = entry;
+  }
+
+  /** This run at the current incarnation; {@link Run#NONE} if it has no ID. */
+  public Run run() {
+    return runId.isPresent() ? new Run(runId.getAsLong(), entry.incarnation()) : Run.NONE;
+  }
+
+  public void runId(long id) {
+    runId = OptionalLong.of(id);
   }
 
   public long startedAt() {
