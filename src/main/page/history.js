@@ -28,7 +28,7 @@ const LOOKS = {
   "force-left": ["left", "failed"], removed: ["reap", "left"], changed: ["update", "leaving"], maintenance: ["update", "leaving"], differed: ["suspect", "suspect"],
   partition: ["failed", "failed"], "partition-ended": ["alive", "alive"], "user-event": ["said", "said"], conflict: ["failed", "failed"], recovery: ["restart", "suspect"],
   "data-conflict": ["failed", "failed"], "data-discarded": ["restart", "suspect"], action: ["said", "said"], "no-action": ["said", "suspect"],
-  critical: ["failed", "failed"], warning: ["suspect", "suspect"], resolved: ["alive", "alive"], "singleton-overlap": ["suspect", "suspect"],
+  critical: ["failed", "failed"], warning: ["suspect", "suspect"], resolved: ["alive", "alive"], "singleton-overlap": ["suspect", "suspect"], "member-restarted": ["restart", "alive"],
 };
 
 /** @typedef {{ from: number, until: number }} Period */

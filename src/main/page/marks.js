@@ -33,10 +33,14 @@ export const EVENTS = {
 
 const LEAVING = { shape: "leaving", tone: "leaving", verb: "is leaving" };
 const BACK = { ...EVENTS["member-alive"], verb: "is back" };
+const RESTARTED = { ...EVENTS.restart, tone: "alive" };
 const OTHER_UPDATE = { ...EVENTS["member-update"], verb: "was updated" };
 
 /** A word of a leave that comes is an update too; a change of tags gives no reason. */
-export function eventLook({ type, member, reason }) {
+export function eventLook({ type, member, reason, restarted }) {
+  if (restarted) {
+    return RESTARTED;
+  }
   if (type === "member-update") {
     return member.state === "leaving" ? LEAVING : reason ? OTHER_UPDATE : EVENTS[type];
   }

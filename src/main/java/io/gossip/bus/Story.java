@@ -105,6 +105,15 @@ final class Story {
 
   private String told(MemberEvent event) {
     Evidence evidence = event.evidence();
+    if (event.restarted()) {
+      Member member = event.member();
+      return member.name()
+          + " restarted and is back at "
+          + member.address()
+          + incarnation(member)
+          + heard(evidence)
+          + ".";
+    }
     return switch (event.type()) {
       case JOIN -> joined(event);
       case SUSPECT -> suspected(event);

@@ -56,7 +56,7 @@ final class Incidents {
     switch (fact.kind()) {
       case SUSPECT -> suspectedAt.put(fact.members().get(0), fact.at());
       case FAILED, FOUND_FAILED -> failed(fact);
-      case BACK, JOINED, RESPONDED -> resolved(fact, Outcome.BACK);
+      case BACK, JOINED, RESPONDED, MEMBER_RESTARTED -> resolved(fact, Outcome.BACK);
       case FORCE_LEFT -> resolved(fact, Outcome.FORCE_LEFT);
       case LEFT, FOUND_LEFT -> resolved(fact, Outcome.LEFT);
       case REMOVED -> resolved(fact, Outcome.REMOVED);

@@ -108,14 +108,17 @@ final class MemberFacts {
 
   private void alive(MemberEvent event, @Nullable Member before) {
     MemberState state = before == null ? MemberState.LEFT : before.state();
+    Sentence restart = Sentence.of(event.restarted() ? " (restarted)" : "");
     if (event.member().self()) {
       add(Kind.REFUTED, event, Fact.UNKNOWN);
     } else if (state == MemberState.DEAD) {
-      add(Kind.BACK, event, duration(before, event));
+      add(Kind.BACK, event, duration(before, event), restart);
+    } else if (state == MemberState.LEFT && event.type() == MemberEventType.JOIN) {
+      add(Kind.JOINED, event, Fact.UNKNOWN, restart);
+    } else if (event.restarted()) {
+      add(Kind.MEMBER_RESTARTED, event, Fact.UNKNOWN);
     } else if (state == MemberState.SUSPECT) {
       add(Kind.RESPONDED, event, duration(before, event));
-    } else if (state == MemberState.LEFT && event.type() == MemberEventType.JOIN) {
-      add(Kind.JOINED, event, Fact.UNKNOWN);
     }
     // Otherwise the member was present all along, and this peer has only found it again.
   }
@@ -147,6 +150,9 @@ final class MemberFacts {
 
   private void updated(MemberEvent event, @Nullable Member before) {
     Member member = event.member();
+    if (event.restarted()) {
+      add(Kind.MEMBER_RESTARTED, event, Fact.UNKNOWN);
+    }
     if (before == null) {
       return;
     }

@@ -21,6 +21,8 @@ public record Step(
   public enum Kind {
     STARTED,
     RESTARTED,
+    /** Another member restarted without having failed or left. */
+    MEMBER_RESTARTED,
     JOINED,
     SUSPECT,
     RESPONDED,

@@ -84,6 +84,7 @@ final class Steps {
           " (this peer) restarted"
               + (timed ? " " + time + " after leaving" : "")
               + ". Nothing was recorded while it was down";
+      case MEMBER_RESTARTED -> " restarted";
       case JOINED -> " joined";
       case SUSPECT -> " became suspect";
       case RESPONDED -> " responded again" + (timed ? " after being suspect for " + time : "");

@@ -60,6 +60,7 @@ public final class MembershipLog {
   /** The verb for an event; empty if the event is not logged. */
   private String what(MemberEvent event) {
     String name = event.member().name();
+    String restarted = event.restarted() ? "restarted" : "";
     return switch (event.type()) {
       case FAILED -> gone.add(name) ? "failed" : "";
       case LEAVE -> {
@@ -70,12 +71,12 @@ public final class MembershipLog {
         gone.remove(name);
         yield "joined";
       }
-      case ALIVE -> gone.remove(name) ? "came back" : "";
+      case ALIVE -> gone.remove(name) ? "came back" : restarted;
       case REAP -> {
         gone.remove(name);
         yield "";
       }
-      case SUSPECT, UPDATE -> "";
+      case SUSPECT, UPDATE -> restarted;
     };
   }
 
@@ -104,7 +105,7 @@ public final class MembershipLog {
 
   private record Change(String what, Member member, String reason) {
     String line() {
-      String detail = reason.equals(what) ? "" : reason.replaceFirst("^is back(, |$)", "");
+      String detail = reason.replaceFirst("^(is back|" + what + ")(, |$)", "");
       String why = detail.isEmpty() ? "" : ": " + Printable.of(detail);
       return Printable.of(member.name()) + " (" + member.address() + ") " + what + why;
     }
