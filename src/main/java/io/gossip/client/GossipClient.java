@@ -266,8 +266,32 @@ public interface GossipClient {
   Registration onEvents(Handler<EventHeard> handler);
 
   /**
+   * Registers a handler for the user events with this name. Every handler on every member receives
+   * each event, so it reaches all verticle instances. An empty payload arrives as an empty object.
+   * Any other payload that is not a JSON object is reported to Vert.x's exception handler instead.
+   */
+  default Registration onEvent(String name, Handler<JsonObject> handler) {
+    BusGossipClient.given("handler", handler);
+    return onEventBuffer(name, payload -> handler.handle(Bodies.ofEvent(name, payload)));
+  }
+
+  /** Like {@link #onEvent}, for any payload. */
+  default Registration onEventBuffer(String name, Handler<Buffer> handler) {
+    BusGossipClient.given("name", name);
+    BusGossipClient.given("handler", handler);
+    return onEvents(
+        event -> {
+          if (event.name().equals(name)) {
+            handler.handle(event.buffer());
+          }
+        });
+  }
+
+  /**
    * Sends a query and returns the responses when it times out. Fails with TOO_LARGE if the query
-   * exceeds the size limit.
+   * exceeds the size limit. A member whose handler fails is only missing from the result. Among
+   * vertx-gossip peers, {@link LiveGroup#requestAll(String, JsonObject)} ends sooner and reports
+   * failures.
    */
   Future<QueryAnswers> query(QueryRequest request);
 
@@ -294,10 +318,70 @@ public interface GossipClient {
         new UnsupportedOperationException("This client does not support direct requests"));
   }
 
+  /** Calls {@link #request(String, String, JsonObject, long)} with a timeout of five seconds. */
+  default Future<JsonObject> request(String member, String name, JsonObject body) {
+    return request(member, name, body, DirectRequest.DEFAULT_TIMEOUT_MILLIS);
+  }
+
   /**
-   * Registers a handler for queries and {@linkplain #request direct requests} with the given name.
-   * If the handler's future fails or succeeds with {@code null}, a query gets no response and a
-   * request fails. If several handlers have the same name, each call is delivered to one of them.
+   * Sends a request to one member, which may be this one, and returns the response of its {@link
+   * #onRequest} handler. Delivery and failures are as for {@link #request(DirectRequest)}.
+   *
+   * @param body up to 512 KiB, like the response
+   * @param timeoutMillis 1 to 60,000
+   */
+  default Future<JsonObject> request(
+      String member, String name, JsonObject body, long timeoutMillis) {
+    return request(member, name, Bodies.buffer(body), timeoutMillis)
+        .map(response -> Bodies.ofResponse(name, member, response));
+  }
+
+  /** Calls {@link #request(String, String, Buffer, long)} with a timeout of five seconds. */
+  default Future<Buffer> request(String member, String name, Buffer body) {
+    return request(member, name, body, DirectRequest.DEFAULT_TIMEOUT_MILLIS);
+  }
+
+  /** Like {@link #request(String, String, JsonObject, long)}, for any body and response. */
+  default Future<Buffer> request(String member, String name, Buffer body, long timeoutMillis) {
+    BusGossipClient.given("member", member);
+    BusGossipClient.given("body", body);
+    return request(new DirectRequest(member, name, bytes(body), timeoutMillis))
+        .map(QueryAnswers.Response::buffer);
+  }
+
+  /**
+   * Registers a handler for the requests and queries with this name. If several verticle instances
+   * register one, each request reaches one of them. Use {@link #onQuery} if the handler needs the
+   * sender's name or the deadline.
+   *
+   * @param handler returns the response, of which {@code null} arrives as an empty object. Its
+   *     failure fails the request. A body that is neither empty nor a JSON object fails with
+   *     BAD_REQUEST without reaching it
+   */
+  default Registration onRequest(String name, Function<JsonObject, Future<JsonObject>> handler) {
+    BusGossipClient.given("handler", handler);
+    return onRequestBuffer(
+        name,
+        body ->
+            handler
+                .apply(Bodies.ofRequest(name, body))
+                .map(json -> json == null ? null : Bodies.buffer(json)));
+  }
+
+  /** Like {@link #onRequest}, for any body and response. */
+  default Registration onRequestBuffer(String name, Function<Buffer, Future<Buffer>> handler) {
+    BusGossipClient.given("handler", handler);
+    return onQuery(
+        name,
+        request ->
+            handler.apply(request.buffer()).map(body -> body == null ? Bytes.EMPTY : bytes(body)));
+  }
+
+  /**
+   * Registers a handler for queries and {@linkplain #request(DirectRequest) direct requests} with
+   * the given name. If the handler's future fails or succeeds with {@code null}, a query gets no
+   * response and a request fails. If several handlers have the same name, each call is delivered to
+   * one of them.
    */
   Registration onQuery(String name, Function<QueryHeard, Future<Bytes>> handler);
 
@@ -393,8 +477,8 @@ public interface GossipClient {
   /**
    * Sends an opaque message of up to 1 MiB to one member. Fails with NOT_FOUND if there is no such
    * member. A peer of release 0.4.0 or later receives messages of up to 999,000 bytes in order and
-   * acknowledges them, and failures are as for {@link #request}. Other messages are not
-   * acknowledged.
+   * acknowledges them, and failures are as for {@link #request(DirectRequest)}. Other messages are
+   * not acknowledged.
    */
   Future<Void> message(Bytes payload, String to);
 

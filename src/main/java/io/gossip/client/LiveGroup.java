@@ -1,5 +1,8 @@
 package io.gossip.client;
 
+import io.gossip.bus.DirectRequest;
+import io.gossip.bus.FailureCode;
+import io.gossip.bus.NotDeliveredException;
 import io.gossip.bus.internal.ContextScheduler;
 import io.gossip.keyed.FailureBatcher;
 import io.gossip.member.Member;
@@ -7,17 +10,21 @@ import io.gossip.member.MemberAddress;
 import io.gossip.member.MemberEvent;
 import io.gossip.member.MemberEventType;
 import io.gossip.member.MemberState;
+import io.vertx.core.AsyncResult;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Handler;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
+import io.vertx.core.buffer.Buffer;
+import io.vertx.core.json.JsonObject;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 
@@ -40,6 +47,9 @@ public final class LiveGroup implements Registration {
   private volatile List<Member> owners = List.of();
   private volatile boolean closed;
 
+  /** Why the members are unknown; empty while the peer responds. */
+  private volatile Optional<String> unknown = Optional.of("the peer has not responded yet");
+
   /** The context on which listeners are called; empty before the first list. */
   private volatile Optional<Context> context = Optional.empty();
 
@@ -61,6 +71,7 @@ public final class LiveGroup implements Registration {
 
               @Override
               public void lost(Throwable why) {
+                unknown = Optional.of(String.valueOf(why.getMessage()));
                 update(List.of(), false); // without a peer, the members are unknown
               }
             });
@@ -84,6 +95,65 @@ public final class LiveGroup implements Registration {
   public LiveGroup onChange(Handler<List<Member>> handler) {
     listen(listeners, handler, this::members);
     return this;
+  }
+
+  /** Calls {@link #requestAll(String, JsonObject, long)} with a timeout of five seconds. */
+  public Future<Map<String, AsyncResult<JsonObject>>> requestAll(String name, JsonObject body) {
+    return requestAll(name, body, DirectRequest.DEFAULT_TIMEOUT_MILLIS);
+  }
+
+  /**
+   * Sends a {@linkplain GossipClient#request(String, String, JsonObject, long) request} to every
+   * member of this group, including this peer if it belongs to it. The call waits for {@link
+   * #ready}, and ends as soon as each member has responded or failed. At most 64 of its requests
+   * are in flight at a time. Keep the group instead of creating one for each call.
+   *
+   * @param timeoutMillis 1 to 60,000; applies to the wait for the list, and to each request
+   * @return each member's response or the cause of its failure, sorted by name. The call itself
+   *     fails only if the timeout is invalid, or with NOT_STARTED if the members are unknown or the
+   *     group is closed
+   */
+  public Future<Map<String, AsyncResult<JsonObject>>> requestAll(
+      String name, JsonObject body, long timeoutMillis) {
+    BusGossipClient.given("name", name);
+    Buffer encoded = Bodies.buffer(body);
+    return sendToAll(
+        timeoutMillis,
+        member ->
+            client
+                .request(member, name, encoded, timeoutMillis)
+                .map(response -> Bodies.ofResponse(name, member, response)));
+  }
+
+  /** Calls {@link #requestAll(String, Buffer, long)} with a timeout of five seconds. */
+  public Future<Map<String, AsyncResult<Buffer>>> requestAll(String name, Buffer body) {
+    return requestAll(name, body, DirectRequest.DEFAULT_TIMEOUT_MILLIS);
+  }
+
+  /** Like {@link #requestAll(String, JsonObject, long)}, for any body and response. */
+  public Future<Map<String, AsyncResult<Buffer>>> requestAll(
+      String name, Buffer body, long timeoutMillis) {
+    BusGossipClient.given("name", name);
+    Buffer copy = BusGossipClient.given("body", body).copy();
+    return sendToAll(timeoutMillis, member -> client.request(member, name, copy, timeoutMillis));
+  }
+
+  private <T> Future<Map<String, AsyncResult<T>>> sendToAll(
+      long timeoutMillis, Function<String, Future<T>> request) {
+    return GroupRequest.await(closed ? Future.succeededFuture() : ready(), timeoutMillis)
+        .compose(waited -> GroupRequest.send(knownMembers(), request));
+  }
+
+  /** Throws instead of returning an empty list that a caller would take for an empty group. */
+  private List<Member> knownMembers() {
+    List<Member> current = members;
+    Optional<String> why =
+        closed ? Optional.of("the group is closed") : unknown.filter(any -> current.isEmpty());
+    if (why.isPresent()) {
+      throw new NotDeliveredException(
+          FailureCode.NOT_STARTED, "the members are unknown: " + why.get());
+    }
+    return current;
   }
 
   /** The members that own keys. Unlike {@link #members}, this list loses failed ones in batches. */
@@ -149,6 +219,7 @@ public final class LiveGroup implements Registration {
             .sorted(Comparator.comparing(Member::name))
             .toList(),
         failure);
+    unknown = Optional.empty();
     ready.tryComplete(members);
   }
 
