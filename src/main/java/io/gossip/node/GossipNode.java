@@ -146,7 +146,7 @@ public final class GossipNode {
     this.options = new GossipOptions(options);
     this.options.checkTogether();
     this.protocol = options.toProtocolConfig();
-    this.listeners.add(event -> calls.changed(event.member()));
+    this.listeners.add(calls::changed);
     this.listeners.add(event -> setup.changed(event.member()));
     this.listeners.add(listener);
     this.userState = userState;

@@ -137,11 +137,18 @@ final class CallLink implements Link.Events {
       return false;
     }
     if (link.outdated()) {
-      retired = true;
-      ping(0);
+      retire();
       return false;
     }
     return !link.congested();
+  }
+
+  /** An open link takes no more calls. The next one opens after a pong, or when this one breaks. */
+  void retire() {
+    if (link.opened() && !retired) {
+      retired = true;
+      ping(0);
+    }
   }
 
   /** Whether the link takes no more calls, and the member has dispatched all that it took. */

@@ -100,6 +100,17 @@ final class OutboundCalls {
         });
   }
 
+  /**
+   * After a reboot, the link to the previous run still seems open, and would lose the first call to
+   * the new one. It is tested instead of closed, because it may already lead to the new run.
+   */
+  void memberRestarted(String member) {
+    Destination destination = destinations.get(member);
+    if (destination != null && destination.current != null) {
+      destination.current.retire();
+    }
+  }
+
   void close(String reason) {
     ticking.forEach(destination -> destination.close(FailureCode.NOT_STARTED, reason, false));
     ticking.clear();

@@ -7,6 +7,7 @@ import io.gossip.member.Bytes;
 import io.gossip.member.LimitExceeded;
 import io.gossip.member.Member;
 import io.gossip.member.MemberAddress;
+import io.gossip.member.MemberEvent;
 import io.gossip.member.MemberState;
 import io.gossip.node.stats.Counters;
 import io.gossip.node.stats.Faults;
@@ -115,7 +116,15 @@ public final class PeerCalls implements MemberCalls {
   }
 
   /** Must be called for each member event. */
-  public void changed(Member member) {
+  public void changed(MemberEvent event) {
+    changed(event.member());
+    Running peer = running;
+    if (peer != null && event.restarted()) {
+      peer.outbound.memberRestarted(event.member().name());
+    }
+  }
+
+  void changed(Member member) {
     Running peer = running;
     if (peer != null) {
       MemberAddress address = member.state().present() ? member.address() : null;

@@ -59,6 +59,30 @@ class OutboundCallsTest {
   }
 
   @Test
+  void aCallAfterARestartIsNotLostOnTheLinkToThePreviousRun() {
+    FakeSocket stale = open();
+    calls.memberRestarted("b");
+    call();
+    loop.runTasks();
+    assertEquals(List.of(PING), stale.takeCalls());
+    stale.fail();
+    assertEquals(1, results.size());
+    assertTrue(results.get(0).startsWith("504 "), results.toString());
+    loop.tick(1);
+    assertEquals(1, loop.dials.size());
+    assertEquals(1, results.size());
+  }
+
+  @Test
+  void aLateReportOfARestartFailsNoCallToTheNewRun() {
+    FakeSocket remote = open();
+    calls.memberRestarted("b");
+    remote.sendFrame(PONG);
+    respond(remote);
+    assertEquals(List.of("done"), results);
+  }
+
+  @Test
   void anUnansweredPingEndsALinkWithoutCalls() {
     FakeSocket remote = open();
     loop.tick(10);
