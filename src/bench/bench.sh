@@ -5,7 +5,7 @@
 #        src/bench/bench.sh publish BENCHMARK...    write them into the Benchmarks page
 #        src/bench/bench.sh classpath DIRECTORY     build into DIRECTORY, and print the class path
 # Benchmarks with options, which BENCHMARK --help lists:
-#   members agent start cluster durable overhead network routing keyed scale
+#   members calls agent start cluster durable overhead network routing keyed scale
 # Benchmarks that run tests, without options:
 #   zones platforms partition faults
 # If BENCH_CLASSPATH holds the output of "classpath", the benchmarks with options use that build.
@@ -121,7 +121,7 @@ measure() {
 
 benchmark=${1:-} options=() baseline='' measured=''
 case $benchmark in
-  members | agent | start | cluster | durable | overhead | network | routing | keyed | scale | show | publish) ;;
+  members | calls | agent | start | cluster | durable | overhead | network | routing | keyed | scale | show | publish) ;;
   zones | platforms | partition | faults)
     [ $# = 1 ] || usage
     measured=$(cd "$root" && commit)

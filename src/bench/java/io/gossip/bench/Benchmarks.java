@@ -21,6 +21,7 @@ import picocli.CommandLine.Parameters;
     showDefaultValues = true,
     subcommands = {
       MembersBench.class,
+      CallsBench.class,
       FootprintBench.class,
       StartBench.class,
       ManagersBench.Loopback.class,
