@@ -35,6 +35,34 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>The dashboard's {@code actions} default to {@code token}. Thread-safe; futures complete on the
  * caller's context.
+ *
+ * <h2>Membership events</h2>
+ *
+ * <p>The member publishes each change as a {@link JsonObject} on the local event bus address {@code
+ * gossip.members}, whose prefix is the option {@code address}. An event has a {@code type}, such as
+ * {@code member-join}, {@code member-failed} or {@code member-leave}, and the {@code member} with
+ * its {@code name}, {@code state} and {@code tags}. Every consumer receives it, so a verticle with
+ * four instances handles it four times. Earlier events are not repeated: register the consumer
+ * before {@code start}, or use {@link GossipClient#follow}, which begins with the current list.
+ *
+ * <h2>Next steps</h2>
+ *
+ * <ul>
+ *   <li><b>Restarts:</b> the first event about a member's new run has {@code "restarted": true}, in
+ *       Java {@code MemberEvent.restarted()}. Discard what you keep for its previous run.
+ *   <li><b>Calls:</b> with the {@link #client}, {@code GossipClient.request(member, name, body)}
+ *       calls one member and {@code LiveGroup.requestAll} calls all. On each, one {@code onRequest}
+ *       handler responds. A user event reaches every {@code GossipClient.onEvent} handler for its
+ *       name.
+ *   <li><b>Singletons:</b> {@link GossipClient#singleton(String, java.util.function.Supplier)
+ *       GossipClient.singleton} runs a job on one member, however many verticle instances offer it.
+ *   <li><b>Keyed services:</b> {@link GossipClient#keyed} keeps the state of each key, such as a
+ *       user's counter, in one verticle instance of the cluster.
+ *   <li><b>Testing:</b> while a {@code FakeGossip} runs, {@code start} shares it, unless its
+ *       arguments specify another event bus address. It then ignores the file, the variables and
+ *       all other options, opens no port, and mounts a dashboard with default options. The fake
+ *       outlasts all shares.
+ * </ul>
  */
 public final class Gossip {
   private final Vertx vertx;
@@ -143,7 +171,7 @@ public final class Gossip {
 
   /**
    * Ends this share. If it is the last, the result completes once the member has left and its store
-   * is closed. Further calls have no effect.
+   * is closed. The cluster manager's member and a fake keep running. Further calls have no effect.
    */
   public Future<Void> close() {
     Future<Void> closed = share.close();

@@ -73,7 +73,12 @@ final class SharedMember {
   }
 
   boolean available() {
-    return users > 0 && !started.failed() && !partStopping().isComplete();
+    return users > 0 && !started.failed() && !partStopping().isComplete() && !fakeClosed();
+  }
+
+  private boolean fakeClosed() {
+    return FakeConfiguration.isFake(configuration)
+        && !LocalMember.of(vertx, configuration.address()).fake();
   }
 
   SharedMember addUser(Configuration wanted) {
@@ -122,6 +127,9 @@ final class SharedMember {
   }
 
   private Future<Void> start() {
+    if (FakeConfiguration.isFake(configuration)) {
+      return Future.succeededFuture(); // The test starts and closes the fake.
+    }
     // A second store, however briefly it ran, would receive half of that peer's writes.
     if (LocalMember.of(vertx, configuration.address()).calls() != null) {
       throw new IllegalStateException(

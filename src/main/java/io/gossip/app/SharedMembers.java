@@ -52,8 +52,15 @@ final class SharedMembers implements Shareable {
     return done.future();
   }
 
-  /** Applies the variables to the JSON or, if that is empty, to the configuration file. */
+  /**
+   * Applies the variables to the JSON or, if that is empty, to the configuration file. Reads
+   * neither for a fake.
+   */
   Future<Configuration> read(JsonObject json, @Nullable ClassLoader caller) {
+    Optional<Configuration> fake = FakeConfiguration.matching(vertx, json);
+    if (fake.isPresent()) {
+      return Future.succeededFuture(fake.get());
+    }
     if (!json.isEmpty()) {
       return once(
           JsonObject.of("json", json), caller, () -> ConfigFile.read(json, System.getenv()));
@@ -63,8 +70,12 @@ final class SharedMembers implements Shareable {
         .orElseGet(() -> once(json, caller, () -> ConfigFile.read(System.getenv())));
   }
 
-  /** Takes options that were set in code. */
+  /** Takes options that were set in code, unless a fake has their address. */
   Future<Configuration> accept(GossipClusterOptions options, @Nullable ClassLoader caller) {
+    Optional<Configuration> fake = FakeConfiguration.at(vertx, options.getGossip().getAddress());
+    if (fake.isPresent()) {
+      return Future.succeededFuture(fake.get());
+    }
     return once(
             JsonObject.of("options", options.toJson()),
             caller,

@@ -29,14 +29,19 @@ import java.util.function.Function;
  * makes members join, fail and leave by calling methods, without sockets or delays.
  *
  * <pre>{@code
- * FakeGossip gossip = FakeGossip.create(vertx);
- * gossip.join("db-1", Map.of("role", "db"));
- * vertx.deployVerticle(new ShopVerticle());   // asks GossipClient.create(vertx) as always
- * gossip.fail("db-1");
+ * FakeGossip fake = FakeGossip.create(vertx);
+ * fake.join("db-1", Map.of("role", "db"));
+ * vertx.deployVerticle(new ShopVerticle()).onSuccess(id -> fake.fail("db-1"));
  * }</pre>
  *
- * This class is thread-safe. The application receives changes over the event bus, on its own event
- * loop, in the order of the calls.
+ * <p>Until the fake is closed, {@code Gossip.start} shares it and reads no configuration.
+ * Undeploying the application does not close it.
+ *
+ * <p>The fake accepts 1,346 bytes in a message to all members or a channel, whereas the real limit
+ * is lower with long names or encryption.
+ *
+ * <p>This class is thread-safe. The application receives changes over the event bus, on its own
+ * event loop, in the order of the calls.
  */
 public final class FakeGossip {
   /** The member name of the application's own peer. */

@@ -124,7 +124,7 @@ final class FakePeer {
     this.state = new FakeState(entry -> bus.publish(addresses.state(), entry));
     this.raft = new FakeRaft(self, bus, addresses);
     this.keyed = new FakeKeyed(this, vertx, members, state, raft);
-    this.withdrawCalls = member().useCalls(keyed);
+    this.withdrawCalls = member().useFake(keyed);
     for (Operation operation : Operation.values()) {
       Function<Object, Future<JsonObject>> handler = handler(operation);
       if (handler != null) {

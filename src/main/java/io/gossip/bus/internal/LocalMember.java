@@ -7,6 +7,7 @@ import io.vertx.core.Vertx;
 import io.vertx.core.shareddata.LocalMap;
 import io.vertx.core.shareddata.Shareable;
 import java.util.Collection;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
@@ -29,6 +30,7 @@ public final class LocalMember implements Shareable {
   private final Map<Vertx, LocalServices> services = new ConcurrentHashMap<>();
   private final AtomicReference<@Nullable Peer> peer = new AtomicReference<>();
   private final AtomicReference<@Nullable MemberCalls> calls = new AtomicReference<>();
+  private volatile @Nullable MemberCalls fakeCalls;
   private volatile boolean clustered;
 
   public LocalMember() {
@@ -89,6 +91,26 @@ public final class LocalMember implements Shareable {
   public Runnable useCalls(MemberCalls offered) {
     calls.set(offered);
     return () -> calls.compareAndSet(offered, null);
+  }
+
+  /** Like {@link #useCalls}, for a {@code FakeGossip}. */
+  public Runnable useFake(MemberCalls offered) {
+    fakeCalls = offered;
+    return useCalls(offered);
+  }
+
+  /** Whether a running {@code FakeGossip} takes the place of the peer. */
+  public boolean fake() {
+    MemberCalls current = calls.get();
+    return current != null && current.equals(fakeCalls);
+  }
+
+  /** Returns the sorted address prefixes of the members that are {@link #fake}. */
+  public static List<String> fakesIn(Vertx vertx) {
+    return registry(vertx).keySet().stream()
+        .filter(prefix -> of(vertx, prefix).fake())
+        .sorted()
+        .toList();
   }
 
   /**
