@@ -15,16 +15,18 @@ public class Storefront extends VerticleBase {
 
   @Override
   public Future<?> start() {
+    String host = config().getString("host", System.getenv("NODE_ADDRESS"));
+    String loginFile = config().getString("logins", System.getenv("LOGINS"));
     LiveMembers members = new LiveMembers();
     Router router = Router.router(vertx);
     router.get("/members").handler(http -> http.end(members.names() + "\n"));
     // Use your application's own login here. Every member must accept it.
-    var logins = PropertyFileAuthentication.create(vertx, System.getenv("LOGINS"));
+    var logins = PropertyFileAuthentication.create(vertx, loginFile);
     router.route("/gossip/*").handler(BasicAuthHandler.create(logins));
     router.errorHandler(401, http -> http.response().setStatusCode(401).end()); // logs no error
     server = vertx.createHttpServer().requestHandler(router);
     return server
-        .listen(8080, System.getenv("NODE_ADDRESS"))
+        .listen(config().getInteger("port", 8080), host)
         .compose(listening -> Gossip.start(vertx)) // reads vertx-gossip.yaml
         .onSuccess(gossip -> gossip.client().follow(members))
         .compose(gossip -> gossip.mount(router, "/gossip", Storefront::role));
