@@ -1,51 +1,25 @@
 package examples;
 
-import io.gossip.client.GossipClient;
-import io.gossip.client.LiveGroup;
+import io.gossip.app.Gossip;
 import io.gossip.member.Member;
 import io.vertx.core.Future;
 import io.vertx.core.VerticleBase;
-import io.vertx.core.json.JsonArray;
-import io.vertx.core.json.JsonObject;
+import java.util.List;
+import org.jspecify.annotations.NullMarked;
 
-/** An application's verticle that works with the members of its cluster. */
-public final class Databases extends VerticleBase {
-  private int cleaned;
-
+/** Publishes the names of the cluster's databases whenever they change. */
+@NullMarked
+// tag::verticle[]
+public class Databases extends VerticleBase {
   @Override
   public Future<?> start() {
-    // tag::group[]
-    LiveGroup databases = GossipClient.create(vertx).group("role", "db");
-    vertx
-        .eventBus()
-        .localConsumer(
-            "shop.databases",
-            request ->
-                request.reply(
-                    new JsonArray(databases.members().stream().map(Member::name).toList())));
-    // end::group[]
-    // tag::first[]
-    LiveGroup shops = GossipClient.create(vertx).group("role", "shop");
-    vertx
-        .eventBus()
-        .localConsumer(
-            "shop.midnight",
-            midnight -> {
-              if (shops.isSelfFirst()) {
-                cleanUp(); // normally runs on one member; must be idempotent
-              }
-              midnight.reply(cleaned);
-            });
-    // end::first[]
-    GossipClient.create(vertx).onEvents(event -> applied(event.json()));
-    return Future.all(databases.ready(), shops.ready());
+    return Gossip.start(vertx, config()) // reads the file if config() is empty
+        .compose(gossip -> gossip.client().group("role", "db").onChange(this::publish).ready());
   }
 
-  private void cleanUp() {
-    cleaned++;
-  }
-
-  private void applied(JsonObject prices) {
-    vertx.eventBus().publish("shop.prices", prices);
+  private void publish(List<Member> databases) {
+    List<String> names = databases.stream().map(Member::name).toList();
+    vertx.eventBus().publish("databases", String.join(",", names));
   }
 }
+// end::verticle[]
