@@ -27,7 +27,6 @@ final class Chain {
     return blocks.get((int) height - 1);
   }
 
-  // tag::append[]
   /** Returns false if the block does not extend the chain or its signature is invalid. */
   boolean append(Block block) {
     boolean fits =
@@ -36,5 +35,4 @@ final class Chain {
             && block.signedBy(orderer);
     return fits && blocks.add(block);
   }
-  // end::append[]
 }

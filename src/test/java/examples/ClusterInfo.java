@@ -10,12 +10,15 @@ import io.gossip.member.StateVersion;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 
-/** What a node of Cassandra tells the others about itself, and {@code nodetool gossipinfo}. */
+/**
+ * What a node of Cassandra tells the others about itself, and {@code nodetool gossipinfo}. The
+ * command {@code gossip gossipinfo} also prints each member's generation, version and keys. The
+ * closest equivalent of Cassandra's phi is a member's {@code suspicion}.
+ */
 public final class ClusterInfo {
   private ClusterInfo() {}
 
   static Future<Void> announce(Vertx vertx, String address, double load) {
-    // tag::announce[]
     GossipClient client = GossipClient.create(vertx, address);
     return client
         .state()
@@ -24,15 +27,12 @@ public final class ClusterInfo {
         .compose(done -> client.state().set("SCHEMA", "59adb24e-f3cd-3e02-97f0-5b395827453f"))
         .compose(done -> client.state().set("LOAD", load))
         .mapEmpty();
-    // end::announce[]
   }
 
   static Future<String> gossipInfo(Vertx vertx, String address) {
-    // tag::gossipinfo[]
     GossipClient client = GossipClient.create(vertx, address);
     return Future.all(client.members(), client.state().list())
         .map(both -> text(both.resultAt(0), both.resultAt(1)));
-    // end::gossipinfo[]
   }
 
   private static String text(MemberList members, StateList state) {

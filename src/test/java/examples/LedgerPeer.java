@@ -13,6 +13,9 @@ import java.util.Set;
  * The ledger of one channel at one peer, as in Hyperledger Fabric: each peer gossips how high its
  * chain is; whoever is behind pulls the missing blocks from one that is ahead and checks them. It
  * knows nothing of how that travels.
+ *
+ * <p>Blocks fit in direct messages of up to 1 MiB. {@link Chain} verifies each hash and signature,
+ * and a peer that sends a forged block is no longer used.
  */
 final class LedgerPeer {
   private static final int REQUEST = 1;

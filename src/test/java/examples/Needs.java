@@ -2,8 +2,11 @@ package examples;
 
 import io.gossip.client.GossipClient;
 import io.gossip.client.LiveGroup;
+import io.gossip.client.SingletonDeployment;
 import io.gossip.integration.resolver.GossipResolver;
 import io.gossip.integration.resolver.ServiceAddress;
+import io.gossip.member.Member;
+import io.vertx.core.Deployable;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
@@ -12,29 +15,31 @@ import io.vertx.core.http.HttpClientResponse;
 import io.vertx.core.http.RequestOptions;
 import io.vertx.core.json.JsonObject;
 import io.vertx.core.net.endpoint.LoadBalancer;
+import java.util.List;
 import java.util.function.Consumer;
 
 /** Minimal examples of common tasks. */
 final class Needs {
   private final Vertx vertx;
-  private final GossipClient gossip;
+  private final GossipClient client;
 
   Needs(Vertx vertx) {
     this.vertx = vertx;
-    this.gossip = GossipClient.create(vertx);
+    this.client = GossipClient.create(vertx);
   }
 
   void changes(Consumer<String> log) {
+    GossipClient gossip = client;
     // tag::changes[]
     gossip.onMembers(event -> log.accept(event.type().text() + " " + event.member().name()));
     // end::changes[]
   }
 
-  LiveGroup group() {
+  Future<List<Member>> group() {
     // tag::group[]
-    LiveGroup web = gossip.group("role", "web");
+    LiveGroup web = client.group("role", "web");
+    return web.ready().map(ready -> web.members()); // empty until the group is ready
     // end::group[]
-    return web;
   }
 
   Future<Buffer> service() {
@@ -55,36 +60,35 @@ final class Needs {
 
   void flag(Consumer<Object> apply) {
     // tag::flag[]
-    gossip.state().register("newCheckout").onChange(flag -> flag.value().ifPresent(apply));
+    client.state().register("newCheckout").onChange(flag -> flag.value().ifPresent(apply));
     // end::flag[]
   }
 
   Future<Void> setFlag() {
     // tag::set[]
-    return gossip.state().register("newCheckout").set(true);
+    return client.state().register("newCheckout").set(true);
     // end::set[]
   }
 
   void events(Consumer<JsonObject> apply) {
+    GossipClient gossip = client;
     // tag::events[]
     gossip.onEvents(event -> apply.accept(event.json()));
     // end::events[]
   }
 
   Future<?> event() {
+    GossipClient gossip = client;
     // tag::event[]
     return gossip.event("deploy", new JsonObject().put("version", 2));
     // end::event[]
   }
 
-  long job(Runnable cleanUp, long everyMillis) {
+  Future<SingletonDeployment> job(Runnable cleanUp, long everyMillis) {
     // tag::job[]
-    LiveGroup all = gossip.group();
-    return vertx.setPeriodic(
-        everyMillis,
-        due -> {
-          if (all.isSelfFirst()) cleanUp.run();
-        });
+    Deployable job =
+        context -> Future.succeededFuture(vertx.setPeriodic(everyMillis, due -> cleanUp.run()));
+    return client.singleton("clean-up", () -> job);
     // end::job[]
   }
 }

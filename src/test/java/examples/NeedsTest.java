@@ -1,7 +1,6 @@
 package examples;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gossip.OnNewestVertx;
 import io.gossip.testing.FakeGossip;
@@ -22,7 +21,7 @@ import org.junit.jupiter.api.Timeout;
 @OnNewestVertx
 class NeedsTest {
   private final Vertx vertx = Vertx.vertx();
-  private final FakeGossip gossip = FakeGossip.create(vertx);
+  private final FakeGossip fake = FakeGossip.create(vertx);
   private final Needs needs = new Needs(vertx);
 
   @AfterEach
@@ -34,9 +33,9 @@ class NeedsTest {
   void membersAreReportedAndGrouped() throws Exception {
     BlockingQueue<String> log = new LinkedBlockingQueue<>();
     needs.changes(log::add);
-    gossip.join("web-1", Map.of("role", "web"));
+    fake.join("web-1", Map.of("role", "web"));
     assertEquals("member-join web-1", log.poll(20, TimeUnit.SECONDS));
-    assertEquals("web-1", needs.group().ready().await(20, TimeUnit.SECONDS).get(0).name());
+    assertEquals("web-1", needs.group().await(20, TimeUnit.SECONDS).get(0).name());
   }
 
   @Test
@@ -47,7 +46,7 @@ class NeedsTest {
             .requestHandler(request -> request.response().end("tea at " + request.authority()))
             .listen(0, "127.0.0.1")
             .await(20, TimeUnit.SECONDS);
-    gossip.join("shop", Map.of("service.orders", Integer.toString(server.actualPort())));
+    fake.join("shop", Map.of("service.orders", Integer.toString(server.actualPort())));
     assertEquals(Buffer.buffer("tea at orders"), needs.service().await(20, TimeUnit.SECONDS));
   }
 
@@ -60,13 +59,14 @@ class NeedsTest {
     needs.events(heard::add);
     needs.event().await(20, TimeUnit.SECONDS);
     assertEquals(new JsonObject().put("version", 2), heard.poll(20, TimeUnit.SECONDS));
+    fake.event("deploy", JsonObject.of("version", 3));
+    assertEquals(JsonObject.of("version", 3), heard.poll(20, TimeUnit.SECONDS));
   }
 
   @Test
-  void theFirstMemberDoesTheJob() throws Exception {
+  void theOnlyMemberDoesTheJob() throws Exception {
     BlockingQueue<String> done = new LinkedBlockingQueue<>();
-    long timer = needs.job(() -> done.add("cleaned up"), 20);
+    needs.job(() -> done.add("cleaned up"), 20).await(20, TimeUnit.SECONDS);
     assertEquals("cleaned up", done.poll(20, TimeUnit.SECONDS));
-    assertTrue(vertx.cancelTimer(timer));
   }
 }

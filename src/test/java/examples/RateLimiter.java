@@ -1,33 +1,48 @@
 package examples;
 
+import io.gossip.app.Gossip;
 import io.gossip.client.GossipClient;
 import io.gossip.client.KeyOwnership;
 import io.gossip.client.LiveGroup;
 import io.gossip.node.GossipOptions;
-import io.gossip.node.GossipVerticle;
+import io.vertx.core.DeploymentOptions;
 import io.vertx.core.Future;
 import io.vertx.core.VerticleBase;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.json.JsonObject;
+import io.vertx.core.shareddata.LocalMap;
+import io.vertx.core.shareddata.Shareable;
 import java.time.Duration;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 
 /**
  * An HTTP server that limits each user's requests across the cluster. A user's requests are counted
- * on the member that owns the user name. Deploy one instance on each member.
+ * on the member that owns the user name. It can have any number of instances.
  */
 public final class RateLimiter extends VerticleBase {
-  private final GossipClient gossip;
+  private final GossipClient client;
   private final int limit;
   private final Duration window;
   private volatile int port;
-  private final Map<String, Integer> counts = new HashMap<>();
 
-  RateLimiter(GossipClient gossip, int port, int limit, Duration window) {
-    this.gossip = gossip;
+  /** A user's requests in the window that ends at {@code endNanos}. */
+  private record Usage(int count, long endNanos) implements Shareable {
+    static Usage first(Duration window) {
+      return new Usage(1, System.nanoTime() + window.toNanos());
+    }
+
+    boolean expired() {
+      return System.nanoTime() - endNanos >= 0;
+    }
+
+    Usage plus(Usage next) {
+      return expired() ? next : new Usage(count + next.count, endNanos);
+    }
+  }
+
+  RateLimiter(GossipClient client, int port, int limit, Duration window) {
+    this.client = client;
     this.port = port;
     this.limit = limit;
     this.window = window;
@@ -43,12 +58,14 @@ public final class RateLimiter extends VerticleBase {
             .setPort(port)
             .setSeeds(List.of("127.0.0.1:7946"));
     Vertx vertx = Vertx.vertx();
-    RateLimiter limiter =
-        new RateLimiter(GossipClient.create(vertx), port + 1000, 5, Duration.ofMinutes(1));
-    vertx
-        .deployVerticle(new GossipVerticle(options))
-        .compose(id -> vertx.deployVerticle(limiter))
-        .onSuccess(id -> System.out.println("Listening on port " + limiter.actualPort()))
+    int httpPort = port + 1000;
+    Gossip.start(vertx, null, options, null)
+        .compose(
+            gossip ->
+                vertx.deployVerticle(
+                    () -> new RateLimiter(gossip.client(), httpPort, 5, Duration.ofMinutes(1)),
+                    new DeploymentOptions().setInstances(4)))
+        .onSuccess(id -> System.out.println("Listening on port " + httpPort))
         .onFailure(Throwable::printStackTrace)
         .onFailure(cause -> vertx.close());
   }
@@ -56,17 +73,20 @@ public final class RateLimiter extends VerticleBase {
   @Override
   public Future<?> start() {
     // tag::owner[]
-    LiveGroup group = gossip.group();
+    LiveGroup group = client.group();
     KeyOwnership ownership = group.ownership();
+    LocalMap<String, Usage> usages = vertx.sharedData().getLocalMap("rate-limit");
 
-    gossip.onQueryJson(
+    client.onQueryJson(
         "rate-limit",
         request -> {
-          int count = counts.merge(request.json().getString("user"), 1, Integer::sum);
-          return Future.succeededFuture(new JsonObject().put("allowed", count <= limit));
+          String user = request.json().getString("user");
+          Usage usage = usages.merge(user, Usage.first(window), Usage::plus);
+          return Future.succeededFuture(new JsonObject().put("allowed", usage.count() <= limit));
         });
-    ownership.onChange(change -> counts.keySet().removeIf(change::lost));
-    vertx.setPeriodic(window.toMillis(), timer -> counts.clear());
+    ownership.onChange(
+        change -> usages.keySet().stream().filter(change::lost).forEach(usages::remove));
+    vertx.setPeriodic(window.toMillis(), timer -> removeExpired(usages));
     // end::owner[]
 
     return group
@@ -78,6 +98,12 @@ public final class RateLimiter extends VerticleBase {
                     .requestHandler(request -> handle(ownership, request))
                     .listen(port, "127.0.0.1"))
         .onSuccess(server -> port = server.actualPort());
+  }
+
+  private static void removeExpired(LocalMap<String, Usage> usages) {
+    for (String user : usages.keySet()) {
+      usages.computeIfPresent(user, (key, usage) -> usage.expired() ? null : usage);
+    }
   }
 
   private static void handle(KeyOwnership ownership, HttpServerRequest request) {

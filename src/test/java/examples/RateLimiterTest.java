@@ -3,8 +3,9 @@ package examples;
 import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.gossip.Slow;
 import io.gossip.client.GossipClient;
-import io.gossip.member.MemberState;
+import io.gossip.harness.Poll;
 import io.gossip.node.LoopbackPeers;
 import io.gossip.testing.FakeGossip;
 import io.vertx.core.http.HttpClient;
@@ -13,9 +14,6 @@ import io.vertx.core.http.HttpClientResponse;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.json.JsonObject;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -31,21 +29,16 @@ class RateLimiterTest {
   }
 
   @Test
-  void aUsersLimitAppliesAcrossAllMembers() throws Exception {
-    peers.group("a", "b", "c");
-    MemberState alive = MemberState.ALIVE;
-    List<RateLimiter> limiters = new ArrayList<>();
-    for (String name : List.of("a", "b", "c")) {
-      peers.awaitView(name, 30, Map.of("a", alive, "b", alive, "c", alive));
-      limiters.add(start(peers.client(name)));
-    }
-    for (String user : List.of("alice", "bob")) {
-      List<Integer> statuses = new ArrayList<>();
-      for (int i = 0; i < 5; i++) {
-        statuses.add(get(limiters.get(i % 3), user));
-      }
-      assertEquals(List.of(200, 200, 429, 429, 429), statuses, user);
-    }
+  @Slow
+  void aUserIsAllowedAgainInTheNextWindow() throws Exception {
+    FakeGossip.create(peers.vertx());
+    RateLimiter limiter =
+        new RateLimiter(GossipClient.create(peers.vertx()), 0, 1, Duration.ofSeconds(1));
+    peers.vertx().deployVerticle(limiter).await(20, SECONDS);
+    Poll poll = new Poll(Duration.ofSeconds(30), 20);
+
+    poll.untilEqual("a refusal", 429, () -> get(limiter, "alice"));
+    poll.untilEqual("the next window", 200, () -> get(limiter, "alice"));
   }
 
   @Test

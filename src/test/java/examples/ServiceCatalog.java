@@ -12,7 +12,6 @@ public final class ServiceCatalog {
 
   /** Names of the live members that offer a service. */
   public static Future<List<String>> healthy(Vertx vertx, String address, String service) {
-    // tag::healthy[]
     return GossipClient.create(vertx, address)
         .members()
         .map(
@@ -23,6 +22,5 @@ public final class ServiceCatalog {
                     .map(member -> member.name())
                     .sorted()
                     .toList());
-    // end::healthy[]
   }
 }

@@ -13,13 +13,17 @@ public final class SharedValues {
   private SharedValues() {}
 
   static Future<Set<String>> flags(Vertx vertx, String address) {
+    SharedSet flags = GossipClient.create(vertx, address).state().sharedSet("flags");
+    return addFlag(vertx, address, "new-checkout")
+        .compose(done -> addFlag(vertx, address, "dark-mode"))
+        .compose(done -> vertx.sharedData().withLocalLock("flags", () -> flags.remove("dark-mode")))
+        .compose(done -> flags.elements());
+  }
+
+  static Future<Void> addFlag(Vertx vertx, String address, String flag) {
     // tag::set[]
     SharedSet flags = GossipClient.create(vertx, address).state().sharedSet("flags");
-    return flags
-        .add("new-checkout")
-        .compose(done -> flags.add("dark-mode"))
-        .compose(done -> flags.remove("dark-mode"))
-        .compose(done -> flags.elements());
+    return vertx.sharedData().withLocalLock("flags", () -> flags.add(flag));
     // end::set[]
   }
 
@@ -32,11 +36,11 @@ public final class SharedValues {
 
   static Future<Void> moveIn(Vertx vertx, String address) {
     // tag::everywhere[]
-    GossipClient gossip = GossipClient.create(vertx, address);
-    return gossip
+    GossipClient client = GossipClient.create(vertx, address);
+    return client
         .state()
         .set("serves", "shard-7")
-        .compose(set -> gossip.everywhere())
+        .compose(set -> client.everywhere())
         .compose(
             missing ->
                 missing.isEmpty()

@@ -88,6 +88,31 @@ public class ShoppingCartTest {
   }
 
   @Test
+  public void twelveInstancesFillOneCart() throws Exception {
+    try (ThreeMembers members = new ThreeMembers()) {
+      members.start();
+      members.deploy(() -> new ShoppingCart(POSTGRES.database()));
+      members.run((member, client) -> addTea(member));
+      assertEquals(1, (int) await(sql("SELECT * FROM carts WHERE items = '{\"tea\": 12}'")));
+    }
+  }
+
+  @Test
+  public void twelveInstancesSendAReminderOnce() throws Exception {
+    try (ThreeMembers members = new ThreeMembers()) {
+      members.start();
+      List<String> received = new CopyOnWriteArrayList<>();
+      KeyedInstance order = request -> Future.succeededFuture(received.add(request.key()));
+      members.run(
+          (member, client) -> client.keyed("orders").serve(key -> Future.succeededFuture(order)));
+      members.run((member, client) -> Reminders.offer(client, POSTGRES.database()).mapEmpty());
+      await(sql("INSERT INTO reminders (key, body, due) VALUES ('o1', 'expire', now())"));
+      until(0, () -> sql("SELECT * FROM reminders"));
+      assertEquals(List.of("o1"), received);
+    }
+  }
+
+  @Test
   public void bothSidesOfAPartitionKeepEveryAcknowledgedItem() throws Exception {
     Vertx other = Vertx.vertx();
     try {
@@ -119,9 +144,9 @@ public class ShoppingCartTest {
   @Test
   public void anotherMemberCanServeTheCarts() throws Exception {
     // tag::fake[]
-    FakeGossip gossip = FakeGossip.create(vertx);
-    gossip.join("b");
-    gossip.serveKeyed("b", "carts", request -> JsonObject.of(request.body(), 7));
+    FakeGossip fake = FakeGossip.create(vertx);
+    fake.join("b");
+    fake.serveKeyed("b", "carts", request -> JsonObject.of(request.body(), 7));
     // end::fake[]
     assertEquals(JsonObject.of("tea", 7), await(addTea(vertx)));
   }

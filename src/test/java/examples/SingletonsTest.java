@@ -25,11 +25,11 @@ class SingletonsTest {
     Promise<Void> report = Promise.promise();
     vertx.eventBus().consumer("reports", message -> report.tryComplete());
     // tag::fake[]
-    FakeGossip gossip = FakeGossip.create(vertx);
-    gossip.join("other");
-    gossip.singleton("other", "scheduler"); // it runs there
+    FakeGossip fake = FakeGossip.create(vertx);
+    fake.join("other");
+    fake.singleton("other", "scheduler"); // it runs there
     await(vertx.deployVerticle(new Reports()));
-    gossip.fail("other"); // and now starts here
+    fake.fail("other"); // and now starts here
     // end::fake[]
     await(report.future());
   }

@@ -17,7 +17,6 @@ public final class StoreStatistics {
   /** Publishes until the returned timer is cancelled; then the statistics expire by themselves. */
   static Future<Long> publish(
       Vertx vertx, String address, int node, Supplier<JsonObject> statistics, long ttlMillis) {
-    // tag::publish[]
     GossipClient client = GossipClient.create(vertx, address);
     JsonObject descriptor = new JsonObject().put("id", node).put("locality", "region=eu");
     return client
@@ -29,12 +28,10 @@ public final class StoreStatistics {
                 vertx.setPeriodic(
                     ttlMillis / 2,
                     again -> client.state().set("store:" + node, statistics.get(), ttlMillis, "")));
-    // end::publish[]
   }
 
   /** What each store last said, if it has said anything of late. */
   static Future<Map<String, Object>> stores(Vertx vertx, String address) {
-    // tag::read[]
     return GossipClient.create(vertx, address)
         .state()
         .list()
@@ -48,6 +45,5 @@ public final class StoreStatistics {
               }
               return stores;
             });
-    // end::read[]
   }
 }

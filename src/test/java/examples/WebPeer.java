@@ -1,7 +1,8 @@
 package examples;
 
+import io.gossip.app.Gossip;
+import io.gossip.client.GossipClient;
 import io.gossip.node.GossipOptions;
-import io.gossip.node.GossipVerticle;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.util.Arrays;
@@ -26,26 +27,26 @@ public final class WebPeer {
   }
 
   private static Future<String> serve(Vertx vertx, String name, List<String> seeds) {
+    GossipOptions options =
+        new GossipOptions().setName(name).setHost("127.0.0.1").setPort(0).setSeeds(seeds);
+    return Gossip.start(vertx, null, options, null)
+        .map(Gossip::client)
+        .compose(client -> advertise(vertx, client, name).compose(tags -> client.self()))
+        .map(
+            self ->
+                "gossip at "
+                    + self.address().port()
+                    + ", api at "
+                    + self.tags().get("service.api"));
+  }
+
+  static Future<Map<String, String>> advertise(Vertx vertx, GossipClient client, String name) {
     // tag::serve[]
     return vertx
         .createHttpServer()
         .requestHandler(request -> request.response().end(name))
-        .listen(0, "127.0.0.1")
-        .compose(
-            server -> {
-              String port = Integer.toString(server.actualPort());
-              GossipVerticle peer =
-                  new GossipVerticle(
-                      new GossipOptions()
-                          .setName(name)
-                          .setHost("127.0.0.1")
-                          .setPort(0)
-                          .setSeeds(seeds)
-                          .setTags(Map.of("service.api", port)));
-              return vertx
-                  .deployVerticle(peer)
-                  .map(id -> "gossip at " + peer.actualPort() + ", api at " + port);
-            });
+        .listen(-1, "127.0.0.1") // all instances share one free port
+        .compose(server -> client.setTag("service.api", Integer.toString(server.actualPort())));
     // end::serve[]
   }
 }

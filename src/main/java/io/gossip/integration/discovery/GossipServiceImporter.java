@@ -26,9 +26,9 @@ import org.slf4j.LoggerFactory;
  * is removed when the member has left or failed. The {@code gossip.member} metadata entry holds the
  * member's name.
  *
- * <p>Configure the importer with {@link DiscoveryOptions}. Startup completes once the initial
- * records are imported. It also succeeds if no peer is running yet, in which case records are
- * imported when the peer starts.
+ * <p>Use only one importer per peer, because each publishes its own copy of every record. Configure
+ * it with {@link DiscoveryOptions}. Startup completes once the initial records are imported. It
+ * also succeeds if no peer is running yet, in which case records are imported when the peer starts.
  */
 public final class GossipServiceImporter implements ServiceImporter {
   private static final Logger LOG = LoggerFactory.getLogger(GossipServiceImporter.class);

@@ -1,0 +1,242 @@
+package examples;
+
+import static examples.ThreeMembers.ALL_INSTANCES;
+import static examples.ThreeMembers.INSTANCES;
+import static io.gossip.Futures.await;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.gossip.LocalHttp;
+import io.gossip.Slow;
+import io.gossip.bus.QueryRequest;
+import io.gossip.client.GossipClient;
+import io.gossip.client.Leadership;
+import io.gossip.harness.Poll;
+import io.gossip.member.Bytes;
+import io.vertx.core.Deployable;
+import io.vertx.core.Future;
+import io.vertx.core.json.JsonObject;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.jspecify.annotations.NullMarked;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+/** Runs the guide's recipes on three members with four verticle instances each. */
+@NullMarked
+@Slow
+@Timeout(180)
+class RecipesTest {
+  private static final Poll POLL = new Poll(Duration.ofSeconds(30), 20);
+
+  private final ThreeMembers members = new ThreeMembers();
+
+  @BeforeEach
+  void start() throws Exception {
+    members.start();
+  }
+
+  @AfterEach
+  void close() throws Exception {
+    members.close();
+  }
+
+  @Test
+  void everyInstanceListsAllMembers() throws Exception {
+    assertThat(members.run((vertx, client) -> ExistingApplication.countAlive(vertx)))
+        .containsOnly(3L);
+    assertThat(members.run((vertx, client) -> new Needs(vertx).group().map(List::size)))
+        .containsOnly(3);
+  }
+
+  @Test
+  void everyInstanceReceivesAMembershipChange() throws Exception {
+    List<String> typed = new CopyOnWriteArrayList<>();
+    List<String> json = new CopyOnWriteArrayList<>();
+    members.register(vertx -> new Needs(vertx).changes(typed::add));
+    members.register(vertx -> ExistingApplication.listen(vertx, json::add));
+
+    await(GossipClient.create(members.vertx(2)).leave());
+
+    for (List<String> log : List.of(typed, json)) {
+      POLL.untilEqual(
+          "the leave", ALL_INSTANCES, () -> Collections.frequency(log, "member-leave web-2"));
+    }
+  }
+
+  @Test
+  void everyInstanceReceivesAFlag() throws Exception {
+    List<Object> flags = new CopyOnWriteArrayList<>();
+    members.register(vertx -> new Needs(vertx).flag(flags::add));
+
+    await(new Needs(members.vertx(0)).setFlag());
+
+    POLL.untilEqual("the flag", Collections.nCopies(ALL_INSTANCES, true), () -> flags);
+  }
+
+  @Test
+  void everyInstanceReceivesAnEvent() throws Exception {
+    List<JsonObject> events = new CopyOnWriteArrayList<>();
+    members.register(vertx -> new Needs(vertx).events(events::add));
+
+    await(new Needs(members.vertx(0)).event());
+
+    POLL.untilEqual(
+        "the event", Collections.nCopies(ALL_INSTANCES, JsonObject.of("version", 2)), () -> events);
+  }
+
+  @Test
+  void eachMemberRespondsToAQueryOnce() throws Exception {
+    members.run((vertx, client) -> InAPool.talk(vertx, event -> {}));
+
+    assertThat(
+            await(GossipClient.create(members.vertx(0)).query(QueryRequest.of("version")))
+                .responses())
+        .hasSize(3);
+  }
+
+  @Test
+  void oneInstanceRunsTheJobAndOneTakesOver() throws Exception {
+    AtomicInteger instances = new AtomicInteger();
+    List<Integer> runs = new CopyOnWriteArrayList<>();
+    members.run(
+        (vertx, client) -> {
+          int instance = instances.getAndIncrement();
+          return new Needs(vertx).job(() -> runs.add(instance), 20);
+        });
+    POLL.until("50 runs", () -> runs.size() >= 50, runs::toString);
+    assertThat(Set.copyOf(runs)).hasSize(1);
+
+    await(GossipClient.create(members.vertx(runs.get(0) / INSTANCES)).leave());
+
+    int before = runs.size();
+    POLL.until("50 more runs", () -> runs.size() >= before + 50, runs::toString);
+    assertThat(Set.copyOf(runs)).hasSize(2);
+  }
+
+  @Test
+  void oneSchedulerRequestsAReport() throws Exception {
+    AtomicInteger reports = new AtomicInteger();
+    members
+        .all()
+        .forEach(vertx -> vertx.eventBus().consumer("reports", due -> reports.incrementAndGet()));
+
+    members.deploy(Reports::new);
+
+    POLL.until("a report", () -> reports.get() > 0, () -> "");
+    members.awaitReplication();
+    assertThat(reports).hasValue(1);
+  }
+
+  @Test
+  void everyInstanceCallsTheSameSingleton() throws Exception {
+    List<String> numbers =
+        members.run(
+            (vertx, client) ->
+                client
+                    .singleton("billing", () -> invoices(client))
+                    .compose(
+                        billing ->
+                            new SingletonCalls(vertx, client, billing).invoice(Bytes.EMPTY, 300))
+                    .map(Bytes::text));
+
+    assertThat(numbers).doesNotHaveDuplicates().contains("12");
+  }
+
+  private static Deployable invoices(GossipClient client) {
+    AtomicInteger number = new AtomicInteger();
+    return context ->
+        Future.succeededFuture(
+            client.onQuery(
+                "invoice",
+                order ->
+                    Future.succeededFuture(
+                        Bytes.ofText(Integer.toString(number.incrementAndGet())))));
+  }
+
+  @Test
+  void withoutSharedDataEveryInstanceOfTheFirstMemberLeads() throws Exception {
+    List<Leadership> candidates =
+        members.run((vertx, client) -> Future.succeededFuture(client.leader("cron")));
+
+    POLL.untilEqual(
+        "the leaders",
+        candidates.subList(0, INSTANCES),
+        () -> candidates.stream().filter(each -> each.mandate().isPresent()).toList());
+  }
+
+  @Test
+  void aRateLimitOfFiveAllowsFiveRequests() throws Exception {
+    List<Integer> ports =
+        members.run(
+            (vertx, client) -> {
+              RateLimiter limiter = new RateLimiter(client, 0, 5, Duration.ofHours(1));
+              return vertx.deployVerticle(limiter).map(id -> limiter.actualPort());
+            });
+
+    for (String user : List.of("alice", "bob")) {
+      List<Integer> statuses = new ArrayList<>();
+      for (int port : ports) {
+        statuses.add(
+            await(
+                    LocalHttp.get(
+                        members.vertx(0), port, "/?user=" + user, request -> request.send()))
+                .statusCode());
+      }
+      assertThat(statuses.subList(0, 5)).containsOnly(200);
+      assertThat(statuses.subList(5, ALL_INSTANCES)).containsOnly(429);
+    }
+  }
+
+  @Test
+  void aKeyedServiceCountsEachViewOnce() throws Exception {
+    members.run(
+        (vertx, client) ->
+            client
+                .keyed("pages")
+                .serve(
+                    page ->
+                        Future.succeededFuture(
+                            new PageViews(page, 0, (key, views) -> Future.succeededFuture()))));
+    members.awaitReplication();
+
+    List<Long> views = members.run((vertx, client) -> client.keyed("pages").request("home", null));
+
+    assertThat(views).doesNotHaveDuplicates().contains(12L);
+  }
+
+  @Test
+  void aSetKeepsTheElementOfEveryInstance() throws Exception {
+    AtomicInteger flags = new AtomicInteger();
+    members.run(
+        (vertx, client) ->
+            SharedValues.addFlag(vertx, "gossip", "flag-" + flags.incrementAndGet()));
+    members.awaitReplication();
+
+    assertThat(
+            members.run(
+                (vertx, client) -> client.state().sharedSet("flags").elements().map(Set::size)))
+        .containsOnly(ALL_INSTANCES);
+  }
+
+  @Test
+  void everyInstanceWritesARegister() throws Exception {
+    assertThat(members.run((vertx, client) -> SharedValues.limit(vertx, "gossip")))
+        .allMatch(text -> text.startsWith("100 "));
+  }
+
+  @Test
+  void aKeyIsReplicatedOncePerMember() throws Exception {
+    members.run((vertx, client) -> SharedValues.moveIn(vertx, "gossip"));
+
+    for (var state : members.run((vertx, client) -> client.state().list())) {
+      assertThat(state.entries()).filteredOn(entry -> entry.key().equals("serves")).hasSize(3);
+    }
+  }
+}
