@@ -13,10 +13,28 @@ import io.gossip.message.Signature;
  * @param versions six bytes, or none
  * @param signature of who said it, or of who said that the member is gone; {@link Signature#NONE}
  *     of those who do not sign
- * @param run the last known run, which may be that of an earlier incarnation
+ * @param runId see {@link #run}; an object for each member would take five times the space
+ * @param runIncarnation likewise
  */
 public record Identity(
-    String name, MemberAddress address, Bytes meta, Bytes versions, Signature signature, Run run) {
+    String name,
+    MemberAddress address,
+    Bytes meta,
+    Bytes versions,
+    Signature signature,
+    int runId,
+    int runIncarnation) {
+  /** Creates an identity with this run. */
+  public Identity(
+      String name,
+      MemberAddress address,
+      Bytes meta,
+      Bytes versions,
+      Signature signature,
+      Run run) {
+    this(name, address, meta, versions, signature, (int) run.id(), (int) run.incarnation());
+  }
+
   /** What nobody has signed. */
   public Identity(String name, MemberAddress address, Bytes meta, Bytes versions) {
     this(name, address, meta, versions, Signature.NONE, Run.NONE);
@@ -24,12 +42,19 @@ public record Identity(
 
   /** The same with another signature. */
   public Identity signed(Signature by) {
-    return new Identity(name, address, meta, versions, by, run);
+    return new Identity(name, address, meta, versions, by, run());
+  }
+
+  /** The last known run, which may be that of an earlier incarnation. */
+  public Run run() {
+    return new Run(Integer.toUnsignedLong(runId), Integer.toUnsignedLong(runIncarnation));
   }
 
   /** Returns this identity with another run. */
   public Identity withRun(Run other) {
-    return other.equals(run) ? this : new Identity(name, address, meta, versions, signature, other);
+    return other.equals(run())
+        ? this
+        : new Identity(name, address, meta, versions, signature, other);
   }
 
   /** Where equal identities become one object. */

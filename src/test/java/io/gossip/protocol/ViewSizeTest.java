@@ -12,6 +12,7 @@ import io.gossip.message.Announcement;
 import io.gossip.message.Encoded;
 import io.gossip.message.Origin;
 import io.gossip.message.Ping;
+import io.gossip.message.Run;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -35,11 +36,11 @@ class ViewSizeTest {
   private final RecordedEffects world = new RecordedEffects();
 
   @Test
-  void aRealPeerTakes128BytesAMemberBesideNameAndTags() {
+  void aRealPeerTakes136BytesAMemberBesideNameAndTags() {
     List<Object> said = new ArrayList<>();
     double bytes = bytesPerMember(Identity.Pool.NONE, said);
     System.out.printf("bytes per member of a real peer, beside name and tags: %.1f%n", bytes);
-    assertTrue(bytes <= 128, bytes + " bytes");
+    assertTrue(bytes <= 136, bytes + " bytes");
   }
 
   @Test
@@ -89,7 +90,8 @@ class ViewSizeTest {
     MemberAddress address = new MemberAddress(Bytes.wrap(ip), 7946);
     Bytes tags = Bytes.ofText("role=worker-" + number);
     Bytes versions = Bytes.ofHex("010502000000");
-    return new Alive(1, "peer-" + number, address, tags, versions, Announcement.PLAIN);
+    return new Alive(
+        1, "peer-" + number, address, tags, versions, Announcement.of(new Run(number, 1)));
   }
 
   private void tellEverything(Swim swim) {

@@ -86,7 +86,7 @@ public class Entry {
 
   /** The run that has the current incarnation; {@link Run#NONE} if that is unknown. */
   public Run run() {
-    return identity.run().incarnation() == incarnation() ? identity.run() : Run.NONE;
+    return identity.runIncarnation() == incarnation ? identity.run() : Run.NONE;
   }
 
   /** 0 to 2^32 - 1, as on the wire. */
