@@ -16,14 +16,14 @@ public final class SharedValues {
     SharedSet flags = GossipClient.create(vertx, address).state().sharedSet("flags");
     return addFlag(vertx, address, "new-checkout")
         .compose(done -> addFlag(vertx, address, "dark-mode"))
-        .compose(done -> vertx.sharedData().withLocalLock("flags", () -> flags.remove("dark-mode")))
+        .compose(done -> flags.remove("dark-mode"))
         .compose(done -> flags.elements());
   }
 
   static Future<Void> addFlag(Vertx vertx, String address, String flag) {
     // tag::set[]
     SharedSet flags = GossipClient.create(vertx, address).state().sharedSet("flags");
-    return vertx.sharedData().withLocalLock("flags", () -> flags.add(flag));
+    return flags.add(flag);
     // end::set[]
   }
 

@@ -300,7 +300,7 @@ final class BusGossipClient implements GossipClient {
 
   @Override
   public StateClient state() {
-    return new BusState(this, bus, addresses);
+    return new BusState(this, bus, addresses, new SharedKeyWrites(vertx, addresses.prefix()));
   }
 
   @Override

@@ -17,11 +17,13 @@ final class BusState implements StateClient {
   private final GossipClient client;
   private final LocalBus bus;
   private final Addresses addresses;
+  private final SharedKeyWrites writes;
 
-  BusState(GossipClient client, LocalBus bus, Addresses addresses) {
+  BusState(GossipClient client, LocalBus bus, Addresses addresses, SharedKeyWrites writes) {
     this.client = client;
     this.bus = bus;
     this.addresses = addresses;
+    this.writes = writes;
   }
 
   @Override
@@ -63,7 +65,7 @@ final class BusState implements StateClient {
 
   @Override
   public SharedRegister register(String name) {
-    return new SharedRegister(client, given("name", name));
+    return new SharedRegister(client, writes, given("name", name));
   }
 
   @Override
@@ -73,7 +75,7 @@ final class BusState implements StateClient {
 
   @Override
   public SharedSet sharedSet(String name) {
-    return new SharedSet(client, given("name", name));
+    return new SharedSet(client, writes, given("name", name));
   }
 
   @Override

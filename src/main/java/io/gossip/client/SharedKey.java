@@ -16,23 +16,25 @@ import java.util.function.Function;
  */
 final class SharedKey<V> {
   private final GossipClient client;
+  private final SharedKeyWrites writes;
   private final String key;
   private final BiFunction<String, JsonObject, V> part;
   private final BiFunction<V, V, V> merge;
   private final V nothing;
   private volatile int refused;
-  private Future<Void> last = Future.succeededFuture();
 
   /**
    * @param part reads what one peer wrote; what it throws makes that part count for nothing
    */
   SharedKey(
       GossipClient client,
+      SharedKeyWrites writes,
       String key,
       BiFunction<String, JsonObject, V> part,
       BiFunction<V, V, V> merge,
       V nothing) {
     this.client = client;
+    this.writes = writes;
     this.key = key;
     this.part = part;
     this.merge = merge;
@@ -90,18 +92,16 @@ final class SharedKey<V> {
    *
    * @param change gets this peer's name and what all have written, and gives what it writes
    */
-  synchronized Future<Void> change(BiFunction<String, V, JsonObject> change) {
-    last =
-        last.transform(
-            (done, failed) ->
-                client
-                    .self()
-                    .compose(
-                        self ->
-                            read()
-                                .compose(
-                                    all -> client.state().set(key, change.apply(self.name(), all)))
-                                .mapEmpty()));
-    return last;
+  Future<Void> change(BiFunction<String, V, JsonObject> change) {
+    return writes.run(
+        key,
+        () ->
+            client
+                .self()
+                .compose(
+                    self ->
+                        read()
+                            .compose(all -> client.state().set(key, change.apply(self.name(), all)))
+                            .mapEmpty()));
   }
 }

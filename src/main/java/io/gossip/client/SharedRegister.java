@@ -13,17 +13,19 @@ import java.util.function.Function;
 /**
  * A register that any peer can write, stored as one state key per writer. The last write wins, as
  * ordered by a hybrid logical clock. Concurrent writes that lost are available from {@link
- * Register#losers}. Use one instance per name and peer.
+ * Register#losers}. The changes of one peer are applied in order, from any number of verticle
+ * instances.
  */
 public final class SharedRegister {
   private static final String KEY = "register:";
 
   private final SharedKey<Register> shared;
 
-  SharedRegister(GossipClient client, String name) {
+  SharedRegister(GossipClient client, SharedKeyWrites writes, String name) {
     shared =
         new SharedKey<>(
             client,
+            writes,
             KEY + name,
             (peer, json) -> Register.of(Register.decode(peer, json, System.currentTimeMillis())),
             Register::merge,

@@ -6,15 +6,17 @@ import java.util.Set;
 
 /**
  * A set of strings that any peer can change, stored as one state key per writer. If an add and a
- * remove are concurrent, the add wins. Use one instance per name and peer.
+ * remove are concurrent, the add wins. The changes of one peer are applied in order, from any
+ * number of verticle instances.
  */
 public final class SharedSet {
   private final SharedKey<ObservedRemoveSet> shared;
 
-  SharedSet(GossipClient client, String name) {
+  SharedSet(GossipClient client, SharedKeyWrites writes, String name) {
     shared =
         new SharedKey<>(
             client,
+            writes,
             "set:" + name,
             (peer, json) -> ObservedRemoveSet.ofJson(json, System.currentTimeMillis()),
             ObservedRemoveSet::merge,
