@@ -74,7 +74,8 @@ public final class FakeGossip {
 
   /**
    * Adds a member, or brings back one that has left or failed. As with a real peer, the return of a
-   * failed member is published as {@code member-alive}.
+   * failed member is published as {@code member-alive}. Neither return is a {@linkplain
+   * #restart(String) restart}.
    */
   public Member join(String name, Map<String, String> tags) {
     return peer.locked(() -> peer.members().join(name, tags, ""));
@@ -146,6 +147,15 @@ public final class FakeGossip {
           peer.keyed().removeServers();
           return SELF;
         });
+  }
+
+  /**
+   * Restarts another member, which keeps its tags, state and responses. The event is {@code
+   * restarted}: {@code member-join} after a leave, {@code member-alive} after a suspicion or
+   * failure, and otherwise {@code member-update}.
+   */
+  public Member restart(String name) {
+    return peer.locked(() -> peer.members().restart(name));
   }
 
   /**

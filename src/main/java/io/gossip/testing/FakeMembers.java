@@ -3,6 +3,7 @@ package io.gossip.testing;
 import io.gossip.bus.MemberJson;
 import io.gossip.member.Bytes;
 import io.gossip.member.Dialect;
+import io.gossip.member.EventReasons;
 import io.gossip.member.Evidence;
 import io.gossip.member.Evidence.Attempt;
 import io.gossip.member.LimitExceeded;
@@ -148,6 +149,24 @@ final class FakeMembers {
     seq = 0;
     members.clear();
     change(MemberEventType.JOIN, member(self, old.tags(), old.incarnation() + 1), "started");
+  }
+
+  Member restart(String name) {
+    Member old = get(name);
+    if (old.self()) {
+      throw new IllegalArgumentException(
+          "name must be another member, was " + name + "; call restart() for this peer");
+    }
+    MemberEventType type =
+        switch (old.state()) {
+          case LEFT -> MemberEventType.JOIN;
+          case SUSPECT, DEAD -> MemberEventType.ALIVE;
+          case ALIVE, LEAVING -> MemberEventType.UPDATE;
+        };
+    return change(
+        type,
+        with(old, MemberState.ALIVE, old.incarnation() + 1, old.tags(), MemberDetails.NONE),
+        EventReasons.RESTARTED);
   }
 
   private Member change(MemberEventType type, Member member, String reason) {
