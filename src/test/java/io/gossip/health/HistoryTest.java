@@ -84,6 +84,23 @@ class HistoryTest {
   }
 
   @Test
+  void restartsOfOtherMembersAreNamed() {
+    at(10, MemberEventType.UPDATE, "a", "restarted");
+    at(100, FAILED, "a", "");
+    at(130, ALIVE, "a", "restarted");
+    at(200, LEAVE, "b", "left");
+    at(230, MemberEventType.JOIN, "b", "restarted");
+    assertEquals(
+        List.of(
+            "a restarted.",
+            "a was declared failed.",
+            "a came back 30 s after being declared failed (restarted).",
+            "b left the cluster.",
+            "b joined (restarted)."),
+        steps());
+  }
+
+  @Test
   void forceLeaveIsNotARecovery() {
     at(100, FAILED, "a", "");
     at(101, FAILED, "b", "");

@@ -69,6 +69,9 @@ class PagesIT extends NineOnThePage {
     assertThat(look.find(".event")).hasCount(9);
     peer.happened(MemberEventType.ALIVE, peer.known("api-4"), "is back", 0);
     assertThat(look.find(".event").first()).hasText(Pattern.compile("^api-4 is back(now|\\d+ s)$"));
+    peer.happened(MemberEventType.UPDATE, peer.known("api-4"), "restarted", 0);
+    assertThat(look.find(".event").first())
+        .hasText(Pattern.compile("^api-4 restarted(now|\\d+ s)$"));
   }
 
   @Test

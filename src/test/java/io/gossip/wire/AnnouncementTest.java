@@ -28,6 +28,7 @@ import io.gossip.message.NodeState;
 import io.gossip.message.Offer;
 import io.gossip.message.Ping;
 import io.gossip.message.PushPull;
+import io.gossip.message.Run;
 import io.gossip.message.Signature;
 import io.gossip.message.Source;
 import java.util.List;
@@ -60,6 +61,8 @@ class AnnouncementTest {
               new ListPage("run", 1L << 40, 20_000, 12, List.of(new Entry(STATE, 86_400_000L))),
               new Carried(new Offer(Offer.Sense.HELD, List.of(7, -1))),
               new Speaker(),
+              new Run(0xffff_ffffL, 1_001),
+              new Run.Asked(),
               new Digest(Long.MIN_VALUE + 5, 77),
               new SelfDoubted(4_321),
               new Away(1_700_000_000_000L),

@@ -17,6 +17,7 @@ import io.gossip.message.Nack;
 import io.gossip.message.Notice;
 import io.gossip.message.Offer;
 import io.gossip.message.Offer.Sense;
+import io.gossip.message.Run;
 import io.gossip.message.UserMessage;
 import io.gossip.message.Wave;
 import java.util.ArrayList;
@@ -62,6 +63,14 @@ class WaveTest {
     assertTrue(2 * plain < CODEC.encode(alive(Bytes.EMPTY, Announcement.PLAIN)).size(), "" + plain);
     assertTrue(away > CODEC.encode(alive(Bytes.EMPTY, Announcement.PLAIN)).size());
     assertTrue(nil > 2 * plain);
+  }
+
+  @Test
+  void aRunAddsOnlyItsIdToACompactAlive() {
+    int plain = sizeInWave(alive(Bytes.EMPTY, Announcement.PLAIN));
+    assertEquals(
+        plain + 5, sizeInWave(alive(Bytes.EMPTY, Announcement.of(new Run(0xffff_ffffL, 3)))));
+    assertTrue(sizeInWave(alive(Bytes.EMPTY, Announcement.of(new Run(7, 2)))) > 2 * plain);
   }
 
   private static Alive alive(Bytes meta, Announcement announcement) {

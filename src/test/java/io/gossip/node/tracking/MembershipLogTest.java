@@ -57,6 +57,23 @@ class MembershipLogTest {
   }
 
   @Test
+  void everyRestartHasALine() throws Exception {
+    onContext(
+        () -> {
+          log.changed(event(MemberEventType.UPDATE, "b", "restarted"));
+          log.changed(event(MemberEventType.ALIVE, "b", "restarted, moved"));
+          log.changed(event(MemberEventType.JOIN, "b", "restarted"));
+          log.close();
+        });
+    assertEquals(
+        List.of(
+            "b (127.0.0.1:1) restarted",
+            "b (127.0.0.1:1) restarted: moved",
+            "b (127.0.0.1:1) joined: restarted"),
+        lines);
+  }
+
+  @Test
   void aHundredJoinsWithinASecondAreTwoLines() throws Exception {
     onContext(
         () -> {
