@@ -16,6 +16,7 @@ import io.vertx.core.http.RequestOptions;
 import io.vertx.core.json.JsonObject;
 import io.vertx.core.net.endpoint.LoadBalancer;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Consumer;
 
 /** Minimal examples of common tasks. */
@@ -29,10 +30,20 @@ final class Needs {
   }
 
   void changes(Consumer<String> log) {
-    GossipClient gossip = client;
     // tag::changes[]
-    gossip.onMembers(event -> log.accept(event.type().text() + " " + event.member().name()));
+    client.onMembers(event -> log.accept(event.type().text() + " " + event.member().name()));
     // end::changes[]
+  }
+
+  void restarts(Map<String, ?> sessionsByMember) {
+    // tag::restarts[]
+    client.onMembers(
+        event -> {
+          if (event.restarted()) {
+            sessionsByMember.remove(event.member().name());
+          }
+        });
+    // end::restarts[]
   }
 
   Future<List<Member>> group() {
@@ -71,16 +82,14 @@ final class Needs {
   }
 
   void events(Consumer<JsonObject> apply) {
-    GossipClient gossip = client;
     // tag::events[]
-    gossip.onEvents(event -> apply.accept(event.json()));
+    client.onEvent("deploy", apply::accept);
     // end::events[]
   }
 
   Future<?> event() {
-    GossipClient gossip = client;
     // tag::event[]
-    return gossip.event("deploy", new JsonObject().put("version", 2));
+    return client.event("deploy", new JsonObject().put("version", 2));
     // end::event[]
   }
 

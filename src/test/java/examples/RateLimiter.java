@@ -77,10 +77,10 @@ public final class RateLimiter extends VerticleBase {
     KeyOwnership ownership = group.ownership();
     LocalMap<String, Usage> usages = vertx.sharedData().getLocalMap("rate-limit");
 
-    client.onQueryJson(
+    client.onRequest(
         "rate-limit",
         request -> {
-          String user = request.json().getString("user");
+          String user = request.getString("user");
           Usage usage = usages.merge(user, Usage.first(window), Usage::plus);
           return Future.succeededFuture(new JsonObject().put("allowed", usage.count() <= limit));
         });

@@ -19,7 +19,9 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.NullMarked;
@@ -67,6 +69,58 @@ class RecipesTest {
     for (List<String> log : List.of(typed, json)) {
       POLL.untilEqual(
           "the leave", ALL_INSTANCES, () -> Collections.frequency(log, "member-leave web-2"));
+    }
+  }
+
+  @Test
+  void everyInstanceDropsTheSessionsOfARestartedMember() throws Exception {
+    List<Map<String, Integer>> sessions =
+        members.run(
+            (vertx, client) -> {
+              Map<String, Integer> own = new ConcurrentHashMap<>(Map.of("web-1", 1, "web-2", 2));
+              new Needs(vertx).restarts(own);
+              return Future.succeededFuture(own);
+            });
+
+    members.restartLast();
+
+    POLL.untilEqual(
+        "the restart",
+        Set.of(Map.of("web-1", 1)),
+        () -> Set.copyOf(sessions.subList(0, 2 * INSTANCES)));
+  }
+
+  @Test
+  void anEventEvictsAKeyFromTheCacheOfEveryInstance() throws Exception {
+    List<Map<String, Integer>> caches = new CopyOnWriteArrayList<>();
+    List<Calls> calls =
+        members.run(
+            (vertx, client) -> {
+              Map<String, Integer> cache = new ConcurrentHashMap<>(Map.of("old", 1, "kept", 2));
+              caches.add(cache);
+              return Future.succeededFuture(new Calls(client, cache, Map.of()));
+            });
+
+    await(calls.get(0).evict("old"));
+
+    POLL.untilEqual(
+        "the eviction", Collections.nCopies(ALL_INSTANCES, Map.of("kept", 2)), () -> caches);
+  }
+
+  @Test
+  void everyInstanceCountsTheSessionsOfEachMemberOnce() throws Exception {
+    AtomicInteger ids = new AtomicInteger();
+    List<Calls> calls =
+        members.run(
+            (vertx, client) -> {
+              Map<String, String> sessions = vertx.sharedData().getLocalMap("sessions");
+              sessions.put("session-" + ids.incrementAndGet(), "");
+              return Future.succeededFuture(new Calls(client, Map.of(), sessions));
+            });
+
+    for (Calls instance : calls) {
+      assertThat(await(instance.sessionsOf("web-1"))).isEqualTo(INSTANCES);
+      assertThat(await(instance.allSessions())).isEqualTo(ALL_INSTANCES);
     }
   }
 

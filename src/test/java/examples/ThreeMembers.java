@@ -35,8 +35,7 @@ final class ThreeMembers implements AutoCloseable {
 
   /** Starts members named {@code web-0} to {@code web-2}, with the tag {@code role=web}. */
   void start() throws Exception {
-    GossipOptions options =
-        new GossipOptions().setHost("127.0.0.1").setPort(0).setTags(Map.of("role", "web"));
+    GossipOptions options = options();
     for (int i = 0; i < 3; i++) {
       members.add(Vertx.vertx());
       Gossip gossip = await(Gossip.start(vertx(i), null, options.setName("web-" + i), null));
@@ -64,6 +63,17 @@ final class ThreeMembers implements AutoCloseable {
       Waiting.until(
           vertx, 30, GossipClient.create(vertx)::members, list -> list.members().size() == 3);
     }
+  }
+
+  /** Stops {@code web-2}, and starts it again without any verticle. */
+  void restartLast() throws Exception {
+    within(60, members.set(2, Vertx.vertx()).close());
+    String seed = await(GossipClient.create(vertx(0)).self()).address().toString();
+    await(Gossip.start(vertx(2), null, options().setName("web-2").setSeeds(List.of(seed)), null));
+  }
+
+  private static GossipOptions options() {
+    return new GossipOptions().setHost("127.0.0.1").setPort(0).setTags(Map.of("role", "web"));
   }
 
   Vertx vertx(int member) {

@@ -49,11 +49,12 @@ import org.jspecify.annotations.Nullable;
  *
  * <ul>
  *   <li><b>Restarts:</b> the first event about a member's new run has {@code "restarted": true}, in
- *       Java {@code MemberEvent.restarted()}. Discard what you keep for its previous run.
- *   <li><b>Calls:</b> with the {@link #client}, {@code GossipClient.request(member, name, body)}
- *       calls one member and {@code LiveGroup.requestAll} calls all. On each, one {@code onRequest}
- *       handler responds. A user event reaches every {@code GossipClient.onEvent} handler for its
- *       name.
+ *       Java {@link io.gossip.member.MemberEvent#restarted}. Discard what you keep for its previous
+ *       run.
+ *   <li><b>Calls:</b> with the {@link #client}, {@link GossipClient#request(String, String,
+ *       JsonObject)} calls one member and {@link io.gossip.client.LiveGroup#requestAll(String,
+ *       JsonObject)} calls all. On each, one {@link GossipClient#onRequest} handler responds. A
+ *       user event reaches every {@link GossipClient#onEvent} handler for its name.
  *   <li><b>Singletons:</b> {@link GossipClient#singleton(String, java.util.function.Supplier)
  *       GossipClient.singleton} runs a job on one member, however many verticle instances offer it.
  *   <li><b>Keyed services:</b> {@link GossipClient#keyed} keeps the state of each key, such as a

@@ -93,8 +93,9 @@ public interface GossipClient {
   /**
    * Enters the leader election for a task, for example {@code client.leader("cron").onChange(...)}.
    * In a clustered Vert.x instance with MicroRaft or another shared data backend, the leader is
-   * elected by consensus ({@link Mandate.Agreed}). Otherwise, the candidate with the lowest name
-   * leads ({@link Mandate.Likely}). The candidacy ends with the calling verticle.
+   * elected by consensus ({@link Mandate.Agreed}). Otherwise, every candidate on the member with
+   * the lowest name leads ({@link Mandate.Likely}), so each of its verticle instances does. The
+   * candidacy ends with the calling verticle.
    *
    * @param task the task name, 1 to 240 bytes
    */

@@ -96,8 +96,8 @@ public final class KeyOwnership {
 
   /**
    * Sends a request to the owner of a key, which may be this peer. The owner handles it with {@link
-   * GossipClient#onQuery}. The key itself is not sent; include it in the payload if the handler
-   * needs it.
+   * GossipClient#onRequest} in any one of its verticle instances. The key itself is not sent;
+   * include it in the payload if the handler needs it.
    *
    * @param name the name of the handler
    * @return the response. Fails with NOT_FOUND if the key has no owner, and otherwise as {@link

@@ -77,7 +77,7 @@ public final class LiveGroup implements Registration {
             });
   }
 
-  /** Returns the current members. The list is empty until the peer first responds. */
+  /** Returns the current members. The list is empty until {@link #ready} has succeeded. */
   public List<Member> members() {
     return members;
   }
@@ -178,12 +178,12 @@ public final class LiveGroup implements Registration {
   }
 
   /**
-   * Returns whether this peer has the lowest name in the list. This is a simple way to choose one
-   * member for a job such as a nightly cleanup.
+   * Returns whether this peer has the lowest name in the list. This is true in every verticle
+   * instance of that member, and on a member that has not joined its seeds yet. To run a job once,
+   * use {@link GossipClient#singleton}.
    *
    * <p>The result is based on this peer's view, not on an election. During a network partition,
-   * each side has a first member, and immediately after a change there may be two or none. The job
-   * must tolerate running twice or being skipped.
+   * each side has a first member, and immediately after a change there may be two or none.
    */
   public boolean isSelfFirst() {
     return first().map(Member::self).orElse(false);
