@@ -8,6 +8,7 @@ import io.gossip.protocol.ProtocolConfig;
 import io.gossip.protocol.Spreading;
 import io.gossip.sim.RumourSpread.Result;
 import io.gossip.sim.RumourSpread.Trial;
+import java.util.Arrays;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -40,11 +41,18 @@ class RumourSpreadTest {
     assertTrue(3 * atOnce.bytes() < byTicks.bytes(), atOnce + " and " + byTicks);
   }
 
+  /** Random pushes miss a member in about one run of twenty, which then waits for a repair. */
   @Test
   void withoutATreeItIsQuickToo() {
-    Result eager = RumourSpread.run(1, trial(new Spreading(true, false, true, 1_000)));
-    assertEquals(eager.survivors(), eager.heard());
-    assertTrue(eager.allMillis() <= 400, eager.toString());
+    Trial trial = trial(new Spreading(true, false, true, 1_000));
+    long[] millis = new long[9];
+    for (int i = 0; i < millis.length; i++) {
+      Result eager = RumourSpread.run(i + 1, trial);
+      assertEquals(eager.survivors(), eager.heard());
+      millis[i] = eager.allMillis();
+    }
+    Arrays.sort(millis);
+    assertTrue(millis[millis.length / 2] <= 400, Arrays.toString(millis));
   }
 
   private static Trial trial(Spreading spreading) {
