@@ -48,7 +48,17 @@ final class RemoteCalls {
               CallKind.BUS_PROBE,
               "EventBus.request",
               "EventBus.request(String,Object) EventBus.request(String,Object,DeliveryOptions)"),
-          service(CallKind.REQUEST, "GossipClient.request", "GossipClient.request(DirectRequest)"),
+          service(
+              CallKind.REQUEST,
+              "GossipClient.request",
+              """
+              GossipClient.request(DirectRequest) GossipClient.request(String,String,Buffer)
+              GossipClient.request(String,String,Buffer,long)
+              GossipClient.request(String,String,JsonObject)
+              GossipClient.request(String,String,JsonObject,long)
+              LiveGroup.requestAll(String,Buffer) LiveGroup.requestAll(String,Buffer,long)
+              LiveGroup.requestAll(String,JsonObject) LiveGroup.requestAll(String,JsonObject,long)
+              """),
           service(
               CallKind.REQUEST,
               "KeyOwnership.request",
@@ -66,7 +76,10 @@ final class RemoteCalls {
           service(
               CallKind.REQUEST_HANDLER,
               "GossipClient.onQuery",
-              "GossipClient.onQuery(String,Function) GossipClient.onQueryJson(String,Function)"),
+              """
+              GossipClient.onQuery(String,Function) GossipClient.onQueryJson(String,Function)
+              GossipClient.onRequest(String,Function) GossipClient.onRequestBuffer(String,Function)
+              """),
           service(
               CallKind.KEYED_HANDLER, "KeyedService.serve", "KeyedInstance.handle(KeyedRequest)"),
           service(
@@ -115,6 +128,7 @@ final class RemoteCalls {
               GossipClient.follow(MemberFollower) GossipClient.group()
               GossipClient.group(String,String) GossipClient.onMembers(Handler)
               GossipClient.onEvents(Handler) GossipClient.onMessages(Handler)
+              GossipClient.onEvent(String,Handler) GossipClient.onEventBuffer(String,Handler)
               GossipClient.onConflict(Handler) GossipClient.onPartition(Handler)
               GossipClient.onForeign(Handler) GossipClient.onRecovery(Handler)
               LiveGroup.onChange(Handler) LiveGroup.close() GroupFeed.close()
