@@ -94,7 +94,7 @@ class HistoryTest {
         List.of(
             "a restarted.",
             "a was declared failed.",
-            "a came back 30 s after being declared failed (restarted).",
+            "a came back 30 seconds after being declared failed (restarted).",
             "b left the cluster.",
             "b joined (restarted)."),
         steps());

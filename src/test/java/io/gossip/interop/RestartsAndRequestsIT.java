@@ -16,6 +16,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /** Restart events and requests to all members, among real Serf agents that support neither. */
 @Timeout(180)
+@SuppressWarnings("try") // an interrupted test has failed anyway
 class RestartsAndRequestsIT {
   private static final Poll POLL = new Poll(Duration.ofSeconds(30), 50);
 
