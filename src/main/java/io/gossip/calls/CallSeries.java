@@ -143,7 +143,9 @@ public final class CallSeries {
         || failedAt - failingSince < FAILING_MILLIS) {
       return Optional.empty();
     }
-    boolean all = failedAt - succeededAt >= FAILING_MILLIS;
+    // A request to all members ends with the silent one's failure, long after the other responses.
+    boolean othersResponded = kind == CallKind.REQUEST && succeededAt >= latestFailedStart;
+    boolean all = !othersResponded && failedAt - succeededAt >= FAILING_MILLIS;
     return Optional.of(new Failing(kind, subject, all, cause, failedAt));
   }
 

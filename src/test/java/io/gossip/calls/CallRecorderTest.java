@@ -34,6 +34,19 @@ class CallRecorderTest {
   }
 
   @Test
+  void oneSilentMemberDoesNotMakeARequestToAllCritical() {
+    CallSeries series = recorder.series(CallKind.REQUEST, "load");
+    series.succeeded(0, 2);
+    series.failed(0, 5_000, Cause.of("member c did not respond"));
+    Problem problem = CallProblems.of(recorder, "a", 5_000).get(0);
+    assertThat(problem.critical()).isFalse();
+    assertThat(problem.text()).startsWith("Some requests");
+
+    series.failed(100, 5_100, Cause.of("member b did not respond"));
+    assertThat(CallProblems.of(recorder, "a", 5_100).get(0).critical()).isTrue();
+  }
+
+  @Test
   void successesOfOneSubjectDoNotHideTheFailuresOfAnother() {
     for (int now = 0; now <= 30_000; now += 1_000) {
       recorder.series(CallKind.KEYED_LOAD, "carts").succeeded(now, now);
