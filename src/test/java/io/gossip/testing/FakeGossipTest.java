@@ -125,7 +125,7 @@ class FakeGossipTest {
     BlockingQueue<String> fromFake = changesOf("b", client("fake"));
     fake.join("b");
     fake.fail("b");
-    fake.join("b");
+    fake.restart("b");
 
     GossipVerticle peer = peers.start(FakeGossip.SELF);
     BlockingQueue<String> fromPeer = changesOf("b", client(FakeGossip.SELF));
