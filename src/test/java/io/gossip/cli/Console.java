@@ -1,5 +1,7 @@
 package io.gossip.cli;
 
+import static io.gossip.harness.Lines.withLf;
+
 import java.io.PrintWriter;
 import java.io.StringWriter;
 
@@ -13,6 +15,6 @@ public record Console(int exit, String out, String err) {
             .setOut(new PrintWriter(out))
             .setErr(new PrintWriter(err))
             .execute(args);
-    return new Console(exit, out.toString(), err.toString());
+    return new Console(exit, withLf(out.toString()), withLf(err.toString()));
   }
 }

@@ -1,5 +1,6 @@
 package io.gossip.config;
 
+import static io.gossip.harness.Lines.withLf;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.io.ByteArrayOutputStream;
@@ -18,6 +19,6 @@ public final class Logged {
     } finally {
       System.setErr(original);
     }
-    return log.toString(UTF_8);
+    return withLf(log.toString(UTF_8));
   }
 }

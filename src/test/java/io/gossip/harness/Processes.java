@@ -93,7 +93,7 @@ public final class Processes {
   }
 
   private static String read(File file) throws IOException {
-    return new String(Files.readAllBytes(file.toPath()), UTF_8);
+    return Lines.withLf(new String(Files.readAllBytes(file.toPath()), UTF_8));
   }
 
   /** Starts a process that is killed when this JVM exits, because an aborted run closes nothing. */
