@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.gossip.NeedsLoopbackAddresses;
 import io.gossip.bus.Schemas;
 import io.gossip.member.MemberAddress;
 import io.gossip.member.MemberEventType;
@@ -44,6 +45,7 @@ class AddressMirrorTest {
 
   /** It listens on all addresses and advertises another than its packets come from. */
   @Test
+  @NeedsLoopbackAddresses
   void whoIsSeenElsewhereLearnsIt() throws Exception {
     GossipVerticle one = peers.start("one");
     GossipOptions options =

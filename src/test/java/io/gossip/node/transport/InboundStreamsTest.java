@@ -3,6 +3,7 @@ package io.gossip.node.transport;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.gossip.NeedsLoopbackAddresses;
 import io.gossip.OnNewestVertx;
 import io.gossip.member.Bytes;
 import io.gossip.message.Ack;
@@ -112,6 +113,7 @@ class InboundStreamsTest {
   }
 
   @Test
+  @NeedsLoopbackAddresses
   void oneHostGetsHalfOfThePlacesAndTheyAreFreedAgain() throws Exception {
     for (int i = 0; i < InboundStreams.MOST_OF_ONE_HOST; i++) {
       connect();
@@ -133,6 +135,7 @@ class InboundStreamsTest {
   }
 
   @Test
+  @NeedsLoopbackAddresses
   void allHostsTogetherGetNoMoreThanAllPlaces() throws Exception {
     for (int i = 0; i < InboundStreams.MOST; i++) {
       connect("127.0.0." + (2 + i % 4));
