@@ -2,7 +2,7 @@ package io.gossip.bench;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import java.io.File;
+import java.lang.ProcessBuilder.Redirect;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -14,7 +14,7 @@ class ClusterRunTest {
     List<String> line =
         ClusterRun.command("gossip", 0, ClusterBench.freePorts(3), ClusterPlan.defaults());
     ProcessBuilder withoutInput =
-        new ProcessBuilder(line).redirectErrorStream(true).redirectInput(new File("/dev/null"));
+        new ProcessBuilder(line).redirectErrorStream(true).redirectInput(Redirect.DISCARD.file());
 
     assertEquals(1, ChildProcess.run(withoutInput, Duration.ofSeconds(60), output -> {}));
   }

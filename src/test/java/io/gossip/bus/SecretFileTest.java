@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.gossip.NeedsPosix;
 import java.io.IOException;
 import java.nio.file.FileSystem;
 import java.nio.file.FileSystems;
@@ -21,12 +22,14 @@ class SecretFileTest {
   private final List<String> warnings = new ArrayList<>();
 
   @Test
+  @NeedsPosix("symbolic links")
   void createsTheTargetOfADanglingLink() throws IOException {
     SecretFile.create(Files.createSymbolicLink(folder.resolve("link"), Path.of("target")));
     assertEquals("rw-------", mode(folder.resolve("target")));
   }
 
   @Test
+  @NeedsPosix("permissions")
   void restrictsOnceAndKeepsTheOwnersPermissions() throws IOException {
     Path file = file("r--r-----");
     SecretFile.restrict(file, warnings::add);
@@ -36,6 +39,7 @@ class SecretFileTest {
   }
 
   @Test
+  @NeedsPosix("permissions")
   void providedFileMayBeSharedWithAGroupButNotWithEveryone() throws IOException {
     Path shared = file("rw-r-----");
     Path open = file("rw-r--r--");
@@ -65,6 +69,7 @@ class SecretFileTest {
   }
 
   @Test
+  @NeedsPosix("file owners")
   void fileRewrittenByRootKeepsOwnerGroupAndMode() throws IOException {
     Path file = file("rw-r-----");
     try {

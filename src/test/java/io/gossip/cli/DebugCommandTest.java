@@ -1,5 +1,6 @@
 package io.gossip.cli;
 
+import static io.gossip.FileModes.assertMode;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -20,7 +21,6 @@ import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.ResultSet;
@@ -180,7 +180,7 @@ class DebugCommandTest {
     List<String> command = new ArrayList<>(List.of("debug", "--output=" + file));
     command.addAll(List.of(options));
     succeed(command.toArray(String[]::new));
-    assertEquals("rw-------", PosixFilePermissions.toString(Files.getPosixFilePermissions(file)));
+    assertMode("rw-------", file);
     Map<String, String> entries = new TreeMap<>();
     try (ZipFile zip = new ZipFile(file.toFile())) {
       for (ZipEntry entry : Collections.list(zip.entries())) {

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.gossip.NeedsPosix;
 import io.gossip.Slow;
 import io.gossip.harness.Processes;
 import io.gossip.interop.InstalledProgram;
@@ -26,6 +27,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Runs {@code deploy/gossip} with a mock java that prints its arguments. */
 @Timeout(120)
+@NeedsPosix("/bin/sh")
 class GossipScriptTest {
   private static final String JAVA =
       """

@@ -1,5 +1,6 @@
 package io.gossip.cli;
 
+import static io.gossip.FileModes.assertMode;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
@@ -12,7 +13,6 @@ import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Arrays;
 import java.util.Base64;
 import java.util.List;
@@ -38,7 +38,7 @@ class PasswordCommandTest {
     Path file = folder.resolve("users");
     String users = file.toString();
     run("correct horse", "password", "ada", "--role", "reader", "--users", users);
-    assertEquals("rw-------", PosixFilePermissions.toString(Files.getPosixFilePermissions(file)));
+    assertMode("rw-------", file);
     Console.run("token", "add", "ci", "--users", users);
     String token = Files.readAllLines(file).get(1);
 

@@ -1,5 +1,6 @@
 package io.gossip.cli;
 
+import static io.gossip.FileModes.assertMode;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -10,7 +11,6 @@ import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonObject;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -37,7 +37,7 @@ class TokenCommandTest {
     assertTrue(added.out().matches("gossip_[\\w-]{43}\\R"), added.out());
     Path users = folder.resolve("users");
     assertFalse(Files.readString(users).contains(added.out().strip().substring(7)));
-    assertEquals("rw-------", PosixFilePermissions.toString(Files.getPosixFilePermissions(users)));
+    assertMode("rw-------", users);
     assertEquals(0, run("add", "prom", "--role", "operator", "--days", "30").exit());
     JsonObject list = new JsonObject(run("list", "--json").out());
     assertEquals("ci", list.getJsonArray("tokens").getJsonObject(0).getString("name"));

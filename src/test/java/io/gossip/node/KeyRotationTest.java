@@ -1,5 +1,6 @@
 package io.gossip.node;
 
+import static io.gossip.FileModes.assertMode;
 import static io.gossip.Futures.await;
 import static io.gossip.member.MemberState.ALIVE;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -7,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.gossip.NeedsPosix;
 import io.gossip.bus.Addresses;
 import io.gossip.bus.KeysAnswer;
 import io.gossip.bus.LocalBus;
@@ -110,8 +112,7 @@ class KeyRotationTest {
   @Test
   void theFileIsTheOwnersAloneAndTheKeyIsNotGivenTwice() throws Exception {
     GossipVerticle a = peers.start(kept("a").setEncrypt(OLD));
-    assertEquals(
-        "rw-------", PosixFilePermissions.toString(Files.getPosixFilePermissions(file("a"))));
+    assertMode("rw-------", file("a"));
     await(peers.vertx().undeploy(a.deploymentID()));
     GossipVerticle again = peers.start(kept("a").setEncrypt(OLD));
     await(peers.vertx().undeploy(again.deploymentID()));
@@ -149,6 +150,7 @@ class KeyRotationTest {
   }
 
   @Test
+  @NeedsPosix("symbolic links")
   void aLinkStaysOneAndTheFileKeepsItsReaders() throws Exception {
     Path real = Files.writeString(folder.resolve("real.json"), "[\"" + OLD + "\"]");
     Files.setPosixFilePermissions(real, PosixFilePermissions.fromString("rw-r-----"));
@@ -157,7 +159,7 @@ class KeyRotationTest {
     assertEquals(1, await(peers.client("a").installKey(NEW)).obeyed());
     assertTrue(Files.isSymbolicLink(file("a")));
     assertEquals(2, new JsonArray(Files.readString(real)).size());
-    assertEquals("rw-r-----", PosixFilePermissions.toString(Files.getPosixFilePermissions(real)));
+    assertMode("rw-r-----", real);
     try (Stream<Path> left = Files.list(folder)) {
       assertEquals(2, left.count());
     }

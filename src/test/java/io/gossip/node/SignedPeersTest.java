@@ -1,5 +1,6 @@
 package io.gossip.node;
 
+import static io.gossip.FileModes.assertMode;
 import static io.gossip.Futures.await;
 import static io.gossip.member.MemberState.ALIVE;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -12,9 +13,7 @@ import io.gossip.client.GossipClient;
 import io.gossip.message.serf.KeyResponse;
 import io.gossip.storage.StorageOptions;
 import io.gossip.storage.StorageVerticle;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Base64;
@@ -71,7 +70,7 @@ class SignedPeersTest {
           list -> "new".equals(LoopbackPeers.find(list.members(), name).tags().get("role")));
     }
     Path key = folder.resolve("b.key");
-    assertEquals("rw-------", PosixFilePermissions.toString(Files.getPosixFilePermissions(key)));
+    assertMode("rw-------", key);
   }
 
   /** A listed member cannot be replaced, even by an impostor that joined first. */

@@ -2,6 +2,7 @@ package io.gossip.packaging;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.gossip.NeedsPosix;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -12,6 +13,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Runs the installer against mock package managers. */
+@NeedsPosix("/bin/sh")
 class InstallTestToolsTest {
   private static final String INSTALL = "src/build/install-test-tools.sh";
   private static final String POLICY = "usr/sbin/policy-rc.d";

@@ -3,6 +3,7 @@ package io.gossip.packaging;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.platform.engine.discovery.DiscoverySelectors.selectClasspathRoots;
 
+import io.gossip.NeedsPosix;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -25,6 +26,7 @@ import org.junit.platform.launcher.core.LauncherDiscoveryRequestBuilder;
 import org.junit.platform.launcher.core.LauncherFactory;
 
 /** Compares the tests that JUnit finds with those that {@code deploy/test.sh --full} selects. */
+@NeedsPosix("/bin/sh")
 class SuitesTest {
   /** Tools that use JUnit to write screenshots or figures, and are started by name. */
   private static final Pattern TOOLS = Pattern.compile(".*(Bench|/ContactSheets)\\.java");

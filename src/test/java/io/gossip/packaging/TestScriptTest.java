@@ -2,6 +2,7 @@ package io.gossip.packaging;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.gossip.NeedsPosix;
 import io.gossip.Slow;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -16,6 +17,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Runs {@code deploy/test.sh} against a mock Maven. */
 @Slow
+@NeedsPosix("/bin/sh")
 class TestScriptTest {
   private ScriptSandbox sandbox;
 

@@ -1,10 +1,12 @@
 package io.gossip.web;
 
+import static io.gossip.FileModes.assertMode;
 import static io.gossip.web.api.PeerRoutesTest.assertProblem;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.gossip.NeedsPosix;
 import io.gossip.Slow;
 import io.gossip.node.LoopbackPeers;
 import io.gossip.storage.StorageOptions;
@@ -16,7 +18,6 @@ import io.vertx.core.net.NetSocket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.Statement;
@@ -127,10 +128,7 @@ class GuardsTest {
     Path token = Path.of(site.get("/api/v1/session").json().getString("tokenFile"));
     assertTrue(refused.body().contains(token.toString()), refused.body());
     for (Path file : List.of(token, folder.resolve("keyring.json"))) {
-      assertEquals(
-          "rw-------",
-          PosixFilePermissions.toString(Files.getPosixFilePermissions(file)),
-          "" + file);
+      assertMode("rw-------", file);
     }
   }
 
@@ -212,6 +210,7 @@ class GuardsTest {
   }
 
   @Test
+  @NeedsPosix("symbolic links")
   void aKeyringThatIsASymbolicLinkStaysOne() throws Exception {
     Path real = Files.writeString(folder.resolve("real.json"), "[\"" + KEY + "\"]");
     Files.createSymbolicLink(folder.resolve("keyring.json"), Path.of("real.json"));

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.gossip.NeedsPosix;
 import io.gossip.Slow;
 import io.gossip.bus.Addresses;
 import io.gossip.bus.LocalBus;
@@ -27,6 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** {@code --on-query}: real commands, asked over the bus as the peer does it. */
 @Timeout(60)
+@NeedsPosix("/bin/sh")
 class QueryScriptsTest {
   private final Vertx vertx = Vertx.vertx();
   private final Addresses addresses = new Addresses("scripts");

@@ -2,6 +2,7 @@ package io.gossip.cli.common;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.gossip.NeedsPosix;
 import io.gossip.member.HostAndPort;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -45,12 +46,17 @@ class OwnerTokenReaderTest {
     assertEquals(Optional.empty(), OwnerTokenReader.read(file("id_rsa", TOKEN), AGENT));
     String secret = file("gossip-web-8080-1.token", "a secret of another kind");
     assertEquals(Optional.empty(), OwnerTokenReader.read(secret, AGENT));
-    Path link = folder.resolve("gossip-web-8080-2.token");
-    Files.createSymbolicLink(link, Path.of(file("target", TOKEN)));
-    assertEquals(Optional.empty(), OwnerTokenReader.read(link.toString(), AGENT));
     assertEquals(
         Optional.empty(), OwnerTokenReader.read(folder.resolve("absent").toString(), AGENT));
     assertEquals(Optional.empty(), OwnerTokenReader.read("", AGENT));
     assertEquals(Optional.empty(), OwnerTokenReader.read("\0", AGENT));
+  }
+
+  @Test
+  @NeedsPosix("symbolic links")
+  void followsNoLink() throws Exception {
+    Path link = folder.resolve("gossip-web-8080-2.token");
+    Files.createSymbolicLink(link, Path.of(file("target", TOKEN)));
+    assertEquals(Optional.empty(), OwnerTokenReader.read(link.toString(), AGENT));
   }
 }

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.gossip.NeedsPosix;
 import io.gossip.Slow;
 import io.gossip.bus.LocalBus;
 import io.gossip.bus.Schemas;
@@ -179,6 +180,7 @@ class DataDirectoryTest {
   }
 
   @Test
+  @NeedsPosix("permissions")
   void filesAreOwnerOnly() throws Exception {
     within(60, map(start("a")).put("key", "value"));
     assertEquals("rwx------", mode(folder.resolve("a")));

@@ -1,5 +1,6 @@
 package io.gossip.integration.cluster;
 
+import static io.gossip.FileModes.assertMode;
 import static io.gossip.Futures.within;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -38,7 +39,6 @@ import io.vertx.sqlclient.Pool;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -142,10 +142,6 @@ class SnapshotTest {
     }
   }
 
-  private String mode(String file) throws Exception {
-    return PosixFilePermissions.toString(Files.getPosixFilePermissions(folder.resolve(file)));
-  }
-
   @Test
   void anInMemoryClusterIsRestoredAsADurableOne() throws Exception {
     for (int i = 0; i < 3; i++) {
@@ -164,7 +160,7 @@ class SnapshotTest {
     assertEquals(
         "Saved 4 map entries and 1 counter to " + path("backup") + ".",
         succeeds("snapshot", "save", path("backup"), "--web", web).strip());
-    assertEquals("rw-------", mode("backup"));
+    assertMode("rw-------", folder.resolve("backup"));
     within(60, map(writer).put("later", "not saved"));
     long laterFence = ((FencedLock) within(60, writer.sharedData().getLock("later"))).fence();
     stopAll();
@@ -176,7 +172,8 @@ class SnapshotTest {
     assertTrue(succeeds("snapshot", "inspect", path("backup")).contains("sessions (4 entries)"));
     String restored = succeeds("snapshot", "restore", path("backup"), "--data-dir", path("a"));
     assertEquals(List.of("raft.db"), list("a"));
-    assertEquals("rwx------ rw-------", mode("a") + " " + mode("a/raft.db"));
+    assertMode("rwx------", folder.resolve("a"));
+    assertMode("rw-------", folder.resolve("a/raft.db"));
 
     Vertx first = durable("a");
     durable("b");
@@ -268,7 +265,7 @@ class SnapshotTest {
     assertEquals(dataId, exported.getLong("dataId"));
     assertEquals("node-1", exported.getString("member"));
     assertFalse(exported.containsKey("damage"));
-    assertEquals("rw-------", mode("backup"));
+    assertMode("rw-------", folder.resolve("backup"));
     assertEquals(before, Disks.files(folder.resolve("a")));
 
     SqliteDisk disk = SqliteDisk.open(folder.resolve("a"), Runnable::run);

@@ -1,15 +1,16 @@
 package io.gossip.web.auth;
 
+import static io.gossip.FileModes.assertMode;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.gossip.NeedsPosix;
 import io.gossip.harness.Processes;
 import io.gossip.interop.InstalledProgram;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -53,7 +54,7 @@ class OwnerTokenTest {
     Path file = token.file().orElseThrow();
     assertEquals(session, file.getParent());
     assertEquals(token.text(), Files.readString(file).strip());
-    assertEquals("rw-------", PosixFilePermissions.toString(Files.getPosixFilePermissions(file)));
+    assertMode("rw-------", file);
     token.remove();
     assertEquals(List.of(), in(session));
   }
@@ -85,6 +86,7 @@ class OwnerTokenTest {
   }
 
   @Test
+  @NeedsPosix("file owners")
   void skipsAnotherUsersDirectory() throws Exception {
     assumeTrue(Files.getAttribute(session, "unix:uid").equals(0), "needs root");
     Files.setAttribute(session, "unix:uid", NOBODY);
@@ -110,6 +112,7 @@ class OwnerTokenTest {
   }
 
   @Test
+  @NeedsPosix("file owners")
   void anotherUserOfThisMachineCannotReadIt() throws Exception {
     assumeTrue(Files.getAttribute(session, "unix:uid").equals(0), "needs root");
     InstalledProgram.assume("setpriv");
