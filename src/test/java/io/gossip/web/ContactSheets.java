@@ -29,7 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
  * with failures. The first and the last state are also taken in dark mode. The build does not run
  * this class. Run it by name, and inspect {@code target/screenshots/all}:
  *
- * <pre>./mvnw test-compile surefire:test -Dtest=ContactSheets</pre>
+ * <pre>./mvnw test-compile failsafe:integration-test failsafe:verify -Dit.test=ContactSheets</pre>
  *
  * <p>{@code -Dsheets.members=5,60} selects sizes, and {@code -Dsheets.pages=map,wall} pages. After
  * all screenshots are taken, it fails if a page scrolls horizontally, clips text, logs a console
