@@ -98,7 +98,7 @@ tests() { # tests PROPERTY CLASSES ARGUMENT...: the summary reuses the arguments
   maven "$@" "-Dtest.outcomes=$outcomes" "-Dfailsafe.rerunFailingTestsCount=$retries" ${classes:+"-D$property=$classes"}
 }
 
-quick_tests() { tests test '' "$@" -DexcludedGroups=io.gossip.Slow,simulation $namespaces; }
+quick_tests() { tests test '' "$@" -Pquick $namespaces; }
 simulations() { tests test "$@" surefire:test@simulations; }
 integration_tests() { tests it.test "$@" failsafe:integration-test failsafe:verify; }
 
@@ -207,7 +207,7 @@ reporter=$!
 trap 'kill "$reporter"' EXIT
 
 if [ -z "$suites" ]; then
-  stage 'Quick tests' quick_tests test -Dspotless.check.skip
+  stage 'Quick tests' quick_tests test
   record skipped 'Slow tests, simulations, integration tests and linters' 'needs deploy/test.sh --suite or --full'
 elif [ "$suites" != release ]; then
   stage Build build

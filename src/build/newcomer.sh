@@ -2,16 +2,22 @@
 # Follows the README and Getting started as a new user would: runs their code blocks, unmodified, in an empty directory
 # with an empty Maven repository. Prints the duration of each step and fails if a result differs from the text.
 # When run as root, uses a private network namespace to avoid port conflicts.
-# usage: src/build/newcomer.sh [--from DIRECTORY]
+# usage: src/build/newcomer.sh [--tests | --from DIRECTORY]
+#   --tests: also runs the README's line for the quick tests
 #   --from: takes the library from the Maven repository in that directory instead of building it
 set -euo pipefail
 here=$(cd "$(dirname "$0")/../.." && pwd)
 patience=300 # timeout of each step in seconds; generous, for slow machines
+max_megabytes=125 # that the build may download, without Maven itself
 running=()
 
 readme() { # readme LINE: that line of the README's commands
   grep -m 1 -A "$1" -x '```sh' "$here/README.md" | tail -n 1
 }
+
+# The first line runs in its two halves, because the build needs the network and the demo gets one of its own.
+first_line=$(readme 1)
+build=${first_line%% && *} demo=${first_line#* && }
 
 block() { # block LANGUAGE NUMBER: that block of Getting started
   awk -v style="[source,$1]" -v wanted="$2" '
@@ -68,9 +74,22 @@ printed() { # printed TYPE PORT FILE: the file has an event of that type for the
   grep -qE "\"type\":\"$1\".*\"name\":\"[^\"]*-vertx-$2\"" "$3"
 }
 
+check_download_size() {
+  local bytes
+  bytes=$(find "$folder/repository" -type f ! -path '*/io/gossip/*' -exec cat {} + | wc -c)
+  echo "newcomer: the build downloaded $(((bytes + 999999) / 1000000)) MB; the limit is $max_megabytes MB"
+  [ "$bytes" -le $((max_megabytes * 1000000)) ]
+}
+
+check_no_browser_driver() {
+  [ -z "$(find "$folder/repository" -name 'driver-bundle-*.jar')" ] && return
+  echo "newcomer: Playwright's driver-bundle was downloaded, but only the browser tests need it" >&2
+  return 1
+}
+
 see_the_demo() {
   cd "$folder/vertx-gossip"
-  start demo.log "$(readme 2)"
+  start demo.log "$demo"
   await 'dashboard at 127.0.0.1:8080' demo.log answers 127.0.0.1 8080
 }
 
@@ -105,14 +124,19 @@ alone() { # alone FUNCTION: on a network of its own if that is possible
   fi
 }
 
-release=''
-if [ "${1:-}" = --from ]; then
+release='' tests=false
+if [ "$*" = --tests ]; then
+  tests=true
+elif [ "${1:-}" = --from ]; then
   release=$(cd "${2:?--from requires a directory}" && pwd)
 elif [ $# = 2 ]; then # called by itself
   folder=$2
   trap finish EXIT
   "$1"
   exit
+elif [ $# != 0 ]; then
+  echo 'usage: src/build/newcomer.sh [--tests | --from DIRECTORY]' >&2
+  exit 2
 fi
 
 folder=$(mktemp -d)
@@ -123,8 +147,11 @@ tar -C "$here" --exclude=./target --exclude=./.git -c . | tar -C "$folder/vertx-
 
 cd "$folder/vertx-gossip"
 if [ -z "$release" ]; then
-  timed "$(readme 1)" bash -c "$(readme 1)"
-  timed "$(readme 2)" alone see_the_demo
+  timed "$build" bash -c "$build"
+  check_download_size
+  timed "$demo" alone see_the_demo
+  if $tests; then timed "$(readme 2)" bash -c "$(readme 2)"; fi
+  check_no_browser_driver
 fi
 
 mkdir -p "$folder/app/src/main/java"

@@ -44,7 +44,6 @@ class PagesIT {
   private static final List<Elsewhere> ELSEWHERE =
       List.of(
           new Elsewhere("README.md", "./mvnw -q install", NEWCOMER),
-          new Elsewhere("README.md", "java -jar target/gossip.jar demo", NEWCOMER),
           new Elsewhere("start.adoc", "mvn -q package", NEWCOMER),
           new Elsewhere("start.adoc", "java -cp", NEWCOMER),
           new Elsewhere("README.md", "deploy/test.sh", "runs this test"),

@@ -47,7 +47,7 @@ class TestScriptTest {
     assertThat(sandbox.calls("mvnw"))
         .singleElement()
         .asString()
-        .contains("-DexcludedGroups=io.gossip.Slow,simulation");
+        .contains("-Pquick");
     assertThat(sandbox.calls("install-test-tools.sh")).isEmpty();
   }
 
@@ -74,7 +74,7 @@ class TestScriptTest {
             call -> assertThat(call).contains("package -DskipTests -Dmaven.test.skip=false"),
             call ->
                 assertThat(call)
-                    .contains("surefire:test -DexcludedGroups=io.gossip.Slow,simulation"),
+                    .contains("surefire:test -Pquick"),
             call ->
                 assertThat(call).contains("-Dseeds=10 surefire:test@simulations -DfirstSeed=1 "),
             call -> assertThat(call).contains("failsafe:verify", "-Dit.test="));
@@ -86,7 +86,7 @@ class TestScriptTest {
     "bin/java, -Xshare:dump, Class archive, 2",
     "src/build/lint-sources.sh, '', Lint, 2",
     "deploy/lint.sh, '', Lint, 2",
-    "mvnw, -DexcludedGroups, Quick tests, 3",
+    "mvnw, -Pquick, Quick tests, 3",
     "mvnw, @simulations, Simulations, 4",
     "mvnw, failsafe:verify, Integration tests, 5",
   })
