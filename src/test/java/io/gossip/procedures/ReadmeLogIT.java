@@ -10,6 +10,8 @@ import io.gossip.harness.Processes;
 import io.gossip.interop.InstalledProgram;
 import io.gossip.interop.LoopbackPorts;
 import java.io.File;
+import java.net.InetAddress;
+import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -43,10 +45,24 @@ class ReadmeLogIT {
 
   @Test
   void aFailedStartEndsTheProcessWithAnErrorCode() throws Exception {
-    Path log = folder.resolve("log");
     int port = LoopbackPorts.next();
     // A directory in place of the store fails the start before any port is opened.
     Files.createDirectory(folder.resolve("gossip-" + port + ".db"));
+
+    assertThat(logOfAFailedStart(port)).contains("Exception", "gossip-" + port + ".db");
+  }
+
+  @Test
+  void aPortInUseEndsTheProcessWithAnErrorCode() throws Exception {
+    try (ServerSocket taken = new ServerSocket(0, 1, InetAddress.getByName("127.0.0.1"))) {
+      int port = taken.getLocalPort();
+
+      assertThat(logOfAFailedStart(port)).contains("Exception", "127.0.0.1:" + port);
+    }
+  }
+
+  private String logOfAFailedStart(int port) throws Exception {
+    Path log = folder.resolve("log");
     ProcessBuilder builder =
         ChildJvm.process("-cp", ChildJvm.classPath(), App.class.getName(), String.valueOf(port))
             .directory(folder.toFile())
@@ -54,7 +70,7 @@ class ReadmeLogIT {
             .redirectOutput(log.toFile());
 
     assertEquals(1, Processes.run(builder, 60).exitCode());
-    assertThat(log).content().contains("Exception", "gossip-" + port + ".db");
+    return Files.readString(log);
   }
 
   @Test
