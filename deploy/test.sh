@@ -172,7 +172,9 @@ platform_stages() {
   stage 'Vert.x session and discovery suites' tests test '' -Pvertx-suites -Dfull $namespaces \
     build-helper:add-test-source@vertx-suites resources:testResources compiler:testCompile surefire:test
   stage 'Compilation with the newest Vert.x' maven compiler:compile@newest-vertx -Pnewest-vertx
-  stage 'Newest Vert.x' tests test '' surefire:test -Pnewest-vertx -Dfull $namespaces
+  stage 'Quick tests on the newest Vert.x' quick_tests surefire:test -Pnewest-vertx
+  stage 'Slow tests on the newest Vert.x' tests test '' surefire:test -Pnewest-vertx \
+    '-Dgroups=io.gossip.Slow & newest-vertx' -Dfull $namespaces
   version=$(java -XshowSettings:properties -version 2>&1 | sed -n 's/.*java.specification.version = //p')
   jdks=$(jdks_above "${version%%.*}")
   [ -n "$jdks" ] || record skipped 'Newer JDKs' 'needs a newer JDK in /usr/lib/jvm'

@@ -2,7 +2,6 @@ package examples;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.gossip.OnNewestVertx;
 import io.gossip.testing.FakeGossip;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
@@ -18,7 +17,6 @@ import org.junit.jupiter.api.Timeout;
 
 /** Runs the examples of common tasks in the manual. */
 @Timeout(60)
-@OnNewestVertx
 class NeedsTest {
   private final Vertx vertx = Vertx.vertx();
   private final FakeGossip fake = FakeGossip.create(vertx);

@@ -7,8 +7,8 @@ import java.lang.annotation.Target;
 import org.junit.jupiter.api.Tag;
 
 /**
- * Also runs a test in the profile {@code newest-vertx}. Use it for code that depends on Vert.x
- * internals or on undocumented behavior.
+ * Also runs a {@link Slow} test on the newest Vert.x, where all quick tests run. Use it for code
+ * that depends on Vert.x internals or on undocumented behavior.
  */
 @Tag("newest-vertx")
 @Retention(RetentionPolicy.RUNTIME)

@@ -3,13 +3,11 @@ package io.gossip.bus;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.gossip.OnNewestVertx;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-@OnNewestVertx
 class ClusterStatusTest {
   @Test
   void manyAddressesAndNodesGiveABoundedResponse() {

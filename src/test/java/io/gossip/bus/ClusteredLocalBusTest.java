@@ -3,7 +3,6 @@ package io.gossip.bus;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
-import io.gossip.OnNewestVertx;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
@@ -23,7 +22,6 @@ import org.junit.jupiter.api.Test;
 /**
  * In a clustered Vert.x nothing of ours leaves its own JVM; a plain consumer shows that it could.
  */
-@OnNewestVertx
 class ClusteredLocalBusTest {
   private final List<Vertx> all = new ArrayList<>();
   private Vertx here;

@@ -2,7 +2,6 @@ package io.gossip.bus;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.gossip.OnNewestVertx;
 import io.gossip.member.Bytes;
 import io.gossip.member.MemberState;
 import io.gossip.member.StateEntry;
@@ -15,7 +14,6 @@ import java.util.OptionalLong;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
-@OnNewestVertx
 class ConsumersAnswerTest {
   private static StateEntry entry(String peer, String key, Bytes value) {
     StateVersion version = new StateVersion(1, 1);

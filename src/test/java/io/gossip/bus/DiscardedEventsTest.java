@@ -2,7 +2,6 @@ package io.gossip.bus;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.gossip.OnNewestVertx;
 import io.gossip.config.Logged;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
@@ -13,7 +12,6 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-@OnNewestVertx
 @Timeout(60)
 class DiscardedEventsTest {
   private final Vertx vertx = Vertx.vertx();

@@ -2,14 +2,12 @@ package io.gossip.bus;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.gossip.OnNewestVertx;
 import io.gossip.member.PartitionNews;
 import io.vertx.core.json.JsonObject;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-@OnNewestVertx
 class PartitionJsonTest {
   @Test
   void bothKindsFitTheSchemaAndComeBackEqual() {

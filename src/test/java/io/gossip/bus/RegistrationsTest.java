@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.gossip.OnNewestVertx;
 import io.gossip.member.Bytes;
 import java.util.HashMap;
 import java.util.List;
@@ -16,7 +15,6 @@ import java.util.UUID;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Test;
 
-@OnNewestVertx
 class RegistrationsTest {
   @Test
   void addressesArePrefixCompressed() {

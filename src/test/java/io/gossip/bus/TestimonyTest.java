@@ -3,7 +3,6 @@ package io.gossip.bus;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.gossip.OnNewestVertx;
 import io.gossip.member.Bytes;
 import io.gossip.member.Evidence;
 import io.gossip.member.Evidence.Attempt;
@@ -18,7 +17,6 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 /** A report about a member fits a packet, and keeps the newest evidence. */
-@OnNewestVertx
 class TestimonyTest {
   private static final List<Attempt> ATTEMPTS =
       IntStream.rangeClosed(1, 9)

@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.gossip.OnNewestVertx;
 import io.gossip.member.EventReasons;
 import io.gossip.member.Evidence;
 import io.gossip.member.Evidence.Accusation;
@@ -28,7 +27,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-@OnNewestVertx
 class WhyTest {
   private static final long T = 1_700_000_000_000L;
   private static final MemberAddress VIA = MemberAddress.parse("10.0.0.9:7946");

@@ -2,7 +2,6 @@ package io.gossip.composition;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.gossip.OnNewestVertx;
 import io.vertx.core.DeploymentOptions;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
@@ -13,7 +12,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 @Timeout(60)
-@OnNewestVertx
 class CompositionTest {
   private final Vertx vertx = Vertx.vertx();
   private final Promise<Void> mayStop = Promise.promise();

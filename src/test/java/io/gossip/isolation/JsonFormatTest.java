@@ -3,7 +3,6 @@ package io.gossip.isolation;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
-import io.gossip.OnNewestVertx;
 import io.gossip.member.Bytes;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.json.DecodeException;
@@ -22,7 +21,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The released format is that of an unconfigured Vert.x. For mappers, see src/it/configured. */
-@OnNewestVertx
 class JsonFormatTest {
   private static final JsonObject ALL_TYPES =
       new JsonObject()

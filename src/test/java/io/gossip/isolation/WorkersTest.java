@@ -6,7 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
-import io.gossip.OnNewestVertx;
 import io.gossip.bus.internal.Contexts;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
@@ -17,7 +16,6 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-@OnNewestVertx
 class WorkersTest {
   private final Vertx vertx = Vertx.vertx();
 

@@ -6,7 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.gossip.OnNewestVertx;
 import io.gossip.member.HostAndPort;
 import io.gossip.member.MemberAddress;
 import io.gossip.node.tracking.Joins;
@@ -27,7 +26,6 @@ import org.junit.jupiter.api.Timeout;
 
 /** Seeds by A, AAAA and SRV records of a name server. */
 @Timeout(60)
-@OnNewestVertx
 class DnsSeedsTest {
   private static final String SERVICE = "_gossip._tcp.group.test";
 

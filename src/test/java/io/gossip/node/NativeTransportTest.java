@@ -2,7 +2,6 @@ package io.gossip.node;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.gossip.OnNewestVertx;
 import io.gossip.bus.StateJson;
 import io.gossip.member.Bytes;
 import io.gossip.member.MemberState;
@@ -16,7 +15,6 @@ import org.junit.jupiter.api.Timeout;
 
 /** Peers on epoll, where its library is on the class path and the system has it; else on NIO. */
 @Timeout(60)
-@OnNewestVertx
 class NativeTransportTest {
   private static final boolean LINUX_X86_64 =
       System.getProperty("os.name").equals("Linux")

@@ -44,10 +44,7 @@ class TestScriptTest {
         .contains(
             "serf is not installed\n    AIT, BIT (2)\n", "needs deploy/test.sh --suite or --full\n")
         .doesNotContain("output of Maven");
-    assertThat(sandbox.calls("mvnw"))
-        .singleElement()
-        .asString()
-        .contains("-Pquick");
+    assertThat(sandbox.calls("mvnw")).singleElement().asString().contains("-Pquick");
     assertThat(sandbox.calls("install-test-tools.sh")).isEmpty();
   }
 
@@ -72,9 +69,7 @@ class TestScriptTest {
         .satisfiesExactly(
             call -> assertThat(call).endsWith("--version"),
             call -> assertThat(call).contains("package -DskipTests -Dmaven.test.skip=false"),
-            call ->
-                assertThat(call)
-                    .contains("surefire:test -Pquick"),
+            call -> assertThat(call).contains("surefire:test -Pquick"),
             call ->
                 assertThat(call).contains("-Dseeds=10 surefire:test@simulations -DfirstSeed=1 "),
             call -> assertThat(call).contains("failsafe:verify", "-Dit.test="));
@@ -109,6 +104,7 @@ class TestScriptTest {
     assertThat(sandbox.calls("install-test-tools.sh")).containsExactly("install-test-tools.sh all");
     assertThat(sandbox.calls("mvnw"))
         .anyMatch(call -> call.contains("-Pvertx-suites"))
+        .anyMatch(call -> call.contains("surefire:test -Pnewest-vertx -Pquick"))
         .anyMatch(call -> call.contains("invoker:run"))
         .filteredOn(call -> call.contains("package -DskipTests"))
         .hasSize(1);

@@ -6,7 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
-import io.gossip.OnNewestVertx;
 import io.vertx.core.Context;
 import io.vertx.core.DeploymentOptions;
 import io.vertx.core.Future;
@@ -29,7 +28,6 @@ import org.junit.jupiter.api.Timeout;
 
 /** What a sender sees on a cluster with the default options. */
 @Timeout(120)
-@OnNewestVertx
 class EventBusSendingTest {
   private static final JsonObject UNENCODABLE = new JsonObject().put("value", new Object());
 

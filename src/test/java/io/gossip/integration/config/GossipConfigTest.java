@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.gossip.OnNewestVertx;
 import io.gossip.node.GossipVerticle;
 import io.gossip.node.LoopbackPeers;
 import io.gossip.node.Waiting;
@@ -27,7 +26,6 @@ import org.junit.jupiter.api.Timeout;
 
 /** Settings that one peer changes reach vertx-config at all. */
 @Timeout(60)
-@OnNewestVertx
 class GossipConfigTest {
   private final LoopbackPeers peers = new LoopbackPeers();
 

@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gossip.NeedsLoopbackAddresses;
-import io.gossip.OnNewestVertx;
 import io.gossip.member.Bytes;
 import io.gossip.message.Ack;
 import io.gossip.message.Announcement;
@@ -32,7 +31,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 @Timeout(30)
-@OnNewestVertx
 class InboundStreamsTest {
   private static final StreamCodec CODEC = new StreamCodec(WireOptions.PLAIN);
   private static final byte[] PING =

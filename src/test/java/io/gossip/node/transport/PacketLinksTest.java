@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.gossip.OnNewestVertx;
 import io.gossip.member.Bytes;
 import io.gossip.member.MemberAddress;
 import io.gossip.message.Ack;
@@ -18,7 +17,6 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** Both ends of packet links. Time passes only when a test calls {@code tick}. */
-@OnNewestVertx
 class PacketLinksTest extends LinkFixture {
   private static final MemberAddress SELF = MemberAddress.parse("127.0.0.1:1");
   private static final Bytes PROBE = Bytes.ofText("probe");

@@ -6,7 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.gossip.OnNewestVertx;
 import io.gossip.config.Logged;
 import io.gossip.interop.LoopbackPorts;
 import io.gossip.node.LoopbackPeers;
@@ -26,7 +25,6 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-@OnNewestVertx
 class PortPairTest {
   private static final InetAddress HOST = InetAddress.getLoopbackAddress();
 

@@ -3,7 +3,6 @@ package io.gossip.node.transport;
 import static io.gossip.Futures.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.gossip.OnNewestVertx;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.dns.DnsClientOptions;
@@ -18,7 +17,6 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-@OnNewestVertx
 class UncachedResolverTest {
   private final Vertx vertx = Vertx.vertx();
   private final List<String> queries = new ArrayList<>();

@@ -4,7 +4,6 @@ import static io.gossip.web.api.PeerRoutesTest.assertProblem;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.gossip.OnNewestVertx;
 import io.gossip.member.MemberState;
 import io.gossip.web.FakePeer;
 import io.gossip.web.Site;
@@ -19,7 +18,6 @@ import org.junit.jupiter.api.Timeout;
 
 /** Requests of monitoring tools and other clients that are not browsers. */
 @Timeout(60)
-@OnNewestVertx
 class RouteMethodsTest {
   private final Vertx vertx = Vertx.vertx();
   private Site site;
