@@ -95,6 +95,9 @@ public final class UserJson {
         return Json.decodeValue("0.5") instanceof BigDecimal;
       } catch (DecodeException expectsWrappedValues) {
         return false;
+      } catch (NoClassDefFoundError noMapper) {
+        // From Vert.x 5.2, the module path has Jackson only if the application requires it.
+        return false;
       }
     }
   }
