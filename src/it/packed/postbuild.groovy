@@ -1,6 +1,7 @@
-// Every run completed, and the second used the module path.
-def log = new File(basedir, 'build.log').text
-assert log.contains('packed as classes: all answer, module null')
-assert log.contains('packed as module: all answer, module io.gossip')
-assert log.contains('packed as shaded jar: all answer, module null')
-assert log.contains('packed as nested jars: all answer, module null')
+// Every run completed, on both versions of Vert.x, and the second of each used the module path.
+def results = new File(basedir, 'build.log').readLines().findAll { it.startsWith('packed as ') }
+assert results == [inheritedVertx, newestVertx].collectMany { vertx ->
+  ['classes': null, 'module': 'io.gossip', 'shaded jar': null, 'nested jars': null].collect { packaging, module ->
+    "packed as $packaging: all answer, module $module, Vert.x $vertx".toString()
+  }
+}

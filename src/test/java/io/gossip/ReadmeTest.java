@@ -1,5 +1,6 @@
 package io.gossip;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -12,11 +13,13 @@ import java.util.List;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** The samples and dependencies that users copy from the documentation match this build. */
 class ReadmeTest {
   private static final Path README = Path.of("README.md");
+  private static final String BOM = "vertx-dependencies";
   private static final Pattern DEPENDENCY =
       Pattern.compile("<artifactId>([^<]+)</artifactId>\\s*<version>([^<]+)</version>");
 
@@ -40,14 +43,41 @@ class ReadmeTest {
         Matcher built =
             DEPENDENCY.matcher(pom.substring(pom.indexOf("<artifactId>" + artifact + "<")));
         boolean library = artifact.equals("vertx-gossip");
-        // Without a version of its own, a dependency has that of the Vert.x BOM.
-        String declared = built.lookingAt() ? built.group(2) : "${vertx.version}";
+        assertTrue(built.lookingAt(), page + ": leave the version of " + artifact + " to the BOM");
+        String declared = artifact.equals(BOM) ? "${vertx.newest.version}" : built.group(2);
         String version = library ? projectVersion(pom) : resolved(pom, declared);
         assertEquals(version, shown.group(2), page + ": " + artifact);
         ours += library ? 1 : 0;
       }
     }
     assertTrue(ours >= 2, "README and start.adoc tell how to add the library");
+  }
+
+  @Test
+  void everySnippetWithTheLibraryImportsTheBomAndKeepsItsLogProvider() throws IOException {
+    for (Path page : Manual.pagesAndReadme()) {
+      String text = Files.readString(page);
+      if (text.contains("<artifactId>vertx-gossip<")) {
+        assertThat(text)
+            .as(page.toString())
+            .containsPattern(
+                BOM + "</artifactId>\\s*<version>.*\\s*<type>pom</type>\\s*<scope>import<")
+            .containsPattern("slf4j-simple</artifactId>\\s*<version>.*\\s*<scope>runtime<");
+      }
+    }
+  }
+
+  @Test
+  void everyApplicationOnVertx5ImportsTheNewestBom() throws IOException {
+    try (Stream<Path> folders = Files.list(Path.of("src/it"))) {
+      for (Path folder : folders.filter(Files::isDirectory).toList()) {
+        if (!folder.endsWith("vertx4")) {
+          assertThat(folder.resolve("pom.xml"))
+              .content()
+              .containsPattern(BOM + "</artifactId>\\s*<version>@vertx.newest.version@<");
+        }
+      }
+    }
   }
 
   @Test
@@ -68,7 +98,7 @@ class ReadmeTest {
             .results()
             .map(dependency -> dependency.group(1))
             .toList();
-    assertEquals(List.of("vertx-gossip"), named);
+    assertEquals(List.of("vertx-gossip", BOM), named);
   }
 
   private static String projectVersion(String pom) {

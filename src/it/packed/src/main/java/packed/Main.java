@@ -35,7 +35,15 @@ public final class Main {
     writeReleased(released);
     run(released, List.of("load"));
     String module = GossipClient.class.getModule().getName();
-    System.out.println("packed as " + arguments[0] + ": all answer, module " + module);
+    System.out.printf(
+        "packed as %s: all answer, module %s, Vert.x %s%n", arguments[0], module, vertxVersion());
+  }
+
+  private static String vertxVersion() throws Exception {
+    try (InputStream file =
+        Main.class.getClassLoader().getResourceAsStream("META-INF/vertx/vertx-version.txt")) {
+      return new String(file.readAllBytes(), StandardCharsets.UTF_8).strip();
+    }
   }
 
   private static void run(Path file, List<String> storedKeys) throws Exception {
