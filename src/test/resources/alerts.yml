@@ -172,6 +172,7 @@ tests:
       - {series: 'gossip_storage_failed_total{job="storage", instance="a"}', values: "0 0 3x28"}
       - {series: 'gossip_cluster_findings{job="storage", instance="a", code="storage", severity="warning"}', values: "_ 1x18 stale"}
       - {series: 'gossip_cluster_findings{job="seed", instance="a", code="seed", severity="warning"}', values: "_ 1x18 stale"}
+      - {series: 'gossip_cluster_findings{job="vertx-modules", instance="a", code="vertx-modules", severity="warning"}', values: "_ 1x18 stale"}
       - {series: 'gossip_cluster_findings{job="of-a-later-release", instance="a", code="of-a-later-release", severity="warning"}', values: "_ 1x18 stale"}
       - {series: 'gossip_cluster_findings{job="drift", instance="a", code="drift", severity="warning"}', values: "_ 1x18 stale"}
       - {series: 'gossip_cluster_findings{job="foreign", instance="a", code="foreign", severity="warning"}', values: "_ 1x18 stale"}
@@ -188,6 +189,7 @@ tests:
           - {labels: '{alertname="GossipTransportBlocked", job="udp-blocked"}', value: 1}
           - {labels: '{alertname="GossipStoreFails", job="storage"}', value: 1}
           - {labels: '{alertname="GossipPeerInTrouble", job="seed", code="seed"}', value: 1}
+          - {labels: '{alertname="GossipPeerInTrouble", job="vertx-modules", code="vertx-modules"}', value: 1}
           - {labels: '{alertname="GossipPeerInTrouble", job="of-a-later-release", code="of-a-later-release"}', value: 1}
           - {labels: '{alertname="GossipPeerInTrouble", job="own-registry"}', value: 1}
       - {expr: 'ALERTS{alertstate="firing"}', eval_time: 21m}

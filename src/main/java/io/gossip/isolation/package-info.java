@@ -1,6 +1,7 @@
 /**
  * The library's own JSON codec, worker pools and Vert.x instances. The application may configure or
- * exhaust its own. All classes are thread-safe.
+ * exhaust its own. It also selects the versions of the Vert.x modules, which are compared here. All
+ * classes are thread-safe.
  *
  * <p>This package is internal and may change in any release.
  */

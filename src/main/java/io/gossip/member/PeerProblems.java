@@ -23,6 +23,7 @@ public final class PeerProblems {
   public static final String STOPPING = "stopping";
   public static final String SEEDS_MISSING = "seeds-missing";
   public static final String RETIRED_KEY = "retired-key";
+  public static final String VERTX_MODULES = "vertx-modules";
 
   /** The subject of a catch-up that follows the wait for the seeds, and withholds no problem. */
   public static final String START = "start";
@@ -63,6 +64,7 @@ public final class PeerProblems {
           entry(Condition.SIGNING_KEY, warning("A member has a new signing key")),
           entry(PREVIOUS_CLUSTER, warning("This peer has rejoined its previous cluster")),
           entry(LEFT_BEHIND, warning("This peer has left running members behind")),
+          entry(VERTX_MODULES, warning("Incompatible Vert.x modules")),
           entry(STOPPING, warning("This peer is stopping")),
           entry(
               SEEDS_MISSING,

@@ -8,6 +8,7 @@ import io.gossip.bus.RecoverRequest;
 import io.gossip.bus.Recovery;
 import io.gossip.bus.internal.Contexts;
 import io.gossip.bus.internal.LocalMember;
+import io.gossip.bus.internal.ModuleCheck;
 import io.gossip.bus.internal.Shutdown.PeerSteps;
 import io.gossip.bus.internal.Shutdown.Reason;
 import io.gossip.node.process.ProcessWatch;
@@ -140,6 +141,7 @@ public final class GossipVerticle extends VerticleBase {
     listeners.forEach(node::listen);
     node.member(member);
     ProcessWatch.start(context, member.monitoring(), node::name);
+    ModuleCheck.report(context, member.monitoring());
     PeerSetup setup = new PeerSetup(options, options.isStorage() ? bus : null);
     return service.open().compose(served -> node.start(memory(bus, addresses), setup));
   }

@@ -6,6 +6,7 @@ import io.gossip.bus.LocalBus;
 import io.gossip.bus.Requests;
 import io.gossip.bus.internal.Contexts;
 import io.gossip.bus.internal.LocalMember;
+import io.gossip.bus.internal.ModuleCheck;
 import io.gossip.bus.internal.SetupAddresses;
 import io.vertx.core.Future;
 import io.vertx.core.VerticleBase;
@@ -54,6 +55,7 @@ public final class StorageVerticle extends VerticleBase {
 
   @Override
   public Future<?> start() {
+    ModuleCheck.start();
     if (options == null) {
       options = new StorageOptions(config());
     }

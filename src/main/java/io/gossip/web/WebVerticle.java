@@ -1,5 +1,6 @@
 package io.gossip.web;
 
+import io.gossip.bus.internal.ModuleCheck;
 import io.gossip.isolation.Workers;
 import io.gossip.member.HostAndPort;
 import io.gossip.web.auth.Audit;
@@ -68,6 +69,7 @@ public final class WebVerticle extends VerticleBase {
 
   @Override
   public Future<?> start() {
+    ModuleCheck.start();
     VertxWebCheck.mustBeThere(getClass().getClassLoader());
     WebOptions options = given == null ? new WebOptions(config()) : given;
     TlsFiles.checkTogether(options);

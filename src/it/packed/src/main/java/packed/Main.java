@@ -68,6 +68,14 @@ public final class Main {
           throw new IllegalStateException(path + " answers " + status);
         }
       }
+      String health =
+          http.request(HttpMethod.GET, web.actualPort(), "127.0.0.1", "/api/v1/health")
+              .compose(request -> request.send().compose(HttpClientResponse::body))
+              .await(20, TimeUnit.SECONDS)
+              .toString();
+      if (health.contains("vertx-modules")) {
+        throw new IllegalStateException("compatible modules are reported: " + health);
+      }
       for (String key : storedKeys) {
         // Fails with NOT_FOUND unless the store has recorded it.
         GossipClient.create(vertx).state().get(key).await(20, TimeUnit.SECONDS);

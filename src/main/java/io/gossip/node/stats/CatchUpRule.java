@@ -51,6 +51,7 @@ final class CatchUpRule {
           PeerProblems.STOPPING,
           PeerProblems.SEEDS_MISSING,
           PeerProblems.RETIRED_KEY,
+          PeerProblems.VERTX_MODULES,
           DataProblems.DISK_FAILED);
 
   private record Reported(String member, String id) {}

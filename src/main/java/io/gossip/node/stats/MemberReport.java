@@ -67,6 +67,7 @@ public final class MemberReport {
           Condition.ADDRESS,
           PeerProblems.OTHER,
           PeerProblems.STOPPING,
+          PeerProblems.VERTX_MODULES,
           DataProblems.DISK_FAILED);
 
   private final Monitoring monitoring;
