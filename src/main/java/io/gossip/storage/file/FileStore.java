@@ -204,6 +204,11 @@ public final class FileStore implements PeerStore {
     }
 
     @Override
+    public void unpin() throws IOException {
+      file.unpin();
+    }
+
+    @Override
     public void reopen() throws IOException {
       rows = copied;
       file.reopen();

@@ -2,6 +2,7 @@ package io.gossip.storage.file;
 
 import io.gossip.bus.SecretFile;
 import io.gossip.bus.TextFile;
+import io.gossip.storage.store.HeldFile;
 import io.gossip.storage.store.NotOurs;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -16,6 +17,7 @@ import java.nio.file.StandardOpenOption;
 import java.util.Arrays;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -160,6 +162,13 @@ public final class LineFile {
     }
   }
 
+  /** Allows the file to be replaced. If that fails, the next write opens it again. */
+  void unpin() throws IOException {
+    if (HeldFile.PINNED) {
+      closeChannel();
+    }
+  }
+
   /** Continues at the end of the file that is now at the path. */
   public void reopen() throws IOException {
     length = Long.MAX_VALUE;
@@ -214,7 +223,7 @@ public final class LineFile {
       throw new ClosedChannelException();
     }
     if (channel == null || !channel.isOpen()) {
-      channel = FileChannel.open(path, StandardOpenOption.WRITE);
+      channel = HeldFile.open(path, Set.of(StandardOpenOption.WRITE));
       channel.truncate(length);
       length = channel.size();
     }

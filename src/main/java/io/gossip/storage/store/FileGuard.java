@@ -27,6 +27,9 @@ public final class FileGuard {
     /** Writes everything to an empty file, and flushes it. */
     void copyTo(Path file) throws IOException;
 
+    /** Closes a {@linkplain HeldFile#PINNED pinned} file until its next use. */
+    default void unpin() throws IOException {}
+
     /** Continues with the copy, which is now at the store's path. */
     void reopen() throws IOException;
 
@@ -147,6 +150,7 @@ public final class FileGuard {
     copyTo(draft);
     try {
       pending = change(); // Copying can take seconds.
+      contents.unpin();
       if (pending.isPresent()) {
         own(file);
         keepForeignFiles(file);

@@ -82,7 +82,7 @@ public final class FileOwner {
 
   private static FileChannel locked(Path file, Path lock) throws IOException {
     FileChannel channel =
-        FileChannel.open(lock, StandardOpenOption.CREATE, StandardOpenOption.WRITE);
+        HeldFile.open(lock, Set.of(StandardOpenOption.CREATE, StandardOpenOption.WRITE));
     try {
       if (channel.tryLock() != null) {
         return channel;
