@@ -4,8 +4,11 @@ import io.gossip.bus.SecretFile;
 import io.gossip.storage.store.Aside;
 import io.gossip.storage.store.FileGuard;
 import io.gossip.storage.store.FileOwner;
+import io.gossip.storage.store.HeldFile;
 import io.gossip.storage.store.NotOurs;
 import java.io.IOException;
+import java.nio.file.AccessDeniedException;
+import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
@@ -328,6 +331,14 @@ public final class SqliteFile {
 
   /** Renames the file and its log while nobody else can have it open. */
   private Path setAside(String damage) throws IOException {
+    if (HeldFile.PINNED) {
+      // Windows itself refuses to rename an open database, even for the holder of its lock.
+      try {
+        return Aside.set(file, LOGS);
+      } catch (FileSystemException e) {
+        throw e instanceof AccessDeniedException ? e : inUse(damage, e);
+      }
+    }
     SQLiteConfig config = new SQLiteConfig();
     config.setLockingMode(SQLiteConfig.LockingMode.EXCLUSIVE);
     config.setBusyTimeout(BUSY_MILLIS);
@@ -338,19 +349,23 @@ public final class SqliteFile {
       statement.execute("begin exclusive");
       aside = Aside.set(file, LOGS);
     } catch (SQLException e) {
-      throw new IOException(
-          file
-              + " is corrupt ("
-              + damage
-              + ") and cannot be renamed while another program has it open ("
-              + e.getMessage()
-              + ")",
-          e);
+      throw inUse(damage, e);
     }
     for (String log : LOGS) { // what the lock itself has left behind
       Files.deleteIfExists(file.resolveSibling(file.getFileName() + log));
     }
     return aside;
+  }
+
+  private IOException inUse(String damage, Exception cause) {
+    return new IOException(
+        file
+            + " is corrupt ("
+            + damage
+            + ") and cannot be renamed while another program has it open ("
+            + cause.getMessage()
+            + ")",
+        cause);
   }
 
   private static boolean isDamage(SQLiteException e) {
