@@ -2,6 +2,7 @@ package io.gossip.integration.cluster.replicated;
 
 import io.gossip.raft.store.Disk.Change;
 import io.gossip.storage.store.FileKeys;
+import io.gossip.storage.store.HeldFile;
 import io.gossip.storage.store.Notice;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -96,7 +97,7 @@ final class OpenFiles implements AutoCloseable {
       return; // A replacement has failed, and is being retried.
     }
     long found = file.toFile().length();
-    if (length > 0 && found != length && Files.exists(file) && !keys.isForeign(file)) {
+    if (length > 0 && found != length && isOwnDatabase()) {
       // The open connection also sees the overwritten pages, so it cannot restore the file.
       throw failure(
           file + " was overwritten by another program. Stop this node and replace its directory");
@@ -118,6 +119,10 @@ final class OpenFiles implements AutoCloseable {
     pending = Optional.empty();
     kept = "";
     rescued = false;
+  }
+
+  private boolean isOwnDatabase() {
+    return Files.exists(file) && (HeldFile.PINNED || !keys.isForeign(file));
   }
 
   private IOException failure(String message) {

@@ -5,6 +5,7 @@ import static java.nio.file.StandardOpenOption.READ;
 import static java.nio.file.StandardOpenOption.WRITE;
 
 import io.gossip.storage.store.FileKeys;
+import io.gossip.storage.store.HeldFile;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -47,7 +48,7 @@ final class PositionFile implements Closeable {
   /** Opens or creates the file, and locks it until {@link #close}. */
   static PositionFile lock(Path database) throws IOException {
     FileChannel channel =
-        FileChannel.open(of(database), Set.of(CREATE, READ, WRITE), ownerOnly(database));
+        HeldFile.open(of(database), Set.of(CREATE, READ, WRITE), ownerOnly(database));
     try {
       DirectoryClaim.lock(database, channel, Position.BYTES, 1, false);
     } catch (IOException e) {

@@ -4,8 +4,10 @@ import static io.gossip.integration.cluster.replicated.Disks.keys;
 import static io.gossip.integration.cluster.replicated.Disks.row;
 import static io.gossip.integration.cluster.replicated.Disks.write;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.gossip.NeedsPosix;
 import io.gossip.Slow;
 import io.gossip.member.Bytes;
 import io.gossip.raft.store.Disk.SetAside;
@@ -21,6 +23,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -93,6 +97,7 @@ class DeletedFilesTest {
         "raft.db-position",
         "raft.db,raft.db-wal,raft.db-position,"
       })
+  @NeedsPosix("deleting or replacing an open file")
   void writesSurviveADeletion(String names) throws Exception {
     assertEquals("", disk.notice());
     change(
@@ -110,6 +115,7 @@ class DeletedFilesTest {
 
   @ParameterizedTest
   @ValueSource(booleans = {true, false})
+  @NeedsPosix("deleting or replacing an open file")
   void anotherDatabaseIsKept(boolean withDirectory) throws Exception {
     if (withDirectory) {
       replaceDirectory(otherDirectory());
@@ -122,6 +128,7 @@ class DeletedFilesTest {
   }
 
   @Test
+  @NeedsPosix("deleting or replacing an open file")
   void theDirectoryOfARunningNodeIsLeftAlone() throws Exception {
     Path other = otherDirectory();
     Map<String, Bytes> before = Disks.files(other);
@@ -135,6 +142,15 @@ class DeletedFilesTest {
     }
     write(disk, row(3));
     assertEquals(List.of(1L, 2L, 3L), afterCrash());
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"raft.db", "raft.db-wal", "raft.db-position"})
+  @EnabledOnOs(value = OS.WINDOWS, disabledReason = "only Windows keeps an open file at its path")
+  void windowsRefusesADeletion(String name) throws Exception {
+    assertThrows(IOException.class, () -> Files.delete(directory.resolve(name)));
+    write(disk, row(3));
+    assertEquals("", disk.notice());
   }
 
   @Test

@@ -7,10 +7,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.gossip.FileModes;
 import io.gossip.raft.store.Disk.SetAside;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -40,7 +40,7 @@ class SetAsideTest {
         replaced().stream().map(Disks::keys).toList());
     Path first = replaced().get(0);
     assertTrue(first.getFileName().toString().matches("replaced-\\d{8}T\\d{6}Z"), first.toString());
-    assertEquals("rwx------", PosixFilePermissions.toString(Files.getPosixFilePermissions(first)));
+    FileModes.assertMode("rwx------", first);
   }
 
   private Path prepareSuccessor() throws Exception {
