@@ -20,11 +20,13 @@ import org.sqlite.util.OSInfo;
  * hosts and Docker's {@code tmpfs} mount as {@code noexec}. For internal use.
  *
  * <p>Each attempt of the driver writes a new copy of 1 MB, which it deletes only when the JVM exits
- * normally. So each directory is tried once, and the copy is deleted at once.
+ * normally. So each directory is tried once, and the copy is deleted at once. Windows cannot delete
+ * a loaded library, so there the next start deletes it.
  */
 public final class SqliteLibrary {
   private static final Logger LOG = LoggerFactory.getLogger(StorageVerticle.class);
   private static final String FOLDER = "org.sqlite.tmpdir";
+  private static final String PREFIX = "sqlite-";
 
   /**
    * The free space needed for an attempt. With less, a temporarily full disk could use up a
@@ -96,7 +98,7 @@ public final class SqliteLibrary {
         return "mounted noexec";
       }
       if (!TRIED.contains(folder)) {
-        Path own = Files.createTempDirectory(folder, "sqlite-");
+        Path own = Files.createTempDirectory(folder, PREFIX);
         try {
           long free = own.toFile().getUsableSpace();
           if (free < NEEDED_BYTES && own.toFile().getTotalSpace() > 0) {
@@ -105,7 +107,9 @@ public final class SqliteLibrary {
           TRIED.add(folder);
           unpackInto(own);
         } finally {
-          delete(own.toFile());
+          if (!delete(own.toFile())) {
+            deleteEarlierCopies(folder);
+          }
         }
       }
       return "refused by the system";
@@ -116,7 +120,6 @@ public final class SqliteLibrary {
 
   private static void unpackInto(Path own) {
     String chosen = System.setProperty(FOLDER, own.toString());
-    own.toFile().deleteOnExit(); // Windows cannot delete a library that is in use.
     try {
       initialize();
     } finally {
@@ -128,12 +131,28 @@ public final class SqliteLibrary {
     }
   }
 
-  private static void delete(File directory) {
+  /**
+   * Deletes the copies of processes that have ended, however they ended; the system protects the
+   * others. A copy that is about to be loaded still has the driver's lock file beside it.
+   */
+  static void deleteEarlierCopies(Path folder) {
+    File[] copies = folder.toFile().listFiles((parent, name) -> name.matches(PREFIX + "\\d+"));
+    for (File each : copies == null ? new File[0] : copies) {
+      String[] files = Files.isSymbolicLink(each.toPath()) ? null : each.list();
+      if (files != null
+          && files.length == 1
+          && files[0].endsWith(LibraryLoaderUtil.getNativeLibName())) {
+        delete(each);
+      }
+    }
+  }
+
+  private static boolean delete(File directory) {
     File[] files = directory.listFiles();
     if (files != null) {
       Stream.of(files).forEach(File::delete);
     }
-    directory.delete();
+    return directory.delete();
   }
 
   /** Whether the host provides the library as a file, which needs no directory to unpack it. */

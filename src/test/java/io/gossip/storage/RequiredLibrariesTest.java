@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gossip.OnNewestVertx;
+import io.gossip.Platform;
 import io.gossip.Slow;
 import io.gossip.config.Logged;
 import io.vertx.core.Future;
@@ -69,15 +70,19 @@ class RequiredLibrariesTest {
    */
   @Test
   void sqliteIsLoadedFromTheDatabasesDirectoryAsAFallback() throws Exception {
+    Path database = NativeLibraryFolder.create().resolve("new");
     String usual = System.getProperty("java.io.tmpdir");
     System.setProperty("java.io.tmpdir", folder.resolve("missing").toString());
     try {
-      assertEquals("loaded", apart("load", folder.resolve("new").toString()));
+      assertEquals("loaded", apart("load", database.toString()));
     } finally {
       System.setProperty("java.io.tmpdir", usual);
     }
-    try (Stream<Path> unpacked = Files.list(folder.resolve("new"))) {
-      assertEquals(List.of(), unpacked.toList(), "a killed process must leave no copy behind");
+    try (Stream<Path> unpacked = Files.list(database)) {
+      assertEquals(
+          Platform.POSIX ? 0 : 1,
+          unpacked.count(),
+          "only Windows keeps the copy until the next start");
     }
     assertNull(System.getProperty("org.sqlite.tmpdir"));
   }

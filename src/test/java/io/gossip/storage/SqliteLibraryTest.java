@@ -1,5 +1,6 @@
 package io.gossip.storage;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -15,22 +16,23 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Properties;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import org.sqlite.util.LibraryLoaderUtil;
 
 /** Each test has its own class loader, because the native library is loaded only once. */
 @Slow
 class SqliteLibraryTest {
-  @TempDir Path folder;
+  private Path folder;
   private final Properties original = System.getProperties();
   private URLClassLoader loader;
   private Class<?> library;
 
   @BeforeEach
   void isolate() throws Exception {
+    folder = NativeLibraryFolder.create();
     System.setProperties((Properties) original.clone());
     System.setProperty("java.library.path", folder.toString());
     List<URL> path = new ArrayList<>();
@@ -82,6 +84,23 @@ class SqliteLibraryTest {
     Files.createDirectory(chosen);
     assertEquals("loaded", load());
     assertEquals(chosen.toString(), System.getProperty("org.sqlite.tmpdir"));
+  }
+
+  @Test
+  void onlyAbandonedCopiesAreDeleted() throws IOException {
+    String name = "sqlite-1-" + LibraryLoaderUtil.getNativeLibName();
+    List<String> kept =
+        List.of("sqlite-2/" + name, "sqlite-2/" + name + ".lck", "sqlite-3/a.db", "other/" + name);
+    for (String file : Stream.concat(Stream.of("sqlite-1/" + name), kept.stream()).toList()) {
+      Files.createDirectories(folder.resolve(file).getParent());
+      Files.createFile(folder.resolve(file));
+    }
+    Path justCreated = Files.createDirectory(folder.resolve("sqlite-4"));
+
+    SqliteLibrary.deleteEarlierCopies(folder);
+    assertThat(folder.resolve("sqlite-1")).doesNotExist();
+    assertThat(kept).allMatch(file -> Files.exists(folder.resolve(file)));
+    assertThat(justCreated).exists();
   }
 
   @Test
