@@ -4,7 +4,10 @@ import static io.gossip.Futures.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.gossip.NeedsPosix;
+import io.gossip.Platform;
 import io.gossip.Slow;
 import io.gossip.harness.Processes;
 import io.gossip.storage.file.AuditJson;
@@ -126,6 +129,7 @@ class DeletedStoreTest {
     "file,a.db",
     "file,*.lock"
   })
+  @NeedsPosix("deleting or replacing an open file")
   void aWriteAfterADeletionSurvivesWithAllEarlierData(String kind, String glob) throws Exception {
     PeerStore store = filled(kind, file());
     List<Object> before = contents(store);
@@ -148,6 +152,7 @@ class DeletedStoreTest {
   @ParameterizedTest
   @CsvSource({"sqlite,a.db,true", "sqlite,a.db-wal,true", "file,a.db,true", "file,a.db,false"})
   void anotherFileIsKept(String kind, String name, boolean newKey) throws Exception {
+    assumeTrue(Platform.POSIX || !newKey, "needs POSIX: deleting or replacing an open file");
     PeerStore store = filled(kind, file());
     List<Object> before = contents(store);
     if (newKey) {
@@ -164,6 +169,7 @@ class DeletedStoreTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"sqlite", "file"})
+  @NeedsPosix("deleting or replacing an open file")
   void theFileOfARunningPeerIsLeftAlone(String kind) throws Exception {
     PeerStore store = filled(kind, file());
     List<Object> before = contents(store);
@@ -188,6 +194,7 @@ class DeletedStoreTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"sqlite", "file"})
+  @NeedsPosix("deleting or replacing an open file")
   void closingRestoresTheTargetOfALink(String kind) throws Exception {
     await(filled(kind, file()).close(1));
     Path link = Files.createSymbolicLink(folder.resolve("link"), file());
@@ -202,6 +209,7 @@ class DeletedStoreTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"sqlite", "file"})
+  @NeedsPosix("deleting or replacing an open file")
   void anIdleStoreIsRestoredAndReported(String kind) throws Exception {
     String id = rig.deploy(StorageRig.options(file()).setKind(kind));
     rig.open("a");
@@ -221,6 +229,7 @@ class DeletedStoreTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"a.db", "a.db-wal"})
+  @NeedsPosix("deleting or replacing an open file")
   void aDeletionJustBeforeThePoolConnectsLosesNothing(String name) throws Exception {
     await(filled("sqlite", file()).close(1));
     SqliteFile database = new SqliteFile(file());

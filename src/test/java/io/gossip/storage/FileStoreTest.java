@@ -20,6 +20,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
@@ -162,10 +163,12 @@ class FileStoreTest extends PeerStoreContract {
   void aLongHistoryIsNotWrittenAnewEachTime() throws Exception {
     write(joins(900));
     write(joins(900));
-    Object before = Files.readAttributes(file(), "unix:ino").get("ino");
+    FileTime before =
+        Files.getLastModifiedTime(
+            Files.setLastModifiedTime(file(), FileTime.fromMillis(1_000_000_000_000L)));
     await(store.prune(0, 1_000));
     await(store.close(1));
-    assertEquals(before, Files.readAttributes(file(), "unix:ino").get("ino"));
+    assertEquals(before, Files.getLastModifiedTime(file()));
     store = openStore();
     write(joins(900));
     await(store.prune(0, 100)); // most of the file is forgotten

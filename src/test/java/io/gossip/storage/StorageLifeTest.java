@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gossip.OnNewestVertx;
+import io.gossip.Platform;
 import io.gossip.Slow;
 import io.gossip.bus.Addresses;
 import io.gossip.bus.internal.LocalMember;
@@ -63,9 +64,12 @@ class StorageLifeTest {
   void aSecondStartInTheSameProcessIsRefusedAndKeepsTheLockIntact() throws Exception {
     try (StorageRig rig = new StorageRig()) {
       rig.deploy(options(file()));
-      Path link = Files.createSymbolicLink(folder.resolve("link.db"), file());
+      Path alias =
+          Platform.POSIX
+              ? Files.createSymbolicLink(folder.resolve("link.db"), file())
+              : folder.resolve("GOSSIP.DB");
       for (Path same :
-          new Path[] {file(), folder.resolve("../" + folder.getFileName() + "/gossip.db"), link}) {
+          new Path[] {file(), folder.resolve("../" + folder.getFileName() + "/gossip.db"), alias}) {
         Exception refused =
             assertThrows(Exception.class, () -> rig.deploy(options(same).setAddress("other")));
         assertTrue(refused.getMessage().contains("in this process"), refused.getMessage());

@@ -4,6 +4,7 @@ import static io.gossip.Futures.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.gossip.NeedsPosix;
 import io.gossip.Slow;
 import io.gossip.bus.Addresses;
 import io.gossip.bus.HistoryNote;
@@ -23,8 +24,6 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.DisabledOnOs;
-import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -99,7 +98,7 @@ class StoreMaintenanceTest {
   }
 
   @Test
-  @DisabledOnOs(OS.WINDOWS)
+  @NeedsPosix("deleting or replacing an open file")
   void aReadRestoresADeletedDatabase() throws Exception {
     PeerStore store = open("sqlite");
     try {
@@ -113,7 +112,7 @@ class StoreMaintenanceTest {
   }
 
   @Test
-  @DisabledOnOs(OS.WINDOWS)
+  @NeedsPosix("permissions")
   void logsBesideTheTargetOfALinkAreRestricted() throws Exception {
     Files.createSymbolicLink(file(), Files.createFile(folder.resolve("target")));
     Path log = Files.createFile(folder.resolve("target-wal"));

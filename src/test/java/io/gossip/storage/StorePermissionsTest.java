@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.gossip.NeedsPosix;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -20,6 +21,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** A store can contain the private signing key, so only its owner may read its files. */
 @Timeout(60)
+@NeedsPosix("permissions")
 class StorePermissionsTest {
   @TempDir private Path folder;
   private final StorageRig rig = new StorageRig();

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.gossip.NeedsPosix;
 import java.io.IOException;
 import java.nio.channels.ClosedChannelException;
 import java.nio.file.AccessDeniedException;
@@ -102,6 +103,7 @@ class FileGuardTest {
   }
 
   @Test
+  @NeedsPosix("deleting or replacing an open file")
   void renewsALockThatIsDeletedDuringTheCopy() throws IOException {
     Path lock = folder.resolve("store.lock");
     contents.duringCopy = () -> Files.delete(lock);
@@ -111,6 +113,7 @@ class FileGuardTest {
   }
 
   @Test
+  @NeedsPosix("deleting or replacing an open file")
   void renewsADeletedLockBeforeTheCopy() throws IOException {
     Path lock = folder.resolve("store.lock");
     Files.delete(lock);
