@@ -88,7 +88,7 @@ final class MonitorCommand implements Callable<Integer> {
       case "relist" -> note("some events were missed; run gossip members for the current list");
       default -> {
         JsonObject event = type.isEmpty() ? data : typed(type, data);
-        print(json ? JsonFormat.text(event) : EventLine.of(event));
+        print(json ? JsonFormat.ascii(event) : EventLine.of(event));
       }
     }
   }

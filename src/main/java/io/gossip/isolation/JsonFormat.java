@@ -46,6 +46,19 @@ public final class JsonFormat {
     return writeText(out -> JsonValues.write(value, out.useDefaultPrettyPrinter()));
   }
 
+  /** Encodes a value on one line, in ASCII, for a stream whose encoding is unknown. */
+  public static String ascii(@Nullable Object value) {
+    return writeText(out -> JsonValues.write(value, escaping(out)));
+  }
+
+  public static String indentedAscii(Object value) {
+    return writeText(out -> JsonValues.write(value, escaping(out).useDefaultPrettyPrinter()));
+  }
+
+  private static JsonGenerator escaping(JsonGenerator out) {
+    return out.setHighestNonEscapedChar(0x7f);
+  }
+
   public static Bytes bytes(@Nullable Object value) {
     return Bytes.wrap(writeBytes(out -> JsonValues.write(value, out)));
   }

@@ -59,7 +59,8 @@ final class CliPage {
       the cluster first.
 
       JSON output:: With `--json`, a command writes only JSON to standard output: one document, or one per line for
-      streaming commands. Use it in scripts, because the human-readable output may change.
+      streaming commands. Use it in scripts, because the human-readable output may change. Characters outside ASCII
+      are escaped, so the JSON is valid in every locale.
 
       Durations:: A whole number followed by a unit, such as `200ms`, `5s`, `2m` or `1h`.
 

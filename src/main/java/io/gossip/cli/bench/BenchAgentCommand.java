@@ -110,7 +110,7 @@ final class BenchAgentCommand implements Callable<Integer> {
       report.put(JAR + JOIN, join(List.of()));
       report.put(DEPLOYED + JOIN, join(List.of(BenchIdleCommand.DEPLOYED.split(" "))));
     }
-    command.commandLine().getOut().println(json ? JsonFormat.indented(report) : table(report));
+    command.commandLine().getOut().println(json ? JsonFormat.indentedAscii(report) : table(report));
     command.commandLine().getOut().flush();
     return 0;
   }

@@ -169,7 +169,7 @@ final class BenchClusterCommand implements Callable<Integer> {
             });
     PrintWriter out = command.commandLine().getOut();
     out.println(
-        JsonFormat.indented((append == null ? bench.run(repeat) : bench.run(repeat, append))));
+        JsonFormat.indentedAscii((append == null ? bench.run(repeat) : bench.run(repeat, append))));
     out.flush();
   }
 }

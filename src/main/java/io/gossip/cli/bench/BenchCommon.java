@@ -57,7 +57,7 @@ final class BenchCommon {
 
   int figures(JsonObject document) {
     PrintWriter out = command.commandLine().getOut();
-    out.println(JsonFormat.indented(document));
+    out.println(JsonFormat.indentedAscii(document));
     out.flush();
     return 0;
   }

@@ -75,7 +75,7 @@ final class BenchHistoryCommand implements Callable<Integer> {
       JsonObject figures =
           new HistoryBench(vertx, rate, seconds).run(() -> new StorageVerticle(options));
       figures.getJsonObject("store").remove("file");
-      command.commandLine().getOut().println(JsonFormat.indented(figures));
+      command.commandLine().getOut().println(JsonFormat.indentedAscii(figures));
       command.commandLine().getOut().flush();
     } finally {
       vertx.close().await(30, TimeUnit.SECONDS);

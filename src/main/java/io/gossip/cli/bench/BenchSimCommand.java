@@ -93,7 +93,7 @@ final class BenchSimCommand implements Callable<Integer> {
               err.flush();
             });
     PrintWriter out = command.commandLine().getOut();
-    out.println(JsonFormat.indented(figures));
+    out.println(JsonFormat.indentedAscii(figures));
     out.flush();
     return 0;
   }

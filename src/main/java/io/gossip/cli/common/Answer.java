@@ -17,7 +17,7 @@ public final class Answer {
 
   public void print(JsonObject document, String words) {
     PrintWriter out = command.commandLine().getOut();
-    out.println(json ? JsonFormat.text(document) : words);
+    out.println(json ? JsonFormat.ascii(document) : words);
     out.flush();
     if (Boolean.FALSE.equals(document.getValue("stored"))) {
       PrintWriter err = command.commandLine().getErr();
