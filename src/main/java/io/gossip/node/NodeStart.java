@@ -61,15 +61,19 @@ final class NodeStart {
 
   /** If a step fails, {@link #close} frees the ports. */
   Future<Started> steps(SavedStateLoader memory, int port) {
-    if (options.isSigned()) {
-      // Beside the steps, as it takes about as long as they do.
-      Workers.COMPUTE.run(context, SigningKey::load);
-    }
+    // Awaited before the store is asked, so that a missing algorithm is not blamed on the store.
+    Future<?> algorithm =
+        options.isSigned()
+            ? Workers.COMPUTE.run(context, SigningKey::load)
+            : Future.succeededFuture();
     return parts
         .seeds()
         .lookUp(options.getHost())
         .map(NodeStart::preferred)
-        .compose(host -> bind(host, port).compose(ports -> describe(ports, host, memory)));
+        .compose(
+            host ->
+                bind(host, port)
+                    .compose(ports -> algorithm.compose(loaded -> describe(ports, host, memory))));
   }
 
   private Future<PortPair> bind(InetAddress host, int port) {
@@ -134,23 +138,25 @@ final class NodeStart {
                                         new Started(ports, address, found.name(), found, signer))));
   }
 
-  /** What this peer signs with; nothing if it does not, or if its store has failed. */
+  /** What this peer signs with; nothing if it does not. */
   private Future<Optional<Signer>> signer(Remembered found) {
-    if (!options.isSigned()) {
-      return Future.succeededFuture(Optional.empty());
+    return options.isSigned()
+        ? Workers.FILES.run(context, () -> Optional.of(SigningKey.signer(signingKey(found))))
+        : Future.succeededFuture(Optional.empty());
+  }
+
+  /** A failed store must not stop the peer, and an unsigned peer would accept forged updates. */
+  private String signingKey(Remembered found) {
+    if (options.getSigningKey() != null) {
+      return SigningKey.ofFile(options.getSigningKey());
     }
-    String file = options.getSigningKey();
-    if (file == null && found.signingKey().isEmpty()) {
-      LOG.warn(
-          "Signing disabled: the store cannot persist the key; set signingKey to keep"
-              + " it in a file");
-      return Future.succeededFuture(Optional.empty());
+    if (!found.signingKey().isEmpty()) {
+      return found.signingKey();
     }
-    return Workers.FILES.run(
-        context,
-        () ->
-            Optional.of(
-                SigningKey.signer(file == null ? found.signingKey() : SigningKey.ofFile(file))));
+    LOG.warn(
+        "Signing with a temporary key, because the store cannot persist one; repair the store, or"
+            + " set signingKey to keep the key in a file");
+    return SigningKey.generate();
   }
 
   private Future<MemberAddress> advertised(PortPair ports, InetAddress bound) {

@@ -82,7 +82,9 @@ public final class Ed25519 implements Signer {
   }
 
   private static IllegalStateException missing(GeneralSecurityException e) {
-    return new IllegalStateException("Ed25519 is not available in this JVM", e);
+    return new IllegalStateException(
+        "signed needs the Ed25519 algorithm, which this JVM does not have; add the module jdk.crypto.ec to the Java runtime",
+        e);
   }
 
   @Override

@@ -11,6 +11,7 @@ import io.gossip.interop.LoopbackPorts;
 import io.gossip.member.MemberAddress;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonObject;
+import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -21,11 +22,11 @@ class NodeStartTest {
   @RegisterExtension final ManualNode manual = new ManualNode();
 
   @Test
-  void aSigningPeerStartsUnsignedIfItsStoreHasFailed() throws Exception {
+  void aPeerSignsWithATemporaryKeyIfItsStoreHasFailed() throws Exception {
     manual.options.setSigned(true);
     GossipNode node = manual.create();
     await(node.start(new Remembered("", 7, List.of())));
-    assertEquals("", node.publicKey());
+    assertThat(Base64.getDecoder().decode(node.publicKey())).hasSize(32);
   }
 
   @Test
