@@ -2,12 +2,15 @@
 # Installs the missing programs that tests use, for deploy/test.sh --install: Debian packages (as root),
 # and pinned packages from conda-forge into target/conda. Existing services are not touched.
 # New services are not started, and are disabled so that they do not start at the next boot.
-# usage: src/build/install-test-tools.sh [gate | all]: what the gate needs, or by default all suites
+# usage: src/build/install-test-tools.sh [gate | all | windows]
+#   gate: what the gate needs; all, the default: what the suites on Linux need
+#   windows: Wine, and a Windows JDK in target/windows
 set -euo pipefail
 cd "$(dirname "$0")/../.."
 
 scope=${1:-all}
-[[ $scope =~ ^(gate|all)$ ]] || { echo "The argument must be gate or all, but is '$scope'" >&2 && exit 2; }
+[[ $scope =~ ^(gate|all|windows)$ ]] ||
+  { echo "The argument must be gate, all or windows, but is '$scope'" >&2 && exit 2; }
 pinned=(nodejs=26.10.0 shellcheck=0.11.0)
 [ "$scope" = gate ] ||
   pinned+=(consul=1.7.3 docker-compose=5.5.1 etcd=3.4.16 kubernetes-client=1.34.3 kubernetes-server=1.34.3)
@@ -16,6 +19,8 @@ root=${DPKG_ROOT:-} # as for dpkg: the file system that packages are installed i
 policy=$root/usr/sbin/policy-rc.d
 conda=$PWD/target/conda
 PATH=$PATH:$root/usr/sbin:$conda/bin
+platform=''
+[ "$scope" != windows ] || conda=$PWD/target/windows/jdk platform=--platform=win-64 pinned=(openjdk=17.0.18)
 
 found() { # found PROGRAM...: at least one is installed
   local program
@@ -24,6 +29,11 @@ found() { # found PROGRAM...: at least one is installed
 }
 
 missing_packages() {
+  if [ "$scope" = windows ]; then
+    [ -x "$root/usr/lib/wine/wine64" ] || echo wine wine64
+    found ip || echo iproute2
+    return
+  fi
   found "${CHROMIUM:-chromium-headless-shell}" || echo chromium-headless-shell fonts-dejavu-core
   found "${SERF:-serf}" || echo serf
   found script || echo bsdutils
@@ -92,6 +102,6 @@ for package in "${pinned[@]}"; do
   fi
   echo "Installing ${pinned[*]} into $conda"
   rm -rf "$conda"
-  micromamba create -y -q -p "$conda" -c conda-forge --override-channels "${pinned[@]}" >/dev/null
+  micromamba create -y -q -p "$conda" ${platform:+"$platform"} -c conda-forge --override-channels "${pinned[@]}" >/dev/null
   break
 done

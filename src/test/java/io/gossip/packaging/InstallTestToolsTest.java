@@ -67,6 +67,16 @@ class InstallTestToolsTest {
   }
 
   @Test
+  void theWindowsSuiteInstallsOnlyWineAndItsJdk() throws Exception {
+    sandbox.run(0, INSTALL + " windows");
+    assertThat(sandbox.calls("apt-get").get(1)).endsWith("recommends wine wine64 iproute2");
+    assertThat(sandbox.calls("micromamba"))
+        .singleElement()
+        .asString()
+        .matches(".*/target/windows/jdk --platform=win-64 -c conda-forge .* openjdk=17[0-9.]+");
+  }
+
+  @Test
   void installsPinnedVersionsFromCondaForgeUntilTheyArePresent() throws Exception {
     sandbox.mock("bin/shellcheck", "");
     Files.createFile(sandbox.file("target/conda/conda-meta/shellcheck-0.1.0-0.json"));
