@@ -1,5 +1,6 @@
 package io.gossip.bus;
 
+import io.gossip.bus.internal.Contexts;
 import io.gossip.isolation.Workers;
 import io.vertx.core.Future;
 import io.vertx.core.Handler;
@@ -66,8 +67,13 @@ public final class LocalBus {
 
   /** Hears everything published on an address. */
   public MessageConsumer<JsonObject> listen(String address, Handler<JsonObject> handler) {
+    // Vert.x 5.2 discards what a consumer throws. A dispatch reports it to the exception handler.
     return DiscardedEvents.ignore(
-        bus.localConsumer(address, message -> handler.handle(message.body())));
+        bus.localConsumer(
+            address,
+            message ->
+                Contexts.runWith(
+                    vertx.getOrCreateContext(), () -> handler.handle(message.body()))));
   }
 
   /**
