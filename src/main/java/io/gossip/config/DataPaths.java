@@ -1,10 +1,12 @@
 package io.gossip.config;
 
 import java.nio.file.Files;
+import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
 
@@ -112,9 +114,9 @@ public final class DataPaths {
     if (!resolved.equals(written)) {
       String data = dataFile(field);
       Path current = keyword || resolved.isEmpty() ? null : Path.of(resolved, data);
-      checkMoved(Path.of(written, data), current);
+      checkEarlier(() -> Path.of(written, data), current);
       if (written.startsWith("~/")) { // The agent has expanded this in some fields.
-        checkMoved(SettingText.file(written).resolve(data), current);
+        checkEarlier(() -> SettingText.file(written).resolve(data), current);
       }
     }
     return resolved;
@@ -123,8 +125,17 @@ public final class DataPaths {
   /** Release 0.4.0 kept the quotes around the content of a variable, and stored data there. */
   static void checkUnquoted(String field, String quoted, String resolved) {
     if (quoted.contains("\"") || quoted.contains("'")) {
-      Path earlier = SettingText.file(quoted).resolve(dataFile(field));
-      checkMoved(earlier, resolved.isEmpty() ? null : Path.of(resolved, dataFile(field)));
+      String data = dataFile(field);
+      Path current = resolved.isEmpty() ? null : Path.of(resolved, data);
+      checkEarlier(() -> SettingText.file(quoted).resolve(data), current);
+    }
+  }
+
+  private static void checkEarlier(Supplier<Path> earlier, @Nullable Path current) {
+    try {
+      checkMoved(earlier.get(), current);
+    } catch (InvalidPathException e) {
+      // No data can be there: Windows allows neither quotes nor the colon of ${NAME:-default}.
     }
   }
 

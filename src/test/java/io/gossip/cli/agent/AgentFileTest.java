@@ -247,8 +247,8 @@ class AgentFileTest {
     WebOptions expected =
         new WebOptions()
             .setReading("login")
-            .setTlsCertificate("/a.pem")
-            .setTlsKey("/b.pem")
+            .setTlsCertificate(Path.of("/a.pem").toString())
+            .setTlsKey(Path.of("/b.pem").toString())
             .setAllowedHosts(List.of("x"))
             .setMaxStreams(200);
     assertThat(read(file).access().toJson()).isEqualTo(expected.toJson());
@@ -310,6 +310,12 @@ class AgentFileTest {
     assertThat(settings.gossip().getTags()).isEqualTo(Map.of("a", "b", "c", "d"));
     assertThat(read("label: ${TEXT}").gossip().getLabel()).isEqualTo("\"a\"");
     assertThat(Logged.during(() -> read("label: ${TEXT}"))).contains("the quotes");
+  }
+
+  /** As written, the path is invalid on Windows. */
+  @Test
+  void aPathMayContainADefault() {
+    assertThat(read("db: ${DIR:-data}/a.db").db()).contains(Path.of("data/a.db"));
   }
 
   @Test
