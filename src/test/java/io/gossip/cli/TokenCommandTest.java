@@ -67,11 +67,13 @@ class TokenCommandTest {
         "gossip token add: --days must be between 0 and 36500, was -1\n",
         run("add", "ci", "--days", "-1").err());
     run("add", "ci");
+    Path users = folder.resolve("users");
     assertTrue(
         run("add", "ci")
             .err()
-            .endsWith("/users already has an entry named ci; revoke it or choose another name\n"));
-    assertTrue(run("revoke", "bob").err().endsWith("/users has no token named bob\n"));
+            .endsWith(
+                users + " already has an entry named ci; revoke it or choose another name\n"));
+    assertTrue(run("revoke", "bob").err().endsWith(users + " has no token named bob\n"));
   }
 
   /** As the agent does, which reads the same variable. */
@@ -84,6 +86,8 @@ class TokenCommandTest {
       assertTrue(Files.exists(folder.resolve("users")));
       String keys = Console.run("members", "--peer", "127.0.0.1:1", "--keyring", "~/keys").err();
       assertTrue(keys.contains(folder.resolve("keys").toString()), keys);
+      String config = Console.run("agent", "--config", "~/agent.json").err();
+      assertTrue(config.contains(folder.resolve("agent.json").toString()), config);
       String token = Console.run("leave", "--web", "127.0.0.1:1", "--token-file", "~/token").err();
       assertTrue(token.contains(folder.resolve("token").toString()), token);
     } finally {

@@ -2,6 +2,7 @@ package io.gossip.cli.agent;
 
 import io.gossip.bus.NameConflict;
 import io.gossip.cli.common.CommandFailed;
+import io.gossip.cli.common.HomePath;
 import io.gossip.cli.common.SmallVertx;
 import io.gossip.client.GossipClient;
 import io.gossip.config.SettingText;
@@ -159,6 +160,7 @@ public final class AgentCommand implements Callable<Integer> {
 
   @Option(
       names = "--config",
+      converter = HomePath.class,
       paramLabel = "FILE",
       defaultValue = "${env:GOSSIP_CONFIG}",
       description = "Configuration file in JSON or YAML. Can also be set with GOSSIP_CONFIG.")
@@ -222,7 +224,7 @@ public final class AgentCommand implements Callable<Integer> {
 
   private SettingLayers fill(SettingLayers layers, Map<String, String> environment) {
     if (config != null) {
-      layers.file(SettingText.file(config.toString()), environment);
+      layers.file(config, environment);
     }
     return layers
         .environment(environment)

@@ -1,6 +1,5 @@
 package io.gossip.cli.common;
 
-import io.gossip.config.SettingText;
 import io.gossip.member.Dialect;
 import io.gossip.remote.RemoteMembers;
 import io.gossip.remote.RemoteOptions;
@@ -21,6 +20,7 @@ public final class GroupFlags {
 
   @Option(
       names = "--keyring",
+      converter = HomePath.class,
       paramLabel = "FILE",
       defaultValue = "${env:GOSSIP_KEYRING}",
       description =
@@ -84,7 +84,7 @@ public final class GroupFlags {
       keys.add(encrypt);
     }
     if (keyring != null) {
-      keys.addAll(read(SettingText.file(keyring.toString())));
+      keys.addAll(read(keyring));
     }
     return keys;
   }
