@@ -2,6 +2,7 @@ package io.gossip.web.auth;
 
 import static java.nio.file.StandardOpenOption.WRITE;
 
+import java.io.File;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.DirectoryStream;
@@ -111,7 +112,7 @@ public final class OwnerToken {
     for (String variable : FOLDERS) {
       String value = environment.apply(variable);
       if (value != null && !value.isEmpty()) {
-        folders.add(Path.of(value.split(":", 2)[0]));
+        folders.add(Path.of(value.split(File.pathSeparator, 2)[0]));
       }
     }
     folders.add(temporary);

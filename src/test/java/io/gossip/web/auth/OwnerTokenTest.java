@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import io.gossip.NeedsPosix;
 import io.gossip.harness.Processes;
 import io.gossip.interop.InstalledProgram;
+import java.io.File;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
@@ -73,7 +74,7 @@ class OwnerTokenTest {
   @Test
   void aServiceUsesItsRuntimeDirectory() throws Exception {
     Path service = Files.createDirectory(folder.resolve("service"));
-    environment.put("RUNTIME_DIRECTORY", service + ":" + session);
+    environment.put("RUNTIME_DIRECTORY", service + File.pathSeparator + session);
     assertEquals(service, listening(8080).file().orElseThrow().getParent());
   }
 
