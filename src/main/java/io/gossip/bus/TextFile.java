@@ -192,11 +192,11 @@ public final class TextFile {
     if (problem instanceof NoSuchFileException) {
       return "no such file";
     }
+    if (Files.isDirectory(file)) { // Windows reports this as denied access.
+      return "it is a directory";
+    }
     if (problem instanceof AccessDeniedException) {
       return "permission denied";
-    }
-    if (Files.isDirectory(file)) {
-      return "it is a directory";
     }
     String message = problem.getMessage();
     return message == null ? problem.toString() : message;
