@@ -3,6 +3,7 @@ package io.gossip.node;
 import static io.gossip.FileModes.assertMode;
 import static io.gossip.Futures.await;
 import static io.gossip.member.MemberState.ALIVE;
+import static io.gossip.node.LoopbackPeers.patient;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -54,7 +55,7 @@ class KeyRotationTest {
   }
 
   private GossipOptions kept(String name) {
-    return LoopbackPeers.quick(name).setKeyring(file(name).toString());
+    return patient(LoopbackPeers.quick(name)).setKeyring(file(name).toString());
   }
 
   @Test
@@ -62,7 +63,7 @@ class KeyRotationTest {
     GossipVerticle a = peers.start(kept("a").setEncrypt(OLD));
     String seed = "127.0.0.1:" + a.actualPort();
     GossipVerticle b = peers.start(kept("b").setEncrypt(OLD).setSeeds(List.of(seed)));
-    peers.start(LoopbackPeers.quick("c").setEncrypt(OLD).setSeeds(List.of(seed)));
+    peers.start(patient(LoopbackPeers.quick("c")).setEncrypt(OLD).setSeeds(List.of(seed)));
     whole();
     Queue<MemberEvent> losses = new ConcurrentLinkedQueue<>();
     GossipClient client = peers.client("a");
@@ -168,7 +169,8 @@ class KeyRotationTest {
   @Test
   void aKeyThatCannotBeKeptIsNoObedience() throws Exception {
     Path gone = Files.createDirectory(folder.resolve("gone"));
-    peers.start(LoopbackPeers.quick("a").setEncrypt(OLD).setKeyring(gone.resolve("k").toString()));
+    peers.start(
+        patient(LoopbackPeers.quick("a")).setEncrypt(OLD).setKeyring(gone.resolve("k").toString()));
     Files.delete(gone.resolve("k"));
     Files.delete(gone);
     KeysAnswer answer = await(peers.client("a").installKey(NEW));

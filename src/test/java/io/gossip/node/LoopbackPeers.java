@@ -43,6 +43,11 @@ public final class LoopbackPeers implements AutoCloseable {
         .setTcpTimeoutMillis(2_000);
   }
 
+  /** Allows time for key operations, which must write the keyrings within 16 gossip intervals. */
+  public static GossipOptions patient(GossipOptions options) {
+    return options.setGossipIntervalMillis(200L);
+  }
+
   public Vertx vertx() {
     return vertx;
   }

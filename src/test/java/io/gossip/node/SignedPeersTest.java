@@ -3,6 +3,7 @@ package io.gossip.node;
 import static io.gossip.FileModes.assertMode;
 import static io.gossip.Futures.await;
 import static io.gossip.member.MemberState.ALIVE;
+import static io.gossip.node.LoopbackPeers.patient;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -95,9 +96,10 @@ class SignedPeersTest {
   /** Members that do not sign execute the operation too, and their responses count. */
   @Test
   void keysChangeInAClusterOfSigningAndOtherMembers() throws Exception {
-    String seed = "127.0.0.1:" + peers.start(signed("a").setEncrypt(KEYS.get(0))).actualPort();
+    String seed =
+        "127.0.0.1:" + peers.start(patient(signed("a")).setEncrypt(KEYS.get(0))).actualPort();
     for (GossipOptions other : List.of(signed("b"), LoopbackPeers.quick("c"))) {
-      peers.start(other.setEncrypt(KEYS.get(0)).setSeeds(List.of(seed)));
+      peers.start(patient(other).setEncrypt(KEYS.get(0)).setSeeds(List.of(seed)));
     }
     for (String name : List.of("a", "b", "c")) {
       peers.awaitView(name, 20, Map.of("a", ALIVE, "b", ALIVE, "c", ALIVE));
