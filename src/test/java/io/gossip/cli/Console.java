@@ -4,6 +4,7 @@ import static io.gossip.harness.Lines.withLf;
 
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import picocli.CommandLine.Help;
 
 /** One command run in this JVM, with what it wrote. */
 public record Console(int exit, String out, String err) {
@@ -12,6 +13,8 @@ public record Console(int exit, String out, String err) {
     StringWriter err = new StringWriter();
     int exit =
         Main.commandLine(args)
+            // On Windows, picocli assumes a terminal whenever TERM is set, as in Git Bash.
+            .setColorScheme(Help.defaultColorScheme(Help.Ansi.OFF))
             .setOut(new PrintWriter(out))
             .setErr(new PrintWriter(err))
             .execute(args);

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.gossip.NeedsPosix;
 import io.gossip.Slow;
 import io.gossip.bus.Schemas;
 import io.gossip.cli.agent.AgentSetting;
@@ -145,6 +146,7 @@ class DeployFilesTest {
   @Test
   @Timeout(60)
   @Slow
+  @NeedsPosix("programs for Linux hosts")
   void composeTakesItsFile() throws Exception {
     Optional<Path> compose = InstalledProgram.find("docker-compose");
     Assumptions.assumeTrue(compose.isPresent(), "docker-compose is not installed");
@@ -200,6 +202,7 @@ class DeployFilesTest {
   @Test
   @Timeout(60)
   @Slow
+  @NeedsPosix("programs for Linux hosts")
   void systemdTakesTheUnit() throws Exception {
     String unit = Files.readString(DEPLOY.resolve("systemd/gossip.service"));
     String start =

@@ -72,7 +72,7 @@ class MainTest {
     assertTrue(all.contains("memory and idle CPU use with a Serf agent."), all);
     assertFalse(all.contains("Both agents run with storage"), all);
     String one = Console.run("bench", "agent", "--help").out();
-    assertTrue(one.contains("with a Serf agent." + System.lineSeparator()), one);
+    assertTrue(one.contains("with a Serf agent.\n"), one);
     assertTrue(one.contains("Both agents run with storage"), one);
   }
 

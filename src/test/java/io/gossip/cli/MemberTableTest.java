@@ -1,5 +1,6 @@
 package io.gossip.cli;
 
+import static io.gossip.harness.Lines.withLf;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -24,7 +25,7 @@ class MemberTableTest {
         NAME       ADDRESS             STATE   INCARNATION  TAGS
         a          10.0.0.1:1          alive   7
         long-name  [2001:db8::1]:7946  failed  7            role=db,zone=a""",
-        MemberTable.of(List.of(second, first)));
+        withLf(MemberTable.of(List.of(second, first))));
   }
 
   @Test
@@ -34,7 +35,7 @@ class MemberTableTest {
         """
         NAME   ADDRESS     STATE  INCARNATION  TAGS
         ?[2J?  10.0.0.1:1  left   7            ?=?""",
-        MemberTable.of(List.of(member)));
+        withLf(MemberTable.of(List.of(member))));
     // An escape of one character, a line end of Unicode, and what turns the rest of the line.
     Member others = member("\u009b2J\u2028\u202e", "10.0.0.1:1", MemberState.LEFT, Map.of());
     assertTrue(MemberTable.of(List.of(others)).contains("?2J??  10.0.0.1:1"));

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.gossip.NeedsPosix;
 import io.gossip.Slow;
 import io.vertx.core.json.JsonObject;
 import java.io.ByteArrayInputStream;
@@ -55,6 +56,7 @@ class PasswordCommandTest {
 
   /** As the manual says: the line goes into a file, and the password is typed. */
   @Test
+  @NeedsPosix("pseudoterminals")
   void onATerminalItIsAskedForTwiceAndNotShown(@TempDir Path folder) throws Exception {
     Path users = folder.resolve("users");
     try (PseudoTerminal terminal = PseudoTerminal.of("password", "ada", ">>", users.toString())) {
@@ -72,6 +74,7 @@ class PasswordCommandTest {
   }
 
   @Test
+  @NeedsPosix("pseudoterminals")
   void twoThatDifferAreRefused() throws Exception {
     try (PseudoTerminal terminal = PseudoTerminal.of("password", "ada")) {
       terminal

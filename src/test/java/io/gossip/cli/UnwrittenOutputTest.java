@@ -1,8 +1,10 @@
 package io.gossip.cli;
 
+import static java.util.stream.Collectors.joining;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.gossip.NeedsPosix;
 import io.gossip.Slow;
 import io.gossip.cli.common.ThisProgram;
 import io.gossip.harness.Processes;
@@ -33,7 +35,8 @@ class UnwrittenOutputTest {
 
   private static String ended(Process process) throws Exception {
     try {
-      String said = new String(process.getErrorStream().readAllBytes(), StandardCharsets.UTF_8);
+      // Not readAllBytes, which seeks in the pipe and fails under Wine.
+      String said = process.errorReader(StandardCharsets.UTF_8).lines().collect(joining("\n"));
       return (Processes.awaitExit(process, 60, said) + " " + said).strip();
     } finally {
       process.destroyForcibly();
@@ -56,6 +59,7 @@ class UnwrittenOutputTest {
 
   /** Systems name the reason in the user's language: "Tubería rota". */
   @Test
+  @NeedsPosix("locales")
   void aClosedPipeIsNotAFailureInASpanishLocale() throws Exception {
     Assumptions.assumeTrue(
         new File("/usr/share/i18n/locales/es_ES").exists(), "the locales package is not installed");

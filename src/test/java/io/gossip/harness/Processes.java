@@ -87,8 +87,15 @@ public final class Processes {
       }
     } finally {
       command.redirectOutput(requested); // The caller may run it again.
-      Files.delete(temporary);
-      Files.delete(errors.toPath());
+      delete(temporary.toFile());
+      delete(errors);
+    }
+  }
+
+  // Windows can report the exit of a process before it has closed the files of that process.
+  private static void delete(File file) {
+    if (!file.delete()) {
+      file.deleteOnExit();
     }
   }
 

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.gossip.Platform;
 import io.gossip.member.Bytes;
 import io.vertx.core.Vertx;
 import java.nio.file.Files;
@@ -46,9 +47,10 @@ class KeyringFileTest {
     assertTrue(Files.readString(keyring).contains(KEY));
     List<String> forced =
         RecordingFile.readAllEvents(said).stream().map(event -> event.getString("path")).toList();
-    assertEquals(2, forced.size(), forced.toString());
+    // Windows cannot open a directory to flush it.
+    List<String> directory = Platform.POSIX ? List.of(folder.toString()) : List.of();
     assertTrue(forced.get(0).startsWith(keyring + "."), forced.get(0));
-    assertEquals(folder.toString(), forced.get(1));
+    assertEquals(directory, forced.subList(1, forced.size()));
   }
 
   /** The configuration can be several rotations behind, and a restart may lie between them. */

@@ -126,7 +126,7 @@ class GuardsTest {
     Site.Answer refused = site.get("/api/v1/keys");
     assertEquals(401, refused.status());
     Path token = Path.of(site.get("/api/v1/session").json().getString("tokenFile"));
-    assertTrue(refused.body().contains(token.toString()), refused.body());
+    assertTrue(refused.json().getString("detail").contains(token.toString()), refused.body());
     for (Path file : List.of(token, folder.resolve("keyring.json"))) {
       assertMode("rw-------", file);
     }

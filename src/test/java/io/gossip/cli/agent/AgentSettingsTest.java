@@ -98,8 +98,9 @@ class AgentSettingsTest {
   void theFilesOfTheCertificateAreSettingsToo() throws IOException {
     Path file = file("{\"webOptions\":{\"tlsCertificate\":\"~/a.pem\",\"tlsKey\":\"/b.pem\"}}");
     WebOptions web = AgentSettings.of(none().file(file)).access();
-    assertEquals(System.getProperty("user.home") + "/a.pem", web.getTlsCertificate());
-    assertEquals("/b.pem", web.getTlsKey());
+    assertEquals(
+        Path.of(System.getProperty("user.home"), "a.pem").toString(), web.getTlsCertificate());
+    assertEquals(Path.of("/b.pem").toString(), web.getTlsKey());
   }
 
   @Test

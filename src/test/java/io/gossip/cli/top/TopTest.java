@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.gossip.NeedsPosix;
 import io.gossip.Slow;
 import io.gossip.bus.MemberJson;
 import io.gossip.cli.Console;
@@ -235,6 +236,7 @@ class TopTest {
   /** {@code script} of util-linux gives the command a terminal of its own. */
   @Test
   @Slow
+  @NeedsPosix("pseudoterminals")
   void onATerminalKeysAreTakenAndTheScreenIsGivenBack() throws Exception {
     Assumptions.assumeTrue(
         OS.LINUX.isCurrentOs() && Files.exists(Path.of("/usr/bin/script")),
