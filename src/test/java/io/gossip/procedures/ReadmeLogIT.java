@@ -54,7 +54,7 @@ class ReadmeLogIT {
 
   @Test
   void aPortInUseEndsTheProcessWithAnErrorCode() throws Exception {
-    try (ServerSocket taken = new ServerSocket(0, 1, InetAddress.getByName("127.0.0.1"))) {
+    try (ServerSocket taken = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
       int port = taken.getLocalPort();
 
       assertThat(logOfAFailedStart(port)).contains("Exception", "127.0.0.1:" + port);
