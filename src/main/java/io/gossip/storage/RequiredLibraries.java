@@ -11,7 +11,10 @@ final class RequiredLibraries {
   /** As in pom.xml; RequiredLibrariesTest compares them. */
   static final List<Artifact> SQLITE =
       List.of(
-          new Artifact("io.vertx:vertx-jdbc-client:5.0.10", "io.vertx.jdbcclient.JDBCPool"),
+          // A fixed version would conflict with the modules of an application on a newer Vert.x.
+          new Artifact(
+              "io.vertx:vertx-jdbc-client (in the version of the Vert.x BOM)",
+              "io.vertx.jdbcclient.JDBCPool"),
           new Artifact("org.xerial:sqlite-jdbc:3.54.1.0", "org.sqlite.SQLiteDataSource"));
 
   private RequiredLibraries() {}

@@ -40,7 +40,7 @@ class RequiredLibrariesTest {
 
   @ParameterizedTest
   @CsvSource({
-    "vertx-jdbc-client, io.vertx:vertx-jdbc-client:",
+    "vertx-jdbc-client, io.vertx:vertx-jdbc-client",
     "sqlite-jdbc, org.xerial:sqlite-jdbc:"
   })
   @Slow
@@ -124,7 +124,7 @@ class RequiredLibrariesTest {
     String pom = Files.readString(Path.of("pom.xml"));
     assertEquals(
         List.of(
-            "io.vertx:vertx-jdbc-client:" + version(pom, "vertx"),
+            "io.vertx:vertx-jdbc-client (in the version of the Vert.x BOM)",
             "org.xerial:sqlite-jdbc:" + version(pom, "sqlite")),
         RequiredLibraries.SQLITE.stream().map(RequiredLibraries.Artifact::name).toList());
   }
