@@ -14,9 +14,6 @@ public final class Platform {
   public static final boolean POSIX =
       FileSystems.getDefault().supportedFileAttributeViews().contains("posix");
 
-  /** Wine sets this variable for every Windows process. */
-  public static final boolean WINE = !POSIX && System.getenv("WINECONFIGDIR") != null;
-
   private Platform() {}
 
   /** Whether all of 127.0.0.0/8 is local. The last address is the least likely to be an alias. */

@@ -6,7 +6,7 @@ import org.junit.jupiter.api.extension.ConditionEvaluationResult;
 import org.junit.jupiter.api.extension.ExecutionCondition;
 import org.junit.jupiter.api.extension.ExtensionContext;
 
-/** Evaluates {@link NeedsPosix}, {@link NeedsLoopbackAddresses} and {@link NotUnderWine}. */
+/** Evaluates {@link NeedsPosix} and {@link NeedsLoopbackAddresses}. */
 final class PlatformCondition implements ExecutionCondition {
   @Override
   public ConditionEvaluationResult evaluateExecutionCondition(ExtensionContext context) {
@@ -19,11 +19,6 @@ final class PlatformCondition implements ExecutionCondition {
                 findAnnotation(test, NeedsLoopbackAddresses.class)
                     .filter(needs -> !Platform.hasLoopbackAddresses())
                     .map(needs -> "needs more loopback addresses than 127.0.0.1"))
-        .or(
-            () ->
-                findAnnotation(test, NotUnderWine.class)
-                    .filter(limit -> Platform.WINE)
-                    .map(limit -> "Wine " + limit.value()))
         .map(ConditionEvaluationResult::disabled)
         .orElse(ConditionEvaluationResult.enabled("the platform is sufficient"));
   }
