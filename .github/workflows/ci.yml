@@ -14,9 +14,13 @@ concurrency:
 
 jobs:
   quick:
-    name: Quick tests
-    runs-on: ubuntu-24.04
-    timeout-minutes: 20
+    name: Quick tests on ${{ matrix.os }}
+    strategy:
+      fail-fast: false
+      matrix:
+        os: [ubuntu-24.04, macos-15, windows-2025]
+    runs-on: ${{ matrix.os }}
+    timeout-minutes: 30
     steps:
       - uses: actions/checkout@v5
       - uses: actions/setup-java@v5
@@ -24,7 +28,10 @@ jobs:
           distribution: temurin
           java-version: 17
           cache: maven
-      - run: deploy/test.sh
+      - if: runner.os != 'Windows'
+        run: deploy/test.sh
+      - if: runner.os == 'Windows'
+        run: .\mvnw.cmd test -Pquick
 
   gate:
     name: Gate
