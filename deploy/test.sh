@@ -43,8 +43,12 @@ fi
 
 PATH=${JAVA_HOME:+$JAVA_HOME/bin:}$PWD/target/conda/bin:$PATH
 if $install; then
-  if [ "${suites:-gate}" = gate ]; then tools=gate; else tools=all; fi
-  src/build/install-test-tools.sh $tools
+  case ${suites:-gate} in
+    gate) src/build/install-test-tools.sh gate ;;
+    windows) ;;
+    *) src/build/install-test-tools.sh all ;;
+  esac
+  [[ " $suites " != *' windows '* ]] || src/build/install-test-tools.sh windows
 fi
 
 # Each test JVM of the current stage adds a file to $outcomes; see OutcomeLog.java.
@@ -192,6 +196,23 @@ platform_stages() {
   fi
 }
 
+under_wine() { # under_wine CLASSES ARGUMENT...: like tests, with classes or packages
+  local classes=$1
+  shift
+  set -- "$@" "-DfirstSeed=$seed"
+  record command "src/build/windows.sh$(printf ' %q' "$@")" test
+  src/build/windows.sh "$@" "-Dtest.outcomes=${outcomes#"$PWD"/}" ${classes:+"-Dtest=$classes"}
+}
+
+windows_stages() {
+  local missing cli=io.gossip.cli storage=io.gossip.storage cluster=io.gossip.integration.cluster
+  missing=$(src/build/windows.sh --check) || { record skipped 'Tests under Wine' "$missing" && return; }
+  stage 'Quick tests' under_wine '' '-Dgroups=!io.gossip.Slow & !simulation'
+  stage 'Slow tests' under_wine "$storage,$cli,$cluster.replicated.DeletedFilesTest" -Dgroups=io.gossip.Slow
+  stage 'Integration tests' under_wine \
+    "examples.KilledAppIT,$cli.JsonEncodingIT,$storage.KilledStoreIT,$cluster.KilledNodeIT"
+}
+
 release_stages() {
   stage 'README walkthrough' src/build/newcomer.sh
   stage 'Release build' maven package invoker:install deploy:deploy -Prelease -DskipTests -Dinvoker.skip=false
@@ -221,6 +242,7 @@ for suite in $all_suites; do
   case $suite in
     gate) gate_stages ;;
     platforms) platform_stages ;;
+    windows) windows_stages ;;
     release) release_stages ;;
     *) area_stages ;;
   esac

@@ -14,7 +14,7 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        suite: [gate, sim-gossip, sim-data, network, faults, cluster, soak, operations, routine, agent, dashboard, packaging, platforms, release]
+        suite: [gate, sim-gossip, sim-data, network, faults, cluster, soak, operations, routine, agent, dashboard, packaging, platforms, windows, release]
     uses: ./.github/workflows/suite.yml
     with:
       suite: ${{ matrix.suite }}

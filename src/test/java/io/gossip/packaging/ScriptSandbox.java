@@ -52,7 +52,8 @@ final class ScriptSandbox {
             "src/build/lint-sources.sh",
             "mvnw",
             "src/build/install-test-tools.sh",
-            "src/build/newcomer.sh")) {
+            "src/build/newcomer.sh",
+            "src/build/windows.sh")) {
       sandbox.mock(program, "");
     }
     return sandbox;

@@ -101,7 +101,8 @@ class TestScriptTest {
       sandbox.mock(program, "mkdir running && sleep 0.02 && rm -r running");
     }
     sandbox.run(0, "deploy/test.sh --install --full");
-    assertThat(sandbox.calls("install-test-tools.sh")).containsExactly("install-test-tools.sh all");
+    assertThat(sandbox.calls("install-test-tools.sh"))
+        .containsExactly("install-test-tools.sh all", "install-test-tools.sh windows");
     assertThat(sandbox.calls("mvnw"))
         .anyMatch(call -> call.contains("-Pvertx-suites"))
         .anyMatch(call -> call.contains("surefire:test -Pnewest-vertx -Pquick"))
@@ -118,6 +119,17 @@ class TestScriptTest {
             call -> assertThat(call).contains("package"),
             call -> assertThat(call).contains("@simulations", "/StackTest", "-DfirstSeed=42 "),
             call -> assertThat(call).contains("-Dfull ", "/SoakIT", "-DfirstSeed=42 "));
+  }
+
+  @Test
+  void theWindowsSuiteIsSkippedWithoutWineUnlessItWasToBeInstalled() throws Exception {
+    sandbox.mock("src/build/windows.sh", "echo Wine is not installed; exit 1");
+    assertThat(sandbox.run(0, "deploy/test.sh --suite windows"))
+        .contains("Wine is not installed\n    Tests under Wine\n");
+    assertThat(sandbox.run(1, "deploy/test.sh --suite windows --install"))
+        .contains("Tests under Wine was skipped despite --install");
+    assertThat(sandbox.calls("install-test-tools.sh"))
+        .containsExactly("install-test-tools.sh windows");
   }
 
   @Test
