@@ -29,7 +29,8 @@ if [ -z "${WINDOWS_LIBRARIES:-}" ]; then
   [ "${1:-}" != --check ] || exit 0
   libraries=$(src/build/classpath.sh pom.xml)
   if [ ! $launcher -nt pom.xml ]; then
-    version=$(sed 's/.*junit-platform-launcher-\([0-9.]*\)[.]jar.*/\1/' <<<"$libraries")
+    version=${libraries##*junit-platform-launcher-}
+    version=${version%%.jar*}
     ./mvnw -q -B dependency:copy "-Dartifact=org.junit.platform:junit-platform-console-standalone:$version" \
       -DoutputDirectory=target/windows -Dmdep.stripVersion -Dmdep.overWriteReleases
     touch $launcher
