@@ -50,7 +50,7 @@ public final class BackupRestore {
             () -> 0,
             Storage.read(disk),
             error -> flushed.completeExceptionally(new IllegalStateException(error)));
-    persistence.create(group, 0, RestoredLog.seeded(group, state, header.highestToken()));
+    persistence.create(group, 0, RestoredLog.seeded(group, state.parts(), header.highestToken()));
     persistence.saveView(GroupView.of(group));
     persistence.whenFlushed().execute(() -> flushed.complete(group.lineage()));
     return flushed;

@@ -301,7 +301,7 @@ public final class ConsensusStatus {
             .of(view);
   }
 
-  /** The contents of this node's most advanced copy; {@code null} if it has none. */
+  /** The applied contents of this node's most advanced copy; {@code null} if it has none. */
   public @Nullable Inventory inventory() {
     DataCopy copy = copy();
     return copy == null ? null : new Inventory(copy.state());

@@ -13,6 +13,7 @@ import io.gossip.raft.model.Group;
 import io.gossip.raft.model.GroupView;
 import io.gossip.raft.model.Host;
 import io.gossip.raft.model.LogCategory;
+import io.gossip.raft.model.Operation;
 import io.gossip.raft.rules.Action;
 import io.gossip.raft.rules.Action.Reason;
 import io.gossip.raft.rules.Action.Simple;
@@ -21,7 +22,7 @@ import io.gossip.raft.rules.Event;
 import io.gossip.raft.rules.GroupRules;
 import io.gossip.raft.store.DurableStore;
 import io.gossip.raft.store.Persistence;
-import io.gossip.raft.store.RestoredLog;
+import io.gossip.raft.store.StoredReplica;
 import io.gossip.raft.store.StoredState;
 import java.time.Instant;
 import java.util.List;
@@ -92,18 +93,14 @@ final class GroupControl {
     if (view == null) {
       return;
     }
-    RestoredLog log = stored.takeLog();
-    DurableStore store = log == null ? null : persistence.resume(log);
-    boolean seated =
-        log != null
-            && log.group().equals(view.group())
-            && !view.removed(log.self())
-            && !stored.retired();
+    StoredReplica replica = stored.takeReplica();
+    DurableStore store = replica == null ? null : persistence.resume(replica.log());
+    boolean seated = replica != null && replica.seated();
     boolean sole =
-        (log != null && seated) ? log.soleVoter() : view.voterNodes().equals(List.of(host.self()));
+        replica != null ? replica.soleVoter() : view.voterNodes().equals(List.of(host.self()));
     boolean foreign = dataId != 0 && dataId != view.group().lineage();
-    if (log != null && (!seated || sole || foreign)) {
-      local.keep(rank(log.replay(host), log.group(), view.group()));
+    if (replica != null && (!seated || sole || foreign)) {
+      local.keep(rank(replica.finish(host), replica.log().group(), view.group()));
     }
     Action action =
         GroupRules.decide(situation.now(), new Event.Restarted(view.group(), sole, seated));
@@ -118,16 +115,16 @@ final class GroupControl {
       local.keep(null);
       local.erase(view.group());
     } else if (action == Simple.CONTINUE_ALONE) {
-      continueAlone(view.group());
+      continueAlone(view.group(), replica == null ? null : replica.parts());
     } else {
       enter(view);
       if (action == Simple.RESUME) {
-        local.resume(Objects.requireNonNull(log), Objects.requireNonNull(store));
+        local.resume(Objects.requireNonNull(replica), Objects.requireNonNull(store));
       }
     }
   }
 
-  private void continueAlone(Group previous) {
+  private void continueAlone(Group previous, @Nullable List<List<Operation>> parts) {
     DataCopy copy = local.spare();
     if (copy == null) {
       copy =
@@ -135,13 +132,12 @@ final class GroupControl {
               DataCopy.Position.NONE,
               new DataStateMachine(previous, lock -> {}),
               new LogClock(host));
-      local.keep(copy);
     }
     long highest = Math.max(previous.origin(), copy.position().index());
     Group next =
         previous.continuedBy(host.self(), Group.originAt(host, highest + Group.FENCE_MARGIN));
     enter(GroupView.of(next));
-    local.start(next, 0);
+    local.continueIn(next, copy, parts == null ? copy.state().parts() : parts);
   }
 
   /** A recovery prefers later groups, so the copy of a group that has yielded must not count. */

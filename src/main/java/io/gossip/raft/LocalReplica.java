@@ -1,6 +1,7 @@
 package io.gossip.raft;
 
 import io.gossip.raft.client.CallerContext;
+import io.gossip.raft.data.BuiltData;
 import io.gossip.raft.data.DataCopy;
 import io.gossip.raft.data.DataStateMachine;
 import io.gossip.raft.data.DataSummary;
@@ -15,12 +16,14 @@ import io.gossip.raft.model.Group;
 import io.gossip.raft.model.GroupView;
 import io.gossip.raft.model.Host;
 import io.gossip.raft.model.LogCategory;
+import io.gossip.raft.model.Operation;
 import io.gossip.raft.model.Settings;
 import io.gossip.raft.rules.Knowledge.Running;
 import io.gossip.raft.rules.Knowledge.Spare;
 import io.gossip.raft.store.DurableStore;
 import io.gossip.raft.store.Persistence;
 import io.gossip.raft.store.RestoredLog;
+import io.gossip.raft.store.StoredReplica;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -90,10 +93,27 @@ final class LocalReplica implements CallerContext {
   }
 
   /** Runs the replica that was found on disk. */
-  void resume(RestoredLog log, DurableStore store) {
+  void resume(StoredReplica stored, DurableStore store) {
+    RestoredLog log = stored.log();
     spare = null;
     check.begin(log.group(), log.self());
-    run(new Replica.Start(log.group(), log.self(), log, null, store));
+    run(new Replica.Start(log.group(), log.self(), log, stored.data(), null, store));
+  }
+
+  /**
+   * Runs a restarted sole voter in its new group. The replica takes over the data of the copy, so
+   * that it need not build it again.
+   *
+   * @param parts a snapshot of the copy
+   */
+  void continueIn(Group group, DataCopy copy, List<List<Operation>> parts) {
+    RestoredLog log = RestoredLog.seeded(group, parts, copy.position().index());
+    spare = null;
+    copy.state().continueIn(group, log.lastIndex());
+    BuiltData data = new BuiltData(copy.state(), log.lastIndex());
+    run(
+        new Replica.Start(
+            group, log.self(), log, data, copy.clock(), persistence.create(group, 0, log)));
   }
 
   /** Starts a new replica. The only first voter of a group starts from the spare copy. */
@@ -102,7 +122,9 @@ final class LocalReplica implements CallerContext {
     boolean founds = number == 0 && group.first().size() == 1;
     DataCopy seed = founds ? spare : null;
     RestoredLog log =
-        seed == null ? null : RestoredLog.seeded(group, seed.state(), seed.position().index());
+        seed == null
+            ? null
+            : RestoredLog.seeded(group, seed.state().parts(), seed.position().index());
     Endpoint self = new Endpoint(host.self(), number);
     if (restarted && !founds) {
       check.begin(group, self);
@@ -112,6 +134,7 @@ final class LocalReplica implements CallerContext {
             group,
             self,
             log,
+            null,
             seed == null ? null : seed.clock(),
             persistence.create(group, number, log)));
   }
@@ -224,7 +247,7 @@ final class LocalReplica implements CallerContext {
     return spare != null || (replica != null && replica.hasData());
   }
 
-  /** The most advanced data on this node. */
+  /** The most advanced copy on this node, without the entries that are not applied yet. */
   @Nullable DataCopy copy() {
     return later(replica == null ? null : replica.copy(), spare);
   }
@@ -244,14 +267,7 @@ final class LocalReplica implements CallerContext {
   DataSummary summary() {
     DataSummary kept =
         spare == null ? DataSummary.EMPTY : DataSummary.of(spare, spare.state().history());
-    if (replica == null || !replica.hasData()) {
-      return kept;
-    }
-    DataCopy applied = replica.copy();
-    return (applied == null
-            ? new DataSummary(replica.history(), 0, 0, 0, 0)
-            : DataSummary.of(applied, replica.history()))
-        .max(kept);
+    return replica == null || !replica.hasData() ? kept : replica.summary().max(kept);
   }
 
   // The group as this node sees it

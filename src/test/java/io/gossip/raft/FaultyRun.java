@@ -65,6 +65,7 @@ final class FaultyRun {
         new SimulatedNodes(
             seed, SimulatedNodes.settings(size / 2 + 1, voters, 2_000, Long.MAX_VALUE));
     this.random = network.random;
+    network.computeMillis = seed % 4 == 0 ? 500 : 1;
     this.readsAtLeader = readsAtLeader;
     for (int i = 0; i < size; i++) {
       if (mode != Mode.MEMORY) {

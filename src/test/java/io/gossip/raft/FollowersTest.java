@@ -34,7 +34,7 @@ class FollowersTest {
       new Outbox(host, host::send, Runnable::run, () -> false, message -> {});
   private final Followers followers = new Followers(host, outbox, () -> 0);
   private final SnapshotChunk snapshot =
-      RestoredLog.seeded(GROUP, new DataStateMachine(0, lock -> {}), 0).snapshot().get(0);
+      RestoredLog.seeded(GROUP, new DataStateMachine(0, lock -> {}).parts(), 0).snapshot().get(0);
   private final List<LogEntry> entries =
       LongStream.rangeClosed(11, 15)
           .mapToObj(

@@ -22,6 +22,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.BiPredicate;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 
 /**
  * Nodes on a simulated network, with event-driven time and randomness from one seed. They learn of
@@ -67,6 +68,9 @@ public final class SimulatedNodes {
   Place newNodePlace = Place.UNKNOWN;
   long minDelay = 1;
   long delay = 2;
+
+  /** How long a worker takes. */
+  long computeMillis = 1;
 
   /** The bandwidth from one node to another. Datagrams overtake larger messages. */
   long bytesPerMilli = 20_000;
@@ -265,6 +269,12 @@ public final class SimulatedNodes {
     /** Makes the state machine throw once. */
     boolean failsToApply;
 
+    /** Makes the work on a worker throw once. */
+    boolean failsToCompute;
+
+    /** How often it has given work to a worker. */
+    int computations;
+
     final Settings settings;
     final List<String> discards = new ArrayList<>();
 
@@ -436,6 +446,20 @@ public final class SimulatedNodes {
     @Override
     public void after(long millis, Runnable task) {
       SimulatedNodes.this.after(millis, () -> does(task));
+    }
+
+    @Override
+    public <T> CompletableFuture<T> compute(Supplier<T> work) {
+      computations++;
+      return CompletableFuture.supplyAsync(
+          () -> {
+            if (failsToCompute) {
+              failsToCompute = false;
+              throw new OutOfMemoryError("simulated");
+            }
+            return work.get();
+          },
+          task -> after(computeMillis, task));
     }
 
     @Override

@@ -30,12 +30,14 @@ import java.util.Random;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Supplier;
 
 /** Assembles the parts of the cluster manager, in the order in which the real one does. */
 final class ClusterLayer implements RaftPeer, SimulatedDisk.User {
   /** The real defaults depend on the heap, which would make a seed depend on the machine. */
   private static final long MAX_BYTES = 64 << 20;
 
+  private static final int MAX_COMPUTE_MILLIS = 100;
   private static final long DISK_BYTES = 10L << 30;
   private static final int EVENT_BUS_PORT = 15_701;
 
@@ -200,6 +202,13 @@ final class ClusterLayer implements RaftPeer, SimulatedDisk.User {
   @Override
   public void soon(Runnable task) {
     process.run(task);
+  }
+
+  @Override
+  public <T> Future<T> compute(Supplier<T> work) {
+    return Future.future(
+            due -> process.after(1 + random().nextInt(MAX_COMPUTE_MILLIS), due::complete))
+        .map(due -> work.get());
   }
 
   @Override

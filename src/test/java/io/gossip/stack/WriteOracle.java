@@ -9,8 +9,8 @@ import io.gossip.raft.SimulatedDisk;
 import io.gossip.raft.data.Backup;
 import io.gossip.raft.data.DataCopy;
 import io.gossip.raft.model.Operation;
-import io.gossip.raft.store.RestoredLog;
 import io.gossip.raft.store.Storage;
+import io.gossip.raft.store.StoredReplica;
 import io.gossip.stack.Copies.Write;
 import io.vertx.core.Future;
 import java.util.HashSet;
@@ -62,8 +62,8 @@ final class WriteOracle {
   Set<String> setAside(AppProcess process) {
     Set<String> keys = new HashSet<>();
     for (SimulatedDisk aside : process.manager.disk.replaced) {
-      RestoredLog log = Storage.read(aside).contents().takeLog();
-      DataCopy copy = log == null ? null : log.replay(process.manager.raft);
+      StoredReplica replica = Storage.read(aside).contents().takeReplica();
+      DataCopy copy = replica == null ? null : replica.finish(process.manager.raft);
       List<Bytes> entries =
           copy == null
               ? List.of()

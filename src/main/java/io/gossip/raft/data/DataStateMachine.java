@@ -74,7 +74,7 @@ public final class DataStateMachine {
     }
   }
 
-  private final long origin;
+  private long origin;
   private long fenceBase;
   private long clockSkew;
   private GroupSize groupSize = GroupSize.NONE;
@@ -107,6 +107,26 @@ public final class DataStateMachine {
     this.origin = origin;
     this.fenceBase = fenceBase;
     this.locks = new LockTable(granted);
+  }
+
+  /** Builds the state of a group from a snapshot of its log up to the index. */
+  public static DataStateMachine of(Group group, List<List<Operation>> parts, long index) {
+    DataStateMachine state = new DataStateMachine(group, lock -> {});
+    state.load(parts.stream().flatMap(List::stream).iterator(), index);
+    return state;
+  }
+
+  /** Replaces the listener that is called when a waiting request gets its lock. */
+  public void onGranted(Consumer<Waiting> granted) {
+    locks.onGranted(granted);
+  }
+
+  /** Becomes the state that {@link #of} would build for another group from this one's parts. */
+  public void continueIn(Group next, long index) {
+    loaded = history();
+    origin = next.origin();
+    fenceBase = Math.max(fenceBase, next.fenceBase());
+    startAt(index);
   }
 
   /** The writes that have been applied. */
@@ -378,6 +398,13 @@ public final class DataStateMachine {
     parts.end();
   }
 
+  /** The chunks of {@link #save}. */
+  public List<List<Operation>> parts() {
+    List<List<Operation>> parts = new ArrayList<>();
+    save(parts::add);
+    return parts;
+  }
+
   private static final class Parts {
     private final Consumer<List<Operation>> part;
     private List<Operation> open = new ArrayList<>();
@@ -413,8 +440,6 @@ public final class DataStateMachine {
   /** Loads a snapshot of the log up to the given index. */
   public void load(Iterator<Operation> saved, long index) {
     loaded = WriteHistory.EMPTY;
-    lastWrite = null;
-    reachedIndex = index;
     maps = new MapStore();
     counters.clear();
     locks.clear();
@@ -424,6 +449,12 @@ public final class DataStateMachine {
     while (saved.hasNext()) {
       load(saved.next());
     }
+    startAt(index);
+  }
+
+  private void startAt(long index) {
+    lastWrite = null;
+    reachedIndex = index;
     if (!loaded.written() && size() > 0) {
       // Snapshot files and the snapshots of feature level 1 have no history.
       lastWrite = new WriteHistory.Mark(origin, index, now);

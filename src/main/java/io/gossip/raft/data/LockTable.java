@@ -31,11 +31,15 @@ final class LockTable {
     }
   }
 
-  private final Consumer<Waiting> granted;
+  private Consumer<Waiting> granted;
   private final Map<String, Map<RequestId, Waiting>> queues = new LinkedHashMap<>();
 
   LockTable(Consumer<Waiting> granted) {
     this.granted = granted;
+  }
+
+  void onGranted(Consumer<Waiting> listener) {
+    granted = listener;
   }
 
   List<Waiting> held() {

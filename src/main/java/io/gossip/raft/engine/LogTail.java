@@ -17,6 +17,7 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Iterator;
 import java.util.List;
+import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -26,12 +27,18 @@ import org.jspecify.annotations.Nullable;
 final class LogTail {
   private final Deque<LogEntry> entries = new ArrayDeque<>();
   private @Nullable SnapshotChunk latestChunk;
+  private LongConsumer appending = index -> {};
 
   LogTail(@Nullable RestoredLog restored) {
     if (restored != null) {
       entries.addAll(restored.entries());
       latestChunk = restored.snapshot().stream().findFirst().orElse(null);
     }
+  }
+
+  /** Before each append, the listener is told the index of its first entry. */
+  void onAppend(LongConsumer listener) {
+    appending = listener;
   }
 
   /** One chunk, which describes its whole snapshot. That snapshot may be incomplete. */
@@ -42,6 +49,16 @@ final class LogTail {
   /** The index of the last entry; 0 if all are applied. */
   long lastIndex() {
     return entries.isEmpty() ? 0 : entries.getLast().getIndex();
+  }
+
+  /** The first entry up to the index that is not a membership change; {@code null} if none. */
+  @Nullable LogEntry firstOperation(long upTo) {
+    for (LogEntry entry : entries) {
+      if (entry.getOperation() instanceof RetainedLog.Payload) {
+        return entry.getIndex() <= upTo ? entry : null;
+      }
+    }
+    return null;
   }
 
   void applied(long index) {
@@ -58,6 +75,7 @@ final class LogTail {
 
   private void append(List<LogEntry> added) {
     if (!added.isEmpty()) {
+      appending.accept(added.get(0).getIndex());
       // An installed snapshot may have replaced the log without a truncation.
       truncate(added.get(0).getIndex());
       entries.addAll(added);
@@ -76,9 +94,10 @@ final class LogTail {
     return null;
   }
 
-  void applyTo(DataStateMachine state) {
+  /** Applies the entries after the index. */
+  void applyTo(DataStateMachine state, long after) {
     for (LogEntry entry : entries) {
-      if (entry.getOperation() instanceof RetainedLog.Payload payload) {
+      if (entry.getIndex() > after && entry.getOperation() instanceof RetainedLog.Payload payload) {
         state.apply(entry.getIndex(), payload.operation());
       }
       state.reached(entry.getIndex());

@@ -1,6 +1,5 @@
 package io.gossip.raft.engine;
 
-import io.gossip.raft.data.DataStateMachine;
 import io.gossip.raft.message.RaftCodec;
 import io.gossip.raft.message.TermWitness;
 import io.gossip.raft.model.Operation;
@@ -15,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 /** Serves linearizable reads on the leader, without a log entry where that is safe. */
 final class Reads {
   private final RaftNode raft;
-  private final DataStateMachine state;
+  private final ReplicaData data;
   private final Writes writes;
   private final Predicate<TermWitness> formsMajority;
 
@@ -27,23 +26,22 @@ final class Reads {
    *
    * @param formsMajority whether this replica leads, and is a majority together with the witness
    */
-  Reads(
-      RaftNode raft, DataStateMachine state, Writes writes, Predicate<TermWitness> formsMajority) {
+  Reads(RaftNode raft, ReplicaData data, Writes writes, Predicate<TermWitness> formsMajority) {
     this.raft = raft;
-    this.state = state;
+    this.data = data;
     this.writes = writes;
     this.formsMajority = formsMajority;
   }
 
   /** Reads at the given time of the log. */
   CompletableFuture<Outcome> read(Operation operation, @Nullable TermWitness witness, long time) {
-    if (state.seesExpired(operation, time)) {
+    if (data.state().seesExpired(operation, time)) {
       // Expiry is committed first. A later leader whose time is behind would otherwise return an
       // entry that this read has reported as expired.
       return writes.write(RaftCodec.newTerm()).thenCompose(done -> read(operation, null, time));
     }
     if (witness != null && confirmedBy(witness)) {
-      return CompletableFuture.completedFuture(state.look(operation));
+      return CompletableFuture.completedFuture(data.state().look(operation));
     }
     int term = raft.getTerm().getTerm();
     return raft.<Outcome>query(

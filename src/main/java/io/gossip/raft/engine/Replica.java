@@ -2,12 +2,13 @@ package io.gossip.raft.engine;
 
 import static io.gossip.raft.model.Later.ignore;
 
+import io.gossip.raft.data.BuiltData;
 import io.gossip.raft.data.DataCopy;
 import io.gossip.raft.data.DataStateMachine;
 import io.gossip.raft.data.DataStateMachine.Waiting;
+import io.gossip.raft.data.DataSummary;
 import io.gossip.raft.data.LogClock;
 import io.gossip.raft.data.WriteBatches;
-import io.gossip.raft.data.WriteHistory;
 import io.gossip.raft.message.ControlMessage;
 import io.gossip.raft.message.Outbox;
 import io.gossip.raft.message.RaftCodec;
@@ -55,6 +56,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <ul>
  *   <li>{@link ReplicaData} applies the log, and {@link LogTail} knows what is not applied yet.
+ *   <li>{@link IncomingSnapshot} builds the data of a snapshot from the leader.
  *   <li>{@link Writes} and {@link Reads} serve calls on the leader.
  *   <li>{@link Snapshots} bounds the log, and {@link Followers} adapts what the leader sends.
  *   <li>{@link Elections} and {@link RaftClock} time the elections.
@@ -66,6 +68,7 @@ public final class Replica {
    * What a replica starts from.
    *
    * @param log {@code null} for an empty replica
+   * @param data the data of the log; {@code null} if the replica must build it
    * @param clock the time of inherited data; {@code null} if the log is the replica's own
    * @param store {@code null} on a node without a disk
    */
@@ -73,6 +76,7 @@ public final class Replica {
       Group group,
       Endpoint self,
       @Nullable RestoredLog log,
+      @Nullable BuiltData data,
       @Nullable LogClock clock,
       @Nullable DurableStore store) {}
 
@@ -86,6 +90,7 @@ public final class Replica {
   private final Turns turns;
   private final LogTail tail;
   private final ReplicaData data;
+  private final IncomingSnapshot incoming;
   private final Elections elections;
   private final Snapshots snapshots;
   private final Writes writes;
@@ -119,7 +124,8 @@ public final class Replica {
     this.turns = new Turns(host, new TurnOwner());
     this.tail = new LogTail(start.log);
     RetainedLog log = new RetainedLog(limits.logBytes());
-    this.data = new ReplicaData(start, host, tail, log, granted);
+    this.data = new ReplicaData(start, host, tail, log, granted, changed);
+    tail.onAppend(data::appending);
     this.followers = new Followers(host, outbox, raftClock::roundMillis);
     RaftNode.RaftNodeBuilder builder = RaftNode.newBuilder().setGroupId(group);
     if (start.log != null) {
@@ -132,7 +138,12 @@ public final class Replica {
     this.raft =
         builder
             .setStore(tail.watching(store))
-            .setConfig(config(start.log == null ? 0 : start.log.entries().size()))
+            .setConfig(
+                config(
+                    start.log == null
+                        ? Snapshots.FALLBACK_ENTRIES
+                        : Snapshots.fallbackEntries(
+                            start.log.snapshotIndex(), start.log.lastIndex())))
             .setRandom(host.random())
             .setClock(raftClock)
             .setModelFactory(RaftCodec.MODEL)
@@ -145,23 +156,23 @@ public final class Replica {
                   changed.run();
                 })
             .build();
+    this.incoming = new IncomingSnapshot(host, group, data, raft::handle);
     this.elections = new Elections(host, self, raft, raftClock, turns::heartbeatNow);
     this.snapshots = new Snapshots(raft, log, tail, data);
     this.writes = new Writes(self, limits, log, new WriteBatches(host, group, this::replicate));
     this.reads =
-        new Reads(raft, data.state(), writes, witness -> leads() && witness.confirms(self, view()));
+        new Reads(raft, data, writes, witness -> leads() && witness.confirms(self, view()));
     scaleTimeouts();
     ignore(raft.start());
     data.started();
   }
 
-  /** MicroRaft derives the capacity of its log from the snapshot interval. */
-  private static RaftConfig config(int restoredEntries) {
+  private static RaftConfig config(int snapshotEntries) {
     return RaftConfig.newBuilder()
         .setLeaderHeartbeatPeriodSecs(1)
         .setLeaderHeartbeatTimeoutSecs(RaftClock.LEADER_TIMEOUT_SECONDS)
         .setLeaderElectionTimeoutMillis(RaftClock.ELECTION_MILLIS)
-        .setCommitCountToTakeSnapshot(Math.max(Snapshots.FALLBACK_ENTRIES, 2 * restoredEntries))
+        .setCommitCountToTakeSnapshot(snapshotEntries)
         .setMaxPendingLogEntryCount(1_000)
         .setAppendEntriesRequestBatchSize(500)
         .setTransferSnapshotsFromFollowersEnabled(false)
@@ -189,7 +200,7 @@ public final class Replica {
     raftClock.scale(flushMillis.applyAsLong(effectiveView().voterNodes()));
   }
 
-  /** Its data, or {@code null} if it has not received any yet. */
+  /** Its applied data, at the position that {@link #end} would give it; {@code null} if none. */
   public @Nullable DataCopy copy() {
     return data.copy();
   }
@@ -207,9 +218,9 @@ public final class Replica {
     return data.hasData();
   }
 
-  /** The writes in its data and in the rest of its log. */
-  public WriteHistory history() {
-    return data.history(commitIndex());
+  /** Describes the writes in its data and in the rest of its log. */
+  public DataSummary summary() {
+    return data.summary(commitIndex());
   }
 
   /** A separate copy that includes the rest of the log; {@code null} without data. */
@@ -289,7 +300,7 @@ public final class Replica {
     if (message instanceof InstallSnapshotRequest request && request.getSnapshotChunk() != null) {
       ((Saved) request.getSnapshotChunk().getOperation()).part().replaceAll(existing::share);
     }
-    if (!elections.received(message)) {
+    if (!incoming.received(message) || !elections.received(message)) {
       return;
     }
     // A late response from an earlier term says nothing about the entries of this one.

@@ -1,8 +1,10 @@
 package io.gossip.raft.engine;
 
+import io.gossip.raft.data.BuiltData;
 import io.gossip.raft.data.DataCopy;
 import io.gossip.raft.data.DataStateMachine;
 import io.gossip.raft.data.DataStateMachine.Waiting;
+import io.gossip.raft.data.DataSummary;
 import io.gossip.raft.data.LogClock;
 import io.gossip.raft.data.WriteHistory;
 import io.gossip.raft.message.RaftCodec;
@@ -14,38 +16,58 @@ import io.gossip.raft.model.Host;
 import io.gossip.raft.model.Operation;
 import io.gossip.raft.model.Operation.Kind;
 import io.gossip.raft.store.DurableStore;
-import io.gossip.raft.store.RestoredLog;
+import io.microraft.model.log.LogEntry;
 import io.microraft.statemachine.StateMachine;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Applies a replica's log and snapshots to its data, and knows how current that data and its time
  * are. It also provides the copies that outlive the replica.
+ *
+ * <p>A restarted replica starts with data that contains the entries known to be committed.
+ * MicroRaft commits its whole log again in one turn. These entries are then skipped, and the others
+ * are applied in slices, so that no log blocks the event loop.
  */
 final class ReplicaData implements StateMachine {
+  private static final int SLICE_BYTES = 256 * 1024;
+
+  /** What skipping an entry counts towards a slice. */
+  private static final int SKIPPED_BYTES = 16;
+
+  /** No caller waits for an entry that is applied during a replay. */
+  private static final Object NO_RESULT = new Object();
+
   private final Host host;
   private final Group group;
   private final Endpoint self;
-  private final DataStateMachine state;
   private final LogClock clock;
   private final LogTail tail;
   private final RetainedLog log;
   private final @Nullable DurableStore store;
+  private final Consumer<Waiting> granted;
+  private final Runnable changed;
 
   /** Whether entries are applied as they are written, so that their timestamps are current. */
   private final boolean seesLiveLog;
 
-  /** The log from disk, until a leader has confirmed how much of it is committed. */
-  private @Nullable RestoredLog unconfirmed;
+  private DataStateMachine state;
 
-  /** The data of {@link #unconfirmed}, once it was needed. */
-  private @Nullable DataCopy replayed;
+  /** The last entry that the state contained when it was built. */
+  private long builtIndex;
 
+  /** The data of the snapshot that MicroRaft is about to install. */
+  private @Nullable BuiltData offered;
+
+  /** While it exists, the state may be ahead of MicroRaft's commit index or behind it. */
+  private @Nullable Replay replay;
+
+  private boolean sliceDue;
   private boolean started;
   private boolean ended;
+  private long committedIndex;
   private long appliedIndex;
   private long appliedTimeRequest;
   private long snapshotAt;
@@ -53,25 +75,38 @@ final class ReplicaData implements StateMachine {
   /** What the state machine has thrown. Its data may differ from that of other replicas since. */
   private @Nullable Throwable failure;
 
-  /** Whether loading a snapshot has failed. Part of the data must not be passed on as all of it. */
-  private boolean partialSnapshot;
-
   /** The first entry of this replica's latest term as the leader, until it is applied. */
   private @Nullable Object termStart;
 
   ReplicaData(
-      Replica.Start start, Host host, LogTail tail, RetainedLog log, Consumer<Waiting> granted) {
+      Replica.Start start,
+      Host host,
+      LogTail tail,
+      RetainedLog log,
+      Consumer<Waiting> granted,
+      Runnable changed) {
     this.host = host;
     this.group = start.group();
     this.self = start.self();
-    this.state = new DataStateMachine(group, granted);
+    this.granted = granted;
+    this.changed = changed;
     this.tail = tail;
     this.log = log;
     this.store = start.store();
     LogClock inherited = start.clock();
     this.clock = inherited == null ? new LogClock(host) : inherited;
-    this.unconfirmed = inherited == null ? start.log() : null;
-    this.seesLiveLog = self.number() == 0 && unconfirmed == null;
+    this.replay = inherited == null && start.log() != null ? new Replay(host, start.log()) : null;
+    this.seesLiveLog = self.number() == 0 && replay == null;
+    use(
+        start.data() == null
+            ? new BuiltData(new DataStateMachine(group, granted), 0)
+            : start.data());
+  }
+
+  private void use(BuiltData data) {
+    state = data.state();
+    builtIndex = data.index();
+    state.onGranted(granted);
   }
 
   /** MicroRaft has loaded the restored log. What it applies from now on, a leader has confirmed. */
@@ -97,12 +132,26 @@ final class ReplicaData implements StateMachine {
     return failure;
   }
 
+  void fail(Throwable cause) {
+    failure = cause;
+  }
+
   DataStateMachine state() {
     return state;
   }
 
   LogClock clock() {
     return clock;
+  }
+
+  /** The last operation or snapshot that MicroRaft has committed. */
+  long committedIndex() {
+    return committedIndex;
+  }
+
+  /** Whether entries are applied apart from their commit, and so have no result. */
+  boolean replaying() {
+    return replay != null;
   }
 
   long appliedIndex() {
@@ -118,7 +167,7 @@ final class ReplicaData implements StateMachine {
   }
 
   boolean appliedTermStart() {
-    return termStart == null && appliedIndex > 0;
+    return termStart == null && appliedIndex > 0 && replay == null;
   }
 
   boolean knowsTime() {
@@ -126,11 +175,12 @@ final class ReplicaData implements StateMachine {
       // Nothing can expire in a new log, so any clock may start it.
       clock.observe(Math.max(1, host.time()), true);
     }
-    return clock.synced();
+    // A leader that knows the time serves calls, which need the current data and a result.
+    return clock.synced() && replay == null;
   }
 
   boolean caughtUp() {
-    return seesLiveLog ? appliedIndex > 0 : clock.synced() && unconfirmed == null;
+    return seesLiveLog ? appliedIndex > 0 : clock.synced() && replay == null;
   }
 
   boolean needsTimeEntry() {
@@ -142,35 +192,31 @@ final class ReplicaData implements StateMachine {
     // A recovery chooses its first voter by copy(), and would wait forever if end() kept nothing.
     return appliedIndex > 0
         || tail.lastWrite(group) != null
-        || (unconfirmed != null && unconfirmed.lastIndex() > 0);
+        || (replay != null && replay.lastIndex() > 0);
   }
 
-  WriteHistory history(long commitIndex) {
+  DataSummary summary(long commitIndex) {
     state.reached(commitIndex);
     WriteHistory.Mark pending = tail.lastWrite(group);
-    return pending == null ? state.history() : state.history().writing(pending);
+    WriteHistory history = pending == null ? state.history() : state.history().writing(pending);
+    DataCopy copy = copy();
+    if (copy == null) {
+      return new DataSummary(history, 0, 0, 0, 0);
+    }
+    DataSummary applied = DataSummary.of(copy, history);
+    return replay != null && !replay.confirmed() && pending != null && pending.index() > builtIndex
+        ? replay.complete(applied)
+        : applied;
   }
 
   @Nullable DataCopy copy() {
-    if (partialSnapshot) {
-      return null;
-    }
-    if (unconfirmed != null) {
-      // Without a leader, MicroRaft applies only the snapshot of a restored log. A recovery from
-      // that state would lose every write since the snapshot.
-      replayed = replayed == null ? unconfirmed.replay(host) : replayed;
-      return replayed;
-    }
-    return appliedIndex == 0 ? null : new DataCopy(position(appliedIndex), state, clock);
+    return positionIndex() == 0 ? null : new DataCopy(position(), state, clock);
   }
 
   /** Leaves this replica's data as it is, because a leader may still replace the tail. */
   @Nullable DataCopy copyWithTail(long commitIndex) {
-    DataStateMachine clone = new DataStateMachine(group, lock -> {});
-    List<Operation> saved = new ArrayList<>();
-    state.save(saved::addAll);
-    clone.load(saved.iterator(), appliedIndex);
-    return withTail(clone, commitIndex);
+    return withTail(
+        DataStateMachine.of(group, state.parts(), Math.max(appliedIndex, builtIndex)), commitIndex);
   }
 
   /** Applies the tail to the data itself, so that the data need not fit into the heap twice. */
@@ -180,30 +226,68 @@ final class ReplicaData implements StateMachine {
 
   /** The position stays that of the committed entries, which no other copy can contradict. */
   private @Nullable DataCopy withTail(DataStateMachine target, long commitIndex) {
-    if (!hasData() || partialSnapshot) {
+    if (!hasData()) {
       return null;
     }
-    DataCopy.Position position =
-        position(unconfirmed == null ? Math.max(1, appliedIndex) : unconfirmed.lastIndex());
+    DataCopy.Position position = position();
     // After a failure, the tail would be applied on top of a missing entry.
     if (failure == null) {
       target.reached(commitIndex);
-      tail.applyTo(target);
+      tail.applyTo(target, builtIndex);
+    } else if (Math.max(appliedIndex, builtIndex) == 0) {
+      return null;
     }
     return new DataCopy(position, target, clock);
   }
 
-  private DataCopy.Position position(long index) {
-    return new DataCopy.Position(group.succession(), state.fenceBase() + index);
+  private long positionIndex() {
+    // Without a leader, any entry from disk may be committed. A recovery that ranked this copy by
+    // its applied entries could prefer one that lacks acknowledged writes.
+    return replay != null && !replay.confirmed()
+        ? replay.lastIndex()
+        : Math.max(committedIndex, builtIndex);
+  }
+
+  private DataCopy.Position position() {
+    long base = Math.max(state.fenceBase(), replay == null ? 0 : replay.fenceBase());
+    return new DataCopy.Position(group.succession(), base + Math.max(1, positionIndex()));
+  }
+
+  /** MicroRaft is about to append entries, in place of any others from this index on. */
+  void appending(long index) {
+    Replay restored = replay;
+    if (restored != null && !stopped()) {
+      restored.appending(index);
+      // A leader replaces committed entries only if a majority of the directories was rolled back.
+      // This replica would then keep writes that no other has.
+      if (index <= builtIndex) {
+        rewind(restored);
+      }
+    }
+  }
+
+  private void rewind(Replay restored) {
+    rebuild(appliedIndex, () -> restored.build(appliedIndex));
+  }
+
+  private void rebuild(long index, Supplier<DataStateMachine> builder) {
+    try {
+      use(new BuiltData(builder.get(), index));
+    } catch (RuntimeException | Error e) {
+      failure = e;
+    }
+  }
+
+  private void committed(long index) {
+    committedIndex = index;
+    if (store != null) {
+      store.committed(index);
+    }
   }
 
   private void applied(long index) {
     appliedIndex = index;
     tail.applied(index);
-    if (unconfirmed != null && (started || index >= unconfirmed.lastIndex())) {
-      unconfirmed = null;
-      replayed = null;
-    }
   }
 
   @Override
@@ -214,12 +298,59 @@ final class ReplicaData implements StateMachine {
     if (!(operation instanceof RetainedLog.Payload payload)) {
       return state.look((Operation) operation);
     }
+    committed(index);
+    if (replay == null) {
+      return tryApply(index, payload);
+    }
+    if (started) {
+      replay.confirm();
+      if (index > replay.lastIndex()) {
+        // The slices alone might never catch up with a busy leader.
+        applyCommitted(payload.operation().size());
+      }
+      scheduleSlice();
+    }
+    return NO_RESULT;
+  }
+
+  private Object tryApply(long index, RetainedLog.Payload payload) {
     try {
       return apply(index, payload);
     } catch (RuntimeException | Error e) {
       // MicroRaft would count the entry as applied, and continue.
       failure = e;
       return e;
+    }
+  }
+
+  private void scheduleSlice() {
+    if (!sliceDue && replay != null && !stopped() && appliedIndex < committedIndex) {
+      sliceDue = true;
+      // The event loop may run a chain of immediate tasks without reading its sockets.
+      host.after(
+          1,
+          () -> {
+            sliceDue = false;
+            applyCommitted(SLICE_BYTES);
+            scheduleSlice();
+          });
+    }
+  }
+
+  /** Applies waiting entries of about this size, and ends the replay after a new entry. */
+  private void applyCommitted(long bytes) {
+    for (long left = bytes; left > 0 && !stopped(); ) {
+      LogEntry next = tail.firstOperation(committedIndex);
+      if (next == null) {
+        break;
+      }
+      RetainedLog.Payload payload = (RetainedLog.Payload) next.getOperation();
+      left -= next.getIndex() <= builtIndex ? SKIPPED_BYTES : payload.operation().size();
+      tryApply(next.getIndex(), payload);
+    }
+    if (replay != null && appliedIndex == committedIndex && appliedIndex > replay.lastIndex()) {
+      replay = null;
+      changed.run();
     }
   }
 
@@ -236,6 +367,9 @@ final class ReplicaData implements StateMachine {
     // An old entry must not pass for the current time: as the leader, this replica would set the
     // time of the log back, and entries would expire late.
     clock.observe(change.time(), seesLiveLog || requestedHere);
+    if (index <= builtIndex) {
+      return NO_RESULT;
+    }
     return change.kind() == Kind.BATCH
         ? state.applyBatch(index, change)
         : state.apply(index, change);
@@ -243,32 +377,58 @@ final class ReplicaData implements StateMachine {
 
   @Override
   public void takeSnapshot(long index, Consumer<Object> chunks) {
+    Replay restored = replay;
+    if (restored != null) {
+      // MicroRaft's own snapshot cannot wait, and must contain exactly the entries up to its index.
+      applyCommitted(Long.MAX_VALUE);
+      if (appliedIndex < builtIndex) {
+        rewind(restored);
+      }
+      replay = null;
+    }
+    if (stopped()) {
+      throw new IllegalStateException("The replica has ended", failure);
+    }
     snapshotAt = host.time();
-    // The snapshot releases entries that a replay would need.
-    unconfirmed = null;
     if (store != null) {
       store.takingSnapshot(state.bytes());
     }
     state.save(part -> chunks.accept(new Saved(part)));
   }
 
+  /** Runs a task in which MicroRaft may install the snapshot that this data was built from. */
+  void offer(BuiltData data, Runnable task) {
+    offered = data;
+    try {
+      task.run();
+    } finally {
+      offered = null;
+    }
+  }
+
   @Override
   public void installSnapshot(long index, List<Object> chunks) {
+    if (!stopped() && (started || builtIndex < index)) {
+      rebuild(index, () -> load(index, chunks));
+    }
     if (stopped()) {
       return;
     }
-    try {
-      state.load(
-          chunks.stream().flatMap(chunk -> ((Saved) chunk).part().stream()).iterator(), index);
-    } catch (RuntimeException | Error e) {
-      partialSnapshot = true;
-      failure = e;
-      return;
-    }
     // MicroRaft installs a snapshot at the start, or else in place of the whole log.
-    tail.applied(started ? Long.MAX_VALUE : index);
+    if (started) {
+      tail.applied(Long.MAX_VALUE);
+      replay = null;
+    }
+    committed(index);
     applied(index);
     clock.observe(state.time(), false);
+  }
+
+  private DataStateMachine load(long index, List<Object> chunks) {
+    return offered != null && offered.index() == index
+        ? offered.state()
+        : DataStateMachine.of(
+            group, chunks.stream().map(chunk -> ((Saved) chunk).part()).toList(), index);
   }
 
   @Override

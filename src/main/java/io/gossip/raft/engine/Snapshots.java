@@ -25,6 +25,19 @@ final class Snapshots {
     this.data = data;
   }
 
+  /**
+   * The interval of MicroRaft's own snapshots for a restored log, whose capacity derives from it.
+   * No multiple of it falls into that log: the data may be ahead of such an index, and would have
+   * to be built again.
+   */
+  static int fallbackEntries(long snapshotIndex, long lastIndex) {
+    int interval = Math.max(FALLBACK_ENTRIES, Math.toIntExact(2 * (lastIndex - snapshotIndex)));
+    while (snapshotIndex / interval != lastIndex / interval) {
+      interval++;
+    }
+    return interval;
+  }
+
   /** One chunk, which describes the latest complete snapshot; {@code null} without one. */
   @Nullable SnapshotChunk latest() {
     return latest;
@@ -45,7 +58,9 @@ final class Snapshots {
 
   /** The first snapshot is due at once, so that a new learner never has to replay the whole log. */
   boolean due() {
-    return data.appliedIndex() > 0 && (latest == null || log.snapshotDue(data.state().bytes()));
+    return data.appliedIndex() > 0
+        && !data.replaying()
+        && (latest == null || log.snapshotDue(data.state().bytes()));
   }
 
   /**

@@ -5,6 +5,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Random;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
 
 /**
  * The services that Raft needs from its process. All calls in both directions happen on one thread.
@@ -89,6 +91,14 @@ public interface Host {
   /** Runs the task after the input that has already arrived. */
   default void soon(Runnable task) {
     after(0, task);
+  }
+
+  /**
+   * Runs long work on another thread, and completes later on this one. The work must use nothing
+   * that this thread changes.
+   */
+  default <T> CompletableFuture<T> compute(Supplier<T> work) {
+    return CompletableFuture.supplyAsync(work, this::soon);
   }
 
   /** Sends a message, which may be lost, delayed or duplicated. */

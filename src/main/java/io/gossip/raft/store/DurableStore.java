@@ -42,6 +42,7 @@ public final class DurableStore implements RaftStore {
   private long dataBytes;
   private long snapshotBytes;
   private long logBytes;
+  private long committedIndex;
   private boolean closed;
 
   DurableStore(Journal journal, LongSupplier generations) {
@@ -61,6 +62,14 @@ public final class DurableStore implements RaftStore {
     units(chunks, snapshot).forEach(journal::add);
     journal.add(() -> StoredState.newReplica(replica, chunks));
     journal.flush();
+  }
+
+  /**
+   * Notes the commit index, which is stored with later entries. The journal keeps its order, so the
+   * disk has it only after this node's own flush, on which a leader's commit may depend.
+   */
+  public void committed(long index) {
+    committedIndex = index;
   }
 
   /** Announces that the next chunks belong to a local snapshot of data of the given size. */
@@ -113,7 +122,7 @@ public final class DurableStore implements RaftStore {
   public void persistLogEntries(List<LogEntry> entries) {
     List<Change> rows = new ArrayList<>(entries.size());
     for (LogEntry entry : entries) {
-      Put row = StoredState.entryRow(entry);
+      Put row = StoredState.entryRow(entry, committedIndex);
       logBytes += row.value().length();
       rows.add(row);
     }

@@ -2,14 +2,12 @@ package io.gossip.raft.store;
 
 import static io.gossip.raft.message.RaftCodec.MODEL;
 
-import io.gossip.raft.data.DataCopy;
 import io.gossip.raft.data.DataStateMachine;
-import io.gossip.raft.data.LogClock;
 import io.gossip.raft.message.RaftCodec.Saved;
 import io.gossip.raft.message.RetainedLog;
 import io.gossip.raft.model.Endpoint;
 import io.gossip.raft.model.Group;
-import io.gossip.raft.model.Host;
+import io.gossip.raft.model.Operation;
 import io.microraft.RaftEndpoint;
 import io.microraft.model.groupop.UpdateRaftGroupMembersOp;
 import io.microraft.model.log.LogEntry;
@@ -28,6 +26,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param snapshotBytes the stored size of the snapshot
  * @param logBytes the stored size of the entries
+ * @param raisedFenceBase the highest fence base that an entry sets; 0 if there is none
  */
 public record RestoredLog(
     Group group,
@@ -37,16 +36,15 @@ public record RestoredLog(
     List<SnapshotChunk> snapshot,
     List<LogEntry> entries,
     long snapshotBytes,
-    long logBytes) {
+    long logBytes,
+    long raisedFenceBase) {
 
   /** The start of the only first voter of a group that continues from existing data. */
-  public static RestoredLog seeded(Group group, DataStateMachine state, long highestToken) {
+  public static RestoredLog seeded(Group group, List<List<Operation>> parts, long highestToken) {
     // Without a fence base, only the log index keeps fencing tokens rising.
     long index = group.fenceBase() > 0 ? 1 : highestToken + Group.FENCE_MARGIN;
-    List<Saved> parts = new ArrayList<>();
-    state.save(part -> parts.add(new Saved(part)));
     List<SnapshotChunk> chunks = new ArrayList<>();
-    for (Saved part : parts) {
+    for (List<Operation> part : parts) {
       chunks.add(
           MODEL
               .createSnapshotChunkBuilder()
@@ -55,12 +53,11 @@ public record RestoredLog(
               .setSnapshotChunkIndex(chunks.size())
               .setSnapshotChunkCount(parts.size())
               .setGroupMembersView(firstMembers(group))
-              .setOperation(part)
+              .setOperation(new Saved(part))
               .build());
     }
     RaftTermPersistentState term = MODEL.createRaftTermPersistentStateBuilder().setTerm(0).build();
-    return new RestoredLog(
-        group, group.voters().get(0), true, term, chunks, List.of(), state.bytes(), 0);
+    return new RestoredLog(group, group.voters().get(0), true, term, chunks, List.of(), 0, 0, 0);
   }
 
   private static RaftGroupMembersView firstMembers(Group group) {
@@ -114,34 +111,33 @@ public record RestoredLog(
     return voters.size() == 1 && voters.contains(self);
   }
 
-  public long lastIndex() {
-    return (snapshot.isEmpty() ? 0 : snapshot.get(0).getIndex()) + entries.size();
+  public long snapshotIndex() {
+    return snapshot.isEmpty() ? 0 : snapshot.get(0).getIndex();
   }
 
-  /**
-   * Applies the whole log, for a recovery without a quorum. No leader can then say which entries
-   * are committed, and any of them may have been acknowledged.
-   */
-  public @Nullable DataCopy replay(Host host) {
-    DataStateMachine state = new DataStateMachine(group, lock -> {});
-    state.load(
-        snapshot.stream()
-            .flatMap(chunk -> ((Saved) chunk.getOperation()).part().stream())
-            .iterator(),
-        lastIndex() - entries.size());
-    for (LogEntry entry : entries) {
+  public long lastIndex() {
+    return snapshotIndex() + entries.size();
+  }
+
+  /** Builds the data from the snapshot and the entries up to the index. Blocks. */
+  public DataStateMachine build(long index) {
+    DataStateMachine state =
+        DataStateMachine.of(
+            group,
+            snapshot.stream().map(chunk -> ((Saved) chunk.getOperation()).part()).toList(),
+            snapshotIndex());
+    apply(state, snapshotIndex(), index);
+    return state;
+  }
+
+  /** Applies the entries after one index, up to and including another. */
+  void apply(DataStateMachine state, long after, long last) {
+    long offset = snapshotIndex();
+    for (LogEntry entry : entries.subList((int) (after - offset), (int) (last - offset))) {
       if (entry.getOperation() instanceof RetainedLog.Payload payload) {
         state.apply(entry.getIndex(), payload.operation());
       }
     }
-    state.reached(lastIndex());
-    LogClock clock = new LogClock(host);
-    clock.observe(state.time(), false);
-    return lastIndex() == 0
-        ? null
-        : new DataCopy(
-            new DataCopy.Position(group.succession(), state.fenceBase() + lastIndex()),
-            state,
-            clock);
+    state.reached(last);
   }
 }

@@ -5,11 +5,13 @@ import static io.gossip.raft.message.RaftCodec.MODEL;
 import io.gossip.member.Bytes;
 import io.gossip.raft.message.BootstrapPaxos;
 import io.gossip.raft.message.RaftCodec;
+import io.gossip.raft.message.RetainedLog;
 import io.gossip.raft.model.ByteReader;
 import io.gossip.raft.model.ByteWriter;
 import io.gossip.raft.model.Endpoint;
 import io.gossip.raft.model.Group;
 import io.gossip.raft.model.GroupView;
+import io.gossip.raft.model.Operation;
 import io.gossip.raft.store.Disk.Change;
 import io.gossip.raft.store.Disk.Delete;
 import io.gossip.raft.store.Disk.Put;
@@ -67,10 +69,10 @@ public final class StoredState {
   private final @Nullable ReplicaId replica;
   private final List<ReplicaId> former;
   private final Chunks chunks;
-  private @Nullable RestoredLog log;
+  private @Nullable StoredReplica contents;
 
   /**
-   * Reads everything. Blocks.
+   * Reads everything, and builds the data. Blocks.
    *
    * @throws IllegalArgumentException if rows are missing or malformed
    */
@@ -90,7 +92,7 @@ public final class StoredState {
       throw new IllegalArgumentException("the metadata is incomplete");
     }
     if (id != null && replica != null && voting != null) {
-      log = readLog(disk, replica.group, new Endpoint(id, replica.number), voting);
+      contents = readReplica(disk, replica.group, new Endpoint(id, replica.number), voting);
     }
   }
 
@@ -99,7 +101,7 @@ public final class StoredState {
     return value == null ? null : decoder.apply(new ByteReader(value));
   }
 
-  private RestoredLog readLog(Disk disk, Group group, Endpoint self, boolean voting) {
+  private StoredReplica readReplica(Disk disk, Group group, Endpoint self, boolean voting) {
     List<SnapshotChunk> snapshot = new ArrayList<>();
     long[] bytes = new long[2];
     disk.read(
@@ -116,6 +118,7 @@ public final class StoredState {
     }
     long first = snapshot.isEmpty() ? 1 : snapshot.get(0).getIndex() + 1;
     List<LogEntry> entries = new ArrayList<>();
+    long[] committed = {first - 1};
     disk.read(
         Table.LOG,
         first,
@@ -125,7 +128,11 @@ public final class StoredState {
             throw new IllegalArgumentException(
                 "log entry " + (first + entries.size()) + " is missing");
           }
-          entries.add(RaftCodec.readEntry(new ByteReader(value)));
+          ByteReader in = new ByteReader(value);
+          entries.add(RaftCodec.readEntry(in));
+          if (in.more()) {
+            committed[0] = Math.max(committed[0], index - in.number());
+          }
           bytes[1] += value.length();
         });
     var term = MODEL.createRaftTermPersistentStateBuilder();
@@ -134,8 +141,29 @@ public final class StoredState {
       ByteReader in = new ByteReader(stored);
       term.setTerm(in.small()).setVotedFor(in.flag() ? Endpoint.read(in) : null);
     }
-    return new RestoredLog(
-        group, self, voting, term.build(), snapshot, entries, bytes[0], bytes[1]);
+    RestoredLog log =
+        new RestoredLog(
+            group,
+            self,
+            voting,
+            term.build(),
+            snapshot,
+            entries,
+            bytes[0],
+            bytes[1],
+            raisedFenceBase(entries));
+    return StoredReplica.build(log, committed[0], view, metadata.containsKey(RETIRED));
+  }
+
+  private static long raisedFenceBase(List<LogEntry> entries) {
+    long highest = 0;
+    for (LogEntry entry : entries) {
+      if (entry.getOperation() instanceof RetainedLog.Payload payload
+          && payload.operation().kind() == Operation.Kind.TIME) {
+        highest = Math.max(highest, payload.operation().fenceBase());
+      }
+    }
+    return highest;
   }
 
   /** The ID under which this node holds its replica; {@code null} on a new disk. */
@@ -165,19 +193,14 @@ public final class StoredState {
     return former;
   }
 
-  /** Whether the stored replica must not run again. */
-  public boolean retired() {
-    return metadata.containsKey(RETIRED);
-  }
-
   Chunks chunks() {
     return chunks;
   }
 
   /** Hands over the replica's data, so that this object does not keep it in memory. */
-  public @Nullable RestoredLog takeLog() {
-    RestoredLog taken = log;
-    log = null;
+  public @Nullable StoredReplica takeReplica() {
+    StoredReplica taken = contents;
+    contents = null;
     return taken;
   }
 
@@ -224,8 +247,19 @@ public final class StoredState {
         });
   }
 
-  static Put entryRow(LogEntry entry) {
-    return row(Table.LOG, entry.getIndex(), out -> RaftCodec.writeEntry(out, entry));
+  /**
+   * The row ends with the distance to an entry that is known to be committed. Earlier releases
+   * ignore it. No release replaces an entry without deleting all later rows, so the number cannot
+   * outlive the log that it describes.
+   */
+  static Put entryRow(LogEntry entry, long committedIndex) {
+    return row(
+        Table.LOG,
+        entry.getIndex(),
+        out -> {
+          RaftCodec.writeEntry(out, entry);
+          out.number(entry.getIndex() - committedIndex);
+        });
   }
 
   static Change chunkRow(Chunks chunks, SnapshotChunk chunk) {

@@ -32,8 +32,8 @@ public record DataDirectory(
       LoggerFactory.getLogger("io.gossip.integration.cluster.GossipClusterManager");
 
   /**
-   * Opens the directory and reads it. Fails with an {@link IllegalStateException} if it cannot be
-   * used; its contents are then unchanged.
+   * Opens the directory, reads it and builds its data. Fails with an {@link IllegalStateException}
+   * if it cannot be used; its contents are then unchanged.
    *
    * @param loop runs the callbacks of writes
    */
@@ -57,6 +57,9 @@ public record DataDirectory(
       return SqliteDisk.open(path, completions);
     } catch (IOException e) {
       throw new IllegalStateException(refusal(path, describe(e)), e);
+    } catch (OutOfMemoryError e) {
+      throw new IllegalStateException(
+          refusal(path, "its data does not fit into the heap. Increase -Xmx"), e);
     }
   }
 

@@ -4,8 +4,8 @@ import io.gossip.integration.cluster.replicated.StorageErrors.Damage;
 import io.gossip.integration.cluster.replicated.StorageErrors.InUse;
 import io.gossip.raft.data.Backup;
 import io.gossip.raft.data.DataCopy;
-import io.gossip.raft.store.RestoredLog;
 import io.gossip.raft.store.Storage;
+import io.gossip.raft.store.StoredReplica;
 import io.gossip.raft.store.StoredState;
 import io.gossip.storage.SqliteLibrary;
 import java.io.IOException;
@@ -49,10 +49,10 @@ public record DirectoryExport(long dataId, @Nullable String damage) {
       throw unreadable(e.finding());
     }
     String id = contents.state.id();
-    RestoredLog log = contents.state.takeLog();
+    StoredReplica replica = contents.state.takeReplica();
     DataCopy copy =
-        id == null || log == null ? null : log.replay(new OfflineHost(id, new Random()));
-    if (id == null || log == null || copy == null) {
+        id == null || replica == null ? null : replica.finish(new OfflineHost(id, new Random()));
+    if (id == null || replica == null || copy == null) {
       throw contents.damage != null
           ? unreadable(contents.damage)
           : new IOException(
@@ -64,7 +64,7 @@ public record DirectoryExport(long dataId, @Nullable String damage) {
     while (pages.hasNext()) {
       out.write(pages.next());
     }
-    return new DirectoryExport(log.group().lineage(), contents.damage);
+    return new DirectoryExport(replica.log().group().lineage(), contents.damage);
   }
 
   private static Contents read(Path file, boolean allowDamaged) throws IOException {

@@ -3,6 +3,7 @@ package io.gossip.integration.cluster.replicated;
 import io.gossip.bus.RecoverRequest;
 import io.gossip.bus.Recovery;
 import io.gossip.integration.cluster.eventbus.InnerPeer;
+import io.gossip.isolation.Workers;
 import io.gossip.member.Bytes;
 import io.gossip.member.MemberEvent;
 import io.gossip.node.NodeLinks;
@@ -16,6 +17,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -78,6 +80,11 @@ public final class InnerRaftPeer implements RaftPeer, NodeListener {
   @Override
   public void soon(Runnable task) {
     peer().vertx().runOnContext(now -> task.run());
+  }
+
+  @Override
+  public <T> Future<T> compute(Supplier<T> work) {
+    return Workers.COMPUTE.run(peer().vertx(), work::get);
   }
 
   @Override

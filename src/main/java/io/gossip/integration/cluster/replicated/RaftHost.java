@@ -32,6 +32,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -438,6 +439,11 @@ public final class RaftHost implements Host, NodeListener {
   @Override
   public void soon(Runnable task) {
     peer.soon(task);
+  }
+
+  @Override
+  public <T> CompletableFuture<T> compute(Supplier<T> work) {
+    return peer.compute(work).toCompletionStage().toCompletableFuture();
   }
 
   @Override

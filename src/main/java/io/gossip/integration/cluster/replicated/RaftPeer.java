@@ -42,6 +42,9 @@ public interface RaftPeer {
   /** Runs a task after the input that has already arrived. */
   void soon(Runnable task);
 
+  /** Runs long work on a worker, and completes on the event loop unless the peer has ended. */
+  <T> Future<T> compute(Supplier<T> work);
+
   /** Runs an action on the event loop, and reports if it throws or cannot be run. */
   void run(Runnable action, Consumer<Throwable> failed);
 
