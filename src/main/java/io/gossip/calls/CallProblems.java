@@ -2,6 +2,7 @@ package io.gossip.calls;
 
 import io.gossip.calls.CallSeries.Failing;
 import io.gossip.member.Problem;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
@@ -17,9 +18,11 @@ public final class CallProblems {
 
   /** The problems of a member's calls, except those that their own layer explains better. */
   public static List<Problem> of(CallRecorder recorder, String member, long now) {
-    return recorder.failing(now).stream()
-        .flatMap(failing -> wording(failing).map(words -> problem(failing, words, member)).stream())
-        .toList();
+    List<Problem> problems = new ArrayList<>();
+    for (Failing failing : recorder.failing(now)) {
+      wording(failing).ifPresent(words -> problems.add(problem(failing, words, member)));
+    }
+    return problems;
   }
 
   private static Problem problem(Failing failing, Wording words, String member) {

@@ -36,7 +36,7 @@ final class NodeKeys implements Keys {
 
   /** Asks for an update of the configuration once a rotation has removed its key. */
   Optional<Problem> notice() {
-    if (keyring.keys().containsAll(configured)) {
+    if (configured.isEmpty() || keyring.keys().containsAll(configured)) {
       return Optional.empty();
     }
     String text =

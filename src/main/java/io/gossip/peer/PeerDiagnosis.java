@@ -284,8 +284,10 @@ final class PeerDiagnosis {
 
   /** Seeds are missing during every ordered start and restart, which must not raise a warning. */
   private Optional<Problem> missingSeeds(long now, List<Problem> others) {
-    if (others.stream().anyMatch(each -> each.code().equals(Condition.NOT_JOINED))) {
-      return Optional.empty();
+    for (Problem other : others) {
+      if (other.code().equals(Condition.NOT_JOINED)) {
+        return Optional.empty();
+      }
     }
     boolean waited = swim.startedAlone() || (swim.firstSeed() && overdue(now, startedAt));
     if (waited && door.present() == 1) {
@@ -301,6 +303,9 @@ final class PeerDiagnosis {
   }
 
   private List<String> unresolvedSeeds() {
+    if (unresolved.isEmpty()) {
+      return List.of();
+    }
     return unresolved.entrySet().stream()
         .filter(each -> each.getValue().count() >= MOST_MISSES)
         .map(Map.Entry::getKey)

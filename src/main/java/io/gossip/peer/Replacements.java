@@ -91,7 +91,10 @@ final class Replacements {
 
   /** The replaced members that are listed as failed, sorted. */
   List<String> names() {
-    return decided().stream().filter(name -> door.state(name) == MemberState.DEAD).toList();
+    List<String> decided = decided();
+    return decided.isEmpty()
+        ? decided
+        : decided.stream().filter(name -> door.state(name) == MemberState.DEAD).toList();
   }
 
   /**

@@ -156,7 +156,11 @@ public final class Monitoring {
   /** The current problems of this member. Those of the sources come first, as likely causes. */
   public List<Problem> problems(Scope scope, String member) {
     List<Problem> problems = new ArrayList<>();
-    sources.stream().filter(s -> s.scope == scope).forEach(s -> problems.addAll(s.problems.get()));
+    for (Source source : sources) {
+      if (source.scope == scope) {
+        problems.addAll(source.problems.get());
+      }
+    }
     if (scope == Scope.SHARED) {
       problems.replaceAll(
           each -> each.members().isEmpty() ? each.withMembers(List.of(member)) : each);

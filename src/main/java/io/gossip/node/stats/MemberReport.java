@@ -34,6 +34,7 @@ import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -70,6 +71,14 @@ public final class MemberReport {
           PeerProblems.VERTX_MODULES,
           DataProblems.DISK_FAILED);
 
+  /** What a check has found. The report and the log depend on nothing else. */
+  private record Found(
+      String self,
+      List<Problem> shared,
+      List<Problem> local,
+      List<Problem> data,
+      List<Problem> ofOthers) {}
+
   private final Monitoring monitoring;
   private final LongSupplier clock;
   private final PublishedReport published;
@@ -80,6 +89,9 @@ public final class MemberReport {
   private final CatchUpRule catchUp;
   private LongSupplier silentMillis = () -> 0;
   private Shortages shortages = Shortages.NONE;
+  private @Nullable Found processed;
+  private @Nullable JsonObject report;
+  private Object outline = List.of();
 
   /** The clock gives epoch times. The writer sets a state key, or deletes it for an empty value. */
   public MemberReport(
@@ -113,39 +125,54 @@ public final class MemberReport {
     catchUp.advance(silentMillis.getAsLong());
     catchUp.beginCheck();
     List<Problem> shared = found(Scope.SHARED);
-    List<Problem> logged = found(Scope.LOCAL);
-    logged.removeIf(problem -> LOGGED_ELSEWHERE.contains(problem.code()));
-    logged.replaceAll(PeerProblems::complete);
-    logged.addAll(found(Scope.DATA));
-    shortages = new Shortages(present.self(), Stream.concat(shared.stream(), ofOthers()).toList());
+    List<Problem> local = found(Scope.LOCAL);
+    List<Problem> data = found(Scope.DATA);
+    List<Problem> ofOthers = ofOthers();
     quorum.check();
     catchUp.endCheck(clock.getAsLong()).ifPresent(shared::add);
 
-    publish(shortages.applyTo(shared));
-    logged.addAll(0, own());
+    Found found = new Found(present.self(), shared, local, data, ofOthers);
+    if (!found.equals(processed)) {
+      process(found);
+      processed = found;
+    }
+    // A failed write is repeated, and a new wording waits for its turn.
+    published.publish(report, outline, monitoring.now());
+  }
+
+  private void process(Found found) {
+    shortages =
+        new Shortages(
+            found.self, Stream.concat(found.shared.stream(), found.ofOthers.stream()).toList());
+    prepareReport(shortages.applyTo(found.shared));
+
+    List<Problem> logged = new ArrayList<>(own());
+    found.local.stream()
+        .filter(problem -> !LOGGED_ELSEWHERE.contains(problem.code()))
+        .forEach(problem -> logged.add(PeerProblems.complete(problem)));
+    logged.addAll(found.data);
     log.update(shortages.explain(logged));
   }
 
-  private void publish(List<Problem> found) {
+  private void prepareReport(List<Problem> found) {
     Map<String, Long> since = new HashMap<>();
     own().forEach(old -> since.put(old.id(), old.since()));
     found.forEach(p -> since.putIfAbsent(p.id(), p.since() > 0 ? p.since() : clock.getAsLong()));
     monitoring.published(
         Problem.merge(found.stream().map(p -> p.withSince(since.getOrDefault(p.id(), 0L)))));
 
-    List<Problem> report = new ArrayList<>();
+    List<Problem> fitting = new ArrayList<>();
     int room = MAX_PUBLISHED_BYTES;
     for (Problem problem : own().stream().sorted(WORST_FIRST).toList()) {
       int size = JsonFormat.buffer(ProblemJson.encode(problem)).length() + 1;
       if (size <= room) {
         room -= size;
-        report.add(problem);
+        fitting.add(problem);
       }
     }
-    published.publish(
-        report.isEmpty() ? null : ProblemJson.addTo(new JsonObject(), report),
-        report.stream().map(each -> List.of(each.id(), each.critical(), each.members())).toList(),
-        monitoring.now());
+    report = fitting.isEmpty() ? null : ProblemJson.addTo(new JsonObject(), fitting);
+    outline =
+        fitting.stream().map(each -> List.of(each.id(), each.critical(), each.members())).toList();
   }
 
   private List<Problem> found(Scope scope) {
@@ -211,7 +238,8 @@ public final class MemberReport {
     }
     // This member's problems come first, so that its own wording is preferred.
     List<Problem> all =
-        new ArrayList<>(MergedProblems.of(Stream.concat(own().stream(), ofOthers()).toList()));
+        new ArrayList<>(
+            MergedProblems.of(Stream.concat(own().stream(), ofOthers().stream()).toList()));
     catchUp.expected().ifPresent(all::add);
     return ProblemJson.addTo(stats, all.stream().sorted(WORST_FIRST).limit(MAX_LISTED).toList());
   }
@@ -220,11 +248,15 @@ public final class MemberReport {
     return monitoring.published();
   }
 
-  private Stream<Problem> ofOthers() {
-    return others.entrySet().stream()
-        .filter(
-            report -> present.contains(report.getKey()) && !report.getKey().equals(present.self()))
-        .flatMap(report -> catchUp.current(report.getKey(), report.getValue()).stream());
+  private List<Problem> ofOthers() {
+    List<Problem> problems = new ArrayList<>();
+    others.forEach(
+        (member, reported) -> {
+          if (present.contains(member) && !member.equals(present.self())) {
+            problems.addAll(catchUp.current(member, reported));
+          }
+        });
+    return problems;
   }
 
   private static JsonObject encode(Totals totals) {

@@ -162,6 +162,9 @@ public final class QuorumReports {
 
   /** The losses that describe the present, beginning with this member's. */
   private List<QuorumLoss> losses(@Nullable JsonObject unpublished) {
+    if (losses.isEmpty() && unpublished == null) {
+      return List.of();
+    }
     Stream<QuorumLoss> published =
         losses.entrySet().stream()
             .filter(each -> counts(each.getKey()))
@@ -236,6 +239,9 @@ public final class QuorumReports {
 
   /** This member's own report, or else that of a reachable member. */
   private <T> Optional<T> current(Map<String, T> reports) {
+    if (reports.isEmpty()) {
+      return Optional.empty();
+    }
     return Optional.ofNullable(reports.get(present.self()))
         .or(
             () ->

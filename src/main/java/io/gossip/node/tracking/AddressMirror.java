@@ -83,6 +83,9 @@ public final class AddressMirror {
   }
 
   private List<Map.Entry<MemberAddress, List<String>>> byAddress(MemberAddress advertised) {
+    if (seen.isEmpty()) {
+      return List.of();
+    }
     Map<MemberAddress, List<String>> names =
         seen.entrySet().stream()
             .filter(each -> !each.getValue().equals(advertised))

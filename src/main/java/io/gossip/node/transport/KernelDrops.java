@@ -19,7 +19,9 @@ final class KernelDrops {
     InetAddress host = bound.getAddress();
     Path table = Path.of("/proc/self/net", host instanceof Inet4Address ? "udp" : "udp6");
     try {
-      return Files.isReadable(table) ? of(Files.readAllLines(table), host, bound.getPort()) : 0;
+      return Files.isReadable(table)
+          ? of(Files.readString(table).lines().toList(), host, bound.getPort())
+          : 0;
     } catch (IOException e) {
       return 0;
     }
