@@ -3,6 +3,7 @@ package io.gossip.node;
 import io.gossip.bus.OthersAnswer;
 import io.gossip.bus.TagUpdate;
 import io.gossip.bus.WatchesAnswer;
+import io.gossip.bus.internal.AlignedTimers;
 import io.gossip.bus.internal.Contexts;
 import io.gossip.bus.internal.LocalMember;
 import io.gossip.bus.internal.MemberCalls;
@@ -301,7 +302,9 @@ public final class GossipNode {
                     peer.tellSettings(vertx, this::told, new SplittableRandom(SECURE.nextLong()));
               }
               withdrawProblems = member.monitoring().report(Scope.LOCAL, peer::problems);
-              checks = vertx.setPeriodic(MemberReport.CHECK_MILLIS, due -> parts.report().check());
+              checks =
+                  AlignedTimers.setPeriodic(
+                      vertx, MemberReport.CHECK_MILLIS, due -> parts.report().check());
               startCalls();
               stage = Stage.RUNNING;
               int known = found.remembered().peers().size();

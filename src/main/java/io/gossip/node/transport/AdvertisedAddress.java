@@ -1,5 +1,6 @@
 package io.gossip.node.transport;
 
+import io.gossip.bus.internal.AlignedTimers;
 import io.gossip.isolation.Workers;
 import io.gossip.member.MemberAddress;
 import io.gossip.node.stats.MonotonicClock;
@@ -161,7 +162,11 @@ public final class AdvertisedAddress {
 
   private void checkLater() {
     if (!closed) {
-      timer = context.owner().setTimer(CHECK_MILLIS, due -> look().onComplete(d -> checkLater()));
+      timer =
+          context
+              .owner()
+              .setTimer(
+                  AlignedTimers.delay(CHECK_MILLIS), due -> look().onComplete(d -> checkLater()));
     }
   }
 

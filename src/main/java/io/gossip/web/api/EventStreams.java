@@ -1,5 +1,6 @@
 package io.gossip.web.api;
 
+import io.gossip.bus.internal.AlignedTimers;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
@@ -38,7 +39,7 @@ public final class EventStreams {
 
   /** Ends with the verticle, as all its timers do. */
   public void start(PeerWatch watch) {
-    vertx.setPeriodic(TICK_MILLIS, tick -> tick(watch));
+    AlignedTimers.setPeriodic(vertx, TICK_MILLIS, tick -> tick(watch));
   }
 
   /**

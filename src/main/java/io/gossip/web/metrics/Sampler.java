@@ -1,5 +1,6 @@
 package io.gossip.web.metrics;
 
+import io.gossip.bus.internal.AlignedTimers;
 import io.gossip.web.api.PeerRequests;
 import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonObject;
@@ -39,8 +40,8 @@ public final class Sampler {
   public void start(Vertx vertx) {
     lastAt = System.nanoTime();
     tickedAt = lastAt;
-    vertx.setPeriodic(TICK_MILLIS, id -> tick());
-    vertx.setPeriodic(EVERY_MILLIS, id -> sample());
+    AlignedTimers.setPeriodic(vertx, TICK_MILLIS, id -> tick());
+    AlignedTimers.setPeriodic(vertx, EVERY_MILLIS, id -> sample());
     sample();
   }
 
