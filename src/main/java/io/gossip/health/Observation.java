@@ -1,6 +1,7 @@
 package io.gossip.health;
 
 import io.gossip.bus.HistoryNote;
+import io.gossip.bus.internal.PeerStatus;
 import io.gossip.member.Member;
 import io.vertx.core.json.JsonObject;
 import java.util.List;
@@ -11,7 +12,8 @@ import java.util.Set;
  *
  * @param now epoch milliseconds
  * @param members the member list, including this peer
- * @param stats the reply of {@code gossip.stats}; empty if unknown
+ * @param stats the reply of {@code gossip.stats}; empty if unknown. Its measurements are removed,
+ *     because a change of one does not start an evaluation
  * @param drift the reply of {@code gossip.drift}; empty if unknown
  * @param notes recent name conflicts and recoveries, oldest first
  * @param refusing failed members whose hosts refused connections
@@ -27,6 +29,9 @@ public record Observation(
     Set<String> refusing,
     long changedAt,
     List<Finding> serverFindings) {
+  public Observation {
+    stats = PeerStatus.withoutMeasurements(stats);
+  }
 
   /** An observation that consists of a member list and statistics only. */
   public static Observation of(long now, List<Member> members, JsonObject stats) {

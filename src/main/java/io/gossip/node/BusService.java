@@ -31,6 +31,7 @@ import io.gossip.bus.TalkRequests;
 import io.gossip.bus.WatchesAnswer;
 import io.gossip.bus.internal.LocalMember;
 import io.gossip.bus.internal.Operation;
+import io.gossip.bus.internal.PeerStatus;
 import io.gossip.bus.internal.ServicesEndpoint;
 import io.gossip.bus.internal.Shutdown.PeerSteps;
 import io.gossip.bus.internal.Shutdown.Reason;
@@ -195,18 +196,38 @@ final class BusService {
   /** Includes the store's statistics and problems, if there is a store and it responds in time. */
   private Future<JsonObject> stats() {
     return node.countLost()
-        .transform(
-            counted -> bus.request(addresses.storageStats(), new JsonObject(), STORE_STATS_MILLIS))
+        .transform(counted -> storeStats())
         .transform((store, failure) -> store == null ? node.stats() : stats(store));
   }
 
   private Future<JsonObject> stats(JsonObject store) {
-    List<Problem> problems =
-        Stream.of("problem", "setAside")
-            .filter(store::containsKey)
-            .map(field -> PeerProblems.of(PeerProblems.STORAGE, "store: " + store.getString(field)))
-            .toList();
-    return node.get(running -> running.stats(problems).put("storage", store));
+    return node.get(running -> running.stats(problems(store)).put("storage", store));
+  }
+
+  /** May be called on any thread. */
+  Future<PeerStatus> status() {
+    return node.call(
+        started -> storeProblems().compose(store -> node.get(running -> running.status(store))));
+  }
+
+  /** A store that the application implements is known only to the event bus. */
+  private Future<List<Problem>> storeProblems() {
+    return member
+        .storeProblems(vertx)
+        .map(Future::succeededFuture)
+        .orElseGet(() -> storeStats().otherwise(new JsonObject()))
+        .map(BusService::problems);
+  }
+
+  private Future<JsonObject> storeStats() {
+    return bus.request(addresses.storageStats(), new JsonObject(), STORE_STATS_MILLIS);
+  }
+
+  private static List<Problem> problems(JsonObject store) {
+    return Stream.of("problem", "setAside")
+        .filter(store::containsKey)
+        .map(field -> PeerProblems.of(PeerProblems.STORAGE, "store: " + store.getString(field)))
+        .toList();
   }
 
   private Future<JsonObject> consumers(Object body) {

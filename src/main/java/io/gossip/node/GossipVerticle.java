@@ -135,8 +135,9 @@ public final class GossipVerticle extends VerticleBase {
   /** Connects the node to its member, the event bus and the store, and starts it. */
   private Future<Void> open(LocalBus bus, Addresses addresses) {
     member = LocalMember.of(vertx, addresses.prefix());
-    detach = member.attach(node.calls(), node::inStep).orElseThrow(this::addressInUse);
     service = new BusService(context, addresses, node, member);
+    detach =
+        member.attach(node.calls(), node::inStep, service::status).orElseThrow(this::addressInUse);
     Contexts.onUndeploy(context, this::release);
     listeners.forEach(node::listen);
     node.member(member);

@@ -48,6 +48,8 @@ final class NodeEffects implements PeerEffects {
   /** What tells the running partition from the next; 0 for none. */
   private long partitionSince;
 
+  private long settingsChanges;
+
   /**
    * @param nameLost is told that the peer has to go; it must not call the peer at once
    * @param askedWhy gets the question what we know of a member; neither must it
@@ -67,6 +69,11 @@ final class NodeEffects implements PeerEffects {
   /** Is told after each change of a member. */
   void follow(Runnable changed) {
     follower = changed;
+  }
+
+  /** How often the published settings of any member have changed. */
+  long settingsChanges() {
+    return settingsChanges;
   }
 
   @Override
@@ -221,6 +228,9 @@ final class NodeEffects implements PeerEffects {
   @Override
   public void stateChanged(StateEntry entry) {
     parts.counters().add(entry.gone() ? "state.gone" : "state.set");
+    if (entry.key().equals(OwnSettings.KEY)) {
+      settingsChanges++;
+    }
     parts.faults().guard("report", () -> parts.report().stateChanged(entry));
     parts.listener().stateChanged(parts.hostTimes().of(entry));
   }

@@ -3,6 +3,7 @@ package io.gossip.node;
 import io.gossip.bus.OthersAnswer;
 import io.gossip.bus.WatchesAnswer;
 import io.gossip.bus.internal.Monitoring;
+import io.gossip.bus.internal.PeerStatus;
 import io.gossip.bus.internal.TransientKeys;
 import io.gossip.member.Bytes;
 import io.gossip.member.Condition;
@@ -291,20 +292,34 @@ final class RunningPeer {
   }
 
   JsonObject stats(List<Problem> ofStore) {
-    List<String> avoiding = avoided.names(now());
-    List<String> overTcp = parts.fallback().overTcp();
-    String unavailable = monitoring.stopping() ? STOPPING : unreachable();
-    JsonObject stats = PeerStats.of(peer, now(), unavailable, waiting());
+    JsonObject stats = PeerStats.addGauges(withoutMeasurements(), peer);
     stats
         .getJsonObject("gauges")
-        .put("routing.avoided", avoiding.size())
-        .put("packets.tcp-members", overTcp.size())
+        .put("routing.avoided", stats.getJsonArray("avoided", new JsonArray()).size())
+        .put("packets.tcp-members", stats.getJsonArray("overTcp", new JsonArray()).size())
         .put("packets.links", parts.fallback().links())
         .put("packets.out.largest", parts.packets().largest())
         .put("queries.asked", parts.asked().size())
         .put("wakeups", parts.wakeups().size())
         .put("streams.in", parts.inbound().open())
         .put("streams.out", parts.outbound().open());
+    stats
+        .put("mirror", parts.mirror().toJson(parts.advertised().current()))
+        .put("counters", parts.counters().toJson().put("user-events.missed", peer.missedEvents()))
+        .put("histograms", parts.timings().toJson());
+    return parts.report().stats(stats, ofStore);
+  }
+
+  PeerStatus status(List<Problem> ofStore) {
+    JsonObject stats = parts.report().stats(withoutMeasurements(), ofStore);
+    return new PeerStatus(stats, peer.seq(), effects.settingsChanges());
+  }
+
+  private JsonObject withoutMeasurements() {
+    List<String> avoiding = avoided.names(now());
+    List<String> overTcp = parts.fallback().overTcp();
+    String unavailable = monitoring.stopping() ? STOPPING : unreachable();
+    JsonObject stats = PeerStats.of(peer, now(), unavailable, waiting());
     if (!parts.label().isEmpty()) {
       stats.put("label", parts.label());
     }
@@ -314,12 +329,7 @@ final class RunningPeer {
     if (!overTcp.isEmpty()) {
       stats.put("overTcp", new JsonArray(overTcp)).put("tcpOnly", parts.fallback().tcpOnly());
     }
-    stats
-        .put("mirror", parts.mirror().toJson(parts.advertised().current()))
-        .put("counters", parts.counters().toJson().put("user-events.missed", peer.missedEvents()))
-        .put("histograms", parts.timings().toJson())
-        .put("foreign", parts.foreign().toJson());
-    return parts.report().stats(stats, ofStore);
+    return stats.put("foreign", parts.foreign().toJson());
   }
 
   List<Problem> problems() {

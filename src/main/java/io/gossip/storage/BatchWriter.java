@@ -31,7 +31,7 @@ final class BatchWriter {
   private final SharedFlush flushes;
   private boolean timed;
   private long pause;
-  private String problem = "";
+  private volatile String problem = "";
   private long received;
   private long batches;
   private long written;

@@ -37,8 +37,8 @@ final class FallbackStore implements PeerStore {
   private final Vertx vertx;
   private final Supplier<Future<PeerStore>> opener;
   private final Function<Throwable, String> explanation;
-  private PeerStore current;
-  private String problem;
+  private volatile PeerStore current;
+  private volatile String problem;
   private long pause;
   private boolean closed;
   private long refusals = 1;

@@ -333,10 +333,17 @@ final class Keeper {
         new JsonObject().put("kind", options.getKind()).put("file", options.getFile());
     writer.stats(json);
     json.put("failed", json.getLong("failed") + store.refusals());
+    return json.mergeIn(problems());
+  }
+
+  /** The fields of {@link #stats} that report a problem. Thread-safe. */
+  JsonObject problems() {
+    JsonObject json = new JsonObject();
     if (!setAside.isEmpty()) {
       json.put("setAside", setAside);
     }
-    String problem = problem().isEmpty() ? store.notice() : problem();
+    String fault = problem();
+    String problem = fault.isEmpty() ? store.notice() : fault;
     return problem.isEmpty() ? json : json.put("problem", problem);
   }
 

@@ -4,6 +4,7 @@ import io.gossip.bus.Addresses;
 import io.gossip.bus.HistoryNote;
 import io.gossip.bus.LocalBus;
 import io.gossip.bus.Requests;
+import io.gossip.bus.internal.AlignedTimers;
 import io.gossip.bus.internal.Contexts;
 import io.gossip.bus.internal.LocalMember;
 import io.gossip.bus.internal.ModuleCheck;
@@ -36,6 +37,7 @@ public final class StorageVerticle extends VerticleBase {
   private Keeper keeper;
   private AuditKeeper audit;
   private List<MessageConsumer<?>> consumers = List.of();
+  private Runnable withdraw = () -> {};
   private Future<Void> stopped;
 
   /** Options come from {@code config()}. */
@@ -102,6 +104,7 @@ public final class StorageVerticle extends VerticleBase {
   }
 
   private Future<Void> unregister() {
+    withdraw.run();
     return Future.join(consumers.stream().map(MessageConsumer::unregister).toList()).mapEmpty();
   }
 
@@ -148,14 +151,16 @@ public final class StorageVerticle extends VerticleBase {
                   Requests.empty(body);
                   return Future.succeededFuture(order.addTo(ready.stats()));
                 })));
+    withdraw = member().addStore(vertx, () -> order.addTo(ready.problems()));
     vertx.setPeriodic(PRUNE_MILLIS, due -> ready.prune());
     order.check();
-    vertx.setPeriodic(
+    AlignedTimers.setPeriodic(
+        vertx,
         StoreWatch.TICK_MILLIS,
         due -> {
           ready.verify();
           order.check();
         });
-    vertx.setPeriodic(LOOK_MILLIS, due -> ready.lookAtViews());
+    AlignedTimers.setPeriodic(vertx, LOOK_MILLIS, due -> ready.lookAtViews());
   }
 }

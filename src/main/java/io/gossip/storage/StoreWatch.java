@@ -19,6 +19,7 @@ final class StoreWatch {
   private final Supplier<Future<Void>> check;
   private Future<Void> checking = Future.succeededFuture();
   private long waitedTicks;
+  private volatile boolean hangs;
 
   /** The check must wait for the store's earlier writes. */
   StoreWatch(Supplier<Future<Void>> check) {
@@ -27,19 +28,21 @@ final class StoreWatch {
 
   void tick() {
     if (checking.isComplete()) {
-      if (waitedTicks >= HANG_TICKS) {
+      if (hangs) {
         LOG.info("The store responds again");
       }
+      hangs = false;
       waitedTicks = 0;
       checking = check.get();
     } else if (++waitedTicks == HANG_TICKS) {
+      hangs = true;
       LOG.warn("The store hangs: {}", problem());
     }
   }
 
-  /** Empty unless the store hangs. */
+  /** Empty unless the store hangs. Thread-safe. */
   String problem() {
-    return waitedTicks < HANG_TICKS
+    return !hangs
         ? ""
         : "the disk has not responded for at least "
             + HANG_TICKS * TICK_MILLIS / 1_000

@@ -3,6 +3,7 @@ package io.gossip.web;
 import io.gossip.bus.Addresses;
 import io.gossip.bus.HistoryNote;
 import io.gossip.bus.LocalBus;
+import io.gossip.bus.internal.AlignedTimers;
 import io.gossip.client.GossipClient;
 import io.gossip.isolation.Workers;
 import io.gossip.web.api.EventLog;
@@ -192,9 +193,9 @@ final class WebRoutes {
     sampler.start(vertx);
     // A peer that has both kinds of dashboard must not store each finding twice.
     BooleanSupplier stores = () -> !mounted || !PortClaim.exists(vertx, options.getAddress());
-    new FindingRecorder(monitor, peer, notes, stores).start(vertx);
+    new FindingRecorder(monitor, peer, notes, stores).start(vertx, options.getAddress());
     if (login != null) {
-      vertx.setPeriodic(WebProblems.CHECK_MILLIS, timer -> problems.check());
+      AlignedTimers.setPeriodic(vertx, WebProblems.CHECK_MILLIS, timer -> problems.check());
     }
   }
 

@@ -243,8 +243,7 @@ final class AppProcess implements Scheduler {
   private JsonObject statsNow() {
     search.accept(gossip.peer().seeking());
     JsonObject ofPeer = PeerStats.of(gossip.peer(), gossip.now(), "", monitoring.seeking());
-    return report.stats(
-        ofPeer.put("counters", new JsonObject()).put("histograms", new JsonObject()), List.of());
+    return report.stats(PeerStats.addGauges(ofPeer, gossip.peer()), List.of());
   }
 
   /** The result of {@code /api/v1/health}, without the warnings about recent events. */

@@ -97,7 +97,7 @@ class StorageLifeTest {
       rig.open("me");
       Runnable ended =
           LocalMember.of(rig.vertx, Addresses.DEFAULT_PREFIX)
-              .attach(new PeerCalls(), Future::succeededFuture)
+              .attach(new PeerCalls(), Future::succeededFuture, () -> Future.failedFuture("unused"))
               .orElseThrow();
       Deployable peer =
           new VerticleBase() {

@@ -4,6 +4,7 @@ import io.gossip.keyed.Arrival;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
+import io.vertx.core.json.JsonObject;
 import io.vertx.core.shareddata.LocalMap;
 import io.vertx.core.shareddata.Shareable;
 import java.util.Collection;
@@ -24,10 +25,12 @@ import org.jspecify.annotations.Nullable;
  */
 @NullMarked
 public final class LocalMember implements Shareable {
-  private record Peer(Supplier<Future<Void>> joined, Promise<Void> ended) {}
+  private record Peer(
+      Supplier<Future<Void>> joined, Supplier<Future<PeerStatus>> status, Promise<Void> ended) {}
 
   private final Monitoring monitoring = new Monitoring();
   private final Map<Vertx, LocalServices> services = new ConcurrentHashMap<>();
+  private final Map<Vertx, Supplier<JsonObject>> stores = new ConcurrentHashMap<>();
   private final AtomicReference<@Nullable Peer> peer = new AtomicReference<>();
   private final AtomicReference<@Nullable MemberCalls> calls = new AtomicReference<>();
   private volatile @Nullable MemberCalls fakeCalls;
@@ -118,8 +121,9 @@ public final class LocalMember implements Shareable {
    *
    * @return an action that reports the end of the peer
    */
-  public Optional<Runnable> attach(MemberCalls peerCalls, Supplier<Future<Void>> joined) {
-    Peer attached = new Peer(joined, Promise.promise());
+  public Optional<Runnable> attach(
+      MemberCalls peerCalls, Supplier<Future<Void>> joined, Supplier<Future<PeerStatus>> status) {
+    Peer attached = new Peer(joined, status, Promise.promise());
     if (!peer.compareAndSet(null, attached)) {
       return Optional.empty();
     }
@@ -145,6 +149,29 @@ public final class LocalMember implements Shareable {
     return current == null || clustered
         ? Future.succeededFuture()
         : current.joined.get().timeout(Arrival.CATCH_UP_MILLIS, TimeUnit.MILLISECONDS);
+  }
+
+  /** Asks the peer for its status, unless none is attached. The result completes on any thread. */
+  public Optional<Future<PeerStatus>> status() {
+    Peer current = peer.get();
+    return current == null ? Optional.empty() : Optional.of(current.status.get());
+  }
+
+  /**
+   * Lets a peer in this Vert.x instance read the problems of its store without a request.
+   *
+   * @param problems the fields of {@code gossip.storage.stats} that report them. It is called on
+   *     any thread
+   * @return an action that withdraws the store
+   */
+  public Runnable addStore(Vertx vertx, Supplier<JsonObject> problems) {
+    stores.put(vertx, problems);
+    return () -> stores.remove(vertx, problems);
+  }
+
+  /** Returns the problems of the store of {@link #addStore}; empty if there is no such store. */
+  public Optional<JsonObject> storeProblems(Vertx vertx) {
+    return Optional.ofNullable(stores.get(vertx)).map(Supplier::get);
   }
 
   /** Completes on any thread, once the peer has published its last event or if there is none. */

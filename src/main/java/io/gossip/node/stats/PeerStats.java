@@ -14,14 +14,35 @@ import java.util.List;
 public final class PeerStats {
   private PeerStats() {}
 
-  /** The texts are further reasons not to be ready, or empty. */
+  /**
+   * Returns the fields that describe the peer's state, and empty ones for the measurements. The
+   * texts are further reasons not to be ready, or empty.
+   */
   public static JsonObject of(Peer peer, long now, String unavailable, String seeking) {
     String notReady = unavailable.isEmpty() ? peer.notReady() : unavailable;
     notReady = notReady.isEmpty() ? seeking : notReady;
+    JsonObject stats = notReady.isEmpty() ? new JsonObject() : JsonObject.of("notReady", notReady);
+    List<String> unseen = peer.unseen();
+    if (!unseen.isEmpty()) {
+      stats.put("unseen", new JsonArray(unseen));
+    }
     List<String> replaced = peer.replaced();
+    if (!replaced.isEmpty()) {
+      stats.put("replaced", new JsonArray(replaced));
+    }
+    return stats
+        .put("gauges", new JsonObject())
+        .put("agreement", agreement(peer, now))
+        .put("counters", new JsonObject())
+        .put("histograms", new JsonObject());
+  }
+
+  /** Adds the peer's gauges to a result of {@link #of}. */
+  public static JsonObject addGauges(JsonObject stats, Peer peer) {
     MemberCounts counts = peer.counts();
     JsonObject gauges =
-        new JsonObject()
+        stats
+            .getJsonObject("gauges")
             .put("health.score", peer.healthScore())
             .put("queue", peer.queued())
             .put("members.alive", counts.alive())
@@ -29,7 +50,7 @@ public final class PeerStats {
             .put("members.leaving", counts.leaving())
             .put("members.left", counts.left())
             .put("members.failed", counts.failed())
-            .put("replaced.members", replaced.size())
+            .put("replaced.members", peer.replaced().size())
             .put("blocked.udp", peer.blocked(Transport.UDP).size())
             .put("blocked.tcp", peer.blocked(Transport.TCP).size())
             .put("seq", peer.seq())
@@ -37,17 +58,9 @@ public final class PeerStats {
             .put("state.owners", peer.state().totals().owners())
             .put("state.keys", peer.state().totals().keys())
             .put("state.bytes", peer.state().totals().bytes())
-            .put("ready", notReady.isEmpty() ? 1 : 0);
+            .put("ready", stats.containsKey("notReady") ? 0 : 1);
     peer.sizes().forEach((table, size) -> gauges.put("sizes." + table.replace(' ', '-'), size));
-    JsonObject stats = notReady.isEmpty() ? new JsonObject() : JsonObject.of("notReady", notReady);
-    List<String> unseen = peer.unseen();
-    if (!unseen.isEmpty()) {
-      stats.put("unseen", new JsonArray(unseen));
-    }
-    if (!replaced.isEmpty()) {
-      stats.put("replaced", new JsonArray(replaced));
-    }
-    return stats.put("gauges", gauges).put("agreement", agreement(peer, now));
+    return stats;
   }
 
   /** As {@code schema/agreement.json} describes it. */

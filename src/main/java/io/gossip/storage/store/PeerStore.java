@@ -18,12 +18,15 @@ public interface PeerStore {
   /** Gone peers beyond this number are forgotten, those seen longest ago first. */
   int MAX_PEERS = 20_000;
 
-  /** Why nothing outlives the process at the moment though it should; empty if all is well. */
+  /**
+   * Why nothing outlives the process at the moment though it should; empty if all is well.
+   * Thread-safe.
+   */
   default String problem() {
     return "";
   }
 
-  /** Describes a recent fault that the store has repaired; empty if there was none. */
+  /** Describes a recent fault that the store has repaired; empty if there was none. Thread-safe. */
   default String notice() {
     return "";
   }

@@ -1,20 +1,30 @@
 package io.gossip.web.api;
 
 import io.gossip.bus.HistoryNote;
+import io.gossip.bus.internal.AlignedTimers;
+import io.gossip.bus.internal.Contexts;
+import io.gossip.bus.internal.LocalMember;
+import io.gossip.bus.internal.PeerStatus;
 import io.gossip.health.FindingChanges;
 import io.gossip.health.Health;
+import io.gossip.health.HealthSchedule;
+import io.vertx.core.Context;
+import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.util.function.BooleanSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Evaluates health periodically, and adds the findings that begin or end to the history. Its timer
- * ends with the verticle that starts it.
+ * Reads the inputs of health periodically, evaluates them as the {@link HealthSchedule} says, and
+ * adds the findings that begin or end to the history. Its timer ends with the verticle that starts
+ * it.
  */
 public final class FindingRecorder {
   private static final Logger LOG = LoggerFactory.getLogger("io.gossip.web.WebVerticle");
-  private static final long INTERVAL_MILLIS = 2_000;
+
+  /** What the checks of the peer and the store find is then read at once. */
+  private static final long AFTER_OTHER_CHECKS_MILLIS = 5;
 
   /** Health reads the member list, so the interval grows by its length per this many members. */
   private static final int MEMBERS_PER_INTERVAL = 100;
@@ -24,8 +34,10 @@ public final class FindingRecorder {
   private final RecentNotes notes;
   private final BooleanSupplier stores;
   private final FindingChanges changes = new FindingChanges();
-  private boolean evaluating;
-  private int skips;
+  private final HealthSchedule schedule = new HealthSchedule();
+  private Future<?> checking = Future.succeededFuture();
+  private int intervals;
+  private int members;
 
   public FindingRecorder(
       HealthMonitor monitor, PeerRequests peer, RecentNotes notes, BooleanSupplier stores) {
@@ -35,19 +47,41 @@ public final class FindingRecorder {
     this.stores = stores;
   }
 
-  public void start(Vertx vertx) {
-    vertx.setPeriodic(INTERVAL_MILLIS, timer -> evaluate());
+  /** Starts to follow the member with this address prefix. */
+  public void start(Vertx vertx, String prefix) {
+    Context context = vertx.getOrCreateContext();
+    vertx.setPeriodic(
+        AlignedTimers.delay(HealthSchedule.CHECK_MILLIS) + AFTER_OTHER_CHECKS_MILLIS,
+        HealthSchedule.CHECK_MILLIS,
+        timer -> {
+          if (checking.isComplete() && ++intervals > members / MEMBERS_PER_INTERVAL) {
+            intervals = 0;
+            checking = check(context, LocalMember.of(vertx, prefix));
+          }
+        });
   }
 
-  private void evaluate() {
-    if (!evaluating && --skips < 0) {
-      evaluating = true;
-      monitor.current().onSuccess(this::record).onComplete(result -> evaluating = false);
-    }
+  private Future<?> check(Context context, LocalMember member) {
+    return member
+        .status()
+        .<Future<?>>map(
+            status ->
+                Contexts.after(context, status)
+                    .compose(ended -> status)
+                    .compose(this::evaluateIfDue))
+        // Other code that serves the peer's addresses, such as a fake, does not tell what changes.
+        .orElseGet(() -> monitor.current().onSuccess(this::record));
+  }
+
+  private Future<?> evaluateIfDue(PeerStatus status) {
+    HealthMonitor.Inputs inputs = monitor.inputs(status);
+    return schedule.due(inputs)
+        ? monitor.evaluate(inputs).onSuccess(schedule::evaluated).onSuccess(this::record)
+        : Future.succeededFuture();
   }
 
   private void record(Health health) {
-    skips = health.expected() / MEMBERS_PER_INTERVAL;
+    members = health.expected();
     for (HistoryNote note : changes.next(System.currentTimeMillis(), health)) {
       notes.add(note);
       if (stores.getAsBoolean()) {

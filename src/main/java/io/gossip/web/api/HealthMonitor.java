@@ -2,6 +2,7 @@ package io.gossip.web.api;
 
 import io.gossip.bus.HistoryNote;
 import io.gossip.bus.MemberJson;
+import io.gossip.bus.internal.PeerStatus;
 import io.gossip.health.Finding;
 import io.gossip.health.Health;
 import io.gossip.health.Observation;
@@ -21,6 +22,23 @@ import java.util.function.Supplier;
 
 /** Collects the input of {@link Health#of} for every route that reports health. */
 public final class HealthMonitor {
+  /**
+   * What health depends on, apart from the time. An input that bypasses this record would not start
+   * an evaluation. The peer's status stands for the members and the drift.
+   */
+  record Inputs(
+      PeerStatus peer,
+      List<HistoryNote> notes,
+      Set<String> refusing,
+      long changedAt,
+      List<Finding> serverFindings) {
+    private Observation observe(List<Member> members, JsonObject drift) {
+      long now = System.currentTimeMillis();
+      return new Observation(
+          now, members, peer.stats(), drift, notes, refusing, changedAt, serverFindings);
+    }
+  }
+
   private final Vertx vertx;
   private final PeerRequests peer;
   private final PeerWatch watch;
@@ -57,22 +75,11 @@ public final class HealthMonitor {
 
   /** Evaluates health with statistics that the caller has just read. */
   public Future<Health> current(JsonObject stats) {
-    Future<JsonObject> drift = peer.drift().otherwise(new JsonObject());
-    long seq = stats.getJsonObject("gauges", new JsonObject()).getLong("seq", -1L);
-    // The full list can hold a day of departed members. It is read only if an event is on its way.
-    Future<List<Member>> members =
-        watch.notLeft(seq).map(Future::succeededFuture).orElseGet(this::listed);
-    return members.compose(list -> drift.compose(differing -> evaluate(list, stats, differing)));
+    return evaluate(inputs(PeerStatus.of(stats)));
   }
 
-  private Future<List<Member>> listed() {
-    return peer.list()
-        .compose(
-            list ->
-                Workers.HEALTH.run(vertx, () -> MemberJson.decode(list.getJsonArray("members"))));
-  }
-
-  private Future<Health> evaluate(List<Member> members, JsonObject stats, JsonObject drift) {
+  /** Adds this server's part to the peer's. */
+  Inputs inputs(PeerStatus status) {
     List<Finding> own = new ArrayList<>(serverFindings());
     if (!watch.nameLost().isEmpty()) {
       own.add(
@@ -80,21 +87,25 @@ public final class HealthMonitor {
               PeerProblems.of(Condition.CONFLICT, watch.nameLost())
                   .withAdvice("Restart this peer under a name that no other member has.")));
     }
-    List<HistoryNote> latest = notes.latest();
-    Set<String> refusing = watch.refusing();
-    long changedAt = watch.changedAt();
-    return Workers.HEALTH.run(
-        vertx,
-        () ->
-            Health.of(
-                new Observation(
-                    System.currentTimeMillis(),
-                    members,
-                    stats,
-                    drift,
-                    latest,
-                    refusing,
-                    changedAt,
-                    own)));
+    return new Inputs(status, notes.latest(), watch.refusing(), watch.changedAt(), own);
+  }
+
+  Future<Health> evaluate(Inputs inputs) {
+    Future<JsonObject> drift = peer.drift().otherwise(new JsonObject());
+    // The full list can hold a day of departed members. It is read only if an event is on its way.
+    Future<List<Member>> members =
+        watch.notLeft(inputs.peer.seq()).map(Future::succeededFuture).orElseGet(this::listed);
+    return members.compose(
+        list ->
+            drift.compose(
+                differing ->
+                    Workers.HEALTH.run(vertx, () -> Health.of(inputs.observe(list, differing)))));
+  }
+
+  private Future<List<Member>> listed() {
+    return peer.list()
+        .compose(
+            list ->
+                Workers.HEALTH.run(vertx, () -> MemberJson.decode(list.getJsonArray("members"))));
   }
 }
