@@ -3,6 +3,7 @@ package io.gossip.bench;
 import io.gossip.cli.Main;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import picocli.CommandLine.Command;
@@ -14,6 +15,9 @@ final class FootprintBench extends Comparison {
   @Option(names = "--settle", description = "Seconds to wait before the idle measurements.")
   private int settle = 180;
 
+  @Option(names = "--warm", description = "Seconds until they are repeated; 0 for never.")
+  private int warm = 900;
+
   @Option(names = "--window", description = "Seconds in which idle use is measured.")
   private int window = 60;
 
@@ -22,21 +26,21 @@ final class FootprintBench extends Comparison {
   }
 
   @Override
-  protected boolean takesBaseline() {
-    return false;
-  }
-
-  @Override
   protected void measure(List<String> selected) throws IOException, InterruptedException {
     List<String> arguments =
-        List.of(
-            "bench",
-            "agent",
-            "--json",
-            "--peers=0",
-            "--agents=" + rounds(),
-            "--settle=" + settle + "s",
-            "--duration=" + window + "s");
+        new ArrayList<>(
+            List.of(
+                "bench",
+                "agent",
+                "--json",
+                "--peers=0",
+                "--agents=" + rounds(),
+                "--settle=" + settle + "s",
+                "--warm=" + warm + "s",
+                "--duration=" + window + "s"));
+    if (selected.contains(BASELINE)) {
+      arguments.add("--baseline=" + jar(BASELINE));
+    }
     ProcessBuilder command =
         new ProcessBuilder(ChildProcess.java(List.of(), jar("jar"), Main.class, arguments))
             .redirectError(ProcessBuilder.Redirect.INHERIT);

@@ -19,10 +19,14 @@ public final class AgentBench implements AutoCloseable {
   /** The name of the variant that runs Serf's agent. */
   public static final String SERF = "serf";
 
+  /** Follows a variant's name in the fields of the second measurement. */
+  public static final String WARM = "_warm";
+
   private static final Duration JOIN = Duration.ofMinutes(2);
 
   private final int agents;
   private final Duration settle;
+  private final Duration warm;
   private final Duration window;
   private final Path folder;
   private final Consumer<String> progress;
@@ -87,16 +91,17 @@ public final class AgentBench implements AutoCloseable {
     }
 
     void begin() throws IOException {
+      before.clear();
       for (ProcessCost cost : costs) {
         before.add(cost.cpuMillis());
       }
     }
 
-    void end(BenchReport report) throws IOException {
+    void end(BenchReport report, String phase) throws IOException {
       for (int i = 0; i < costs.size(); i++) {
         double used = costs.get(i).cpuMillis() - before.get(i);
-        report.field(name + "_cpu_percent_of_a_core").add(used * 100 / window.toMillis());
-        report.field(name + "_rss_kb").add((double) costs.get(i).rssKb());
+        report.field(name + phase + "_cpu_percent_of_a_core").add(used * 100 / window.toMillis());
+        report.field(name + phase + "_rss_kb").add((double) costs.get(i).rssKb());
       }
     }
 
@@ -116,13 +121,20 @@ public final class AgentBench implements AutoCloseable {
    *
    * @param agents the number of agents per variant, at least 1
    * @param settle the time from the last start to the measurement
+   * @param warm the time from the last start to a second measurement; zero for none
    * @param window the period in which the CPU time is measured
    * @param folder the directory for the agents' stores; the caller deletes it
    */
   public AgentBench(
-      int agents, Duration settle, Duration window, Path folder, Consumer<String> progress) {
+      int agents,
+      Duration settle,
+      Duration warm,
+      Duration window,
+      Path folder,
+      Consumer<String> progress) {
     this.agents = agents;
     this.settle = settle;
+    this.warm = warm;
     this.window = window;
     this.folder = folder;
     this.progress = progress;
@@ -158,17 +170,24 @@ public final class AgentBench implements AutoCloseable {
     for (Way way : ways) {
       way.observer.close();
     }
-    progress.accept("measurement starts in " + settle.toSeconds() + " s");
-    BenchGroup.settle(settle);
+    measure(settle, report, "");
+    if (!warm.isZero()) {
+      measure(warm.minus(settle).minus(window), report.with("warm_ms", warm.toMillis()), WARM);
+    }
+    return report.toJson();
+  }
+
+  private void measure(Duration pause, BenchReport report, String phase) throws Exception {
+    progress.accept("measurement starts in " + pause.toSeconds() + " s");
+    BenchGroup.settle(pause);
     for (Way way : ways) {
       way.begin();
     }
     progress.accept("measuring for " + window.toSeconds() + " s");
     BenchGroup.settle(window);
     for (Way way : ways) {
-      way.end(report);
+      way.end(report, phase);
     }
-    return report.toJson();
   }
 
   /** Stops all agents. */

@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.function.DoubleFunction;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
@@ -39,6 +40,8 @@ final class BenchAgentCommand implements Callable<Integer> {
   private static final int MAX_AGENTS = 20;
   private static final String JAR = "jar";
   private static final String DEPLOYED = "deployed";
+  private static final String BASELINE = "baseline";
+  private static final String CPU = "_cpu_percent_of_a_core";
   private static final String JOIN = "_join";
   private static final int WARM_UP_SECONDS = 300;
   private static final int JOIN_SECONDS = 600;
@@ -60,6 +63,21 @@ final class BenchAgentCommand implements Callable<Integer> {
       converter = DurationText.class,
       description = "Time to wait before measuring (default: ${DEFAULT-VALUE}).")
   private Duration settle;
+
+  @Option(
+      names = "--warm",
+      paramLabel = "TIME",
+      defaultValue = "0s",
+      converter = DurationText.class,
+      description =
+          "Time from the last start to a second measurement, or 0s for none (default: ${DEFAULT-VALUE}).")
+  private Duration warm;
+
+  @Option(
+      names = "--baseline",
+      paramLabel = "JAR",
+      description = "Another gossip.jar to measure with the launcher's options. Requires --json.")
+  private @Nullable Path baseline;
 
   @Option(
       names = "--duration",
@@ -91,16 +109,29 @@ final class BenchAgentCommand implements Callable<Integer> {
     if (duration.toMillis() < 1_000) {
       throw new WrongUsage("--duration must be at least 1s, was " + duration.toMillis() + "ms");
     }
+    if (!warm.isZero() && warm.compareTo(settle.plus(duration)) < 0) {
+      throw new WrongUsage("--warm must be 0s, or at least the sum of --settle and --duration");
+    }
+    if (baseline != null && !Files.isRegularFile(baseline)) {
+      throw new WrongUsage("--baseline must be a file, was " + baseline);
+    }
+    if (baseline != null && !json) {
+      throw new WrongUsage("--baseline requires --json");
+    }
     Path folder = TemporaryFolder.create("gossip-bench");
     JsonObject report;
-    try (AgentBench bench = new AgentBench(agents, settle, duration, folder, this::progress)) {
+    try (AgentBench bench =
+        new AgentBench(agents, settle, warm, duration, folder, this::progress)) {
       Path serf = AgentBench.serf();
       Map<String, List<String>> programs = new LinkedHashMap<>();
       programs.put(AgentBench.SERF, List.of(serf.toString(), "agent"));
       Path jar = Path.of(System.getProperty("java.class.path"));
       programs.put(JAR, ThisProgram.launchJar(jar, "agent"));
       progress("creating the agent's CDS archive");
-      programs.put(DEPLOYED, deployed(folder.resolve("classes.jsa")));
+      programs.put(DEPLOYED, deployed(jar, folder.resolve("classes.jsa")));
+      if (baseline != null) {
+        programs.put(BASELINE, deployed(baseline, folder.resolve("baseline.jsa")));
+      }
       report =
           bench.run(programs).put("serf_bytes", Files.size(serf)).put("jar_bytes", Files.size(jar));
     } finally {
@@ -116,11 +147,12 @@ final class BenchAgentCommand implements Callable<Integer> {
   }
 
   /** The command line that the files in {@code deploy/} use, with a CDS archive. */
-  static List<String> deployed(Path archive) throws Exception {
+  static List<String> deployed(Path jar, Path archive) throws Exception {
     List<String> flags = new ArrayList<>(List.of(BenchIdleCommand.DEPLOYED.split(" ")));
     flags.add("-XX:ArchiveClassesAtExit=" + archive);
     ProcessBuilder warmUp =
-        new ProcessBuilder(ThisProgram.launchWith(flags, "warm-up")).redirectErrorStream(true);
+        new ProcessBuilder(ThisProgram.launchFrom(jar.toString(), flags, "warm-up"))
+            .redirectErrorStream(true);
     int status = ChildProcess.run(warmUp, Duration.ofSeconds(WARM_UP_SECONDS), line -> {});
     if (!Files.isRegularFile(archive)) {
       // Java would silently start without the archive, and the result would be mislabeled.
@@ -130,7 +162,7 @@ final class BenchAgentCommand implements Callable<Integer> {
               + "); run this benchmark from gossip.jar");
     }
     flags.set(flags.size() - 1, "-XX:SharedArchiveFile=" + archive);
-    return ThisProgram.launchWith(flags, "agent");
+    return ThisProgram.launchFrom(jar.toString(), flags, "agent");
   }
 
   private JsonObject join(List<String> flags) throws Exception {
@@ -160,12 +192,15 @@ final class BenchAgentCommand implements Callable<Integer> {
     add("resident memory", "_rss_kb", kb -> Numbers.digits(kb / 1024, 0) + " MB", report, rows);
     add("time to join", "_joined_ms", BenchAgentCommand::seconds, report, rows);
     add("CPU time to join", "_cpu_until_joined_ms", BenchAgentCommand::seconds, report, rows);
-    add(
-        "idle CPU",
-        "_cpu_percent_of_a_core",
-        share -> Numbers.digits(share, 2) + " % of a core",
-        report,
-        rows);
+    add("idle CPU", CPU, BenchAgentCommand::percent, report, rows);
+    if (!warm.isZero()) {
+      add(
+          "idle CPU after warm-up",
+          AgentBench.WARM + CPU,
+          BenchAgentCommand::percent,
+          report,
+          rows);
+    }
     String jar = megabytes(report.getLong("jar_bytes"));
     rows.add("executable size", megabytes(report.getLong("serf_bytes")), jar, jar);
     if (peers != 0) {
@@ -205,6 +240,10 @@ final class BenchAgentCommand implements Callable<Integer> {
 
   private static String seconds(double millis) {
     return Numbers.digits(millis / 1_000, 2) + " s";
+  }
+
+  private static String percent(double share) {
+    return Numbers.digits(share, 2) + " % of a core";
   }
 
   private static String megabytes(long bytes) {

@@ -22,10 +22,15 @@ public final class ThisProgram {
 
   /** The same, of a JVM with flags of its own. */
   public static List<String> launchWith(List<String> flags, String... command) {
+    return launchFrom(System.getProperty("java.class.path"), flags, command);
+  }
+
+  /** The same with another class path, such as the jar of another build. */
+  public static List<String> launchFrom(String classPath, List<String> flags, String... command) {
     List<String> line = new ArrayList<>();
     line.add(java());
     line.addAll(flags);
-    line.addAll(List.of("-cp", System.getProperty("java.class.path"), MAIN));
+    line.addAll(List.of("-cp", classPath, MAIN));
     line.addAll(List.of(command));
     return line;
   }

@@ -14,9 +14,10 @@ class BenchAgentCommandTest {
   /** Java silently starts without a missing archive, and the result would be mislabeled. */
   @Test
   void aMissingArchiveFailsTheBenchmark(@TempDir Path folder) {
+    Path jar = Path.of(System.getProperty("java.class.path"));
     Path archive = folder.resolve("none").resolve("classes.jsa");
     CommandFailed failed =
-        assertThrows(CommandFailed.class, () -> BenchAgentCommand.deployed(archive));
+        assertThrows(CommandFailed.class, () -> BenchAgentCommand.deployed(jar, archive));
     assertTrue(failed.getMessage().contains("cannot create the CDS archive"), failed.getMessage());
   }
 }
