@@ -88,11 +88,16 @@ public final class Members {
   }
 
   /**
-   * All of the probe order behind a name, upwards and around, up to another; neither of the two is
+   * All present members behind a name, upwards and around, up to another; neither of the two is
    * among them.
    */
   public List<Entry> between(String from, String until) {
     return order.between(from, until);
+  }
+
+  /** The present member that is so many places after a present one, in the order of names. */
+  public Entry successor(String name, int distance) {
+    return order.successor(name, distance);
   }
 
   /** Those of these rumours that say of a member nothing but what is held already. */
@@ -186,7 +191,6 @@ public final class Members {
     ring.add(entry);
     swap(random.nextInt(ring.size()), ring.size() - 1);
     hearers.add(entry);
-    order.add(entry);
     strangers += entry.ours() ? 0 : 1;
   }
 
@@ -198,7 +202,6 @@ public final class Members {
           if (out) {
             entry.mark(Mark.KNOWN, false);
             strangers -= entry.ours() ? 0 : 1;
-            order.remove();
             changes++;
             gone.put(entry.name(), entry);
           }
@@ -254,6 +257,11 @@ public final class Members {
   /** Changes a row's state, after all else of it; the time of the change is kept if it is none. */
   public void become(Entry entry, MemberState state, long now) {
     if (!entry.is(state)) {
+      if (!state.present()) {
+        order.remove();
+      } else if (!entry.present()) {
+        order.add(entry);
+      }
       digest.without(entry);
       count(entry, -1);
       entry.state(state);

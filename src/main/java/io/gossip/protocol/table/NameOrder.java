@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 
-/** The probe order's members by name; sorted only when somebody looks. */
+/** The present members by name; sorted only when somebody looks. */
 public final class NameOrder {
   private static final Comparator<Entry> BY_NAME = Comparator.comparing(Entry::name);
 
@@ -19,7 +19,7 @@ public final class NameOrder {
     added.add(entry);
   }
 
-  /** A row has left the probe order. */
+  /** A member is no longer present. */
   void remove() {
     holed = true;
   }
@@ -42,6 +42,12 @@ public final class NameOrder {
       add(all.get(i), from, range);
     }
     return range;
+  }
+
+  /** The member that is so many places after the named one, wrapping around. */
+  Entry successor(String name, int distance) {
+    List<Entry> all = sorted();
+    return all.get((firstFrom(all, name) + distance) % all.size());
   }
 
   private static void add(Entry entry, String from, List<Entry> range) {
@@ -67,8 +73,8 @@ public final class NameOrder {
   /** Sorting what is sorted but for the newest costs little more than to look at each. */
   private List<Entry> sorted() {
     if (holed) {
-      sorted.removeIf(entry -> !entry.known());
-      added.removeIf(entry -> !entry.known());
+      sorted.removeIf(entry -> !entry.present());
+      added.removeIf(entry -> !entry.present());
       holed = false;
     }
     if (added.size() <= FEW) {

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.gossip.member.Bytes;
 import io.gossip.member.MemberAddress;
+import io.gossip.member.MemberState;
 import io.gossip.protocol.Identity;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -31,14 +32,14 @@ class NameOrderTest {
   @Test
   void whoeverIsGoneStandsInNoRangeAndWhoeverCameBackStandsThereOnce() {
     assertEquals(List.of(bob, dave), order.between("alice", "alice"));
-    known(bob, false);
+    present(bob, false);
     order.remove();
     assertEquals(List.of(dave), order.between("alice", "alice"));
-    known(bob, true);
+    present(bob, true);
     order.add(bob);
-    known(dave, false);
+    present(dave, false);
     order.remove();
-    known(dave, true);
+    present(dave, true);
     order.add(dave);
     assertEquals(List.of(bob, dave), order.between("alice", "alice"));
   }
@@ -46,12 +47,12 @@ class NameOrderTest {
   private Entry add(String name) {
     MemberAddress address = MemberAddress.parse("10.0.0.1:1");
     Entry entry = new Entry(new Identity(name, address, Bytes.EMPTY, Bytes.EMPTY));
-    known(entry, true);
+    present(entry, true);
     order.add(entry);
     return entry;
   }
 
-  private static void known(Entry entry, boolean known) {
-    entry.mark(Entry.Mark.KNOWN, known);
+  private static void present(Entry entry, boolean present) {
+    entry.state(present ? MemberState.ALIVE : MemberState.DEAD);
   }
 }
