@@ -5,7 +5,8 @@ package io.gossip.protocol;
  * switch here, so that experiments against figures of memberlist can say what they measure.
  *
  * @param everyoneInTurn gossip goes round a shuffled order instead of drawing afresh each time, and
- *     in a small group each rumour is sent at least once to each
+ *     in a small group each rumour is sent at least once to each; probes rotate, so that every
+ *     member is probed in every interval
  * @param knocking members that were declared dead are dialled again now and then, so that a
  *     partition heals whatever its length; off, only seeds are
  * @param wakingUp a rumour that reaches a peer with nothing to say leaves it at once; off, it waits

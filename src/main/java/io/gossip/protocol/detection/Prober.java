@@ -31,8 +31,9 @@ import io.gossip.protocol.table.Suspicion;
 import java.util.List;
 
 /**
- * Probes one member after the other in a shuffled order (SWIM §4.3): a direct ping, then others and
- * TCP in our place, then suspicion. Lifeguard's health score stretches the wait.
+ * Probes one member after the other, by the {@link Rotation} or else in a shuffled order (SWIM
+ * §4.3): a direct ping, then others and TCP in our place, then suspicion. Lifeguard's health score
+ * stretches the wait.
  */
 public final class Prober {
   /** So many pauses of one length in a probe are all of it. */
@@ -54,6 +55,7 @@ public final class Prober {
   private final Contacts contacts;
   private final BlockedPaths paths;
   private final CutDetector cuts;
+  private final Rotation rotation;
   private Entry urgent;
   private Probe probe;
   private int next;
@@ -79,6 +81,7 @@ public final class Prober {
     this.agreement = agreement;
     this.inquests = inquests;
     this.contacts = contacts;
+    this.rotation = new Rotation(core);
   }
 
   /** Starts to probe, at a random moment of the first interval so that a group spreads out. */
@@ -113,6 +116,13 @@ public final class Prober {
     if (first != null && first.present() && first.known()) {
       return first;
     }
+    // The shuffled order advances in any case, because its end removes the departed members.
+    Entry shuffled = nextShuffled(now);
+    Entry inTurn = rotation.next(now);
+    return inTurn != null ? inTurn : shuffled;
+  }
+
+  private Entry nextShuffled(long now) {
     List<Entry> ring = core.members().ring();
     for (int checked = 0; checked <= core.members().known(); checked++) {
       if (next >= ring.size()) {
