@@ -26,6 +26,9 @@ public sealed interface Wakeup {
   /** The suspicion of this incarnation may have run out. */
   record SuspicionOver(String node, long incarnation, long started) implements Wakeup {}
 
+  /** The suspicion that ends at this time is about to end. */
+  record LastCallDue(String node, long endsAt) implements Wakeup {}
+
   /** A member's announced maintenance has had its time. */
   record AwayOver(String node, long until) implements Wakeup {}
 

@@ -173,6 +173,8 @@ public final class Rules {
       moved(now, addressCheck.silent(silent.seqNo(), out), out);
     } else if (wakeup instanceof Wakeup.SuspicionOver over) {
       deadRule.suspicionOver(now, over, out);
+    } else if (wakeup instanceof Wakeup.LastCallDue due) {
+      suspectRule.lastCall().due(due, out);
     } else if (wakeup instanceof Wakeup.AwayOver over) {
       maintenance.over(now, over, out);
     } else if (wakeup instanceof Wakeup.LeaveUnheard) {

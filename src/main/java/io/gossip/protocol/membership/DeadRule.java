@@ -150,16 +150,11 @@ public final class DeadRule {
       if (core.health().beganInIsolation(suspicion)
           || core.health().keepsStalling(now)
           || (suspicion.partOfCut() && suspicion.raisedBy(core.self().name))) {
-        lastCall(entry, out);
+        // The suspect may have been out of reach until now.
+        suspectRule.lastCall().send(entry, out);
       }
     }
     return Math.max(0, suspicion.postponedTo() - now);
-  }
-
-  /** We were apart from the accused, which may never have heard what we suspect. */
-  private void lastCall(Entry entry, Effects out) {
-    Suspect claim = new Suspect(entry.incarnation(), entry.name(), core.self().name);
-    out.sendPacket(entry.address(), List.of(core.encoder().encode(claim)), entry.takesChecksum());
   }
 
   private void end(long now, Entry entry, Suspicion suspicion, Effects out) {

@@ -24,10 +24,16 @@ public final class SuspectRule {
 
   private final SwimContext core;
   private final Refutation refutation;
+  private final LastCall lastCall;
 
   public SuspectRule(SwimContext core, Refutation refutation) {
     this.core = core;
     this.refutation = refutation;
+    this.lastCall = new LastCall(core);
+  }
+
+  public LastCall lastCall() {
+    return lastCall;
   }
 
   /** What another says. */
@@ -143,8 +149,9 @@ public final class SuspectRule {
     return new Suspicion(accuser, now, k, min, min * config.suspicions().maxTimeoutMult());
   }
 
-  private static void wakeAtEnd(long now, Entry entry, Effects out) {
+  private void wakeAtEnd(long now, Entry entry, Effects out) {
     Suspicion suspicion = entry.suspicion();
+    lastCall.plan(now, entry, suspicion, out);
     out.wakeAfter(
         Math.max(0, suspicion.endsAt() - now),
         new Wakeup.SuspicionOver(entry.name(), entry.incarnation(), suspicion.started()));

@@ -1,0 +1,83 @@
+package io.gossip.protocol.membership;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.gossip.member.MemberState;
+import io.gossip.message.Suspect;
+import io.gossip.protocol.Fixture;
+import io.gossip.protocol.ProtocolConfig;
+import io.gossip.protocol.RecordedEffects.Delay;
+import io.gossip.protocol.RecordedEffects.Packet;
+import io.gossip.protocol.Wakeup;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+class LastCallTest {
+  private static Fixture suspecting(ProtocolConfig config, String... accusers) {
+    Fixture peer = new Fixture(config);
+    for (int i = 1; i <= 6; i++) {
+      peer.ours("n" + i, i);
+    }
+    for (String accuser : accusers) {
+      peer.rules.suspectRule().apply(peer.now, new Suspect(3, "n1", accuser), null, peer.out);
+    }
+    return peer;
+  }
+
+  private static List<Delay> planned(Fixture peer) {
+    return peer.out.wakeups.stream()
+        .filter(delay -> delay.wakeup() instanceof Wakeup.LastCallDue)
+        .toList();
+  }
+
+  /** Fires all planned calls, and returns the delays of those that reached the suspect. */
+  private static List<Long> calls(Fixture peer) {
+    return planned(peer).stream().filter(delay -> tells(peer, delay)).map(Delay::millis).toList();
+  }
+
+  private static boolean tells(Fixture peer, Delay delay) {
+    peer.out.clear();
+    peer.rules.woken(peer.now + delay.millis(), delay.wakeup(), peer.out);
+    for (Packet packet : peer.out.packets) {
+      assertThat(packet.to()).isEqualTo(peer.core.members().get("n1").address());
+      assertThat(packet.first(Suspect.class)).isEqualTo(new Suspect(3, "n1", "self"));
+    }
+    return !peer.out.packets.isEmpty();
+  }
+
+  @Test
+  void theAccuserCallsOnceBeforeTheConfirmedEnd() {
+    assertThat(calls(suspecting(ProtocolConfig.lan(), "self", "n5", "n6"))).containsExactly(3_850L);
+  }
+
+  @Test
+  void aPeerThatHasConfirmedTheSuspicionCallsToo() {
+    assertThat(calls(suspecting(ProtocolConfig.lan(), "n5", "n6", "self"))).containsExactly(3_850L);
+  }
+
+  @Test
+  void aSlowNetworkLeavesMoreTimeForTheRefutation() {
+    Fixture peer = suspecting(ProtocolConfig.wan(), "self");
+    long timeout = peer.core.members().get("n1").suspicion().endsAt() - peer.now;
+    assertThat(calls(peer)).containsExactly(timeout - 900);
+  }
+
+  @Test
+  void otherPeersDoNotCall() {
+    assertThat(planned(suspecting(ProtocolConfig.lan(), "n4", "n5", "n6"))).isEmpty();
+  }
+
+  @Test
+  void aRefutedSuspicionNeedsNoCall() {
+    Fixture peer = suspecting(ProtocolConfig.lan(), "self");
+    assertThat(planned(peer)).hasSize(1);
+    peer.core.members().get("n1").suspicion(null);
+    peer.core.members().become(peer.core.members().get("n1"), MemberState.ALIVE, peer.now);
+    assertThat(calls(peer)).isEmpty();
+  }
+
+  @Test
+  void memberlistDoesNotCall() {
+    assertThat(planned(suspecting(ProtocolConfig.lan().memberlistRules(), "self"))).isEmpty();
+  }
+}
