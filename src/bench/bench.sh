@@ -7,7 +7,7 @@
 # Benchmarks with options, which BENCHMARK --help lists:
 #   members calls agent start cluster durable overhead network routing keyed scale
 # Benchmarks that run tests, without options:
-#   zones platforms partition faults
+#   zones platforms partition faults silent
 # If BENCH_CLASSPATH holds the output of "classpath", the benchmarks with options use that build.
 set -euo pipefail
 root=$(realpath "$(dirname "$0")/../..")
@@ -80,6 +80,8 @@ product() {
   printf ', %s %s' "$name" "${version:?cannot determine the version of $name}"
 }
 
+processor() { lscpu | sed -n 's/([A-Z]*)//g; s/^Model name: *//p' | head -1; }
+
 # The first line becomes the caption of the published tables.
 describe_run() {
   local system
@@ -87,7 +89,7 @@ describe_run() {
   grep -oP '"system":"\K[^"]+' "$BENCH_RESULTS/samples.jsonl" | sort -u | while read -r system; do
     product "$system"
   done
-  echo ", Java $("${bin}java" --version | awk 'NR == 1 { print $2 }')${JAVA_TOOL_OPTIONS:+ with \`$JAVA_TOOL_OPTIONS\`}, $(nproc) cores"
+  echo ", Java $("${bin}java" --version | awk 'NR == 1 { print $2 }')${JAVA_TOOL_OPTIONS:+ with \`$JAVA_TOOL_OPTIONS\`}, $(nproc) cores of $(processor)"
   [ -z "$baseline" ] || echo "Baseline: $("${bin}java" -jar "$baseline" --version)"
 }
 
@@ -107,6 +109,7 @@ measure() {
     platforms) integration_test PlatformCostsIT; return ;;
     partition) src/build/faults.sh --times 3 'partition 4|3 for 45'; return ;;
     faults) ./mvnw -q -B test -Dtest=BesideSerfTest,SmallSideTest; return ;;
+    silent) ./mvnw -q -B test '-Dtest=SilentHostTest#aSilentHost*+aHostThatReturns*' -Dseeds=1000 -DargLine=; return ;;
     members) [[ ${options[*]} == *--systems* && ${options[*]} != *memberlist* ]] || build_memberlist || return ;;
     network | keyed) java=(src/bench/with-delay.sh "${bin}java") ;;
   esac
@@ -122,7 +125,7 @@ measure() {
 benchmark=${1:-} options=() baseline='' measured=''
 case $benchmark in
   members | calls | agent | start | cluster | durable | overhead | network | routing | keyed | scale | show | publish) ;;
-  zones | platforms | partition | faults)
+  zones | platforms | partition | faults | silent)
     [ $# = 1 ] || usage
     measured=$(cd "$root" && commit)
     ;;

@@ -39,6 +39,9 @@ final class MembersBench extends Comparison {
   @Option(names = "--repeat", description = "Updates, and broadcasts, per round.")
   private int repeat = 12;
 
+  @Option(names = "--silences", description = "Silent processes per round.")
+  private int silences = 7;
+
   @Option(names = "--pause", description = "Seconds to wait after members have joined.")
   private int pause = 10;
 
@@ -111,6 +114,12 @@ final class MembersBench extends Comparison {
         Duration stagger = Duration.ofSeconds(pause).dividedBy(2);
         together(compared, "fail " + MembersRow.KILLED, stagger);
         together(compared, "fail " + MembersRow.SILENT, stagger);
+        // The wait for the first probe is random, so one sample per round says little.
+        for (int i = 1; i < silences; i++) {
+          inTurn(compared, "victim");
+          sleep(pause);
+          together(compared, "fail " + MembersRow.SILENT, Duration.ofSeconds(1));
+        }
       }
     } finally {
       clusters.forEach(each -> each.worker.close());

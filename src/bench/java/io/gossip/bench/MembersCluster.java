@@ -32,6 +32,7 @@ final class MembersCluster {
   private final Queue<Victim> victims = new ArrayDeque<>();
   private final SplittableRandom random = new SplittableRandom();
   private long fixedHeap;
+  private int victimsAdded;
 
   /** Starts the first members. */
   MembersCluster(BenchSetup setup) throws Exception {
@@ -143,7 +144,7 @@ final class MembersCluster {
 
   /** Adds a member in a process of its own. */
   void addVictim() throws InterruptedException {
-    String name = "victim-" + (victims.size() + 1);
+    String name = "victim-" + ++victimsAdded;
     victims.add(new Victim(name, children.startPeer(name, group)));
     int size = setup.peers() + victims.size();
     group.mustAgree(size, size);
@@ -169,6 +170,8 @@ final class MembersCluster {
     }
     spread.await(FAILURE_PATIENCE.toNanos());
     spread.report(new Series(), field(report, row));
+    victim.process().close();
+    group.forget(victim.name());
   }
 
   static Series field(BenchReport report, MembersRow row) {
