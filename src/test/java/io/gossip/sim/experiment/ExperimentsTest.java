@@ -83,8 +83,21 @@ class ExperimentsTest {
     within(35, 75, two, "alpha=2, paper 57 %");
     Table rivals = table(report, "Memberlist's rules and our rules");
     for (int alpha : new int[] {4, 2}) {
-      double theirs = ours(rivals, "memberlist's rules, alpha=" + alpha + ": full detection, s");
-      double ours = ours(rivals, "our rules, alpha=" + alpha + ": full detection, s");
+      LifeguardRuns runs = new LifeguardRuns(small(2, 60, 24), (step, share) -> {}, 2);
+      for (Variant rules : List.of(Variant.MEMBERLIST, Variant.OURS)) {
+        String row = rules.name() + ", alpha=" + alpha + ": full detection, s";
+        assertEquals(runs.once(rules, alpha).everyone(), ours(rivals, row), row);
+      }
+    }
+  }
+
+  /** Takes twenty runs of each, because the ratio of two runs varies by a fifth. */
+  @Test
+  void blockedMembersAreDetectedNoLaterThanByMemberlist() {
+    LifeguardRuns runs = new LifeguardRuns(small(240, 60, 24), (step, share) -> {}, 4);
+    for (int alpha : new int[] {4, 2}) {
+      double theirs = runs.once(Variant.MEMBERLIST, alpha).everyone();
+      double ours = runs.once(Variant.OURS, alpha).everyone();
       within(0.5, 1.1, ours / theirs, "no later than memberlist's, alpha=" + alpha);
     }
   }
