@@ -64,6 +64,10 @@ public final class LeftBehind {
 
   /** Up to {@link #PINGS_PER_TURN} members that respond, and are outside this peer's cluster. */
   public List<MemberRecord> responding() {
+    if (targets.isEmpty()) {
+      // The common case, which every health check reaches.
+      return List.of();
+    }
     return targets.stream()
         .filter(target -> target.responds && outside(target))
         .map(target -> target.member)
