@@ -15,11 +15,15 @@ import io.vertx.core.shareddata.Counter;
 import io.vertx.core.shareddata.Lock;
 import io.vertx.core.shareddata.SharedData;
 import io.vertx.core.spi.cluster.ClusterManager;
+import java.io.BufferedReader;
 import java.io.IOException;
+import java.io.InputStreamReader;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Queue;
@@ -47,6 +51,14 @@ public final class ClusterRun {
   private static final int LOCKS = 1_000;
   private static final int COUNTERS = 30;
   private static final int OPERATIONS = 500;
+  private static final int LATER_FAILOVERS = 3;
+  private static final int MAX_CLUSTERS = 10;
+
+  /** Closes another node, but keeps its JVM. The next line starts a node of a new cluster there. */
+  private static final String RENEW = "renew";
+
+  /** Makes another node use shared data. */
+  private static final String PUT = "put";
 
   /** The time from the first put to the measurement of memory. */
   private static final long REST_MILLIS = 2_000;
@@ -64,7 +76,7 @@ public final class ClusterRun {
   private final List<Integer> ports;
   private final List<ChildProcess> others = new ArrayList<>();
 
-  private final ClusterPlan plan;
+  private ClusterPlan plan;
 
   private ClusterRun(String kind, List<Integer> ports) {
     String json = System.getProperty(PLAN_PROPERTY);
@@ -118,16 +130,39 @@ public final class ClusterRun {
   }
 
   private void serve(int number) throws Exception {
-    JsonObject figures = new JsonObject();
-    Vertx vertx = start(number, figures);
-    EventBus bus = vertx.eventBus();
-    NewConsumers.serve(vertx, number);
-    bus.consumer("echo." + number, message -> message.reply(message.body()));
-    bus.consumer("work", message -> message.reply("")).completion().await(30, TimeUnit.SECONDS);
-    System.out.println(JsonFormat.text(figures));
-    if (System.in.read() >= 0) { // the input ends when the first node has exited
-      vertx.close().await(30, TimeUnit.SECONDS);
+    // The input ends when the first node has exited.
+    BufferedReader commands =
+        new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));
+    while (true) {
+      JsonObject figures = new JsonObject();
+      Vertx vertx = start(number, figures);
+      EventBus bus = vertx.eventBus();
+      NewConsumers.serve(vertx, number);
+      bus.consumer("echo." + number, message -> message.reply(message.body()));
+      bus.consumer("work", message -> message.reply("")).completion().await(30, TimeUnit.SECONDS);
+      System.out.println(JsonFormat.text(figures));
+      String command = commands.readLine();
+      while (PUT.equals(command)) {
+        firstPut(store(vertx), FIRST_PUT_ATTEMPTS).await(120, TimeUnit.SECONDS);
+        System.out.println("{}");
+        command = commands.readLine();
+      }
+      if (command != null) {
+        vertx.close().await(30, TimeUnit.SECONDS);
+      }
+      if (!RENEW.equals(command)) {
+        return;
+      }
+      System.out.println("{}");
+      if (commands.readLine() == null) {
+        return;
+      }
+      useNewDirectory();
     }
+  }
+
+  private void useNewDirectory() {
+    plan = plan.in(plan.directory().resolve("next"));
   }
 
   private JsonObject measure(Turns turns) throws Exception {
@@ -138,8 +173,7 @@ public final class ClusterRun {
     }
     ClusterLoad.Store store = store(vertx);
     firstPut(store, FIRST_PUT_ATTEMPTS).await(120, TimeUnit.SECONDS);
-    boolean raft = kind.startsWith(ClusterKind.GOSSIP.name());
-    if (raft && leads(vertx, ports)) {
+    if (raft() && leads(vertx, ports)) {
       return figures; // without asking for a turn, so the command starts a new cluster
     }
     if (plan.has(Row.BUS)) {
@@ -157,7 +191,7 @@ public final class ClusterRun {
     NewConsumers consumers = new NewConsumers(vertx, ports.size());
     warmUp(load, consumers, turns, figures);
     load.measure(figures, turns::await);
-    if (raft) {
+    if (raft()) {
       figures.put("callerLeads", leads(vertx, ports) ? 1 : 0);
     }
     if (figures.containsKey("requestsCpuMicros")) {
@@ -174,6 +208,9 @@ public final class ClusterRun {
       progress("killing a node");
       kill(vertx, figures);
     }
+    if (plan.has(Row.KILL)) {
+      vertx = laterFailovers(vertx, figures);
+    }
     if (plan.has(Row.OUTAGES)) {
       progress("closing and killing nodes");
       outages(vertx, figures);
@@ -187,7 +224,7 @@ public final class ClusterRun {
     if (plan.has(Row.CLIENTS)) {
       // Prints the figures so far, because this many nodes can overload a small machine.
       System.out.println(Turns.FIGURES + JsonFormat.text(figures));
-      clients(load(vertx, store), figures);
+      clients(load(vertx, store(vertx)), figures);
     }
     // Last, because the addresses would slow down every later step.
     if (plan.has(Row.REGISTER)) {
@@ -218,11 +255,73 @@ public final class ClusterRun {
     WriteGaps many = new WriteGaps(counters, paced);
     one.begin();
     many.begin();
-    figures.put("lastLost", lastLost(vertx, () -> others.get(1).kill()));
+    figures.put("lastLost", lastLost(vertx, () -> lastNode().kill()));
     figures.put("withoutWrites", one.longestNanos() / 1e6);
     figures.put("withoutWritesToManyCounters", many.longestNanos() / 1e6);
     one.end();
     many.end();
+  }
+
+  private ChildProcess lastNode() {
+    return others.get(others.size() - 1);
+  }
+
+  private boolean raft() {
+    return kind.startsWith(ClusterKind.GOSSIP.name());
+  }
+
+  /**
+   * Repeats the kill with the same two surviving JVMs, whose first failover has loaded classes, and
+   * adds the medians. Returns this JVM's node in the last cluster.
+   */
+  private Vertx laterFailovers(Vertx first, JsonObject figures) throws Exception {
+    Map<String, Series> later = new LinkedHashMap<>();
+    Vertx vertx = first;
+    for (int done = 0, clusters = 0; done < LATER_FAILOVERS; clusters++) {
+      if (clusters == MAX_CLUSTERS) {
+        throw new IOException("the last node led only " + done + " of " + clusters + " clusters");
+      }
+      progress("later failover " + (done + 1) + " of " + LATER_FAILOVERS);
+      vertx = newCluster(vertx);
+      if (raft() && !leader(vertx).equals(GossipVariant.member(ports.size() - 1, ports))) {
+        // The loss of a follower causes no pause, and would look like a fast failover.
+        lastNode().kill();
+        continue;
+      }
+      JsonObject one = new JsonObject();
+      kill(vertx, one);
+      for (String name : one.fieldNames()) {
+        later.computeIfAbsent(name, absent -> new Series()).add(one.getDouble(name));
+      }
+      done++;
+    }
+    later.forEach((name, times) -> figures.put(name + "Later", times.toJson().getDouble("median")));
+    return vertx;
+  }
+
+  /** In the old cluster, a survivor leads. In a new one, each node has its first role again. */
+  private Vertx newCluster(Vertx old) throws Exception {
+    ChildProcess survivor = others.get(0);
+    survivor.send(RENEW);
+    old.close().await(60, TimeUnit.SECONDS);
+    survivor.answer(Duration.ofMinutes(1));
+    useNewDirectory();
+    Vertx vertx = start(0, new JsonObject());
+    startOther(ports.size() - 1);
+    // The new process would lose an election against the warm ones. Of two nodes, only it votes.
+    lastNode().send(PUT);
+    lastNode().answer(Duration.ofMinutes(5));
+    survivor.send("");
+    survivor.answer(Duration.ofMinutes(5));
+    firstPut(store(vertx), FIRST_PUT_ATTEMPTS).await(120, TimeUnit.SECONDS);
+    long begun = System.nanoTime();
+    while (raft() && voting(vertx).getJsonArray("voters").size() < ports.size()) {
+      if (millisSince(begun) > MAX_OUTAGE_MILLIS) {
+        throw new IOException("the surviving nodes did not become voters");
+      }
+      Thread.sleep(100);
+    }
+    return vertx;
   }
 
   /** Registrations mostly wait, so they are repeated throughout the warm-up of the other calls. */
@@ -247,11 +346,19 @@ public final class ClusterRun {
 
   /** On a busy machine this node may win the election, which saves each call two messages. */
   static boolean leads(Vertx vertx, List<Integer> ports) throws TimeoutException {
+    return leader(vertx).equals(GossipVariant.member(0, ports));
+  }
+
+  private static String leader(Vertx vertx) throws TimeoutException {
+    return voting(vertx).getString("leader");
+  }
+
+  private static JsonObject voting(Vertx vertx) throws TimeoutException {
     JsonObject stats =
         new LocalBus(vertx)
             .request(Addresses.DEFAULT.stats(), new JsonObject())
             .await(30, TimeUnit.SECONDS);
-    return stats.getJsonObject("voting").getString("leader").equals(GossipVariant.member(0, ports));
+    return stats.getJsonObject("voting");
   }
 
   private static void progress(String step) {
