@@ -25,7 +25,9 @@ import org.junit.jupiter.params.provider.ValueSource;
  */
 @LongSimulation
 class BesideSerfTest {
-  private static final int SEEDS = Integer.getInteger("seeds", 6);
+  /** Overload evicts less than one member per seed, so a few seeds would compare only chance. */
+  private static final int SEEDS = Integer.getInteger("seeds", 20);
+
   private static final int PEERS = Integer.getInteger("peers", 7);
   private static final int FEWER = PEERS * 3 / 7;
 

@@ -8,6 +8,7 @@ import io.gossip.member.MemberAddress;
 import io.gossip.member.MemberState;
 import io.gossip.message.Encoded;
 import io.gossip.message.IndirectPing;
+import io.gossip.protocol.Formulas;
 import io.gossip.protocol.ProtocolConfig;
 import java.util.List;
 import java.util.function.Consumer;
@@ -203,7 +204,10 @@ class CutTest {
   /** Refused connections are not silence, so the survivors do not wait as a minority does. */
   @Test
   void theSurvivorsOfAMassKillDoNotWaitForTheLongestSuspicion() {
-    assertTrue(measure("killed", 40, 37, seeds(3), ZoneLoss::kill).maxMillis < 20_000);
+    Result killed = measure("killed", 40, 37, seeds(10), ZoneLoss::kill);
+    long longestSuspicion = 6 * Formulas.suspicionMillis(4, 40, 1_000);
+    assertTrue(
+        killed.meanMillis < 20_000 && killed.maxMillis < longestSuspicion, killed.toString());
   }
 
   /** Resets do not lift the limit on crash confirmations, as the exit of a process does. */
