@@ -14,6 +14,12 @@ import io.gossip.raft.model.DataConflict;
 import io.gossip.raft.model.Later;
 import io.gossip.raft.model.Operation.Kind;
 import io.gossip.raft.store.Disk.Table;
+import io.gossip.raft.store.DurableStore;
+import io.gossip.raft.store.Persistence;
+import io.gossip.raft.store.RestoredLog;
+import io.gossip.raft.store.Storage;
+import io.gossip.raft.store.StoredReplica;
+import io.microraft.model.log.LogEntry;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -192,6 +198,29 @@ class RestartedDataTest {
     network.run(1_000);
     assertThat(state(returned).look(onKey(Kind.ENTRIES, "")))
         .isEqualTo(state(rolledBack.get(0)).look(onKey(Kind.ENTRIES, "")));
+  }
+
+  @Test
+  void aTruncationLowersTheStoredCommitIndex() {
+    List<Node> nodes = idleCluster();
+    cluster.kill(nodes);
+    SimulatedDisk disk = nodes.get(0).disk.copy();
+    disk.attach(network.start("writer"));
+    Storage storage = Storage.read(disk);
+    RestoredLog log = Objects.requireNonNull(storage.contents().takeReplica()).log();
+    DurableStore store =
+        new Persistence(log.self().node(), () -> 0, storage, error -> {}).resume(log);
+    LogEntry replaced = log.entries().get(log.entries().size() - 3);
+
+    store.committed(log.lastIndex());
+    store.truncateLogEntriesFrom(replaced.getIndex());
+    store.persistLogEntries(List.of(replaced));
+    store.flush();
+    network.run(1_000);
+
+    StoredReplica reopened = Objects.requireNonNull(Storage.read(disk).contents().takeReplica());
+    assertThat(reopened.log().lastIndex()).isEqualTo(replaced.getIndex());
+    assertThat(reopened.data().index()).isLessThan(replaced.getIndex());
   }
 
   @Test

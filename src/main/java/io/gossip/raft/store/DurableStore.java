@@ -131,6 +131,9 @@ public final class DurableStore implements RaftStore {
 
   @Override
   public void truncateLogEntriesFrom(long index) {
+    // A rolled-back majority can replace committed entries. Later rows would then name an index
+    // beyond the log, and the directory could not be opened.
+    committedIndex = Math.min(committedIndex, index - 1);
     add(List.of(new Delete(Table.LOG, index, Long.MAX_VALUE)));
   }
 
