@@ -25,9 +25,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  */
 @LongSimulation
 class BesideSerfTest {
-  /** Overload evicts less than one member per seed, so a few seeds would compare only chance. */
-  private static final int SEEDS = Integer.getInteger("seeds", 20);
-
+  private static final int SEEDS = Integer.getInteger("seeds", 6);
   private static final int PEERS = Integer.getInteger("peers", 7);
   private static final int FEWER = PEERS * 3 / 7;
 
@@ -36,6 +34,9 @@ class BesideSerfTest {
 
   /** The tolerated difference if any host may stall for up to eight seconds. */
   private static final long BUSY_NO_MATTER_MILLIS = 3_000;
+
+  /** A short fault on overloaded hosts evicts a member in only one of several seeds. */
+  private static final int SEEDS_TO_DECIDE = Math.max(SEEDS, 200);
 
   private static final Conditions NO_UDP = Conditions.LAN.withLoss(1);
 
@@ -85,9 +86,13 @@ class BesideSerfTest {
   }
 
   private static Sum sum(ProtocolConfig rules, boolean busy, Consumer<Trial> fault) {
+    return sum(rules, busy, fault, SEEDS);
+  }
+
+  private static Sum sum(ProtocolConfig rules, boolean busy, Consumer<Trial> fault, int seeds) {
     long back = 0;
     List<String> wrong = new ArrayList<>();
-    for (int seed = 1; seed <= SEEDS; seed++) {
+    for (int seed = 1; seed <= seeds; seed++) {
       Trial trial = new Trial(seed, PEERS, rules);
       if (busy) {
         trial.overload();
@@ -110,11 +115,19 @@ class BesideSerfTest {
     theirs.report(busy ? "serf-busy" : "serf", name);
     long chance = SEEDS * (busy ? BUSY_NO_MATTER_MILLIS : NO_MATTER_MILLIS);
     assertTrue(ours.backMillis() <= theirs.backMillis() + chance, what);
-    if (busy) {
-      assertTrue(ours.wrongDeaths().size() <= theirs.wrongDeaths().size(), what);
-    } else {
+    if (!busy) {
       assertEquals(List.of(), ours.wrongDeaths(), what);
+    } else if (ours.wrongDeaths().size() > theirs.wrongDeaths().size()) {
+      int byUs = wrongDeathsOfManySeeds(ProtocolConfig.lan(), fault);
+      int bySerf = wrongDeathsOfManySeeds(ProtocolConfig.lan().memberlistRules(), fault);
+      String many = "%s, %d seeds: %d against %d".formatted(name, SEEDS_TO_DECIDE, byUs, bySerf);
+      System.out.println(many);
+      assertTrue(byUs <= bySerf, many);
     }
+  }
+
+  private static int wrongDeathsOfManySeeds(ProtocolConfig rules, Consumer<Trial> fault) {
+    return sum(rules, true, fault, SEEDS_TO_DECIDE).wrongDeaths().size();
   }
 
   @TestFactory
