@@ -117,8 +117,8 @@ class SilentHostTest {
 
   private static Detected measure(long seed, String system, ProtocolConfig rules, int members) {
     Detected detected = new Outage(formed(seed, rules, members), seed).forever();
-    Samples.report(system + "-" + members, "suspected", detected.suspected());
-    Samples.report(system + "-" + members, "failed", detected.failed());
+    Samples.report(system + "-" + members, "suspected", (double) detected.suspected());
+    Samples.report(system + "-" + members, "failed", (double) detected.failed());
     return detected;
   }
 
@@ -136,8 +136,8 @@ class SilentHostTest {
       Detected theirs = measure(seed, "memberlist", LAN.memberlistRules(), members);
       slowestOfMemberlist = Math.max(slowestOfMemberlist, theirs.failed());
     }
-    Samples.report("gossip-" + members, "floor", floor);
-    Samples.report("memberlist-" + members, "floor", floor);
+    Samples.report("gossip-" + members, "floor", (double) floor);
+    Samples.report("memberlist-" + members, "floor", (double) floor);
     if (Seeds.defaults()) {
       assertThat(slowestOfMemberlist).isGreaterThan(floor + 3 * INTERVAL);
     }
