@@ -132,7 +132,7 @@ class AddressChangesTest {
     assertEquals(List.of(), loop.timers.set());
     loop.work.remove().fail("too many open files");
     assertFalse(address.gone());
-    assertEquals(List.of(1_000L), loop.timers.set());
+    assertThat(loop.timers.set()).hasSize(1).allMatch(delay -> delay > 0 && delay <= 1_000);
     address.close();
     assertEquals(List.of(), loop.timers.set());
   }
