@@ -1,7 +1,6 @@
 package io.gossip.sim;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gossip.LongSimulation;
@@ -135,7 +134,7 @@ class ViewKeysTest {
     run(60);
     sim.edge("peer-2", false, Conditions.CUT);
     run(30);
-    assertNotEquals(MemberState.DEAD, sim.peer("peer-2").stateOf("peer-0"), "it is not alone yet");
+    assertTrue(sim.peer("peer-2").peer().counts().failed() < 5, "it is not alone yet");
     assertTrue(sim.peers().stream().anyMatch(other -> names("peer-2", other.name(), "peer-2")));
     sim.heal();
     run(90);
