@@ -57,6 +57,7 @@ public final class Prober {
   private final CutDetector cuts;
   private final Rotation rotation;
   private Entry urgent;
+  private Entry previous;
   private Probe probe;
   private int next;
 
@@ -119,7 +120,7 @@ public final class Prober {
     // The shuffled order advances in any case, because its end removes the departed members.
     Entry shuffled = nextShuffled(now);
     Entry inTurn = rotation.next(now);
-    return inTurn != null ? inTurn : shuffled;
+    return inTurn != null ? inTurn : rotation.avoiding(previous, shuffled);
   }
 
   private Entry nextShuffled(long now) {
@@ -140,6 +141,7 @@ public final class Prober {
 
   private void begin(long now, Entry target, Effects out) {
     long whole = core.health().scale(core.config().probing().intervalMillis());
+    previous = target;
     probe = new Probe(core.nextSeqNo(), target, now, core.nanos(), now + whole);
     ping(now, target, out);
     out.wakeAfter(RoundTrips.patience(core, target), new Wakeup.PingLate(probe.seqNo));

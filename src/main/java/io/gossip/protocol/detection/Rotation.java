@@ -45,6 +45,21 @@ final class Rotation {
   }
 
   /**
+   * Returns the caller's choice, or the next member if that was the previous target. One of three
+   * members that is cut off would otherwise declare that target failed before it suspects the other
+   * member, and take itself for part of a majority.
+   */
+  @Nullable Entry avoiding(@Nullable Entry previous, @Nullable Entry chosen) {
+    if (chosen == null
+        || !chosen.equals(previous)
+        || !context.config().departures().everyoneInTurn()) {
+      return chosen;
+    }
+    Entry next = context.members().successor(chosen.name(), 1);
+    return context.self().is(next.name()) ? context.members().successor(chosen.name(), 2) : next;
+  }
+
+  /**
    * Returns a distance from 1 to {@code others}. Each round has its own order, because a failed
    * probe takes the next period too: in a fixed order, one lost member would hide its neighbor from
    * all peers. The order is a swap-or-not shuffle, which needs no table.
