@@ -99,8 +99,9 @@ enum Scenario {
       Setup.of(Backend.NONE, 3).withCarts(false, true),
       (accidents, cluster) -> {
         for (Machine machine : cluster.machines) {
-          accidents.cut(List.of(machine), 29_000);
-          cluster.time.run(15_000);
+          // A minority waits about 26 s before it declares a failure.
+          accidents.cut(List.of(machine), 49_000);
+          cluster.time.run(35_000);
           accidents.restart(machine, true, 60_000, same -> {});
           cluster.time.run(15_000);
         }
