@@ -73,7 +73,9 @@ final class ScaleRun implements Observer {
     for (int i = 0; i < SAMPLES; i++) {
       rows.add("Killed process known to all, ms", millisToLose(1, true));
     }
-    rows.add("Silent process known to all, s", millisToLose(1, false) / 1_000);
+    for (int i = 0; i < SAMPLES; i++) {
+      rows.add("Silent process known to all, s", millisToLose(1, false) / 1_000);
+    }
     if (members <= MAX_ZONE_LOSS) {
       rows.add("Lost zone known to all, s", millisToLose(members / 3, false) / 1_000);
       rows.add(
