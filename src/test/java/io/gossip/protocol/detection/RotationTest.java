@@ -95,6 +95,19 @@ class RotationTest {
   }
 
   @Test
+  void theShuffledOrderDoesNotRepeatThePreviousTarget() {
+    Fixture peer = peer("a", ProtocolConfig.lan());
+    Rotation rotation = new Rotation(peer.core);
+    Entry b = peer.core.members().get("b");
+    Entry c = peer.core.members().get("c");
+    Entry last = peer.core.members().get("g");
+
+    assertThat(rotation.avoiding(b, c)).isSameAs(c);
+    assertThat(rotation.avoiding(b, b)).isSameAs(c);
+    assertThat(rotation.avoiding(last, last)).as("skips the peer itself").isSameAs(b);
+  }
+
+  @Test
   void aLonePeerHasNoTarget() {
     Entry target = new Rotation(new Fixture(ProtocolConfig.lan()).core).next(NOW);
     assertThat(target).isNull();
