@@ -87,7 +87,7 @@ public final class OverheadRun {
 
   private static void addPuts(ClusterLoad load, String name, Vertx caller, ClusterPlan plan)
       throws TimeoutException {
-    ClusterLoad.Store store = ClusterRun.store(caller);
+    ClusterLoad.Store store = ClusterNodes.store(caller);
     load.add(name + "Put10", 1, caller.getOrCreateContext(), ClusterLoad.puts(store, "put", 10));
     load.add(
         name + "Puts",
@@ -102,10 +102,10 @@ public final class OverheadRun {
       List<Integer> ports = ClusterBench.freePorts(ClusterBench.NODES);
       List<Vertx> nodes = new ArrayList<>();
       for (int number = 0; number < ports.size(); number++) {
-        nodes.add(ClusterRun.start(ClusterKind.named(kind).manager(number, ports)).await());
+        nodes.add(ClusterNodes.start(ClusterKind.named(kind).manager(number, ports)).await());
       }
-      ClusterRun.store(nodes.get(0)).put("first", "").await();
-      if (!ClusterRun.leads(nodes.get(0), ports)) {
+      ClusterNodes.store(nodes.get(0)).put("first", "").await();
+      if (!ClusterNodes.leads(nodes.get(0), ports)) {
         return nodes;
       }
       nodes.forEach(node -> node.close().await());
