@@ -108,7 +108,7 @@ measure() {
     zones) integration_test ZoneLossIT; return ;;
     platforms) integration_test PlatformCostsIT; return ;;
     partition) src/build/faults.sh --times 3 'partition 4|3 for 45'; return ;;
-    faults) ./mvnw -q -B test -Dtest=BesideSerfTest,SmallSideTest; return ;;
+    faults) ./mvnw -q -B test -Dtest=BesideSerfTest,SmallSideTest -Dseeds=50 -DargLine=; return ;;
     silent) ./mvnw -q -B test '-Dtest=SilentHostTest#aSilentHost*+aHostThatReturns*' -Dseeds=1000 -DargLine=; return ;;
     members) [[ ${options[*]} == *--systems* && ${options[*]} != *memberlist* ]] || build_memberlist || return ;;
     network | keyed) java=(src/bench/with-delay.sh "${bin}java") ;;
