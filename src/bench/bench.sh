@@ -99,7 +99,7 @@ build_memberlist() (
 
 integration_test() {
   ./mvnw -q -B -Dasciidoctor.skip verify -Dtest=none -Dsurefire.failIfNoSpecifiedTests=false \
-    "-Dit.test=$1" -Dfull -Dlong
+    -Dinvoker.skip "-Dit.test=$1" -Dfull -Dlong
 }
 
 measure() {
