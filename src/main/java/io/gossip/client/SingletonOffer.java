@@ -3,6 +3,7 @@ package io.gossip.client;
 import io.gossip.bus.OptionRule;
 import io.gossip.bus.internal.LocalMember;
 import io.gossip.bus.internal.LocalServices;
+import io.gossip.bus.internal.Shutdown;
 import io.gossip.singleton.Candidate;
 import io.gossip.singleton.Election;
 import io.gossip.singleton.Marker;
@@ -23,7 +24,7 @@ import org.jspecify.annotations.NullMarked;
  * as a child of the calling verticle, so the singleton stops before that verticle does.
  */
 @NullMarked
-final class SingletonOffer implements SingletonDeployment, Deployable, LocalServices.Singleton {
+final class SingletonOffer implements SingletonDeployment, Deployable, Shutdown.Singleton {
   private static final int MAX_NAME_BYTES = Election.MAX_TASK_BYTES - Marker.PREFIX.length();
 
   private final Vertx vertx;

@@ -178,7 +178,6 @@ public final class GossipVerticle extends VerticleBase {
    */
   @Override
   public Future<?> stop() {
-
     return member.stop(
         vertx, Reason.UNDEPLOY, new PeerSteps(Future::succeededFuture, node::leave, this::release));
   }

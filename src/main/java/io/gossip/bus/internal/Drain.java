@@ -18,7 +18,7 @@ import org.jspecify.annotations.NullMarked;
  * at once, and its callers then wait for their timeouts. Thread-safe.
  */
 @NullMarked
-public final class Drain {
+public final class Drain implements Shutdown.Consumers {
   /** The time in which a message that has been sent is expected to arrive. */
   private static final long QUIET_MILLIS = 100;
 
@@ -83,7 +83,7 @@ public final class Drain {
     refusing = true;
   }
 
-  /** Succeeds on any thread when the consumers are idle, or at the limit. */
+  @Override
   public Future<Void> idle() {
     return Future.future(this::poll);
   }
@@ -101,7 +101,7 @@ public final class Drain {
     }
   }
 
-  /** Waits like {@link #idle}, then warns of the remaining requests and abandons them. */
+  @Override
   public Future<Void> finish() {
     return idle()
         .andThen(

@@ -1,5 +1,7 @@
 package io.gossip.bus.internal;
 
+import io.gossip.bus.internal.Shutdown.PeerSteps;
+import io.gossip.bus.internal.Shutdown.Reason;
 import io.gossip.keyed.Arrival;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
@@ -52,7 +54,14 @@ public final class LocalMember implements Shareable {
   }
 
   private static synchronized LocalServices addServices(Vertx vertx, String prefix) {
-    return of(vertx, prefix).services.computeIfAbsent(vertx, LocalServices::create);
+    return of(vertx, prefix).services.computeIfAbsent(vertx, LocalMember::createServices);
+  }
+
+  private static LocalServices createServices(Vertx vertx) {
+    LocalServices created = new LocalServices(vertx);
+    PeerSteps none = new PeerSteps(Future::succeededFuture);
+    Contexts.onClose(vertx, () -> LocalShutdown.run(vertx, Reason.CLOSE, List.of(created), none));
+    return created;
   }
 
   /** Becomes the member of a Vert.x instance, and takes over the services of that instance. */
@@ -190,7 +199,7 @@ public final class LocalMember implements Shareable {
   }
 
   /** Runs the {@link Shutdown}, and fails only if its announcement does. */
-  public Future<Void> stop(Vertx vertx, Shutdown.Reason reason, Shutdown.PeerSteps steps) {
-    return new Shutdown(vertx, reason, services(), steps).run();
+  public Future<Void> stop(Vertx vertx, Reason reason, PeerSteps steps) {
+    return LocalShutdown.run(vertx, reason, services(), steps);
   }
 }

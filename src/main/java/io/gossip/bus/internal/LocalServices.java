@@ -1,13 +1,11 @@
 package io.gossip.bus.internal;
 
-import io.gossip.bus.internal.Shutdown.PeerSteps;
-import io.gossip.bus.internal.Shutdown.Reason;
+import io.gossip.bus.internal.Shutdown.Singleton;
 import io.gossip.keyed.Departure;
 import io.gossip.keyed.KeyedMember;
 import io.gossip.singleton.Candidate;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
-import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -33,18 +31,6 @@ public final class LocalServices {
     Departure.Service departing(Executor callbacks);
   }
 
-  /** An offer to run a singleton. */
-  public interface Singleton {
-    /** Stops its instance, and stays out of the election until the given future completes. */
-    Future<Void> suspend(Future<?> until);
-
-    /** Stops its instance, and withdraws for good. */
-    Future<Void> end();
-
-    /** Completes once an instance that was told to stop has no more requests to answer. */
-    Future<Void> drained();
-  }
-
   /** Connects this instance to the cluster manager's peer, which is bound to this host and port. */
   public record Relay(String host, int port, Supplier<Future<?>> release) {}
 
@@ -55,15 +41,8 @@ public final class LocalServices {
   private final AtomicReference<@Nullable Relay> relay = new AtomicReference<>();
   private final BusRequests requests;
 
-  private LocalServices(Vertx vertx) {
+  LocalServices(Vertx vertx) {
     this.requests = new BusRequests(vertx);
-  }
-
-  static LocalServices create(Vertx vertx) {
-    LocalServices services = new LocalServices(vertx);
-    PeerSteps none = new PeerSteps(Future::succeededFuture);
-    Contexts.onClose(vertx, () -> new Shutdown(vertx, Reason.CLOSE, List.of(services), none).run());
-    return services;
   }
 
   /** Returns a keyed service, which starts with its first use. */

@@ -5,22 +5,21 @@ import static io.gossip.bus.internal.Shutdown.Reason.LEAVE;
 import static io.gossip.bus.internal.Shutdown.Reason.MAINTENANCE;
 import static io.gossip.bus.internal.Shutdown.Reason.UNDEPLOY;
 
-import io.gossip.bus.internal.LocalServices.Singleton;
 import io.gossip.keyed.Departure;
-import io.vertx.core.Context;
+import io.gossip.keyed.Scheduler;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
-import io.vertx.core.Vertx;
-import java.util.Collection;
 import java.util.List;
 import java.util.concurrent.Executor;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
-/** The order in which a member stops. An instance runs once. */
+/**
+ * The order in which a member stops. It has no clock or thread of its own, so that the simulation
+ * runs it too. An instance runs once.
+ */
 @NullMarked
 public final class Shutdown {
   /** Why the member stops. */
@@ -50,28 +49,69 @@ public final class Shutdown {
     }
   }
 
+  /** What the application runs on the member. Each call lists what runs at that moment. */
+  public interface Services {
+    List<? extends Singleton> singletons();
+
+    /** Returns equal objects for the same service. They report on the shutdown's thread. */
+    List<? extends Departure.Service> keyed();
+
+    /** Begins to turn other nodes away from the event bus consumers. */
+    List<? extends Consumers> divertSenders();
+  }
+
+  /** An offer to run a singleton. */
+  public interface Singleton {
+    /** Stops its instance, and stays out of the election until the given future completes. */
+    Future<Void> suspend(Future<?> until);
+
+    /** Stops its instance, and withdraws for good. */
+    Future<Void> end();
+
+    /** Completes once an instance that was told to stop has no more requests to answer. */
+    Future<Void> drained();
+  }
+
+  /** Event bus consumers that are about to stop. */
+  public interface Consumers {
+    /** Succeeds on any thread when they are idle, or at their time limit. */
+    Future<Void> idle();
+
+    /** Waits like {@link #idle}, then warns of the remaining requests and abandons them. */
+    Future<Void> finish();
+  }
+
   /** Slow requests must not use up the grace period in which the keys can still be saved. */
   private static final long MAX_KEYS_WAIT_MILLIS = 2_000;
 
   private final Reason reason;
-  private final Collection<LocalServices> services;
+  private final Services services;
   private final PeerSteps peer;
   private final Executor thread;
-  private final Departure keyed = new Departure(new ContextScheduler(), this::keyedServices);
+  private final Scheduler scheduler;
+  private final Departure keyed;
   private final Promise<Void> announced = Promise.promise();
   private Future<?> previous = Future.succeededFuture();
   private Future<?> singletonsStopped = Future.succeededFuture();
-  private List<Drain> drains = List.of();
+  private List<? extends Consumers> drains = List.of();
 
-  Shutdown(Vertx vertx, Reason reason, Collection<LocalServices> services, PeerSteps peer) {
+  /**
+   * Creates a shutdown.
+   *
+   * @param scheduler is used only on the given thread
+   */
+  public Shutdown(
+      Reason reason, Services services, PeerSteps peer, Executor thread, Scheduler scheduler) {
     this.reason = reason;
     this.services = services;
     this.peer = peer;
-    Context context = Contexts.detached(vertx);
-    this.thread = task -> context.runOnContext(now -> task.run());
+    this.thread = thread;
+    this.scheduler = scheduler;
+    this.keyed = new Departure(scheduler, services::keyed);
   }
 
-  Future<Void> run() {
+  /** Runs the steps, and fails only if the announcement does. */
+  public Future<Void> run() {
     step(this::divertSenders, CLOSE);
     // Each singleton answers its requests first. It does not wait for the other consumers, whose
     // requests may be waiting for its successor.
@@ -81,7 +121,7 @@ public final class Shutdown {
     // Only now, because singletons and keys can send requests while they stop.
     step(() -> onKeyed(keyed::awaitRequests), CLOSE);
     step(() -> onKeyed(keyed::endRequests), UNDEPLOY, LEAVE);
-    step(() -> Future.join(drains.stream().map(Drain::finish).toList()), CLOSE);
+    step(() -> Future.join(drains.stream().map(Consumers::finish).toList()), CLOSE);
     // The Raft group can replace a voter only while that voter is a member.
     step(peer.handOverSharedData, UNDEPLOY);
     step(this::announce, UNDEPLOY, LEAVE, MAINTENANCE);
@@ -99,19 +139,14 @@ public final class Shutdown {
   }
 
   private Future<Void> divertSenders() {
-    drains =
-        services.stream()
-            .flatMap(each -> each.requests().cluster().stream())
-            .flatMap(cluster -> cluster.drainNode().stream())
-            .toList();
+    drains = services.divertSenders();
     return Future.succeededFuture();
   }
 
   private Future<Void> beginToStopSingletons() {
     singletonsStopped =
         Future.join(
-            services.stream()
-                .flatMap(each -> each.singletons.stream())
+            services.singletons().stream()
                 .map(offer -> reason == CLOSE ? offer.end() : offer.suspend(announced.future()))
                 .toList());
     return Future.succeededFuture();
@@ -119,10 +154,16 @@ public final class Shutdown {
 
   /** These requests may need keys, which no other member serves if this is the last. */
   private Future<?> awaitRequestsInProgress() {
-    Stream<Future<?>> ofSingletons =
-        services.stream().flatMap(each -> each.singletons.stream()).map(Singleton::drained);
-    return Future.join(Stream.concat(ofSingletons, drains.stream().map(Drain::idle)).toList())
-        .timeout(MAX_KEYS_WAIT_MILLIS, TimeUnit.MILLISECONDS);
+    Stream<Future<?>> ofSingletons = services.singletons().stream().map(Singleton::drained);
+    Future<?> answered =
+        Future.join(Stream.concat(ofSingletons, drains.stream().map(Consumers::idle)).toList());
+    return answered.isComplete()
+        ? answered
+        : onThread(
+            done -> {
+              scheduler.after(MAX_KEYS_WAIT_MILLIS, done);
+              answered.onComplete(ended -> done.run());
+            });
   }
 
   private Future<Void> announce() {
@@ -136,15 +177,11 @@ public final class Shutdown {
   }
 
   private Future<Void> onKeyed(Consumer<Runnable> action) {
-    return keyedServices().isEmpty()
-        ? Future.succeededFuture()
-        : Future.future(done -> thread.execute(() -> action.accept(done::complete)));
+    return services.keyed().isEmpty() ? Future.succeededFuture() : onThread(action);
   }
 
-  private List<Departure.Service> keyedServices() {
-    return services.stream()
-        .flatMap(each -> each.keyed.values().stream())
-        .map(service -> service.departing(thread))
-        .toList();
+  /** Completes when the action first calls its argument. */
+  private Future<Void> onThread(Consumer<Runnable> action) {
+    return Future.future(done -> thread.execute(() -> action.accept(done::tryComplete)));
   }
 }
