@@ -3,9 +3,13 @@ package io.gossip.stack;
 import io.gossip.bus.internal.Monitoring;
 import io.gossip.bus.internal.Monitoring.Scope;
 import io.gossip.bus.internal.ServiceStats;
+import io.gossip.bus.internal.Shutdown;
+import io.gossip.bus.internal.Shutdown.PeerSteps;
+import io.gossip.bus.internal.Shutdown.Reason;
 import io.gossip.health.Health;
 import io.gossip.health.Observation;
 import io.gossip.keyed.Arrival;
+import io.gossip.keyed.KeyedMember;
 import io.gossip.keyed.Scheduler;
 import io.gossip.keyed.SeedSearch;
 import io.gossip.member.MemberAddress;
@@ -24,7 +28,7 @@ import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
 
 /** One run of the application with all its layers. They share the event loop of its peer. */
-final class AppProcess implements Scheduler {
+final class AppProcess implements Scheduler, Shutdown.Services {
   private static final long READINESS_MILLIS = 500;
 
   final Cluster cluster;
@@ -40,6 +44,12 @@ final class AppProcess implements Scheduler {
 
   /** Null until the application has started. */
   KeyedLayer keyed;
+
+  /** Null unless it is a server whose stop leaves too few others. */
+  Faults.Fault downtime;
+
+  /** Vert.x closes the event bus before its cluster manager leaves. No response arrives then. */
+  boolean busClosed;
 
   private final SimPeer host;
   private final long clockOrigin;
@@ -130,19 +140,49 @@ final class AppProcess implements Scheduler {
     return new SeedSearch(clockOrigin, gossip.seeking());
   }
 
-  /** Does what {@code vertx.close()} does, in its order. */
+  /** Closes Vert.x. Some applications without a cluster manager undeploy the peer instead. */
   Future<?> close() {
     closing = true;
     return started
+        .compose(running -> timer(0))
         .compose(
-            running ->
-                Future.join(
-                    keyed.beforeClose(),
-                    singleton == null ? Future.succeededFuture() : singleton.close()))
+            signaled ->
+                manager == null && cluster.noise.nextInt(4) == 0
+                    ? Future.succeededFuture()
+                    : closeVertx())
+        .compose(closed -> shutDown(Reason.UNDEPLOY));
+  }
+
+  private Future<?> closeVertx() {
+    return shutDown(Reason.CLOSE)
         .compose(drained -> machine.server ? keyed.undeploy() : Future.succeededFuture())
-        .compose(undeployed -> manager == null ? Future.succeededFuture() : manager.leave())
-        .compose(handedOver -> keyed.beforeLeave())
-        .compose(ended -> gossip.leave());
+        .onSuccess(undeployed -> busClosed = manager != null);
+  }
+
+  private Future<Void> shutDown(Reason reason) {
+    PeerSteps peer =
+        new PeerSteps(
+            manager == null ? Future::succeededFuture : manager::leave,
+            gossip::leave,
+            Future::succeededFuture);
+    return new Shutdown(reason, this, peer, this::run, this).run();
+  }
+
+  @Override
+  public List<SingletonLayer> singletons() {
+    return singleton == null || singleton.ended() ? List.of() : List.of(singleton);
+  }
+
+  @Override
+  public List<KeyedMember> keyed() {
+    return busClosed ? List.of() : List.of(keyed.member);
+  }
+
+  @Override
+  public List<BusConsumer> divertSenders() {
+    return manager == null || !ready
+        ? List.of()
+        : List.of(new BusConsumer(this, manager.options.getDrainMillis()));
   }
 
   void end() {

@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.NavigableSet;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
@@ -60,7 +61,9 @@ final class CartOracle {
     coverage.add(
         Rule.RELEASED_IN_TIME, process -> process.pausedWithin(KeyedAccidents.GRACE_MILLIS));
     coverage.add(Rule.TIMERS_PUNCTUAL, process -> timerMayWait(process, PUNCTUAL_MILLIS));
-    coverage.add(Rule.NO_FAILED_REQUEST, process -> requestMayFail(process.now(), process.now()));
+    coverage.add(
+        Rule.NO_FAILED_REQUEST,
+        process -> requestMayFail(process.now(), process.now(), any -> true));
     coverage.add(Rule.ONE_INSTANCE, "loads of keys", this::mayHaveTwin);
     coverage.add(
         Rule.MINORITY_WAITS,
@@ -275,14 +278,17 @@ final class CartOracle {
     Calls.Call call = request.call;
     if (call.failure != null
         && !(request.cart != null && outbid(request.cart))
-        && !requestMayFail(call.start, call.start + Carts.TIMEOUT_MILLIS)) {
+        && !requestMayFail(
+            call.start,
+            call.start + Carts.TIMEOUT_MILLIS,
+            fault -> !(request.awaitedByStop && fault.equals(call.caller.downtime)))) {
       journal.broken(Rule.NO_FAILED_REQUEST, call.toString());
     }
   }
 
   /** Every sender uses keys on every server, so a fault of one member affects all senders. */
-  private boolean requestMayFail(long from, long to) {
-    return !faults.between(from - AFTERMATH_MILLIS, to).isEmpty()
+  private boolean requestMayFail(long from, long to, Predicate<Faults.Fault> excuses) {
+    return faults.between(from - AFTERMATH_MILLIS, to).stream().anyMatch(excuses)
         || !withoutData.subSet(from - Carts.TIMEOUT_MILLIS, to + Carts.TIMEOUT_MILLIS).isEmpty();
   }
 

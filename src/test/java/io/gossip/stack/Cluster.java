@@ -203,6 +203,7 @@ final class Cluster {
     journal.note("close " + process);
     if (!hasSpareServers(machine)) {
       Faults.Fault downtime = faults.begin(Kind.DOWNTIME, List.of(machine));
+      process.downtime = machine.server ? downtime : null;
       whenever(() -> !process.up() && whole(), () -> downtime.endIn(0));
     }
     copies.closing(process);

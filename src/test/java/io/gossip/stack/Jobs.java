@@ -1,8 +1,10 @@
 package io.gossip.stack;
 
+import io.gossip.client.SingletonOptions;
 import io.gossip.member.MemberState;
 import io.gossip.singleton.Candidate;
 import io.gossip.singleton.Grant;
+import io.vertx.core.Future;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -47,11 +49,13 @@ final class Jobs {
     }
   }
 
-  Candidate.Service on(AppProcess process) {
+  Job on(AppProcess process) {
     return new Job(process);
   }
 
-  /** The processes with an instance that has started and has not been told to stop. */
+  /**
+   * The processes with an instance that has started, and whose {@code stop} has not been called.
+   */
   List<AppProcess> running() {
     return instances.stream().map(job -> job.process).filter(AppProcess::up).toList();
   }
@@ -123,10 +127,14 @@ final class Jobs {
             || cluster.reach.disturbed(other, MERGE_MILLIS);
   }
 
-  private final class Job implements Candidate.Service {
+  final class Job implements Candidate.Service {
     private final AppProcess process;
     private Consumer<Optional<Throwable>> ended;
     private boolean stopping;
+    private boolean drainSkipped;
+
+    /** Null until the instance is told to stop. */
+    private BusConsumer consumer;
 
     Job(AppProcess process) {
       this.process = process;
@@ -137,6 +145,8 @@ final class Jobs {
       starting(process, grant);
       ended = end;
       stopping = false;
+      drainSkipped = false;
+      consumer = null;
       Calls.Call call = cluster.calls.begin(process, Calls.Kind.SINGLETON_START);
       cluster
           .store
@@ -156,9 +166,41 @@ final class Jobs {
     @Override
     public void stop() {
       stopping = true;
-      if (instances.remove(this)) {
-        process.after(STOP_MILLIS, () -> ended.accept(Optional.empty()));
+      if (instances.contains(this)) {
+        consumer = drainSkipped ? null : new BusConsumer(process, drainMillis());
+        drained().onComplete(idle -> undeploy());
       }
+    }
+
+    private long drainMillis() {
+      return process.manager == null
+          ? SingletonOptions.DEFAULT_STOP_TIMEOUT_MILLIS / 2
+          : process.manager.options.getDrainMillis();
+    }
+
+    @Override
+    public void skipDrain() {
+      drainSkipped = true;
+      if (consumer != null) {
+        consumer.abandon();
+      }
+    }
+
+    Future<Void> drained() {
+      return consumer == null ? Future.succeededFuture() : consumer.idle();
+    }
+
+    /** An orderly stop ends with a request to a cart, for which the verticle does not wait. */
+    private void undeploy() {
+      instances.remove(this);
+      process.after(
+          STOP_MILLIS,
+          () -> {
+            if (!drainSkipped) {
+              cluster.carts.sendWhileStopping(process, false);
+            }
+            ended.accept(Optional.empty());
+          });
     }
   }
 }

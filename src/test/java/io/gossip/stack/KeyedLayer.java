@@ -10,7 +10,6 @@ import io.gossip.calls.CallRecorder;
 import io.gossip.client.KeyedOptions;
 import io.gossip.client.SimulatedOptions;
 import io.gossip.keyed.Announcement;
-import io.gossip.keyed.Departure;
 import io.gossip.keyed.Failure;
 import io.gossip.keyed.KeyedHost;
 import io.gossip.keyed.KeyedMember;
@@ -115,7 +114,13 @@ final class KeyedLayer implements KeyedHost, NodeListener {
    * @param caller the task whose handler sends it; null if none does
    */
   void request(String key, Bytes payload, Task caller, Consumer<Result> done) {
-    later(() -> member.request(key, payload, Carts.TIMEOUT_MILLIS, caller, done));
+    Consumer<Result> unlessClosed =
+        result -> {
+          if (!process.busClosed) {
+            done.accept(result);
+          }
+        };
+    later(() -> member.request(key, payload, Carts.TIMEOUT_MILLIS, caller, unlessClosed));
   }
 
   void setTimer(Task load, long millis, boolean periodic, Supplier<Future<?>> action) {
@@ -132,31 +137,19 @@ final class KeyedLayer implements KeyedHost, NodeListener {
     later(() -> member.end(task, false));
   }
 
-  Future<Void> beforeClose() {
-    return step(new Departure(this, () -> List.of(member))::awaitRequests);
-  }
-
-  Future<Void> beforeLeave() {
-    return step(new Departure(this, () -> List.of(member))::endRequests);
-  }
-
-  private Future<Void> step(Consumer<Runnable> step) {
-    return Future.future(done -> later(() -> step.accept(() -> later(done::complete))));
-  }
-
   Future<?> undeploy() {
     return Future.join(replaced, Future.join(workers.stream().map(this::undeploy).toList()));
   }
 
   private Future<Void> undeploy(int worker) {
-    return step(
-        done ->
-            member.removeWorker(
-                worker,
-                () -> {
-                  undeployed.add(worker);
-                  done.run();
-                }));
+    Promise<Void> done = Promise.promise();
+    Runnable removed =
+        () -> {
+          undeployed.add(worker);
+          later(done::complete);
+        };
+    later(() -> member.removeWorker(worker, removed));
+    return done.future();
   }
 
   private void checkWorker(Task task) {

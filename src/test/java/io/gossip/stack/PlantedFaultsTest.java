@@ -12,10 +12,12 @@ import java.net.URL;
 import java.net.URLClassLoader;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.function.LongFunction;
 import java.util.function.Predicate;
+import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import javax.tools.ToolProvider;
 import org.junit.jupiter.api.Test;
@@ -24,8 +26,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /**
- * Shows that the oracles can fail. Each test changes one line of the product, compiles it, and runs
- * drawn seeds on the result until one reports the expected rule.
+ * Shows that the oracles can fail. Each test changes or moves one line of the product, compiles it,
+ * and runs drawn seeds on the result until one reports the expected rule.
  */
 @LongSimulation
 class PlantedFaultsTest {
@@ -255,12 +257,60 @@ class PlantedFaultsTest {
     assertReports(Scenario.ONLY_SEED_RESTARTS);
   }
 
+  @Test
+  void keysThatAreReleasedBeforeRequestsAreAnswered() throws Exception {
+    moveShutdownStep("keyed::drain", "this::awaitRequestsInProgress");
+    assertReports(Scenario.LAST_SERVER_STOPS_DURING_A_REQUEST);
+  }
+
+  @Test
+  void ownRequestsThatAreAwaitedBeforeSingletonsStop() throws Exception {
+    moveShutdownStep("keyed::awaitRequests", "this::beginToStopSingletons");
+    assertReports(Scenario.SINGLETON_CALLS_A_KEY_IN_ITS_STOP);
+  }
+
+  @Test
+  void aLeaveBeforeTheKeysAreReleased() throws Exception {
+    moveShutdownStep("this::announce", "keyed::drain");
+    assertReports(Scenario.STOP_WITH_A_SLOW_STORE);
+  }
+
+  @Test
+  void aLeaveBeforeTheSharedDataIsHandedOver() throws Exception {
+    moveShutdownStep("this::announce", "peer.handOverSharedData");
+    assertReports(Scenario.ALL_NODES_BUT_A_NEW_ONE_STOP);
+  }
+
+  /** Moves one line of {@code Shutdown.run} in front of another. */
+  private void moveShutdownStep(String moved, String before) throws IOException {
+    Path source = sourceOf("bus/internal/Shutdown");
+    List<String> lines = new ArrayList<>(Files.readAllLines(source));
+    String step = lines.remove(indexOfStep(lines, moved));
+    lines.add(indexOfStep(lines, before), step);
+    compile(source, String.join("\n", lines));
+  }
+
+  private static int indexOfStep(List<String> lines, String action) {
+    return IntStream.range(0, lines.size())
+        .filter(i -> lines.get(i).contains("step(") && lines.get(i).contains(action))
+        .findFirst()
+        .orElseThrow(() -> new AssertionError("Shutdown no longer has the step " + action));
+  }
+
   private void plant(String type, String original, String replacement) throws IOException {
-    Path source = Path.of("src/main/java/io/gossip", type + ".java");
+    Path source = sourceOf(type);
     String text = Files.readString(source);
     assertTrue(text.contains(original), source + " no longer contains " + original);
+    compile(source, text.replace(original, replacement));
+  }
+
+  private static Path sourceOf(String type) {
+    return Path.of("src/main/java/io/gossip", type + ".java");
+  }
+
+  private void compile(Path source, String changedText) throws IOException {
     Path changed = directory.resolve(source.getFileName());
-    Files.writeString(changed, text.replace(original, replacement));
+    Files.writeString(changed, changedText);
     int status =
         ToolProvider.getSystemJavaCompiler()
             .run(null, null, null, "-proc:none", "-d", directory.toString(), changed.toString());

@@ -24,7 +24,10 @@ enum Rule {
   MINORITY_WAITS,
 
   // Liveness
-  /** Without faults, no keyed request fails, also while processes start and stop in order. */
+  /**
+   * Without faults, no keyed request fails, also while processes start and stop in order. Even the
+   * last server keeps its keys for the event bus requests that it is answering.
+   */
   NO_FAILED_REQUEST,
   STOP_ENDS,
   /** A handover of shared data ends before its time limit, unless a fault hinders it. */

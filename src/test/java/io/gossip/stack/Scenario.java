@@ -33,6 +33,30 @@ enum Scenario {
         accidents.slowStore(50);
         accidents.restartWhileBusy(cluster.machines.get(0));
       }),
+  LAST_SERVER_STOPS_DURING_A_REQUEST(
+      Rule.NO_FAILED_REQUEST,
+      Setup.of(Backend.NONE, 1),
+      (accidents, cluster) -> {
+        cluster.close(cluster.machines.get(0));
+        cluster.start(cluster.machines.get(0));
+      }),
+  SINGLETON_CALLS_A_KEY_IN_ITS_STOP(
+      Rule.NO_FAILED_REQUEST,
+      Setup.of(Backend.DATABASE, 2),
+      (accidents, cluster) -> {
+        accidents.slowStore(50);
+        accidents.roll(cluster.machines, same -> {});
+      }),
+  ALL_NODES_BUT_A_NEW_ONE_STOP(
+      Rule.DATA_SERVED,
+      Setup.of(Backend.MEMORY, 3).asPods(0),
+      (accidents, cluster) -> {
+        List<Machine> old = first(cluster, 3);
+        cluster.start(cluster.add(true));
+        cluster.time.run(5_000);
+        old.forEach(cluster::beginClose);
+        old.forEach(accidents::retire);
+      }),
   LOADS_EXCEED_THE_STORE(
       Rule.KEYS_SERVED,
       Setup.of(Backend.NONE, 1).withCarts(false, true),

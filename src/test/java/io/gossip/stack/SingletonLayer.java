@@ -1,6 +1,7 @@
 package io.gossip.stack;
 
 import io.gossip.bus.LeadRequest;
+import io.gossip.bus.internal.Shutdown;
 import io.gossip.bus.internal.SingletonMarker;
 import io.gossip.calls.CallRecorder;
 import io.gossip.client.SingletonOptions;
@@ -22,29 +23,49 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /** Runs the singleton's {@link Candidate} in a simulated process, in place of SingletonHost. */
-final class SingletonLayer implements Host {
+final class SingletonLayer implements Host, Shutdown.Singleton {
   private final AppProcess process;
   private final GossipLayer gossip;
   private final Candidate candidate;
+  private final Jobs.Job job;
+  private boolean ended;
   private int ids;
   private int candidacies;
 
   SingletonLayer(AppProcess process) {
     this.process = process;
     this.gossip = process.gossip;
+    job = process.cluster.jobs.on(process);
     candidate =
         new Candidate(
             this,
             "job",
             SingletonOptions.DEFAULT_RETRY_MILLIS,
             SingletonOptions.DEFAULT_TAKEOVER_DELAY_MILLIS,
-            process.cluster.jobs.on(process));
+            job);
     candidate.start();
     candidate.admit();
   }
 
-  Future<Void> close() {
-    return Future.future(done -> candidate.close(done::complete));
+  @Override
+  public Future<Void> suspend(Future<?> until) {
+    until.onComplete(done -> candidate.resume());
+    return Future.future(idle -> candidate.suspend(idle::complete));
+  }
+
+  @Override
+  public Future<Void> end() {
+    return Future.<Void>future(done -> candidate.close(done::complete))
+        .onComplete(closed -> ended = true);
+  }
+
+  boolean ended() {
+    return ended;
+  }
+
+  @Override
+  public Future<Void> drained() {
+    return process.timer(0).compose(asked -> job.drained());
   }
 
   @Override
