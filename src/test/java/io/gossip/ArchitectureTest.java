@@ -1,14 +1,12 @@
 package io.gossip;
 
-import static io.gossip.LayersTest.CORE;
+import static io.gossip.LayerRules.CORE;
+import static io.gossip.MainClasses.nameOf;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
-import io.gossip.member.Member;
-import java.io.File;
-import java.net.URL;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
@@ -16,14 +14,16 @@ import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 
-/** The fixed parts of the design, and the library's isolation from the application. */
+/**
+ * The fixed parts of the design, and the library's isolation from the application. Importing the
+ * classes takes seconds, so the other rules about them are nested here and run in the same JVM.
+ */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class ArchitectureTest {
-  static final URL MAIN_CLASSES = Member.class.getProtectionDomain().getCodeSource().getLocation();
-
   /** Internals can change in any Vert.x release, so each use needs a reason. */
   private static final Set<String> VERTX_INTERNALS =
       Set.of(
@@ -74,7 +74,7 @@ class ArchitectureTest {
           "Workers uses VertxInternal",
           "Workers uses WorkerPool");
 
-  private final JavaClasses main = new ClassFileImporter().importUrl(MAIN_CLASSES);
+  private final JavaClasses main = new ClassFileImporter().importUrl(MainClasses.LOCATION);
   private final Map<String, Set<String>> users = new HashMap<>();
 
   ArchitectureTest() {
@@ -84,6 +84,20 @@ class ArchitectureTest {
       type.getDirectDependenciesFromSelf()
           .forEach(use -> add.accept(use.getTargetClass().getName()));
       type.getAccessesFromSelf().forEach(access -> add.accept(access.getTarget().getFullName()));
+    }
+  }
+
+  @Nested
+  class Layers extends LayerRules {
+    Layers() {
+      super(main);
+    }
+  }
+
+  @Nested
+  class PublicApi extends PublicApiRules {
+    PublicApi() {
+      super(main);
     }
   }
 
@@ -207,13 +221,5 @@ class ArchitectureTest {
 
   private static String fileOf(String className) {
     return className.replaceAll(".*\\.|\\$.*", "");
-  }
-
-  static String nameOf(String className) {
-    return className.replaceAll("^io\\.gossip\\.|\\$.*", "");
-  }
-
-  static File sourceOf(String className) {
-    return new File("src/main/java/io/gossip", nameOf(className).replace('.', '/') + ".java");
   }
 }

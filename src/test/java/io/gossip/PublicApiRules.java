@@ -2,8 +2,7 @@ package io.gossip;
 
 import static com.tngtech.archunit.base.DescribedPredicate.describe;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
-import static io.gossip.ArchitectureTest.MAIN_CLASSES;
-import static io.gossip.ArchitectureTest.sourceOf;
+import static io.gossip.MainClasses.sourceOf;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.contentOf;
 
@@ -23,16 +22,21 @@ import org.junit.jupiter.api.TestInstance;
 
 /** The code agrees with the list of public types, from which the build selects the Javadoc. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
-class PublicApiTest {
+abstract class PublicApiRules {
   private static final Path LIST = Path.of("src/main/module/public-types.txt");
 
-  private final JavaClasses main = new ClassFileImporter().importUrl(MAIN_CLASSES);
+  private final JavaClasses main;
   private final Set<String> listed = find(LIST, "^(?:api|internal) (\\S+)$");
   private final Set<String> api = find(LIST, "^api (\\S+)$");
   private final Set<String> apiPackages = find(LIST, "^api (\\S+)\\.");
   private final Set<String> exports =
       find(LIST.resolveSibling("module-info.java"), "^ *exports ([\\w.]+);");
-  private final List<JavaClass> exported = main.stream().filter(this::isExported).toList();
+  private final List<JavaClass> exported;
+
+  PublicApiRules(JavaClasses main) {
+    this.main = main;
+    this.exported = main.stream().filter(this::isExported).toList();
+  }
 
   @Test
   void exactlyTheListedTypesArePublic() {

@@ -2,15 +2,12 @@ package io.gossip;
 
 import static com.tngtech.archunit.base.DescribedPredicate.describe;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
-import static io.gossip.ArchitectureTest.MAIN_CLASSES;
-import static io.gossip.ArchitectureTest.nameOf;
+import static io.gossip.MainClasses.nameOf;
 import static java.util.stream.Collectors.toMap;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.contentOf;
 
-import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
-import com.tngtech.archunit.core.importer.ClassFileImporter;
 import java.io.File;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -25,9 +22,8 @@ import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Defines which packages may use which. Names omit "io.gossip.". */
-@Slow
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
-class LayersTest {
+abstract class LayerRules {
   /** Each layer includes its subpackages. "vertx" stands for Vert.x, Netty and isolation. */
   private static final Map<String, List<String>> MAY_USE =
       table(
@@ -83,31 +79,38 @@ class LayersTest {
 
   static final String CORE = "member|message|protocol|serf|state|peer|keyed|singleton";
 
-  private final JavaClasses main = new ClassFileImporter().importUrl(MAIN_CLASSES);
+  private record Use(String user, String used) {}
 
-  @Test
-  void dependenciesPointDown() {
-    assertThat(main)
-        .flatMap(JavaClass::getDirectDependenciesFromSelf)
-        .filteredOn(use -> !mayUse(use.getOriginClass().getName(), use.getTargetClass().getName()))
-        .as("dependencies that LayersTest does not allow")
-        .isEmpty();
+  private final JavaClasses main;
+
+  LayerRules(JavaClasses main) {
+    this.main = main;
   }
 
   /** ArchUnit does not see where an inlined constant comes from, but jdeps does. */
   @Test
-  void inlinedConstantsComeFromBelow() throws Exception {
-    String report = run("jdeps", "-v", "-filter:none", Path.of(MAIN_CLASSES.toURI()).toString());
-    var uses = Pattern.compile("(io\\.gossip\\S+) +-> (io\\.\\S+)").matcher(report).results();
-    assertThat(uses)
-        .isNotEmpty()
-        .filteredOn(use -> !mayUse(use.group(1), use.group(2)))
-        .map(use -> use.group(1) + " must not use " + use.group(2))
+  void dependenciesPointDown() throws Exception {
+    String classes = Path.of(MainClasses.LOCATION.toURI()).toString();
+    List<Use> ofJdeps =
+        Pattern.compile("(io\\.gossip\\S+) +-> (io\\.\\S+)")
+            .matcher(run("jdeps", "-v", "-filter:none", classes))
+            .results()
+            .map(use -> new Use(use.group(1), use.group(2)))
+            .toList();
+    assertThat(ofJdeps).isNotEmpty();
+    Stream<Use> ofArchUnit =
+        main.stream()
+            .flatMap(type -> type.getDirectDependenciesFromSelf().stream())
+            .map(use -> new Use(use.getOriginClass().getName(), use.getTargetClass().getName()));
+    assertThat(Stream.concat(ofJdeps.stream(), ofArchUnit).distinct())
+        .filteredOn(use -> use.used.startsWith("io.") && !mayUse(use.user, use.used))
+        .as("dependencies that the tables in LayerRules do not allow")
         .isEmpty();
   }
 
   /** The order of PARTS already rules out cycles within those layers. */
   @Test
+  @Slow
   void packagesFormNoCycle() {
     slices().matching("io.gossip.(*)..").should().beFreeOfCycles().check(main);
     var unordered =
@@ -123,6 +126,7 @@ class LayersTest {
   }
 
   @Test
+  @Slow
   void theCoreCompilesWithTheBaseModuleAlone(@TempDir File out) {
     var options = Stream.of("--limit-modules", "java.base", "-proc:none", "-d", out.getPath());
     var files = sourcesOf(CORE + "|calls").map(File::getPath);
@@ -174,7 +178,7 @@ class LayersTest {
   private Stream<File> sourcesOf(String layers) {
     return main.stream()
         .filter(type -> layerOf(type.getName()).matches(layers))
-        .map(type -> ArchitectureTest.sourceOf(type.getName()))
+        .map(type -> MainClasses.sourceOf(type.getName()))
         .distinct();
   }
 
