@@ -56,6 +56,14 @@ class PredictCommandTest {
     assertEquals(0, done.exit(), done.err());
     assertTrue(done.out().matches("(?s).*first suspected after +3\\.2 s.*"), done.out());
     assertTrue(done.out().contains("SIMULATED AT 4"), done.out());
+    assertTrue(done.out().contains("The simulation kills one peer, with crash"), done.out());
+  }
+
+  @Test
+  @Slow
+  void theTableSaysHowManyPeersTheSimulationKills() {
+    Console done = run("predict --peers 20");
+    assertTrue(done.out().contains("The simulation kills 2 peers at once"), done.out());
   }
 
   @ParameterizedTest

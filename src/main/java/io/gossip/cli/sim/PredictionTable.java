@@ -40,7 +40,24 @@ final class PredictionTable {
     row(rows, "gossip to reach 99.99 %", p -> p.roundsToAll() + " rounds", "");
     row(rows, "push/pull interval", p -> Numbers.seconds(p.pushPullMillis()), "");
     load(rows);
-    return rows.text();
+    return rows.text() + "\n\n" + method();
+  }
+
+  private String method() {
+    int killed = killed();
+    return "The simulation kills "
+        + (killed == 1 ? "one peer" : killed + " peers at once")
+        + ", with crash confirmation (evidence) and\n"
+        + "monitoring connections (watchers) disabled, as if the hosts had gone silent.\n"
+        + "A crashed process is usually detected much sooner.";
+  }
+
+  private int killed() {
+    int killed = 0;
+    for (Fault fault : deaths.scenario().faults()) {
+      killed += fault instanceof Fault.Kill kill ? kill.count() : 0;
+    }
+    return killed;
   }
 
   private void detection(TextRows rows) {
@@ -105,10 +122,7 @@ final class PredictionTable {
     if (figures.count() == 0) {
       return "not within this run";
     }
-    int killed = 0;
-    for (Fault fault : deaths.scenario().faults()) {
-      killed += fault instanceof Fault.Kill kill ? kill.count() : 0;
-    }
+    int killed = killed();
     return "p50 "
         + Numbers.seconds(figures.p50())
         + ", max "
