@@ -44,6 +44,7 @@ import org.jspecify.annotations.Nullable;
  * its {@code name}, {@code state} and {@code tags}. Every consumer receives it, so a verticle with
  * four instances handles it four times. Earlier events are not repeated: register the consumer
  * before {@code start}, or use {@link GossipClient#follow}, which begins with the current list.
+ * That list, like {@link GossipClient#members}, includes members that have left or failed.
  *
  * <h2>Next steps</h2>
  *

@@ -58,7 +58,11 @@ public interface GossipClient {
     return new BusGossipClient(vertx, new Addresses(address));
   }
 
-  /** Lists all members, including this peer. */
+  /**
+   * Lists all known members, including this peer and those that have left or failed. Departed
+   * members stay listed for {@code reapAfterMillis}, by default 24 hours. To omit them, filter by
+   * {@link io.gossip.member.MemberState#present}, or use {@link #group()}.
+   */
   Future<MemberList> members();
 
   /** Returns this peer's own member entry. */
