@@ -12,14 +12,14 @@ public class App {
     // tag::main[]
     int port = Integer.parseInt(args[0]);
     var storage = new StorageOptions().setFile("gossip-" + port + ".db");
-    var gossip = new GossipOptions().setPort(port).setSeeds(List.of("127.0.0.1:7946"));
-    gossip.setHost("127.0.0.1"); // For several machines, remove this line and change the seeds.
+    var options = new GossipOptions().setPort(port).setSeeds(List.of("127.0.0.1:7946"));
+    options.setHost("127.0.0.1"); // For several machines, remove this line and change the seeds.
     var web = new WebOptions().setPort(port + 1000);
 
     Vertx vertx = Vertx.vertx();
     Runtime.getRuntime().addShutdownHook(new Thread(() -> vertx.close().await()));
     vertx.eventBus().localConsumer("gossip.members", event -> System.out.println(event.body()));
-    Gossip.start(vertx, storage, gossip, web)
+    Gossip.start(vertx, storage, options, web)
         .onFailure(cause -> vertx.close())
         .await(); // throws if the start fails
     // end::main[]

@@ -31,21 +31,21 @@ final class Bookings {
   // end::order[]
 
   // tag::lock[]
-  static Future<Void> publishReport(Vertx vertx, SqlClient database, String text) {
+  static Future<Void> publishReport(Vertx vertx, SqlClient sqlClient, String text) {
     return vertx
         .sharedData()
         .getLock("report")
         .compose(
             lock ->
-                writeReport(database, text, ((FencedLock) lock).fence())
+                writeReport(sqlClient, text, ((FencedLock) lock).fence())
                     .andThen(done -> lock.release()));
   }
 
   // end::lock[]
 
   // tag::fence[]
-  static Future<Void> writeReport(SqlClient database, String text, long fence) {
-    return database
+  static Future<Void> writeReport(SqlClient sqlClient, String text, long fence) {
+    return sqlClient
         .preparedQuery("UPDATE report SET text = ?, fence = ? WHERE id = 1 AND fence <= ?")
         .execute(Tuple.of(text, fence, fence))
         .compose(

@@ -10,7 +10,7 @@ import java.util.Map;
 /** Tells all members, asks one, and asks all. */
 final class Calls {
   private final GossipClient client;
-  private final LiveGroup web;
+  private final LiveGroup group;
 
   Calls(GossipClient client, Map<String, ?> cache, Map<String, ?> sessions) {
     this.client = client;
@@ -19,7 +19,7 @@ final class Calls {
     // end::on-evict[]
     // tag::on-load[]
     client.onRequest("load", body -> Future.succeededFuture(JsonObject.of("n", sessions.size())));
-    web = client.group("role", "web"); // create it once; client.group() has all live members
+    group = client.group("role", "web"); // create it once; client.group() has all live members
     // end::on-load[]
   }
 
@@ -37,7 +37,8 @@ final class Calls {
 
   Future<Integer> allSessions() {
     // tag::all[]
-    return web.requestAll("load", JsonObject.of())
+    return group
+        .requestAll("load", JsonObject.of())
         .map(results -> results.values().stream().filter(AsyncResult::succeeded))
         .map(loads -> loads.mapToInt(load -> load.result().getInteger("n")).sum());
     // end::all[]

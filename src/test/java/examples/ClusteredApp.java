@@ -8,10 +8,10 @@ import java.util.List;
 
 public class ClusteredApp {
   public static void main(String[] args) {
-    GossipOptions gossip =
+    GossipOptions options =
         new GossipOptions().setPort(Integer.parseInt(args[0])).setSeeds(List.of("127.0.0.1:7946"));
     Vertx.builder()
-        .withClusterManager(new GossipClusterManager(new GossipClusterOptions().setGossip(gossip)))
+        .withClusterManager(new GossipClusterManager(new GossipClusterOptions().setGossip(options)))
         .buildClustered()
         .onSuccess(vertx -> run(vertx, "the process with port " + args[0]))
         .onFailure(Throwable::printStackTrace);

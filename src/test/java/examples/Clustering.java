@@ -23,13 +23,13 @@ import java.util.function.LongConsumer;
 final class Clustering {
   private Clustering() {}
 
-  static Future<Vertx> withDashboard(GossipClusterOptions options, String file, int port) {
+  static Future<Vertx> withDashboard(GossipClusterOptions clusterOptions, String file, int port) {
     // tag::relay[]
-    options
+    clusterOptions
         .setStorage(new StorageOptions().setFile(file))
         .setWeb(new WebOptions().setActions("token").setPort(port));
     return Vertx.builder()
-        .withClusterManager(new GossipClusterManager(options))
+        .withClusterManager(new GossipClusterManager(clusterOptions))
         .buildClustered()
         .onSuccess(vertx -> GossipClient.create(vertx).group().onChange(System.out::println));
     // end::relay[]
@@ -51,13 +51,13 @@ final class Clustering {
   }
 
   static Future<Vertx> withPostgres(
-      GossipClusterOptions options, VertxOptions vertx, PgConnectOptions database) {
+      GossipClusterOptions clusterOptions, VertxOptions vertxOptions, PgConnectOptions database) {
     // tag::postgres[]
     // Do not pass the clustered Vert.x instance: the pool must use its own.
     Pool pool = PgBuilder.pool().connectingTo(database).build();
     GossipClusterManager manager =
-        new GossipClusterManager(options).agreement(new PostgresAgreement(pool));
-    return Vertx.builder().with(vertx).withClusterManager(manager).buildClustered();
+        new GossipClusterManager(clusterOptions).agreement(new PostgresAgreement(pool));
+    return Vertx.builder().with(vertxOptions).withClusterManager(manager).buildClustered();
     // end::postgres[]
   }
 

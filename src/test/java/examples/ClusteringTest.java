@@ -64,11 +64,11 @@ class ClusteringTest {
     }
   }
 
-  private Vertx start(VertxOptions options) throws Exception {
-    options.getEventBusOptions().setHost("127.0.0.1");
+  private Vertx start(VertxOptions vertxOptions) throws Exception {
+    vertxOptions.getEventBusOptions().setHost("127.0.0.1");
     Vertx vertx =
         Vertx.builder()
-            .with(options)
+            .with(vertxOptions)
             .withClusterManager(managers.next())
             .buildClustered()
             .await(20, TimeUnit.SECONDS);
@@ -166,9 +166,9 @@ class ClusteringTest {
     start(new VertxOptions());
     int port = LoopbackPorts.next();
     String store = folder.resolve("gossip.db").toString();
-    GossipClusterOptions options = managers.options();
-    options.setGossip(options.getGossip().setStorage(true));
-    started.add(Clustering.withDashboard(options, store, port).await(20, TimeUnit.SECONDS));
+    GossipClusterOptions clusterOptions = managers.options();
+    clusterOptions.setGossip(clusterOptions.getGossip().setStorage(true));
+    started.add(Clustering.withDashboard(clusterOptions, store, port).await(20, TimeUnit.SECONDS));
     HttpRequest request =
         HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + port + "/api/v1/members"))
             .timeout(Duration.ofSeconds(10))
@@ -228,13 +228,13 @@ class ClusteringTest {
   void thePodsAreConfiguredWithWhatTheLibraryReads(String file) throws Exception {
     List<JsonObject> objects = manifest(file);
     String config = objects.get(0).getJsonObject("data").getString("cluster.json");
-    GossipOptions gossip = new GossipClusterOptions(new JsonObject(config)).getGossip();
+    GossipOptions options = new GossipClusterOptions(new JsonObject(config)).getGossip();
     JsonObject service = objects.get(1);
     String name = service.getJsonObject("metadata").getString("name");
-    assertEquals(List.of(name + ":" + GossipOptions.DEFAULT_PORT), gossip.getSeeds());
+    assertEquals(List.of(name + ":" + GossipOptions.DEFAULT_PORT), options.getSeeds());
     assertTrue(service.getJsonObject("spec").getBoolean("publishNotReadyAddresses"));
     String pod = objects.get(2).encode();
     assertTrue(pod.contains("-Dvertx.gossip.config=/etc/vertx/cluster.json"), pod);
-    assertTrue(pod.contains("\"mountPath\":\"" + Path.of(gossip.getKeyring()).getParent()), pod);
+    assertTrue(pod.contains("\"mountPath\":\"" + Path.of(options.getKeyring()).getParent()), pod);
   }
 }

@@ -89,10 +89,10 @@ class ExamplesTest {
 
   @Test
   void aListThatStartsLateFollowsFailuresLeavesAndRestarts() throws Exception {
-    FakeGossip cluster = FakeGossip.create(vertx);
-    cluster.join("a");
-    cluster.join("b");
-    cluster.fail("b");
+    FakeGossip fake = FakeGossip.create(vertx);
+    fake.join("a");
+    fake.join("b");
+    fake.fail("b");
     BlockingQueue<List<String>> lists = new LinkedBlockingQueue<>();
     GossipClient.create(vertx)
         .follow(
@@ -104,12 +104,12 @@ class ExamplesTest {
               }
             });
     assertEquals(List.of("a", "self"), lists.poll(20, TimeUnit.SECONDS));
-    cluster.join("b");
+    fake.join("b");
     assertEquals(List.of("a", "b", "self"), lists.poll(20, TimeUnit.SECONDS));
-    cluster.leave("a");
+    fake.leave("a");
     assertEquals(List.of("a", "b", "self"), lists.poll(20, TimeUnit.SECONDS), "a is leaving");
     assertEquals(List.of("b", "self"), lists.poll(20, TimeUnit.SECONDS));
-    cluster.fail("b");
+    fake.fail("b");
     assertEquals(List.of("self"), lists.poll(20, TimeUnit.SECONDS));
   }
 

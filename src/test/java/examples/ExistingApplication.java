@@ -20,7 +20,7 @@ public final class ExistingApplication {
 
   static Future<String> start(Vertx vertx) {
     // tag::start[]
-    GossipOptions gossip =
+    GossipOptions options =
         new GossipOptions()
             .setSeeds(List.of("10.0.0.1", "gossip.example:7946"))
             .setTags(Map.of("role", "web", "zone", "a"));
@@ -29,7 +29,7 @@ public final class ExistingApplication {
     // tag::deploy[]
     return vertx
         .deployVerticle(new StorageVerticle(storage))
-        .compose(id -> vertx.deployVerticle(new GossipVerticle(gossip)))
+        .compose(id -> vertx.deployVerticle(new GossipVerticle(options)))
         .compose(id -> vertx.deployVerticle(new WebVerticle(web)));
     // end::deploy[]
     // end::start[]

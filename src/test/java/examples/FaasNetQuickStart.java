@@ -31,8 +31,8 @@ public final class FaasNetQuickStart {
 
   static Future<Void> displayCluster(Vertx vertx, int port, Consumer<String> print) {
     // tag::display[]
-    RemoteGossipClient client = RemoteGossipClient.create(vertx, RemoteOptions.plain(2_000));
-    return client
+    RemoteGossipClient remote = RemoteGossipClient.create(vertx, RemoteOptions.plain(2_000));
+    return remote
         .listOverUdp(new HostAndPort("127.0.0.1", port))
         .onSuccess(
             list ->

@@ -16,13 +16,13 @@ public final class GroupSettings {
   /** A configuration that ends with the settings of the group. */
   public static ConfigRetriever retriever(Vertx vertx, String address) {
     // tag::retriever[]
-    ConfigStoreOptions group =
+    ConfigStoreOptions store =
         new ConfigStoreOptions()
             .setType("gossip")
             .setOptional(true) // the peer may not be running yet
             .setConfig(new JsonObject().put("address", address).put("sources", "from"));
     return ConfigRetriever.create(
-        vertx, new ConfigRetrieverOptions().setScanPeriod(1_000).addStore(group));
+        vertx, new ConfigRetrieverOptions().setScanPeriod(1_000).addStore(store));
     // end::retriever[]
   }
 

@@ -63,25 +63,25 @@ class KilledServerIT {
             "web-2", MemberState.ALIVE));
 
     Load load = new Load(peers.vertx(), BEFORE + AFTER, END);
-    Load.Tally gossip = load.of("gossip", LoadBalancing.client(peers.vertx(), "caller"));
+    Load.Tally resolved = load.of("gossip", LoadBalancing.client(peers.vertx(), "caller"));
     Load.Tally list = load.of("static list", Load.fixedList(peers.vertx(), ports));
     List<Integer> early = new ArrayList<>();
     load.run(
-            gossip,
+            resolved,
             list,
             BEFORE,
             () -> {
-              early.addAll(List.of(gossip.failed, list.failed));
+              early.addAll(List.of(resolved.failed, list.failed));
               processes.get(2).destroyForcibly();
             })
         .await(60, TimeUnit.SECONDS);
-    System.out.println(gossip + "; " + list);
+    System.out.println(resolved + "; " + list);
 
     assertEquals(List.of(0, 0), early, "before the kill");
-    assertEquals(BEFORE + AFTER, gossip.asked);
-    assertEquals(0, gossip.failedAtTheEnd, gossip::toString);
+    assertEquals(BEFORE + AFTER, resolved.asked);
+    assertEquals(0, resolved.failedAtTheEnd, resolved::toString);
     assertTrue(list.failedAtTheEnd >= END / 4, list::toString);
-    assertTrue(gossip.failed < list.failed / 2, gossip + "; " + list);
+    assertTrue(resolved.failed < list.failed / 2, resolved + "; " + list);
   }
 
   private Matcher start(String... arguments) throws Exception {

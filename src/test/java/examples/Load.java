@@ -23,21 +23,21 @@ final class Load {
   /** What became of the requests of one client. */
   final class Tally {
     private final String name;
-    private final HttpClient client;
+    private final HttpClient httpClient;
     private long since = System.nanoTime();
     int asked;
     int failed;
     int failedAtTheEnd;
     long lastMillis;
 
-    private Tally(String name, HttpClient client) {
+    private Tally(String name, HttpClient httpClient) {
       this.name = name;
-      this.client = client;
+      this.httpClient = httpClient;
     }
 
     private Future<Void> ask() {
       int number = asked++;
-      return LoadBalancing.ask(client)
+      return LoadBalancing.ask(httpClient)
           .<Void>mapEmpty()
           .recover(
               problem -> {
@@ -65,8 +65,8 @@ final class Load {
     this.end = end;
   }
 
-  Tally of(String name, HttpClient client) {
-    return new Tally(name, client);
+  Tally of(String name, HttpClient httpClient) {
+    return new Tally(name, httpClient);
   }
 
   /** A client that never learns who is gone. */

@@ -30,12 +30,12 @@ public final class LoadBalancing {
    * Asks one of the servers of {@code api}. The body is asked for where the request is sent, on its
    * event loop: a thread that asked for it later could find that it has gone by.
    */
-  public static Future<String> ask(HttpClient client) {
+  public static Future<String> ask(HttpClient httpClient) {
     // tag::request[]
-    RequestOptions api =
+    RequestOptions target =
         new RequestOptions().setServer(new ServiceAddress("api")).setHost("api").setPort(80);
-    return client
-        .request(api.setURI("/"))
+    return httpClient
+        .request(target.setURI("/"))
         .compose(request -> request.send().compose(HttpClientResponse::body))
         .map(Buffer::toString);
     // end::request[]

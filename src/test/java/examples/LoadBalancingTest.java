@@ -41,15 +41,15 @@ class LoadBalancingTest {
   @Slow
   void whoIsKilledUnderLoadIsAskedNoMore() throws Exception {
     startThree();
-    HttpClient gossip = LoadBalancing.client(peers.vertx(), "web-0");
+    HttpClient httpClient = LoadBalancing.client(peers.vertx(), "web-0");
     List<Integer> ports = servers.stream().map(HttpServer::actualPort).toList();
     HttpClient fixed = Load.fixedList(peers.vertx(), ports);
-    awaitAnswers(gossip, Set.of("web-0", "web-1", "web-2"));
+    awaitAnswers(httpClient, Set.of("web-0", "web-1", "web-2"));
 
     servers.get(2).close().await(10, TimeUnit.SECONDS);
     nodes.get(2).node().close().await(10, TimeUnit.SECONDS);
     Load load = new Load(peers.vertx(), REQUESTS_AFTER, END);
-    Load.Tally byGossip = load.of("gossip", gossip);
+    Load.Tally byGossip = load.of("gossip", httpClient);
     Load.Tally byList = load.of("static list", fixed);
     load.run(byGossip, byList, 0, () -> {}).await(30, TimeUnit.SECONDS);
     System.out.println(byGossip + "; " + byList);
@@ -63,27 +63,27 @@ class LoadBalancingTest {
   @Test
   void whoIsAwayOrLeavesIsOutAtOnce() throws Exception {
     startThree();
-    HttpClient gossip = LoadBalancing.client(peers.vertx(), "web-0");
-    awaitAnswers(gossip, Set.of("web-0", "web-1", "web-2"));
+    HttpClient httpClient = LoadBalancing.client(peers.vertx(), "web-0");
+    awaitAnswers(httpClient, Set.of("web-0", "web-1", "web-2"));
     peers.client("web-1").away(60_000).await(10, TimeUnit.SECONDS);
-    awaitAnswers(gossip, Set.of("web-0", "web-2"));
+    awaitAnswers(httpClient, Set.of("web-0", "web-2"));
     peers.client("web-2").leave().await(10, TimeUnit.SECONDS);
-    awaitAnswers(gossip, Set.of("web-0"));
+    awaitAnswers(httpClient, Set.of("web-0"));
     peers.client("web-1").away(0).await(10, TimeUnit.SECONDS);
-    awaitAnswers(gossip, Set.of("web-0", "web-1"));
+    awaitAnswers(httpClient, Set.of("web-0", "web-1"));
   }
 
   @Test
   void aServiceInStateIsFoundAndGoesWithItsKey() throws Exception {
     startThree();
-    HttpClient gossip = LoadBalancing.client(peers.vertx(), "web-0");
+    HttpClient httpClient = LoadBalancing.client(peers.vertx(), "web-0");
     peers.client("web-0").tags(Map.of()).await(10, TimeUnit.SECONDS);
-    awaitAnswers(gossip, Set.of("web-1", "web-2"));
+    awaitAnswers(httpClient, Set.of("web-1", "web-2"));
     int port = servers.get(0).actualPort();
     peers.client("web-0").state().set("service.api", port).await(10, TimeUnit.SECONDS);
-    awaitAnswers(gossip, Set.of("web-0", "web-1", "web-2"));
+    awaitAnswers(httpClient, Set.of("web-0", "web-1", "web-2"));
     peers.client("web-0").state().delete("service.api").await(10, TimeUnit.SECONDS);
-    awaitAnswers(gossip, Set.of("web-1", "web-2"));
+    awaitAnswers(httpClient, Set.of("web-1", "web-2"));
   }
 
   private void startThree() throws Exception {
@@ -110,14 +110,14 @@ class LoadBalancingTest {
   }
 
   /** Waits until nine requests in a row are answered by exactly these. */
-  private void awaitAnswers(HttpClient client, Set<String> names) throws Exception {
-    Waiting.until(peers.vertx(), 20, () -> nine(client), names::equals);
+  private void awaitAnswers(HttpClient httpClient, Set<String> names) throws Exception {
+    Waiting.until(peers.vertx(), 20, () -> nine(httpClient), names::equals);
   }
 
-  private static Future<Set<String>> nine(HttpClient client) {
+  private static Future<Set<String>> nine(HttpClient httpClient) {
     List<Future<String>> answers = new ArrayList<>();
     for (int i = 0; i < 9; i++) {
-      answers.add(LoadBalancing.ask(client));
+      answers.add(LoadBalancing.ask(httpClient));
     }
     return Future.join(answers)
         .map(

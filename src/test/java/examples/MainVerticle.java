@@ -13,10 +13,11 @@ public final class MainVerticle extends VerticleBase {
     Future<String> deployed = Future.succeededFuture();
     for (Object each : config().getJsonArray("verticles")) {
       JsonObject verticle = (JsonObject) each;
-      DeploymentOptions options =
+      DeploymentOptions deploymentOptions =
           new DeploymentOptions().setConfig(verticle.getJsonObject("config"));
       deployed =
-          deployed.compose(done -> vertx.deployVerticle(verticle.getString("name"), options));
+          deployed.compose(
+              done -> vertx.deployVerticle(verticle.getString("name"), deploymentOptions));
     }
     return deployed;
   }

@@ -48,25 +48,26 @@ final class Needs {
 
   Future<List<Member>> group() {
     // tag::group[]
-    LiveGroup web = client.group("role", "web");
-    return web.ready().map(ready -> web.members()); // empty until the group is ready
+    LiveGroup group = client.group("role", "web");
+    return group.ready().map(ready -> group.members()); // empty until the group is ready
     // end::group[]
   }
 
   Future<Buffer> service() {
     // tag::service[]
-    HttpClient http =
+    HttpClient httpClient =
         vertx
             .httpClientBuilder()
             .withAddressResolver(GossipResolver.create())
             .withLoadBalancer(LoadBalancer.ROUND_ROBIN)
             .build();
-    RequestOptions orders =
+    RequestOptions target =
         new RequestOptions().setServer(new ServiceAddress("orders")).setHost("orders").setPort(80);
     // end::service[]
-    return http.request(orders.setURI("/"))
+    return httpClient
+        .request(target.setURI("/"))
         .compose(request -> request.send().compose(HttpClientResponse::body))
-        .eventually(http::close); // Vert.x closes a client as soon as it is unreachable.
+        .eventually(httpClient::close); // Vert.x closes a client as soon as it is unreachable.
   }
 
   void flag(Consumer<Object> apply) {

@@ -17,11 +17,11 @@ public final class QuickStart {
     // tag::quick[]
     Vertx vertx = Vertx.vertx();
     GossipOptions options = new GossipOptions().setName("first").setHost("127.0.0.1");
-    RemoteGossipClient client = RemoteGossipClient.create(vertx, RemoteOptions.plain(2_000));
+    RemoteGossipClient remote = RemoteGossipClient.create(vertx, RemoteOptions.plain(2_000));
 
     vertx
         .deployVerticle(new GossipVerticle(options))
-        .compose(id -> client.listOverUdp(new HostAndPort("127.0.0.1", 7946)))
+        .compose(id -> remote.listOverUdp(new HostAndPort("127.0.0.1", 7946)))
         .onSuccess(
             list -> list.members().forEach(m -> System.out.println(m.name() + " " + m.state())))
         .onFailure(Throwable::printStackTrace)
@@ -31,9 +31,9 @@ public final class QuickStart {
 
   /** The same on a free port, for the test. */
   static Future<RemoteMembers> membersOf(Vertx vertx, GossipVerticle peer) {
-    RemoteGossipClient client = RemoteGossipClient.create(vertx, RemoteOptions.plain(2_000));
+    RemoteGossipClient remote = RemoteGossipClient.create(vertx, RemoteOptions.plain(2_000));
     return vertx
         .deployVerticle(peer)
-        .compose(id -> client.listOverUdp(new HostAndPort("127.0.0.1", peer.actualPort())));
+        .compose(id -> remote.listOverUdp(new HostAndPort("127.0.0.1", peer.actualPort())));
   }
 }

@@ -43,9 +43,9 @@ class RateLimiterTest {
 
   @Test
   void runsAgainstAFakeCluster() throws Exception {
-    FakeGossip gossip = FakeGossip.create(peers.vertx());
-    gossip.join("other");
-    gossip.answer("other", "rate-limit", request -> JsonObject.of("allowed", false).toBuffer());
+    FakeGossip fake = FakeGossip.create(peers.vertx());
+    fake.join("other");
+    fake.answer("other", "rate-limit", request -> JsonObject.of("allowed", false).toBuffer());
     GossipClient client = GossipClient.create(peers.vertx());
     RateLimiter limiter = start(client);
     var group = client.group();

@@ -14,11 +14,11 @@ public final class Readiness {
     router
         .get("/ready")
         .handler(
-            request ->
+            rc ->
                 manager
                     .ready()
                     .otherwise(false)
-                    .onSuccess(ready -> request.response().setStatusCode(ready ? 200 : 503).end()));
+                    .onSuccess(ready -> rc.response().setStatusCode(ready ? 200 : 503).end()));
     // end::ready[]
   }
 }

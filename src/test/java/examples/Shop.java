@@ -62,14 +62,14 @@ public class Shop extends VerticleBase {
     return vertx.timer(2_000).compose(noticed -> server.shutdown());
   }
 
-  private static void ready(RoutingContext http) {
-    Future<Boolean> check = GossipClusterManager.of(http.vertx()).ready().otherwise(false);
-    check.onSuccess(ready -> http.response().setStatusCode(ready ? 200 : 503).end());
+  private static void ready(RoutingContext rc) {
+    Future<Boolean> check = GossipClusterManager.of(rc.vertx()).ready().otherwise(false);
+    check.onSuccess(ready -> rc.response().setStatusCode(ready ? 200 : 503).end());
   }
 
-  private static void order(RoutingContext http) {
-    Future<Message<String>> reply = http.vertx().eventBus().request("orders", "");
-    reply.onSuccess(message -> http.end(message.body() + "\n")).onFailure(http::fail);
+  private static void order(RoutingContext rc) {
+    Future<Message<String>> reply = rc.vertx().eventBus().request("orders", "");
+    reply.onSuccess(message -> rc.end(message.body() + "\n")).onFailure(rc::fail);
   }
 
   private void number(Message<?> order) {

@@ -19,11 +19,11 @@ public class Storefront extends VerticleBase {
     String loginFile = config().getString("logins", System.getenv("LOGINS"));
     LiveMembers members = new LiveMembers();
     Router router = Router.router(vertx);
-    router.get("/members").handler(http -> http.end(members.names() + "\n"));
+    router.get("/members").handler(rc -> rc.end(members.names() + "\n"));
     // Use your application's own login here. Every member must accept it.
     var logins = PropertyFileAuthentication.create(vertx, loginFile);
     router.route("/gossip/*").handler(BasicAuthHandler.create(logins));
-    router.errorHandler(401, http -> http.response().setStatusCode(401).end()); // logs no error
+    router.errorHandler(401, rc -> rc.response().setStatusCode(401).end()); // logs no error
     server = vertx.createHttpServer().requestHandler(router);
     return server
         .listen(config().getInteger("port", 8080), host)

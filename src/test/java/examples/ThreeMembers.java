@@ -48,12 +48,15 @@ final class ThreeMembers implements AutoCloseable {
   void startClustered() throws Exception {
     Managers managers = new Managers();
     for (int i = 0; i < 3; i++) {
-      VertxOptions options =
+      VertxOptions vertxOptions =
           new VertxOptions().setEventBusOptions(new EventBusOptions().setHost("127.0.0.1"));
       members.add(
           within(
               60,
-              Vertx.builder().with(options).withClusterManager(managers.next()).buildClustered()));
+              Vertx.builder()
+                  .with(vertxOptions)
+                  .withClusterManager(managers.next())
+                  .buildClustered()));
     }
     awaitCluster();
   }

@@ -109,10 +109,10 @@ public final class Gossip {
   public static Future<Gossip> start(
       Vertx vertx,
       @Nullable StorageOptions storage,
-      GossipOptions gossip,
+      GossipOptions options,
       @Nullable WebOptions web) {
     GossipClusterOptions copy =
-        new GossipClusterOptions().setStorage(storage).setGossip(gossip).setWeb(web);
+        new GossipClusterOptions().setStorage(storage).setGossip(options).setWeb(web);
     return share(vertx, (members, loader) -> members.accept(copy, loader));
   }
 

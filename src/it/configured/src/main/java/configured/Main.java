@@ -28,7 +28,7 @@ public final class Main {
     }
     StorageOptions storage =
         new StorageOptions().setKind(clustered ? "sqlite" : args[1]).setFile(name + ".db");
-    GossipOptions gossip =
+    GossipOptions options =
         new GossipOptions()
             .setName(name)
             .setHost("127.0.0.1")
@@ -41,7 +41,7 @@ public final class Main {
         clustered
             ? join(
                 new GossipClusterOptions()
-                    .setGossip(gossip)
+                    .setGossip(options)
                     .setStorage(storage)
                     .setWeb(web)
                     .setDataDirectory(name))
@@ -52,15 +52,15 @@ public final class Main {
     }
     if (!clustered) {
       vertx.deployVerticle(new StorageVerticle(storage)).await();
-      vertx.deployVerticle(new GossipVerticle(gossip)).await();
+      vertx.deployVerticle(new GossipVerticle(options)).await();
       vertx.deployVerticle(new WebVerticle(web)).await();
     }
     vertx.deployVerticle(new Shop(name, Integer.parseInt(args[4]))).await();
   }
 
-  private static Vertx join(GossipClusterOptions options) {
+  private static Vertx join(GossipClusterOptions clusterOptions) {
     return Vertx.builder()
-        .withClusterManager(new GossipClusterManager(options))
+        .withClusterManager(new GossipClusterManager(clusterOptions))
         .buildClustered()
         .await();
   }

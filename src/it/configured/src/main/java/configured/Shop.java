@@ -28,8 +28,8 @@ final class Shop extends VerticleBase {
 
   @Override
   public Future<?> start() {
-    GossipClient gossip = GossipClient.create(vertx);
-    KeyedService orders = gossip.keyed("orders");
+    GossipClient client = GossipClient.create(vertx);
+    KeyedService orders = client.keyed("orders");
     Router router = Router.router(vertx);
     router.get("/item").handler(rc -> rc.end(Json.encode(new Item(3))));
     router
@@ -46,19 +46,19 @@ final class Shop extends VerticleBase {
         .handler(
             rc ->
                 respond(
-                    rc, gossip.state().set("rate", new BigDecimal("0.12345678901234567890123"))));
+                    rc, client.state().set("rate", new BigDecimal("0.12345678901234567890123"))));
     router
         .get("/rate")
         .handler(
             rc ->
                 respond(
                     rc,
-                    gossip
+                    client
                         .state()
                         .get("plain", "rate")
                         .map(entry -> StateJson.value(entry.value()))));
-    router.post("/names").handler(rc -> respond(rc, gossip.state().sharedSet("names").add(name)));
-    router.get("/names").handler(rc -> respond(rc, gossip.state().sharedSet("names").elements()));
+    router.post("/names").handler(rc -> respond(rc, client.state().sharedSet("names").add(name)));
+    router.get("/names").handler(rc -> respond(rc, client.state().sharedSet("names").elements()));
     return orders
         .serve(
             new KeyedOptions().setExclusive(vertx.isClustered()),

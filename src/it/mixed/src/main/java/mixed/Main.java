@@ -50,8 +50,8 @@ public final class Main {
   private static int startMember(Vertx vertx) throws Exception {
     Path file = Files.createTempDirectory(Path.of("target"), "store").resolve("gossip.db");
     StorageOptions storage = new StorageOptions().setFile(file.toString());
-    GossipOptions gossip = new GossipOptions().setHost("127.0.0.1").setPort(0);
-    Supplier<Deployable> instance = () -> context -> Gossip.start(vertx, storage, gossip, null);
+    GossipOptions options = new GossipOptions().setHost("127.0.0.1").setPort(0);
+    Supplier<Deployable> instance = () -> context -> Gossip.start(vertx, storage, options, null);
     vertx.deployVerticle(instance, new DeploymentOptions().setInstances(4)).await(90, SECONDS);
     awaitModuleCheck();
     WebVerticle web = new WebVerticle(new WebOptions().setActions("token").setPort(0));

@@ -50,11 +50,11 @@ public final class Main {
     Vertx vertx = Vertx.vertx();    // The relocated YAML parser must work in every packaging.
     Path yaml = file.resolveSibling("peer.yaml");
     Files.writeString(yaml, "name: ann\nhost: 127.0.0.1\nport: 0\n");
-    GossipOptions gossip = new GossipOptions(ConfigReader.of(GossipOptions.class).read(yaml));
+    GossipOptions options = new GossipOptions(ConfigReader.of(GossipOptions.class).read(yaml));
     WebVerticle web =
         new WebVerticle(new WebOptions().setActions("token").setHost("127.0.0.1").setPort(0));
     try {
-      Gossip.start(vertx, new StorageOptions().setFile(file.toString()), gossip, null)
+      Gossip.start(vertx, new StorageOptions().setFile(file.toString()), options, null)
           .compose(member -> vertx.deployVerticle(web))
           .await(60, TimeUnit.SECONDS);
       HttpClient http = vertx.createHttpClient();

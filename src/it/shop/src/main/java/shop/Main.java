@@ -30,7 +30,7 @@ public final class Main {
   public static void main(String[] arguments) {
     Main shop = new Main();
     Runtime.getRuntime().addShutdownHook(new Thread(shop::stop));
-    GossipOptions gossip =
+    GossipOptions options =
         new GossipOptions()
             .setName(arguments[0])
             .setHost("127.0.0.1")
@@ -39,7 +39,7 @@ public final class Main {
             .setSeeds(List.of(arguments).subList(3, arguments.length))
             .setTags(Map.of("role", "shop"));
     shop.listen();
-    shop.start(gossip, arguments[1] + "/" + arguments[0] + ".db", Integer.parseInt(arguments[2]))
+    shop.start(options, arguments[1] + "/" + arguments[0] + ".db", Integer.parseInt(arguments[2]))
         .onSuccess(server -> System.out.println("shop at " + server.actualPort()))
         .onFailure(
             why -> {
@@ -60,11 +60,11 @@ public final class Main {
             });
   }
 
-  private Future<HttpServer> start(GossipOptions gossip, String file, int dashboard) {
+  private Future<HttpServer> start(GossipOptions options, String file, int dashboard) {
     Router router = Router.router(vertx);
     router.get("/").handler(rc -> rc.end("a shop"));
     router.get("/news").handler(rc -> rc.json(new JsonObject(Map.copyOf(news))));
-    GossipVerticle peer = new GossipVerticle(gossip);
+    GossipVerticle peer = new GossipVerticle(options);
     router.get("/port").handler(rc -> rc.end(String.valueOf(peer.actualPort())));
     WebOptions web = new WebOptions().setActions("token").setPort(dashboard);
     return vertx

@@ -36,13 +36,13 @@ public class Main {
   }
 
   private static void runVerticles(Path file) throws Exception {
-    GossipOptions gossip = new GossipOptions().setName("spring").setHost("127.0.0.1").setPort(0);
+    GossipOptions options = new GossipOptions().setName("spring").setHost("127.0.0.1").setPort(0);
     Vertx vertx = Vertx.vertx();
     try {
       WebOptions web = new WebOptions().setActions("token").setPort(0);
       vertx
           .deployVerticle(new StorageVerticle(new StorageOptions().setFile(file.toString())))
-          .compose(id -> vertx.deployVerticle(new GossipVerticle(gossip)))
+          .compose(id -> vertx.deployVerticle(new GossipVerticle(options)))
           .compose(id -> vertx.deployVerticle(new WebVerticle(web)))
           .await(120, TimeUnit.SECONDS);
     } finally {
