@@ -166,15 +166,24 @@ class LimitsTest {
     long maxMembers = field(Setting.class, "max").getLong(Setting.MAX_MEMBERS);
     assertStated("`maxMembers`, up to %,d ", maxMembers);
     assertStated("queued after %d s", constant("node.tracking.Joins", "BATCH_MILLIS") / 1_000);
-    assertStated("limit of %,d owners", constant("wire.WireLimits", "STATE_OWNERS"));
-    assertStated("leave %d bytes per member", StateConfig.DEFAULT.maxBytes() / 100_000);
-    assertStated("the %,d kept for resending", constant("protocol.queue.Rumours", "MAX_HEARD"));
     assertStated("more than %d events behind", constant("serf.UserEvents", "SLOTS"));
   }
 
+  @Test
+  void theLimitsOfLargerClustersMatch() throws Exception {
+    Path page = WrittenPage.file("internals/measuring");
+    assertStated(page, "limit of %,d owners", constant("wire.WireLimits", "STATE_OWNERS"));
+    assertStated(page, "leave %d bytes per member", StateConfig.DEFAULT.maxBytes() / 100_000);
+    assertStated(page, "the %,d that are kept", constant("protocol.queue.Rumours", "MAX_HEARD"));
+  }
+
   private static void assertStated(String format, long number) throws IOException {
+    assertStated(PAGE, format, number);
+  }
+
+  private static void assertStated(Path page, String format, long number) throws IOException {
     String text = String.format(Locale.ROOT, format, number);
-    assertTrue(Files.readString(PAGE).replace('\n', ' ').contains(text), text);
+    assertTrue(Files.readString(page).replace('\n', ' ').contains(text), text);
   }
 
   private static long constant(String type, String name) throws ReflectiveOperationException {
