@@ -65,7 +65,9 @@ public final class PeerProblems {
           entry(PREVIOUS_CLUSTER, warning("This peer has rejoined its previous cluster")),
           entry(LEFT_BEHIND, warning("This peer has left running members behind")),
           entry(VERTX_MODULES, warning("Incompatible Vert.x modules")),
-          entry(STOPPING, warning("This peer is stopping")),
+          entry(
+              STOPPING,
+              warning("This peer is stopping", "No action is needed if the stop is intended.")),
           entry(
               SEEDS_MISSING,
               warning(
