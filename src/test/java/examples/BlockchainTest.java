@@ -31,7 +31,7 @@ class BlockchainTest {
   private final Map<String, LedgerPeer> ledgers = new HashMap<>();
   private final Random random = new Random(5);
   private final KeyPair orderer = orderer();
-  private Simulation group;
+  private Simulation simulation;
 
   private static KeyPair orderer() {
     try {
@@ -43,18 +43,18 @@ class BlockchainTest {
 
   @Test
   void allEndWithTheSameChain() {
-    group = new Simulation(5, Profiles.of("lan"), Conditions.LAN.withLoss(0.1));
-    group.startGroup(PEERS);
-    assertTrue(group.runUntilAgreed(60_000) >= 0);
-    group.peers().forEach(this::open);
+    simulation = new Simulation(5, Profiles.of("lan"), Conditions.LAN.withLoss(0.1));
+    simulation.startGroup(PEERS);
+    assertTrue(simulation.runUntilAgreed(60_000) >= 0);
+    simulation.peers().forEach(this::open);
 
     for (int i = 1; i <= BLOCKS; i++) {
       mint(i);
       if (i == BLOCKS / 2) {
-        group.crash(KILLED);
+        simulation.crash(KILLED);
       } else if (i == BLOCKS / 2 + 100) {
-        group.restart(KILLED, true);
-        open(group.peer(KILLED)); // its chain is lost, and starts from nothing
+        simulation.restart(KILLED, true);
+        open(simulation.peer(KILLED)); // its chain is lost, and starts from nothing
       }
       if (i % 10 == 0) {
         run();
@@ -65,14 +65,14 @@ class BlockchainTest {
     }
 
     Bytes last = ledgers.get("peer-0").chain().last();
-    for (SimPeer peer : group.peers()) {
+    for (SimPeer peer : simulation.peers()) {
       Chain chain = ledgers.get(peer.name()).chain();
       assertEquals(BLOCKS, chain.height(), peer.name());
       assertEquals(last, chain.last(), peer.name());
     }
     int refused = ledgers.values().stream().mapToInt(LedgerPeer::refused).sum();
     assertTrue(refused > 0, "the forger was asked, and its blocks were refused");
-    assertTrue(group.traffic().largestPacket() <= 1_400);
+    assertTrue(simulation.traffic().largestPacket() <= 1_400);
   }
 
   private boolean complete() {
@@ -130,11 +130,11 @@ class BlockchainTest {
   }
 
   private void run() {
-    for (SimPeer peer : group.peers()) {
+    for (SimPeer peer : simulation.peers()) {
       if (peer.running()) {
         ledgers.get(peer.name()).tick();
       }
     }
-    group.runFor(800);
+    simulation.runFor(800);
   }
 }

@@ -18,16 +18,16 @@ class SimulatedGroupTest {
   // tag::group[]
   @Test
   void survivorsDetectACrash() {
-    Simulation group =
+    Simulation simulation =
         new Simulation(7, Profiles.of("lan"), Conditions.LAN.withLoss(0.05)); // 7 is the seed
-    group.startGroup(5);
-    assertTrue(group.runUntilAgreed(MINUTE) >= 0, "the cluster has formed");
+    simulation.startGroup(5);
+    assertTrue(simulation.runUntilAgreed(MINUTE) >= 0, "the cluster has formed");
 
-    group.crash("peer-3");
-    long noticed = group.runUntilAgreed(MINUTE);
+    simulation.crash("peer-3");
+    long noticed = simulation.runUntilAgreed(MINUTE);
 
     assertTrue(noticed >= 0, "the views have converged");
-    for (SimPeer peer : group.peers()) {
+    for (SimPeer peer : simulation.peers()) {
       if (peer.running()) {
         assertEquals(MemberState.DEAD, peer.stateOf("peer-3"), peer.name());
         assertEquals(4, peer.peer().counts().alive(), peer.name());
@@ -40,12 +40,12 @@ class SimulatedGroupTest {
   // tag::settings[]
   @Test
   void detectsACrashWithCustomSettings() {
-    Simulation group =
+    Simulation simulation =
         new Simulation(7, Profiles.of("lan", Map.of("suspicionMult", 2L)), Conditions.LAN);
-    group.startGroup(5);
-    group.runUntilAgreed(MINUTE);
-    group.crash("peer-3");
-    long noticed = group.runUntilAgreed(MINUTE);
+    simulation.startGroup(5);
+    simulation.runUntilAgreed(MINUTE);
+    simulation.crash("peer-3");
+    long noticed = simulation.runUntilAgreed(MINUTE);
     assertTrue(noticed > 0 && noticed < 8_000, "noticed after " + noticed + " ms");
   }
   // end::settings[]

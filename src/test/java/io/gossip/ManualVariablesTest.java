@@ -24,6 +24,8 @@ class ManualVariablesTest {
           "FakeGossip", "fake",
           "GossipClusterManager", "manager",
           "GossipClusterOptions", "clusterOptions",
+          "LiveGroup", "group",
+          "Simulation", "simulation",
           "StorageOptions", "storage",
           "WebOptions", "web");
 
