@@ -17,7 +17,6 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Random;
 import java.util.Set;
-import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -161,8 +160,12 @@ class ScenarioTest {
     assertThat(cluster.groups.separate()).isTrue();
   }
 
-  /** Scales three nodes down to one, which closes as two start of which it hears up to 1 s late. */
-  private static Cluster replaceLastNodeWithTwo(long seed) {
+  /**
+   * Scales three nodes down to one, which closes as two start of which it hears up to 1 s late.
+   *
+   * @param late whether they start only once it has drained, too late for a handover
+   */
+  private static Cluster replaceLastNodeWithTwo(long seed, boolean late) {
     Cluster cluster =
         new Cluster(Setup.of(Backend.MEMORY, 5).asPods(1_000), Platform.PLAIN, new Random(seed));
     Accidents accidents = new Accidents(cluster);
@@ -171,32 +174,32 @@ class ScenarioTest {
     List.copyOf(cluster.machines.subList(1, 3)).forEach(accidents::retire);
     cluster.time.run(20_000);
 
+    Machine last = cluster.machines.get(0);
+    if (late) {
+      cluster.beginClose(last);
+      assertTrue(cluster.await(60_000, () -> last.process.busClosed));
+    }
     cluster.start(cluster.add(true));
     cluster.start(cluster.add(true));
-    accidents.retire(cluster.machines.get(0));
+    accidents.retire(last);
     cluster.time.run(60_000);
     return cluster;
   }
 
   @Test
   void fewerReplacementsThanExpectNodesInheritTheDataOfANodeThatCloses() {
-    Cluster cluster = replaceLastNodeWithTwo(0);
+    Cluster cluster = replaceLastNodeWithTwo(0, false);
 
     assertThat(cluster.running()).hasSize(2).allMatch(cluster.writers::wasServed);
   }
 
   @Test
   void fewerReplacementsThanExpectNodesReportItAndRecoverWithOneMore() {
-    // With about one seed in six, the node closes without a handover.
-    Cluster cluster =
-        LongStream.range(0, 100)
-            .mapToObj(ScenarioTest::replaceLastNodeWithTwo)
-            .filter(each -> !each.running().stream().allMatch(each.writers::wasServed))
-            .findFirst()
-            .orElseThrow();
+    Cluster cluster = replaceLastNodeWithTwo(0, true);
 
     assertThat(cluster.running())
         .hasSize(2)
+        .noneMatch(cluster.writers::wasServed)
         .allSatisfy(
             process ->
                 assertThat(cluster.await(1_000, process.health()).findings())
