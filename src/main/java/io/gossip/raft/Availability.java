@@ -25,6 +25,10 @@ final class Availability {
   /** What this node observes. */
   enum State {
     WORKING,
+    /**
+     * This node has just found its first leader, which has yet to answer calls that are overdue.
+     */
+    FIRST_LEADER,
     /** The group has a leader, but it does not answer this node. */
     CUT_OFF,
     /** This node leads, and its writes do not commit. */
@@ -121,7 +125,9 @@ final class Availability {
     // The time that calls have waited for the first election is not blamed on the new leader.
     long waitingSince = Math.max(requests.waitingSince(), firstLeaderAt);
     if (Math.min(waitingSince, Math.min(leaderlessSince, writingSince)) > limit) {
-      return State.WORKING;
+      // Health would otherwise be ok for a moment, although no call has succeeded yet.
+      boolean overdue = hadLeader && requests.waitingSince() <= firstLeaderAt - FAILING_MILLIS;
+      return overdue ? State.FIRST_LEADER : State.WORKING;
     }
     if (local.leads()) {
       boolean waits = Math.min(writingSince, waitingSince) <= limit;
@@ -140,7 +146,10 @@ final class Availability {
 
   /** Whether shared data fails for a reason that a normal start does not explain. */
   boolean failing() {
-    return state() != State.WORKING && (hadLeader || host.now() - startedAt >= STARTING_MILLIS);
+    State state = state();
+    return state != State.WORKING
+        && state != State.FIRST_LEADER
+        && (hadLeader || host.now() - startedAt >= STARTING_MILLIS);
   }
 
   /** Whether calls have failed, and no later one shows yet that they work again. */

@@ -116,6 +116,7 @@ public final class ConsensusStatus {
     }
     return switch (availability.state()) {
       case WORKING, CUT_OFF -> List.of();
+      case FIRST_LEADER -> List.of("the leader has not answered the first calls of this node yet");
       case NO_COMMITS ->
           List.of("the leader " + host.self() + " cannot commit writes", CHECK_VOTERS);
       case NO_LEADER ->

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gossip.LongSimulation;
 import io.gossip.bus.LeadRequest;
+import io.gossip.health.Severity;
 import io.gossip.keyed.Result;
 import io.gossip.keyed.Settings;
 import io.gossip.member.Bytes;
@@ -96,6 +97,27 @@ class EarlyCallsTest {
     assertFalse(cluster.await(9_000, waiter::isComplete));
     cluster.time.run(3_000);
     assertThat(waiter.cause()).hasMessage("Timed out waiting to get lock");
+  }
+
+  @ParameterizedTest
+  @ValueSource(longs = {1, 2, 3})
+  void healthIsNotOkBeforeTheFirstCallHasSucceeded(long seed) {
+    cluster =
+        new Cluster(Setup.ofDefaults(Backend.DISK, 3, false), Platform.PLAIN, new Random(seed));
+    Stream.generate(() -> cluster.add(true)).limit(3).toList().forEach(cluster::start);
+    cluster.time.run(20_000);
+    Machine added = cluster.add(true);
+    new StartAccidents(new Accidents(cluster)).lateNetwork(added, 25_000);
+    cluster.time.run(24_000);
+    new Accidents(cluster).slowDisks(400, 10_000);
+
+    for (int i = 0; i < 1_000 && !cluster.writers.wasServed(added.process); i++) {
+      assertThat(cluster.await(1_000, added.process.health()).status())
+          .as("seed %d at %s", seed, cluster.journal.at(cluster.time.now()))
+          .isGreaterThanOrEqualTo(Severity.WARNING);
+      cluster.time.run(10);
+    }
+    assertTrue(cluster.writers.wasServed(added.process));
   }
 
   @Test
