@@ -93,6 +93,10 @@ public final class Requests {
           < (answeredAt <= now - FIRST_RETRY_MILLIS ? possiblyAnsweredSend : answeredSend);
     }
 
+    boolean isOldest(Call call) {
+      return window.isEmpty() || window.iterator().next().number >= call.number;
+    }
+
     int size() {
       return queue.size() + window.size();
     }
@@ -135,8 +139,8 @@ public final class Requests {
   }
 
   /**
-   * Since when the lock calls, or the other calls, have been waiting without any of them being
-   * answered, including calls that have timed out since; {@link Long#MAX_VALUE} if none is.
+   * Since when the lock calls, or the other calls, have been waiting without the oldest of them
+   * being answered, including calls that have timed out since; {@link Long#MAX_VALUE} if none is.
    */
   public long waitingSince() {
     return Math.min(data.waitingSince, locks.waitingSince);
@@ -264,7 +268,10 @@ public final class Requests {
       return;
     }
     Lane lane = lane(call.operation);
-    lane.waitingSince = lane.size() == 1 ? Long.MAX_VALUE : now;
+    // A small call can overtake large writes that a blocked TCP port stops, and must not hide them.
+    if (lane.isOldest(call)) {
+      lane.waitingSince = lane.size() == 1 ? Long.MAX_VALUE : now;
+    }
     Lane other = lane.equals(data) ? locks : data;
     if (other.size() == 0) {
       // The other lane's calls may have timed out. Without a further call in that lane, it would

@@ -58,6 +58,20 @@ class RequestsTest {
   }
 
   @Test
+  void aCallThatOvertakesAWriteDoesNotEndItsWait() {
+    Requests requests = new Requests("a", SimulatedNodes.LIMITS);
+    ignore(requests.add(SimulatedCluster.INCREMENT, 100, 10_000));
+    ignore(requests.add(Operation.of(Kind.COUNT, "counter", Bytes.EMPTY), 200, 10_000));
+    requests.advance(200, operation -> true);
+
+    requests.answered(6_000, 1, 2, Outcome.of(true));
+    assertEquals(100, requests.waitingSince());
+
+    requests.answered(7_000, 1, 1, Outcome.of(true));
+    assertEquals(Long.MAX_VALUE, requests.waitingSince());
+  }
+
+  @Test
   void answeredLockCallsHideNoWaitingWrite() {
     Requests requests = new Requests("a", SimulatedNodes.LIMITS);
     Operation lock = Operation.of(Kind.HOLDER, "lock", Bytes.EMPTY);
