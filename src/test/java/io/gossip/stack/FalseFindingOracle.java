@@ -99,7 +99,7 @@ final class FalseFindingOracle {
   }
 
   private boolean served(AppProcess process) {
-    return unservedAt.getOrDefault(process, 0L) < process.now() - CONTACT_MILLIS;
+    return unservedAt.getOrDefault(process, process.startedAt) < process.now() - CONTACT_MILLIS;
   }
 
   private boolean mayCatchUp(AppProcess process) {
