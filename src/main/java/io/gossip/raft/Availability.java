@@ -25,9 +25,7 @@ final class Availability {
   /** What this node observes. */
   enum State {
     WORKING,
-    /**
-     * This node has just found its first leader, which has yet to answer calls that are overdue.
-     */
+    /** This node is new, and its first leader has yet to answer calls that are overdue. */
     FIRST_LEADER,
     /** The group has a leader, but it does not answer this node. */
     CUT_OFF,
@@ -121,13 +119,23 @@ final class Availability {
   }
 
   State state() {
+    State observed = observe();
+    // A start excuses a silent leader, but health must not be ok while calls are overdue.
+    boolean overdue =
+        hadLeader
+            ? observed == State.WORKING && requests.waitingSince() <= firstLeaderAt - FAILING_MILLIS
+            : observed == State.CUT_OFF
+                && starting()
+                && requests.waitingSince() <= host.now() - 2 * FAILING_MILLIS;
+    return overdue ? State.FIRST_LEADER : observed;
+  }
+
+  private State observe() {
     long limit = host.now() - FAILING_MILLIS;
     // The time that calls have waited for the first election is not blamed on the new leader.
     long waitingSince = Math.max(requests.waitingSince(), firstLeaderAt);
     if (Math.min(waitingSince, Math.min(leaderlessSince, writingSince)) > limit) {
-      // Health would otherwise be ok for a moment, although no call has succeeded yet.
-      boolean overdue = hadLeader && requests.waitingSince() <= firstLeaderAt - FAILING_MILLIS;
-      return overdue ? State.FIRST_LEADER : State.WORKING;
+      return State.WORKING;
     }
     if (local.leads()) {
       boolean waits = Math.min(writingSince, waitingSince) <= limit;
@@ -147,9 +155,11 @@ final class Availability {
   /** Whether shared data fails for a reason that a normal start does not explain. */
   boolean failing() {
     State state = state();
-    return state != State.WORKING
-        && state != State.FIRST_LEADER
-        && (hadLeader || host.now() - startedAt >= STARTING_MILLIS);
+    return state != State.WORKING && state != State.FIRST_LEADER && !starting();
+  }
+
+  private boolean starting() {
+    return !hadLeader && host.now() - startedAt < STARTING_MILLIS;
   }
 
   /** Whether calls have failed, and no later one shows yet that they work again. */

@@ -100,13 +100,14 @@ class EarlyCallsTest {
   }
 
   @ParameterizedTest
-  @ValueSource(longs = {1, 2, 3})
-  void healthIsNotOkBeforeTheFirstCallHasSucceeded(long seed) {
+  @CsvSource({"1, false", "2, false", "1, true", "2, true"})
+  void healthIsNotOkBeforeTheFirstCallHasSucceeded(long seed, boolean restarted) {
     cluster =
         new Cluster(Setup.ofDefaults(Backend.DISK, 3, false), Platform.PLAIN, new Random(seed));
     Stream.generate(() -> cluster.add(true)).limit(3).toList().forEach(cluster::start);
     cluster.time.run(20_000);
-    Machine added = cluster.add(true);
+    Machine added = restarted ? cluster.machines.get(2) : cluster.add(true);
+    cluster.close(added);
     new StartAccidents(new Accidents(cluster)).lateNetwork(added, 25_000);
     cluster.time.run(24_000);
     new Accidents(cluster).slowDisks(400, 10_000);
