@@ -29,7 +29,7 @@ class UpgradeIT {
   @TempDir private Path folder;
 
   @ParameterizedTest
-  @ValueSource(strings = {"schema-3.sql", "schema-7.sql", "schema-9.sql"})
+  @ValueSource(strings = {"schema-3.sql", "schema-7.sql", "schema-9.sql", "schema-10.sql"})
   void keepsStoredDataAndStoresNewData(String dump) throws Exception {
     try (Connection database = open();
         Statement statement = database.createStatement()) {

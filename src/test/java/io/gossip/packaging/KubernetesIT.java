@@ -234,7 +234,8 @@ class KubernetesIT {
     "8534ce79, gossip.yaml clustered/vertx.yaml",
     "57812bf8, gossip.yaml clustered/vertx.yaml clustered/statefulset.yaml",
     "52ca2b59, gossip.yaml clustered/vertx.yaml clustered/statefulset.yaml",
-    "ebda04ad, gossip.yaml clustered/vertx.yaml clustered/statefulset.yaml"
+    "ebda04ad, gossip.yaml clustered/vertx.yaml clustered/statefulset.yaml",
+    "85e30e99, gossip.yaml clustered/vertx.yaml clustered/statefulset.yaml"
   })
   void theManifestsCanBeAppliedOverThoseOfAnEarlierRelease(String release, String files)
       throws Exception {
