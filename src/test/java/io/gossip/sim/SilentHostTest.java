@@ -153,6 +153,30 @@ class SilentHostTest {
     }
   }
 
+  /**
+   * The outage fails the indirect probe, and can lose the gossip about the suspicion. After a
+   * longer one, the accuser still misses the refutation in about one of 60 seeds.
+   */
+  @ParameterizedTest
+  @CsvSource({"1000, 0", "4000, 12"})
+  void aHostBehindABrokenLinkIsKeptAfterAnOutageOfUdp(long millis, int mostEvictions) {
+    assertThat(Seeds.exactly(200).filter(seed -> evictsBehindBrokenLink(seed, millis)))
+        .as("seeds that evict")
+        .hasSizeLessThanOrEqualTo(mostEvictions);
+  }
+
+  private static boolean evictsBehindBrokenLink(long seed, long millis) {
+    Outage outage = new Outage(formed(seed, LAN, 3), seed);
+    outage.sim.link("peer-0", "peer-1", Conditions.CUT);
+    outage.sim.link("peer-1", "peer-0", Conditions.CUT);
+    outage.sim.runFor(10 * INTERVAL);
+    outage.sim.change(Conditions.LAN.withLoss(1));
+    outage.sim.runFor(millis);
+    outage.sim.change(Conditions.LAN);
+    outage.sim.runFor(10 * INTERVAL);
+    return !outage.evicted.isEmpty();
+  }
+
   private static List<Long> evictingSeeds(
       String system, ProtocolConfig rules, int members, long cut) {
     List<Long> seeds =

@@ -1,5 +1,6 @@
 package io.gossip.protocol.membership;
 
+import io.gossip.member.MemberState;
 import io.gossip.message.Suspect;
 import io.gossip.protocol.Effects;
 import io.gossip.protocol.Wakeup;
@@ -18,7 +19,7 @@ public final class LastCall {
 
   private final SwimContext context;
 
-  public LastCall(SwimContext context) {
+  LastCall(SwimContext context) {
     this.context = context;
   }
 
@@ -36,14 +37,27 @@ public final class LastCall {
   public void due(Wakeup.LastCallDue wakeup, Effects out) {
     Entry suspect = context.members().get(wakeup.node());
     Suspicion suspicion = suspect == null ? null : suspect.suspicion();
-    if (suspicion != null && suspicion.endsAt() == wakeup.endsAt()) {
-      send(suspect, out);
+    if (suspicion == null || suspicion.endsAt() != wakeup.endsAt()) {
+      return;
+    }
+    send(suspect, out);
+    if (suspicion.confirmers().isEmpty()) {
+      // If a short outage lost the gossip and the direct link is broken, only they can tell it.
+      context
+          .members()
+          .pickAtLeastOne(
+              context.config().probing().indirectChecks(),
+              other -> other.is(MemberState.ALIVE) && !context.self().is(other.name()))
+          .forEach(other -> send(suspect, other, out));
     }
   }
 
   void send(Entry suspect, Effects out) {
+    send(suspect, suspect, out);
+  }
+
+  private void send(Entry suspect, Entry to, Effects out) {
     Suspect claim = new Suspect(suspect.incarnation(), suspect.name(), context.self().name);
-    out.sendPacket(
-        suspect.address(), List.of(context.encoder().encode(claim)), suspect.takesChecksum());
+    out.sendPacket(to.address(), List.of(context.encoder().encode(claim)), to.takesChecksum());
   }
 }

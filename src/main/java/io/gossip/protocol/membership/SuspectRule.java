@@ -79,8 +79,13 @@ public final class SuspectRule {
                 : "raised by " + claim.from();
         String reason = "refuted a suspicion " + raised;
         refutation.refute(now, claim.incarnation(), reason, Evidence.of(claim.from(), from), out);
-      } else if (!core.self().leaving() && !core.health().inGracePeriod(now, claim.from())) {
+      } else if (core.self().leaving()) {
+        return;
+      } else if (!core.health().inGracePeriod(now, claim.from())) {
         suspect(now, claim, entry, from, attempts, out);
+      } else {
+        // The accuser will still declare a failure, and its own link to the accused may be broken.
+        tellTheAccused(claim, entry, from, out);
       }
     }
   }
@@ -106,9 +111,7 @@ public final class SuspectRule {
     entry.suspicion().note(attempts);
     markCut(entry);
     wakeAtEnd(now, entry, out);
-    if (from != null && core.config().spreading().atOnce()) {
-      tellTheAccused(claim, entry, out);
-    }
+    tellTheAccused(claim, entry, from, out);
     String reason = "suspected by " + claim.from();
     Evidence evidence = core.evidence(entry, claim.from(), from, entry.suspicion());
     out.changed(new MemberChange(MemberEventType.SUSPECT, entry.record(now), reason, evidence));
@@ -132,8 +135,10 @@ public final class SuspectRule {
    * A few of all who hear of it tell the suspect, each directly: whoever accuses because its own
    * line is bad may have told everybody else.
    */
-  private void tellTheAccused(Suspect claim, Entry entry, Effects out) {
-    if (core.random().nextDouble() * core.members().known() < TOLD_BY) {
+  private void tellTheAccused(Suspect claim, Entry entry, MemberAddress from, Effects out) {
+    if (from != null
+        && core.config().spreading().atOnce()
+        && core.random().nextDouble() * core.members().known() < TOLD_BY) {
       boolean checksummed = entry.takesChecksum();
       out.sendPacket(entry.address(), List.of(core.encoder().encode(claim)), checksummed);
     }

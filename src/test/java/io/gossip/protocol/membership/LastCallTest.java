@@ -39,15 +39,30 @@ class LastCallTest {
     peer.out.clear();
     peer.rules.woken(peer.now + delay.millis(), delay.wakeup(), peer.out);
     for (Packet packet : peer.out.packets) {
-      assertThat(packet.to()).isEqualTo(peer.core.members().get("n1").address());
       assertThat(packet.first(Suspect.class)).isEqualTo(new Suspect(3, "n1", "self"));
     }
-    return !peer.out.packets.isEmpty();
+    return recipients(peer).contains("n1");
+  }
+
+  /** The members to which the call that was fired last was sent. */
+  private static List<String> recipients(Fixture peer) {
+    return peer.out.packets.stream()
+        .map(packet -> peer.core.members().at(packet.to()).name())
+        .toList();
   }
 
   @Test
   void theAccuserCallsOnceBeforeTheConfirmedEnd() {
-    assertThat(calls(suspecting(ProtocolConfig.lan(), "self", "n5", "n6"))).containsExactly(3_850L);
+    Fixture peer = suspecting(ProtocolConfig.lan(), "self", "n5", "n6");
+    assertThat(calls(peer)).containsExactly(3_850L);
+    assertThat(recipients(peer)).containsExactly("n1");
+  }
+
+  @Test
+  void anUnconfirmedSuspicionIsRepeatedToOtherMembers() {
+    Fixture peer = suspecting(ProtocolConfig.lan(), "self");
+    assertThat(calls(peer)).hasSize(1);
+    assertThat(recipients(peer)).hasSize(4).doesNotHaveDuplicates().doesNotContain("self");
   }
 
   @Test
