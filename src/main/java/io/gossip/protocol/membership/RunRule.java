@@ -27,7 +27,7 @@ public final class RunRule {
   private final SwimContext context;
   private final Map<String, Long> disputedAt = Newest.added(MAX_DISPUTED);
 
-  public RunRule(SwimContext context) {
+  RunRule(SwimContext context) {
     this.context = context;
   }
 
