@@ -54,8 +54,7 @@ final class Story {
             event ->
                 event.type() == MemberEventType.FAILED
                     || event.type() == MemberEventType.LEAVE
-                    || event.reason().equals(EventReasons.REPLACED)
-                    || event.reason().equals(EventReasons.FORGOTTEN))
+                    || EventReasons.unknownToCluster(event.reason()))
         .reduce((earlier, later) -> later);
   }
 

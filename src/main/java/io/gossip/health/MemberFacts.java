@@ -95,8 +95,7 @@ final class MemberFacts {
       case LEAVE -> add(leave(event, before), event, Fact.UNKNOWN);
       case UPDATE -> updated(event, before);
       case REAP -> {
-        boolean unknown =
-            List.of(EventReasons.REPLACED, EventReasons.FORGOTTEN).contains(event.reason());
+        boolean unknown = EventReasons.unknownToCluster(event.reason());
         add(
             Kind.REMOVED,
             event,

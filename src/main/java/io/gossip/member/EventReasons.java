@@ -21,4 +21,9 @@ public final class EventReasons {
   public static final String RESTARTED = "restarted";
 
   private EventReasons() {}
+
+  /** Whether this reason removes a member of the previous run that the cluster no longer knows. */
+  public static boolean unknownToCluster(String reason) {
+    return reason.equals(REPLACED) || reason.equals(FORGOTTEN);
+  }
 }

@@ -147,7 +147,7 @@ final class Replacements {
       case REAP -> {
         gone(name);
         // A stored member that was forgotten, unlike one that was listed, may just be late.
-        if (!Set.of(EventReasons.FORGOTTEN, EventReasons.REPLACED).contains(change.reason())) {
+        if (!EventReasons.unknownToCluster(change.reason())) {
           absent.remove(name);
         }
       }
