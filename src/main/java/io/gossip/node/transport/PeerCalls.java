@@ -117,18 +117,14 @@ public final class PeerCalls implements MemberCalls {
 
   /** Must be called for each member event. */
   public void changed(MemberEvent event) {
-    changed(event.member());
-    Running peer = running;
-    if (peer != null && event.restarted()) {
-      peer.outbound.memberRestarted(event.member().name());
-    }
-  }
-
-  void changed(Member member) {
     Running peer = running;
     if (peer != null) {
+      Member member = event.member();
       MemberAddress address = member.state().present() ? member.address() : null;
       peer.outbound.memberChanged(member.name(), address, member.state() == MemberState.LEFT);
+      if (event.restarted()) {
+        peer.outbound.memberRestarted(member.name());
+      }
     }
   }
 

@@ -15,7 +15,10 @@ import io.gossip.member.Bytes;
 import io.gossip.member.Dialect;
 import io.gossip.member.Member;
 import io.gossip.member.MemberAddress;
+import io.gossip.member.MemberCounts;
 import io.gossip.member.MemberDetails;
+import io.gossip.member.MemberEvent;
+import io.gossip.member.MemberEventType;
 import io.gossip.member.MemberState;
 import io.gossip.member.QuorumStatus;
 import io.gossip.message.Ack;
@@ -230,7 +233,7 @@ class PeerCallsTest implements InboundStreams.Answerer {
     }
     assertNotDelivered(429, "67108864 bytes", calls.get(calls.size() - 1));
 
-    run(() -> a.changed(member(MemberState.DEAD)));
+    run(() -> a.changed(event(MemberEventType.FAILED, MemberState.DEAD)));
 
     assertMayHaveRun(504, "the member has left or failed", calls.get(0));
     assertNotDelivered(404, "the member has left or failed", calls.get(calls.size() - 2));
@@ -255,7 +258,7 @@ class PeerCallsTest implements InboundStreams.Answerer {
     Future<Bytes> unanswered = call("hold", Bytes.EMPTY);
     until(() -> held.size() == 2);
 
-    run(() -> a.changed(member(MemberState.LEFT)));
+    run(() -> a.changed(event(MemberEventType.LEAVE, MemberState.LEFT)));
     run(() -> held.get(0).complete(OLD_KEY));
 
     assertEquals(OLD_KEY, answered.await(30, SECONDS));
@@ -368,8 +371,10 @@ class PeerCallsTest implements InboundStreams.Answerer {
     return a.call("b", endpoint, payload, NEVER);
   }
 
-  private Member member(MemberState state) {
-    return new Member("b", address, state, 1, Map.of(), 0, false, Dialect.SERF, MemberDetails.NONE);
+  private MemberEvent event(MemberEventType type, MemberState state) {
+    Member member =
+        new Member("b", address, state, 1, Map.of(), 0, false, Dialect.SERF, MemberDetails.NONE);
+    return new MemberEvent("run", 1, 0, type, member, MemberCounts.of(List.of(member)), "");
   }
 
   private static List<String> numbers(int count) {
