@@ -173,7 +173,7 @@ public final class ActionGuard {
           case "off" -> OFF;
           case "on" -> crossSite(request, "Actions");
           // Another site cannot send the token, and a proxy may hide the page's own origin.
-          case "token" -> proven(rc) ? null : anotherSite(request, ownOrigins(request));
+          case "token" -> proven(rc) ? null : crossSite(request, "Actions");
           default -> notFromHere(request);
         });
   }
@@ -187,9 +187,7 @@ public final class ActionGuard {
   /** Why nobody may log in from there. */
   private Optional<String> refusalOfLogin(RoutingContext rc) {
     HttpServerRequest request = rc.request();
-    return login == null
-        ? refusal(rc)
-        : Optional.ofNullable(anotherSite(request, ownOrigins(request)));
+    return login == null ? refusal(rc) : Optional.ofNullable(crossSite(request, "Actions"));
   }
 
   /** Whether the request comes from the user who runs the peer; true if that is not asked. */
@@ -307,7 +305,7 @@ public final class ActionGuard {
       return "Actions require a loopback Host header, was " + host + ".";
     }
     String scheme = request.isSSL() ? "https://" : "http://";
-    return anotherSite(request, List.of(scheme + host));
+    return anotherSite(request, List.of(scheme + host), "Actions");
   }
 
   /** A proxy that speaks TLS has another scheme, and often another name. */
@@ -320,10 +318,6 @@ public final class ActionGuard {
       }
     }
     return own;
-  }
-
-  private static String anotherSite(HttpServerRequest request, List<String> own) {
-    return anotherSite(request, own, "Actions");
   }
 
   private static String anotherSite(HttpServerRequest request, List<String> own, String what) {
