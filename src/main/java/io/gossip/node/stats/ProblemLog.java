@@ -9,7 +9,10 @@ import java.util.Map;
 import org.jspecify.annotations.NullMarked;
 import org.slf4j.Logger;
 
-/** Logs when a problem starts, becomes critical and ends. Confined to one thread. */
+/**
+ * Logs when a problem starts, becomes critical and ends, and when a notice starts. Confined to one
+ * thread.
+ */
 @NullMarked
 final class ProblemLog {
   private final Logger log;

@@ -15,8 +15,9 @@ import java.util.Set;
 import java.util.function.Consumer;
 
 /**
- * Logs each member that joins, fails, returns or leaves. The first change is logged at once.
- * Further changes within a second are combined, so that a large outage takes only a few lines.
+ * Logs each member that joins, fails, returns, restarts or leaves. The first change is logged at
+ * once. Further changes within a second are combined, so that a large outage takes only a few
+ * lines.
  */
 public final class MembershipLog {
   private static final long GATHERED_MILLIS = 1_000;
