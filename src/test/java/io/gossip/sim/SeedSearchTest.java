@@ -99,6 +99,30 @@ class SeedSearchTest {
   }
 
   @Test
+  void seedsWhoseHostsAreGoneDoNotDelayARestart() {
+    sim.start("new", seed.toString(), NAME, "gone.example:7946", "lost.example:7946");
+    sim.runFor(40_000);
+    sim.leave("new");
+    sim.runFor(2_000);
+    sim.crash("new");
+    sim.restart("new", true);
+    assertEquals("", seekingAfter(100));
+  }
+
+  @Test
+  void twoMembersThatRestartBehindACutWaitForTheirOtherStoredMembers() {
+    startTwoBehindACut(2);
+    sim.heal();
+    sim.runFor(10_000);
+    List<String> names = List.of("new", "also-new");
+    names.forEach(sim::crash);
+    sim.partition(names);
+    names.forEach(name -> sim.restart(name, true));
+    assertTrue(seekingAfter(20_000).contains("no response"));
+    assertTrue(sim.peer("new").peer().knows("also-new"));
+  }
+
+  @Test
   void oneDeadSeedOfThreeDelaysNobody() {
     startTwoBehindACut(1);
     assertEquals("", seekingAfter(100));

@@ -88,8 +88,8 @@ public final class ClusterSearch {
         self.youngerThan(context.now(), WAIT_MILLIS)
             && outcomes.moreUnansweredThan(
                 context.others(), self.address(), address -> context.members().at(address) != null);
-    // A new list may be rolled out before its hosts exist.
-    found = (!unknown && !fewer) || previous.foundDespiteNewSeeds();
+    // Seeds whose hosts are gone, or do not exist yet, must not delay every restart.
+    found = (!unknown && !fewer) || previous.foundAgain();
     return !found;
   }
 }

@@ -80,14 +80,13 @@ public final class PreviousCluster {
   /** The stored members that have acknowledged their names. */
   private final Set<MemberAddress> running = new HashSet<>();
 
-  /** The names of the stored members that were present, if the seeds have changed in any way. */
+  /** The names of the stored members that were present. */
   private final Set<String> expected = new HashSet<>();
 
   /** The seeds that have answered without any other member. */
   private final Set<MemberAddress> loneSeeds = new HashSet<>();
 
   private Stage stage = Stage.SETTLED;
-  private boolean seedsChanged;
   private boolean labeled;
   private Consumer<List<MemberAddress>> settled = ignored -> {};
   private @Nullable MemberAddress foreignSeed;
@@ -130,8 +129,7 @@ public final class PreviousCluster {
       List<String> oldSeeds, boolean labeled, Consumer<List<MemberAddress>> settled) {
     this.labeled = labeled;
     this.settled = settled;
-    seedsChanged = !seeds.isEmpty() && !Set.copyOf(seeds).equals(Set.copyOf(oldSeeds));
-    if (!seedsChanged) {
+    if (seeds.isEmpty() || Set.copyOf(seeds).equals(Set.copyOf(oldSeeds))) {
       return;
     }
     if (Collections.disjoint(seeds, oldSeeds)) {
@@ -144,7 +142,7 @@ public final class PreviousCluster {
   /** Adds a stored member. It stays out of the member table while this peer may have moved. */
   public void remember(MemberRecord member) {
     abandoned.remove(member.address());
-    if (seedsChanged && member.state().present()) {
+    if (member.state().present()) {
       expected.add(member.name());
     }
     if (stage == Stage.SETTLED) {
@@ -182,8 +180,8 @@ public final class PreviousCluster {
         && !outcomes.addresses().collect(Collectors.toSet()).containsAll(mayRun);
   }
 
-  /** Whether the seeds have changed, and this peer has found most of its stored members. */
-  boolean foundDespiteNewSeeds() {
+  /** Whether this peer has found most of its stored members. */
+  boolean foundAgain() {
     return 2 * present(expected).count() > expected.size();
   }
 
