@@ -28,32 +28,13 @@ final class FakeConfiguration {
     return Optional.of(new Configuration(options, List.of(), WebOptions::new, false, SOURCE));
   }
 
-  /**
-   * Like {@link #at}, for the address in the JSON. If only a file or a variable could name the
-   * address, it is the default one if that is in use, and otherwise that of the only fake.
-   *
-   * @throws IllegalStateException if several fakes qualify
-   */
+  /** Like {@link #at}, for the address in the JSON, or the default address if it names none. */
   static Optional<Configuration> matching(Vertx vertx, JsonObject json) {
-    List<String> fakes = LocalMember.fakesIn(vertx);
-    if (fakes.isEmpty()) {
-      return Optional.empty();
-    }
-    if (json.getValue("gossip") instanceof JsonObject section
-        && section.getValue("address") instanceof String address
-        && !address.contains("${")) {
-      return at(vertx, address);
-    }
-    if (LocalMember.of(vertx, Addresses.DEFAULT_PREFIX).calls() != null) {
-      return at(vertx, Addresses.DEFAULT_PREFIX);
-    }
-    if (fakes.size() > 1) {
-      throw new IllegalStateException(
-          "Cannot choose among the FakeGossip instances at "
-              + fakes
-              + "; pass the option gossip.address to Gossip.start");
-    }
-    return at(vertx, fakes.get(0));
+    return json.getValue("gossip") instanceof JsonObject section
+            && section.getValue("address") instanceof String address
+            && !address.contains("${")
+        ? at(vertx, address)
+        : at(vertx, Addresses.DEFAULT_PREFIX);
   }
 
   static boolean isFake(Configuration configuration) {

@@ -62,8 +62,9 @@ import org.jspecify.annotations.Nullable;
  *       user's counter, in one verticle instance of the cluster.
  *   <li><b>Testing:</b> while a {@code FakeGossip} runs, {@code start} shares it, unless its
  *       arguments specify another event bus address. It then ignores the file, the variables and
- *       all other options, opens no port, and mounts a dashboard with default options. The fake
- *       outlasts all shares.
+ *       all other options, opens no port, and mounts a dashboard with default options. A fake with
+ *       another address than the default is shared if the arguments or the configuration name it.
+ *       The fake outlasts all shares.
  * </ul>
  */
 public final class Gossip {

@@ -52,15 +52,18 @@ final class SharedMembers implements Shareable {
     return done.future();
   }
 
-  /**
-   * Applies the variables to the JSON or, if that is empty, to the configuration file. Reads
-   * neither for a fake.
-   */
+  /** Reads the configuration only if it must, because a test rarely sets its variables. */
   Future<Configuration> read(JsonObject json, @Nullable ClassLoader caller) {
-    Optional<Configuration> fake = FakeConfiguration.matching(vertx, json);
-    if (fake.isPresent()) {
-      return Future.succeededFuture(fake.get());
-    }
+    return FakeConfiguration.matching(vertx, json)
+        .map(Future::succeededFuture)
+        .orElseGet(
+            () ->
+                configured(json, caller)
+                    .map(own -> FakeConfiguration.at(vertx, own.address()).orElse(own)));
+  }
+
+  /** Applies the variables to the JSON or, if that is empty, to the configuration file. */
+  private Future<Configuration> configured(JsonObject json, @Nullable ClassLoader caller) {
     if (!json.isEmpty()) {
       return once(
           JsonObject.of("json", json), caller, () -> ConfigFile.read(json, System.getenv()));

@@ -17,6 +17,7 @@ import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpClientResponse;
 import io.vertx.core.json.JsonObject;
 import io.vertx.ext.web.Router;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.AfterEach;
@@ -110,17 +111,18 @@ class SharedFakeTest {
   }
 
   @Test
-  void aCallWithoutAnAddressTakesTheDefaultFakeOrTheOnlyOne() throws Exception {
+  void aFakeWithAnotherAddressIsSharedOnlyIfThatIsConfigured(@TempDir Path folder)
+      throws Exception {
     FakeGossip.create(vertx, "a").join("in-a");
-    assertThat(firstMember(new JsonObject())).isEqualTo("in-a");
-    assertThat(firstMember(config("address", "${BUS_ADDRESS}"))).isEqualTo("in-a");
+    JsonObject withoutAddress = JsonObject.of("name", "real", "host", "127.0.0.1", "port", 0);
+    assertThat(name(Gossip.start(vertx, JsonObject.of("gossip", withoutAddress))))
+        .isEqualTo("real");
 
     FakeGossip.create(vertx, "b").join("in-b");
-    assertThatThrownBy(() -> await(Gossip.start(vertx))).hasMessageContaining("[a, b]");
     assertThat(firstMember(config("address", "b"))).isEqualTo("in-b");
-
-    FakeGossip.create(vertx).join("in-default");
-    assertThat(firstMember(new JsonObject())).isEqualTo("in-default");
+    Path file = Files.writeString(folder.resolve("test.json"), config("address", "a").encode());
+    System.setProperty(FILE_PROPERTY, file.toString());
+    assertThat(firstMember(new JsonObject())).isEqualTo("in-a");
   }
 
   private static JsonObject config(String option, String value) {

@@ -117,14 +117,6 @@ public final class LocalMember implements Shareable {
     return current != null && current.equals(fakeCalls);
   }
 
-  /** Returns the sorted address prefixes of the members that are {@link #fake}. */
-  public static List<String> fakesIn(Vertx vertx) {
-    return registry(vertx).keySet().stream()
-        .filter(prefix -> of(vertx, prefix).fake())
-        .sorted()
-        .toList();
-  }
-
   /**
    * Attaches a peer, unless the member already has one.
    *
