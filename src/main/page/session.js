@@ -60,7 +60,10 @@ function takeToken(hash) {
   }
 }
 
-export const withToken = (headers) => token ? { ...headers, "x-gossip-token": token } : headers;
+/** A proxy may need `Authorization` for its own password, so the token goes there only if its own header does not arrive. */
+let ownHeader = true;
+
+export const withToken = (headers) => token ? { ...headers, ...ownHeader ? { "x-gossip-token": token } : { authorization: `Bearer ${token}` } } : headers;
 
 /** A network that is gone without a word would hold the few connections that browsers open. */
 export function withPatience(request) {
@@ -70,14 +73,20 @@ export function withPatience(request) {
 }
 
 async function sessionAt(member) {
-  const response = await withPatience((signal) => deliver(member, "session", { headers: withToken({}), signal }));
+  const headers = withToken({});
+  const response = await withPatience((signal) => deliver(member, "session", { headers, signal }));
   if (demandsLogin(response)) {
     return { mayRead: false, reason: LOGIN_ENDED };
   }
   if (!response.ok) {
     throw new Refused(response.status, `The server returned status ${response.status}.`);
   }
-  return { ...await response.json(), member: responderOf(response) };
+  const answer = await response.json();
+  if (headers["x-gossip-token"] && !answer.tokenHeader) {
+    ownHeader = false;
+    return sessionAt(member);
+  }
+  return { ...answer, member: responderOf(response) };
 }
 
 /** Stays with the current member while it responds. An owner token or a dashboard login is valid at one member, which this looks for. */

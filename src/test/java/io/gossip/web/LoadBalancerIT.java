@@ -235,6 +235,16 @@ class LoadBalancerIT extends InTheBrowser {
     assertThat(browser.find(".entrance")).containsText("Use the application's login");
   }
 
+  @Test
+  void theOwnerTokenPassesAProxyThatRemovesUnknownHeaders() throws Exception {
+    start("http-request del-header x-gossip-token");
+    browser.at("token/#token=" + cluster.members.get("web-2").dashboard.ownerToken().orElseThrow());
+    assertLive();
+    leave();
+    assertThat(browser.find(".result")).containsText("web-2 has left the cluster.");
+    assertEquals(Set.of("web-2"), departed());
+  }
+
   private void logIn(String user) {
     browser.at("form/");
     submitLogin(user);

@@ -57,6 +57,9 @@ public final class SessionRoutes {
   }
 
   private static void send(RoutingContext rc, JsonObject session, MemberGuard member) {
+    if (TokenHeader.isIn(rc.request())) {
+      session.put("tokenHeader", true);
+    }
     if (session.getBoolean("mayRead")) {
       member.reveal(rc);
     } else {

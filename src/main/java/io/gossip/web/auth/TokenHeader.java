@@ -9,6 +9,10 @@ final class TokenHeader {
 
   private TokenHeader() {}
 
+  static boolean isIn(HttpServerRequest request) {
+    return request.headers().contains(NAME);
+  }
+
   /** The request's credentials, in the format of an {@code Authorization} header. */
   static @Nullable String authorization(HttpServerRequest request) {
     String token = request.getHeader(NAME);
