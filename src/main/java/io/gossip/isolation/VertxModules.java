@@ -83,11 +83,18 @@ public final class VertxModules {
     }
   }
 
-  /** Reads from jars, so it blocks. A module that does not state its version has no conflict. */
-  public static List<Conflict> conflicts(ClassLoader loader) throws IOException {
+  /**
+   * Reads from jars, so it blocks. A module that does not state its version has no conflict.
+   *
+   * @param withJdbc whether the JDBC client counts
+   */
+  public static List<Conflict> conflicts(ClassLoader loader, boolean withJdbc) throws IOException {
     Map<Artifact, Release> found = new EnumMap<>(Artifact.class);
     for (Artifact artifact : Artifact.values()) {
       release(artifact, loader).ifPresent(release -> found.put(artifact, release));
+    }
+    if (!withJdbc) {
+      found.remove(Artifact.JDBC_CLIENT);
     }
     List<Conflict> conflicts = new ArrayList<>();
     for (Rule rule : RULES) {

@@ -57,9 +57,11 @@ public final class StorageVerticle extends VerticleBase {
 
   @Override
   public Future<?> start() {
-    ModuleCheck.start();
     if (options == null) {
       options = new StorageOptions(config());
+    }
+    if (options.getKind().equals(StorageOptions.SQLITE)) {
+      ModuleCheck.startWithJdbc();
     }
     RequiredLibraries.check(options.getKind());
     Contexts.requireOpen(context, "store");

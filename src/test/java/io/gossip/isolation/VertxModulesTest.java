@@ -77,6 +77,13 @@ class VertxModulesTest {
   }
 
   @Test
+  void ignoresAJdbcClientThatIsNotUsed() throws IOException {
+    addJar(files("jdbc-client 5.0.10"));
+    addJar(files("sql-client 5.2.3"));
+    assertThat(conflicts(false)).isEmpty();
+  }
+
+  @Test
   void findsAConflictInAShadedJar() throws IOException {
     Map<String, String> files = files("core 5.0.12");
     files.putAll(files("web 5.2.3"));
@@ -96,7 +103,7 @@ class VertxModulesTest {
 
   @Test
   void acceptsTheModulesOfThisBuild() throws IOException {
-    assertThat(VertxModules.conflicts(getClass().getClassLoader())).isEmpty();
+    assertThat(VertxModules.conflicts(getClass().getClassLoader(), true)).isEmpty();
   }
 
   private static Map<String, String> files(String moduleAndVersion) {
@@ -125,9 +132,13 @@ class VertxModulesTest {
   }
 
   private List<Conflict> conflicts() throws IOException {
+    return conflicts(true);
+  }
+
+  private List<Conflict> conflicts(boolean withJdbc) throws IOException {
     try (URLClassLoader loader =
         new URLClassLoader(jars.toArray(URL[]::new), ClassLoader.getPlatformClassLoader())) {
-      return VertxModules.conflicts(loader);
+      return VertxModules.conflicts(loader, withJdbc);
     }
   }
 }

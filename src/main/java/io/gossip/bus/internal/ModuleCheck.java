@@ -22,17 +22,28 @@ import org.slf4j.LoggerFactory;
 public final class ModuleCheck {
   private static final Logger LOG = LoggerFactory.getLogger(ModuleCheck.class);
   private static final AtomicBoolean STARTED = new AtomicBoolean();
+  private static final AtomicBoolean USES_JDBC = new AtomicBoolean();
 
   private static volatile List<Problem> problems = List.of();
 
   private ModuleCheck() {}
 
-  /** Starts the check, unless that has been done. Each verticle calls it, as any can be alone. */
+  /** Starts the check, unless that has been done. The peer and the dashboard can each be alone. */
   public static void start() {
     if (STARTED.compareAndSet(false, true)) {
       // Not a worker, because Vert.x may close when the conflict fails the start.
       new Thread(ModuleCheck::check, "gossip-module-check").start();
     }
+  }
+
+  /**
+   * Includes the JDBC client, which applications inherit from this library even if it is unused.
+   */
+  public static void startWithJdbc() {
+    if (USES_JDBC.compareAndSet(false, true)) {
+      STARTED.set(false);
+    }
+    start();
   }
 
   /** Lists the result among the problems of a peer, until its verticle is undeployed. */
@@ -47,10 +58,11 @@ public final class ModuleCheck {
         });
   }
 
-  private static void check() {
+  private static synchronized void check() {
     try {
-      List<Conflict> conflicts = VertxModules.conflicts(ModuleCheck.class.getClassLoader());
-      if (!conflicts.isEmpty()) {
+      List<Conflict> conflicts =
+          VertxModules.conflicts(ModuleCheck.class.getClassLoader(), USES_JDBC.get());
+      if (!conflicts.isEmpty() && !problems.contains(problem(conflicts))) {
         Problem problem = problem(conflicts);
         LOG.error("{}: {}. {}", problem.title(), problem.text(), problem.advice());
         problems = List.of(problem);
