@@ -1,6 +1,7 @@
 package io.gossip.cli;
 
 import io.gossip.cli.common.AgentApi;
+import io.gossip.cli.common.Answer;
 import io.gossip.cli.common.CommandFailed;
 import io.gossip.cli.common.EventFeed;
 import io.gossip.cli.common.WrongUsage;
@@ -88,7 +89,7 @@ final class MonitorCommand implements Callable<Integer> {
       case "relist" -> note("some events were missed; run gossip members for the current list");
       default -> {
         JsonObject event = type.isEmpty() ? data : typed(type, data);
-        print(json ? JsonFormat.ascii(event) : EventLine.of(event));
+        print(json ? Answer.json(event) : EventLine.of(event));
       }
     }
   }

@@ -9,8 +9,6 @@ import io.gossip.isolation.JsonFormat;
 import io.gossip.member.Printable;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
-import java.nio.charset.Charset;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Map;
 import java.util.TreeMap;
@@ -70,16 +68,8 @@ final class StateCommand {
         parameters.put("peer", owner);
       }
       JsonObject entry = agent.get("state", parameters);
-      answer.print(entry, Printable.of(json(entry.getValue("value"))));
+      answer.print(entry, Printable.of(Answer.json(entry.getValue("value"))));
       return 0;
-    }
-
-    /** Both people and programs read this JSON, so it is escaped only where it must be. */
-    private static String json(Object value) {
-      boolean utf8 =
-          Charset.defaultCharset().equals(StandardCharsets.UTF_8)
-              && "UTF-8".equals(System.getProperty("native.encoding"));
-      return utf8 ? JsonFormat.text(value) : JsonFormat.ascii(value);
     }
   }
 

@@ -60,7 +60,7 @@ final class CliPage {
 
       JSON output:: With `--json`, a command writes only JSON to standard output: one document, or one per line for
       streaming commands. Use it in scripts, because the human-readable output may change. Characters outside ASCII
-      are escaped, so the JSON is valid in every locale.
+      are escaped unless the locale uses UTF-8, so the JSON is valid in every locale.
 
       Durations:: A whole number followed by a unit, such as `200ms`, `5s`, `2m` or `1h`.
 

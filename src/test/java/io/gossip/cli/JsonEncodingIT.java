@@ -14,6 +14,8 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -62,6 +64,14 @@ class JsonEncodingIT {
     assertEquals(TEXT, tags.getString("city"));
     assertEquals(
         TEXT, Json.decodeValue(Jar.run(command(encoding, "state", "get", "city", web)).out()));
+  }
+
+  @Test
+  @EnabledOnOs(value = OS.LINUX, disabledReason = "needs the locale C.UTF-8")
+  void aTextSearchWorksInAUtf8Locale() throws Exception {
+    ProcessBuilder members = command("UTF-8", "members", "--json", "--peer=" + agent.address());
+    members.environment().put("LC_ALL", "C.UTF-8");
+    assertThat(Jar.run(members).out()).contains("Zürich Łódź 東京");
   }
 
   @Test
