@@ -38,6 +38,7 @@ final class FalseFindingOracle {
     if (!cluster.writers.writing()
         || !cluster.writers.wasServed(observer)
         || cluster.writers.waited(observer) >= CHECK_MILLIS
+        || cluster.writers.stalled(observer, CHECK_MILLIS)
         || observer.paused()) {
       unservedAt.put(observer, observer.now());
     }

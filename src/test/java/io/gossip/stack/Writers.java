@@ -2,8 +2,8 @@ package io.gossip.stack;
 
 import io.vertx.core.Future;
 import io.vertx.core.shareddata.AsyncMap;
+import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -17,7 +17,8 @@ final class Writers {
 
   private final Cluster cluster;
   private final Counts counts = new Counts();
-  private final Set<AppProcess> served = new HashSet<>();
+  private final Map<AppProcess, Long> servedAt = new HashMap<>();
+  private final List<Calls.Call> unanswered = new ArrayList<>();
 
   /** When each process began its first write after its latest success. */
   private final Map<AppProcess, Long> waitingSince = new HashMap<>();
@@ -46,16 +47,23 @@ final class Writers {
   /** Notes a successful write to any map. */
   void succeeded(AppProcess process) {
     waitingSince.remove(process);
-    served.add(process);
+    servedAt.put(process, process.now());
   }
 
   boolean wasServed(AppProcess process) {
-    return served.contains(process);
+    return servedAt.containsKey(process);
   }
 
   /** For how many milliseconds a process has been writing without a success. */
   long waited(AppProcess process) {
     return process.now() - waitingSince.getOrDefault(process, process.now());
+  }
+
+  /** Whether a write is still unanswered, and no write has succeeded, after this long. */
+  boolean stalled(AppProcess process, long millis) {
+    long since = process.now() - millis;
+    return servedAt.getOrDefault(process, since) <= since
+        && unanswered.stream().anyMatch(call -> call.caller.equals(process) && call.start <= since);
   }
 
   private void write(AppProcess process) {
@@ -65,12 +73,14 @@ final class Writers {
     String key = "k" + keys++;
     Calls.Call call = cluster.calls.begin(process, Calls.Kind.SHARED_DATA);
     waitingSince.putIfAbsent(process, call.start);
+    unanswered.add(call);
     process
         .manager
         .map(MAP)
         .compose(map -> map.put(key, "v".repeat(largeValues ? 2_000 : 1)))
         .onComplete(
             (done, cause) -> {
+              unanswered.remove(call);
               call.ended(cause == null ? null : String.valueOf(cause.getMessage()));
               if (cause == null) {
                 succeeded(process);
