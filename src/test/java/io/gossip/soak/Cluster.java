@@ -18,6 +18,7 @@ import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * Starts and stops node processes as an orchestrator does. A name returns only with its peer store,
@@ -93,6 +94,7 @@ final class Cluster extends ProcessCluster<NodeProcess> implements AutoCloseable
   private final Volumes volumes;
   private final Set<NodeProcess> durable = new HashSet<>();
   private final Thread cleanup = new Thread(this::destroy);
+  private boolean keepsSeeds;
 
   Cluster(Path logs, boolean partitions) throws IOException, InterruptedException {
     this(logs, new Network(partitions));
@@ -123,6 +125,11 @@ final class Cluster extends ProcessCluster<NodeProcess> implements AutoCloseable
 
   Network network() {
     return network;
+  }
+
+  /** Gives each later node its own address and those of all earlier nodes as seeds. */
+  void keepSeeds() {
+    keepsSeeds = true;
   }
 
   List<NodeProcess> start(Template template, int count) throws IOException, InterruptedException {
@@ -157,15 +164,14 @@ final class Cluster extends ProcessCluster<NodeProcess> implements AutoCloseable
     String name = peerStore ? volumes.nextOwner().orElse(process) : process;
     Network.Address address =
         network.allocate(running().stream().map(NodeProcess::address).toList());
+    Stream<Network.Address> seedAddresses =
+        keepsSeeds
+            ? Stream.concat(all().stream().map(NodeProcess::address), Stream.of(address))
+            : seeds.stream().map(NodeProcess::address);
     JsonObject gossip =
         JsonObject.of(
                 "name", name, "host", address.ip(), "port", address.port(), "storage", peerStore)
-            .put(
-                "seeds",
-                seeds.stream()
-                    .map(NodeProcess::address)
-                    .map(seed -> seed.ip() + ":" + seed.port())
-                    .toList());
+            .put("seeds", seedAddresses.map(seed -> seed.ip() + ":" + seed.port()).toList());
     JsonObject options =
         JsonObject.of("gossip", gossip, "expectNodes", 2, "joinMillis", TIMEOUT_SECONDS * 1_000)
             .mergeIn(template.options().copy(), true);

@@ -47,6 +47,8 @@ class RollbackIT {
             .with(JsonObject.of("storage", JsonObject.of("historyMaxEvents", 1)));
     try (Cluster cluster = new Cluster(Path.of("target", "soak", "rollback-" + release), false);
         Workload workload = new Workload(cluster, ENTRIES, new SplittableRandom(1))) {
+      // 0.6.0 forgets stored members if a seed is replaced, which a rollback does not do.
+      cluster.keepSeeds();
       long startedAt = System.currentTimeMillis();
       cluster.start(current, Cluster.SIZE);
       cluster.awaitFaultTolerance();
