@@ -161,6 +161,7 @@ final class Reach {
       history.hiddenAt = now;
     } else if (now > history.hiddenAt + RETRY_MILLIS
         || cluster.seedIsDown()
+        || (running.size() == 1 && now > process.startedAt) // Its seeds name only itself.
         || running.stream().anyMatch(other -> other.paused() || !linked(process, other))) {
       history.seeking = false;
     }
