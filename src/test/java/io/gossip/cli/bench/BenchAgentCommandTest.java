@@ -14,7 +14,7 @@ class BenchAgentCommandTest {
   /** Java silently starts without a missing archive, and the result would be mislabeled. */
   @Test
   void aMissingArchiveFailsTheBenchmark(@TempDir Path folder) {
-    Path jar = Path.of(System.getProperty("java.class.path"));
+    Path jar = folder.resolve("gossip.jar");
     Path archive = folder.resolve("none").resolve("classes.jsa");
     CommandFailed failed =
         assertThrows(CommandFailed.class, () -> BenchAgentCommand.deployed(jar, archive));
