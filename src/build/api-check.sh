@@ -8,14 +8,13 @@ release=${1:-85e30e99}
 commit=$(git rev-parse --verify -q "$release^{commit}") ||
   { echo "$release is not a commit in this clone; a shallow clone needs git fetch --unshallow" >&2 && exit 2; }
 out=target/api-check
-# RollbackIT keeps the classes of a release in the same place.
-old=target/releases/$release/classes
+old=$out/$release
 
 mkdir -p "$out"
 if [ ! -d "$old" ]; then
   echo "Compiling $release"
   rm -rf "$out/tree"
-  mkdir -p "$out/tree" "${old%/*}"
+  mkdir -p "$out/tree"
   git archive "$commit" | tar -x -C "$out/tree"
   ./mvnw -q -B -f "$out/tree/pom.xml" compile
   mv "$out/tree/target/classes" "$old"
