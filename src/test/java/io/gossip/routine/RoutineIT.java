@@ -9,6 +9,7 @@ import io.gossip.Seeds;
 import io.gossip.cli.NetworkNamespaces;
 import io.gossip.interop.InstalledProgram;
 import io.gossip.soak.Release;
+import java.io.File;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -78,7 +79,11 @@ class RoutineIT {
 
   /** The previous release creates the cluster, so that the upgrade finds the data that it wrote. */
   private void live(Example example) throws Exception {
-    String previous = Release.classPath(PREVIOUS_RELEASE);
+    // Its own configuration file hides today's, which may have options that it rejects.
+    String previous =
+        Release.classPath(PREVIOUS_RELEASE)
+            + File.pathSeparator
+            + Release.directory(PREVIOUS_RELEASE, example.resources());
     String current = current();
     List<Step> steps = steps();
     log("Steps: %s", steps);

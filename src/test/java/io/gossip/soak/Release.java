@@ -29,7 +29,7 @@ public final class Release {
   /** A class path with the release in place of this build. It is kept in {@code target}. */
   public static String classPath(String commit)
       throws IOException, InterruptedException, URISyntaxException {
-    Path root = Path.of("target", "releases", commit).toAbsolutePath();
+    Path root = root(commit);
     Path classes = root.resolve("classes");
     String libraries = libraries();
     if (!Files.exists(classes)) {
@@ -41,18 +41,34 @@ public final class Release {
     return classes + File.pathSeparator + libraries;
   }
 
-  private static Path compile(String commit, Path root, String libraries)
+  /** A directory of the repository as the release had it. Call {@link #classPath} first. */
+  public static Path directory(String commit, Path directory)
+      throws IOException, InterruptedException {
+    Path root = root(commit);
+    extract(commit, root, List.of(directory.toString()));
+    return root.resolve(directory);
+  }
+
+  private static Path root(String commit) {
+    return Path.of("target", "releases", commit).toAbsolutePath();
+  }
+
+  private static void extract(String commit, Path root, List<String> paths)
       throws IOException, InterruptedException {
     String archive = root.resolve("sources.tar").toString();
-    List<String> git =
-        new ArrayList<>(
-            List.of(
-                "git", "archive", "-o", archive, commit, "src/main/java", "src/main/resources"));
-    if (InstalledProgram.succeeds("git", "cat-file", "-e", commit + ":" + EXAMPLE)) {
-      git.add(EXAMPLE);
-    }
+    List<String> git = new ArrayList<>(List.of("git", "archive", "-o", archive, commit));
+    git.addAll(paths);
     run(git);
     run(List.of("tar", "-xf", archive, "-C", root.toString()));
+  }
+
+  private static Path compile(String commit, Path root, String libraries)
+      throws IOException, InterruptedException {
+    List<String> paths = new ArrayList<>(List.of("src/main/java", "src/main/resources"));
+    if (InstalledProgram.succeeds("git", "cat-file", "-e", commit + ":" + EXAMPLE)) {
+      paths.add(EXAMPLE);
+    }
+    extract(commit, root, paths);
     Path output = root.resolve("src/main/resources");
     List<String> javac = new ArrayList<>();
     javac.add(Path.of(System.getProperty("java.home"), "bin", "javac").toString());
