@@ -36,6 +36,7 @@ final class Links {
   private final Firewalls firewalls = new Firewalls();
   private Conditions everywhere;
   private boolean sidecars;
+  private boolean noRoute;
 
   Links(Conditions everywhere) {
     this.everywhere = everywhere;
@@ -107,6 +108,15 @@ final class Links {
 
   boolean sidecars() {
     return sidecars;
+  }
+
+  /** From now on, a router answers "no route" to the connections that would get no response. */
+  void answerNoRoute() {
+    noRoute = true;
+  }
+
+  boolean noRoute(MemberAddress from, MemberAddress to) {
+    return noRoute && of(from, to).tcp() == Conditions.Tcp.SILENT;
   }
 
   Firewalls firewalls() {

@@ -388,8 +388,8 @@ public final class SimPeer {
     incoming(() -> peer.streamAnswered(now(), token, answer, effects()));
   }
 
-  void failed(long token, StreamFailure why) {
-    input(() -> peer.streamFailed(now(), token, why, effects()));
+  void failed(long token, StreamFailure why, String detail) {
+    input(() -> peer.streamFailed(now(), token, why, detail, effects()));
   }
 
   void published(MemberEvent event) {

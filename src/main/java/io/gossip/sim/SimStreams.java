@@ -41,7 +41,11 @@ final class SimStreams {
         () -> {
           simulation.traffic().connection();
           simulation.streamed(peer, to, bytes);
-          simulation.after(opening(to, bytes.length), () -> arrive(once, to, bytes, deadline));
+          if (simulation.network().links().noRoute(peer.address(), to)) {
+            simulation.after(1, () -> once.fail(StreamFailure.RESET, StreamFailure.NO_ROUTE));
+          } else {
+            simulation.after(opening(to, bytes.length), () -> arrive(once, to, bytes, deadline));
+          }
         });
   }
 
@@ -171,9 +175,13 @@ final class SimStreams {
     }
 
     void fail(StreamFailure why) {
+      fail(why, "");
+    }
+
+    void fail(StreamFailure why, String detail) {
       if (!over() && !silent) {
         over = true;
-        peer.failed(token, why);
+        peer.failed(token, why, detail);
       }
     }
   }

@@ -120,6 +120,18 @@ public final class SimulatedHosts {
     simulation.network().links().addSidecars();
   }
 
+  /** From now on, a router answers "no route" to the connections that would get no response. */
+  public void answerNoRoute() {
+    simulation.network().links().answerNoRoute();
+  }
+
+  /** Returns a new address whose host is gone. */
+  public MemberAddress silentAddress() {
+    MemberAddress address = simulation.freshAddress();
+    simulation.network().links().remove(address);
+    return address;
+  }
+
   /** Whether a TCP connection between two addresses carries data now. */
   public boolean connects(MemberAddress one, MemberAddress other) {
     Links links = simulation.network().links();

@@ -146,7 +146,8 @@ final class Cluster {
       String name = "n" + random.nextInt(10) + "-" + processes.size();
       machine.peer = hosts.create(name, List.of());
     }
-    hosts.configure(machine.peer, isOnlySeed(machine) ? List.of() : List.of(seedName), labeled);
+    List<String> common = isOnlySeed(machine) ? List.of() : List.of(seedName);
+    hosts.configure(machine.peer, machine.seeds == null ? common : machine.seeds, labeled);
     hosts.lookups(machine.peer, listed -> machine.resolver.lookUp(time.now(), listed));
     AppProcess process = new AppProcess(this, machine, Integer.toString(processes.size()));
     machine.process = process;

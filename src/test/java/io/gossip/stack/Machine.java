@@ -25,6 +25,9 @@ final class Machine {
   /** Whether it belongs to another cluster, and has the default options. */
   boolean foreign;
 
+  /** The seeds of its processes; null for those of the {@link Cluster}. */
+  List<String> seeds;
+
   SimPeer peer;
 
   /** The latest process. */

@@ -1,0 +1,142 @@
+package io.gossip.stack;
+
+import static io.gossip.stack.StartRun.NEVER;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.gossip.LongSimulation;
+import io.gossip.Manual;
+import io.gossip.config.Logged;
+import io.gossip.health.Finding;
+import io.gossip.health.Health;
+import io.gossip.stack.Setup.Backend;
+import io.gossip.stack.Start.OtherSeeds;
+import io.gossip.stack.Start.PeerStore;
+import io.gossip.stack.Start.Role;
+import io.gossip.stack.Start.Situation;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+
+/** Runs every kind of start, so that a change of one rule shows each start that it affects. */
+@LongSimulation
+class StartTableTest {
+  private static final Path FILE = Path.of("src/test/resources/starts.txt");
+
+  /** The rows follow the first line that begins with this. */
+  private static final String RULER = "-----";
+
+  private static final String COLUMNS = "%-14s%-14s%-18s%-11s| %-8s%-8s%-7s%s";
+
+  /** Times are rounded down to this, so that the table does not depend on the seed. */
+  private static final long ROUNDING_MILLIS = 5_000;
+
+  /** An only seed serves at once. Whether its cluster has found it before is a matter of chance. */
+  private static final long FOUND_MILLIS = 2_000;
+
+  private static final long SEED = Long.getLong("starts.seed", 1);
+
+  private static final List<StartRun> RUNS = new ArrayList<>();
+
+  @BeforeAll
+  static void runAll() {
+    Start.all().forEach(start -> RUNS.add(run(start, Backend.NONE)));
+  }
+
+  private static StartRun run(Start start, Backend backend) {
+    List<StartRun> result = new ArrayList<>();
+    Logged.during(() -> result.add(new StartRun(start, backend, SEED)));
+    return result.get(0);
+  }
+
+  @Test
+  void everyStartEndsAsTheTableSays() throws IOException {
+    List<String> file = Files.readAllLines(FILE);
+    List<String> actual =
+        new ArrayList<>(file.stream().takeWhile(line -> !line.startsWith(RULER)).toList());
+    actual.add(file.get(actual.size()));
+    RUNS.forEach(run -> actual.add(row(run)));
+    if (Boolean.getBoolean("starts.write")) {
+      Files.writeString(FILE, String.join("\n", actual) + "\n");
+    }
+    List<String> expected = Files.readAllLines(FILE);
+    assertThat(actual.stream().filter(row -> !expected.contains(row)))
+        .as("rows that differ from %s; if they are right, run with -Dstarts.write", FILE)
+        .isEmpty();
+    assertThat(actual).isEqualTo(expected);
+  }
+
+  private static String row(StartRun run) {
+    long tolerated = run.start.role() == Role.ONLY_SEED ? FOUND_MILLIS : 0;
+    String apart = run.apartMillis > tolerated ? "yes" : "no";
+    Stream<String> results =
+        Stream.of(time(run.readyAt), time(run.servesAt), apart, summary(run.healthAtEnd));
+    return COLUMNS.formatted(Stream.concat(run.start.cells().stream(), results).toArray());
+  }
+
+  private static String time(long millis) {
+    return millis == NEVER ? "never" : millis / ROUNDING_MILLIS * ROUNDING_MILLIS / 1_000 + " s";
+  }
+
+  private static String summary(Health health) {
+    String status = health.status().name().toLowerCase(Locale.ROOT);
+    return health.findings().isEmpty()
+        ? status
+        : health.findings().stream()
+            .map(Finding::code)
+            .distinct()
+            .collect(Collectors.joining(", ", status + ": ", ""));
+  }
+
+  @Test
+  void theManualAgreesWithTheTable() throws IOException {
+    Map<String, List<Start>> situations =
+        Map.of(
+            "It is its only seed",
+            first(OtherSeeds.NONE, Role.ONLY_SEED),
+            "It is a seed, and the others refuse connections",
+            first(OtherSeeds.REFUSING, Role.ONE_OF_SEEDS),
+            "It is a seed, and the others do not resolve",
+            first(OtherSeeds.UNRESOLVED, Role.ONE_OF_SEEDS),
+            "It is not a seed, and all seeds refuse connections",
+            first(OtherSeeds.REFUSING, Role.NOT_A_SEED),
+            "It is not a seed, and no seed resolves",
+            first(OtherSeeds.UNRESOLVED, Role.NOT_A_SEED),
+            "Another seed is silent",
+            first(OtherSeeds.SILENT, Role.ONE_OF_SEEDS, Role.NOT_A_SEED));
+    List<String> rows =
+        Files.readAllLines(Manual.ROOT.resolve("operate.adoc")).stream()
+            .dropWhile(line -> !line.equals("[#ready]"))
+            .dropWhile(line -> !line.isEmpty())
+            .skip(1)
+            .takeWhile(line -> !line.equals("|==="))
+            .toList();
+    List<String> simulated = new ArrayList<>();
+    situations.forEach(
+        (text, starts) -> starts.forEach(start -> simulated.add(manualRow(text, start))));
+    assertThat(rows).hasSameElementsAs(simulated);
+  }
+
+  private static List<Start> first(OtherSeeds others, Role... roles) {
+    return Stream.of(roles)
+        .map(role -> new Start(role, PeerStore.NONE, others, Situation.NOT_STARTED))
+        .toList();
+  }
+
+  private static String manualRow(String situation, Start start) {
+    StartRun plain = RUNS.stream().filter(run -> run.start.equals(start)).findAny().orElseThrow();
+    long manager = run(start, Backend.MEMORY).managerReadyAt;
+    return "|%s |%s |%s".formatted(situation, inWords(plain.readyAt), inWords(manager));
+  }
+
+  private static String inWords(long millis) {
+    return millis == NEVER ? "No" : millis < ROUNDING_MILLIS ? "At once" : "After " + time(millis);
+  }
+}
