@@ -9,7 +9,7 @@ public enum StreamFailure {
   /** The connection broke, or the answer could not be read. */
   RESET("connection broken");
 
-  /** The transport's explanation if the network reports that no host has the address. */
+  /** The transport's explanation if no host has the address, or a firewall rejects it. */
   public static final String NO_ROUTE = "unreachable: no route to host";
 
   private final String text;

@@ -109,8 +109,10 @@ class StartTableTest {
             first(OtherSeeds.REFUSING, Role.NOT_A_SEED),
             "It is not a seed, and no seed resolves",
             first(OtherSeeds.UNRESOLVED, Role.NOT_A_SEED),
-            "Another seed is silent",
-            first(OtherSeeds.SILENT, Role.ONE_OF_SEEDS, Role.NOT_A_SEED));
+            "Another seed is silent or has no route",
+            Stream.of(OtherSeeds.SILENT, OtherSeeds.NO_ROUTE)
+                .flatMap(others -> first(others, Role.ONE_OF_SEEDS, Role.NOT_A_SEED).stream())
+                .toList());
     List<String> rows =
         Files.readAllLines(Manual.ROOT.resolve("operate.adoc")).stream()
             .dropWhile(line -> !line.equals("[#ready]"))

@@ -20,7 +20,6 @@ public final class SeedOutcomes {
   private record Outcome(String text, boolean conclusive) {}
 
   private static final Outcome SILENT = new Outcome("no response", false);
-  private static final Outcome NO_ROUTE = new Outcome(StreamFailure.NO_ROUTE, false);
   private static final Outcome SELF = new Outcome("this peer itself", true);
   private static final Outcome RESPONDED = new Outcome("responded", true);
 
@@ -71,18 +70,14 @@ public final class SeedOutcomes {
   }
 
   /**
-   * Whether this peer is a seed, and every other seed refuses connections, or has no address or no
-   * host.
+   * Whether this peer is a seed, and every other seed refuses connections or has no address. "No
+   * route" does not count, because a firewall in front of a running seed answers the same.
    */
   boolean onlyOwnRuns(MemberAddress self) {
     return includes(self)
         && outcomes.keySet().containsAll(seeds)
-        && seeds.stream().flatMap(seed -> unanswered(seed, self)).allMatch(this::hasNoRoute)
+        && seeds.stream().flatMap(seed -> unanswered(seed, self)).findAny().isEmpty()
         && addresses().noneMatch(this::hasResponded);
-  }
-
-  private boolean hasNoRoute(MemberAddress address) {
-    return outcomes.values().stream().anyMatch(each -> NO_ROUTE.equals(each.get(address)));
   }
 
   boolean includes(MemberAddress address) {

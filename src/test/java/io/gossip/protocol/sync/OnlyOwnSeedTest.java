@@ -20,7 +20,7 @@ class OnlyOwnSeedTest {
   @ParameterizedTest
   @CsvSource({
     "REFUSED, '', true",
-    "RESET, " + StreamFailure.NO_ROUTE + ", true",
+    "RESET, " + StreamFailure.NO_ROUTE + ", false",
     "TIMEOUT, '', false",
     "RESET, '', false",
     "RESET, wrong encryption key, false"
