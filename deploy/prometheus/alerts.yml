@@ -55,6 +55,14 @@ groups:
         annotations:
           summary: "{{ $labels.job }}: failed members: {{ $value | printf \"%.0f\" }}. Run gossip why NAME, or gossip force-leave NAME for a decommissioned member"
           runbook_url: http://127.0.0.1:8080/docs/operate.html#finding-failed
+      - alert: GossipServingAlone
+        # The finding has already waited a minute for the other seeds.
+        expr: max without (code, severity) (gossip_cluster_findings{code="serving-alone"})
+        for: 10s
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.job }}: {{ $labels.instance }} serves without its other seeds, which may serve the same keys. Check their names and the firewalls"
+          runbook_url: http://127.0.0.1:8080/docs/operate.html#finding-serving-alone
       - alert: GossipViewsDiffer
         expr: gossip_agreement_differing > 0
         for: 5m
@@ -371,7 +379,7 @@ groups:
       - record: instance_code_severity:gossip_cluster_findings:other
         expr: |
           gossip_cluster_findings{
-            code!~"failed|agreement|udp-blocked|tcp-blocked|storage",
+            code!~"failed|serving-alone|agreement|udp-blocked|tcp-blocked|storage",
             code!~"quorum|recovery|data-(conflict|kept|discarded)|maps-(nearly-)?full|calls",
             code!~"disk-(failed|hanging|slow|nearly-full|too-small)|tolerance|voters|zone-quorum|leader-link",
             code!~"event-bus-(unreachable|port|certificate)|requests",

@@ -202,6 +202,24 @@ tests:
               summary: "failed: failed members: 1. Run gossip why NAME, or gossip force-leave NAME for a decommissioned member"
               runbook_url: http://127.0.0.1:8080/docs/operate.html#finding-failed
 
+  - name: a seed that stays alone
+    interval: 1m
+    input_series:
+      - {series: 'gossip_up{job="gossip", instance="a"}', values: "1x10"}
+      - {series: 'gossip_cluster_findings{job="gossip", instance="a", code="seeds-missing", severity="notice"}', values: "1 stale"}
+      - {series: 'gossip_cluster_findings{job="gossip", instance="a", code="serving-alone", severity="warning"}', values: "_ 1x5 stale"}
+    promql_expr_test:
+      - {expr: 'ALERTS', eval_time: 0m}
+      - expr: count by (alertname, instance) (ALERTS{alertstate="firing"})
+        eval_time: 90s
+        exp_samples:
+          - {labels: '{alertname="GossipServingAlone", instance="a"}', value: 1}
+      - expr: count(ALERTS)
+        eval_time: 5m
+        exp_samples:
+          - {labels: '{}', value: 1}
+      - {expr: 'ALERTS', eval_time: 8m}
+
   - name: events that leave no finding
     interval: 1m
     input_series:

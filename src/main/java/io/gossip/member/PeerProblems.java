@@ -22,6 +22,7 @@ public final class PeerProblems {
   public static final String LEFT_BEHIND = "left-behind";
   public static final String STOPPING = "stopping";
   public static final String SEEDS_MISSING = "seeds-missing";
+  public static final String SERVING_ALONE = "serving-alone";
   public static final String RETIRED_KEY = "retired-key";
   public static final String VERTX_MODULES = "vertx-modules";
 
@@ -73,6 +74,11 @@ public final class PeerProblems {
               warning(
                   "Some seeds are missing",
                   "No action is needed if they are stopped or have not started yet. Otherwise check their names and ports.")),
+          entry(
+              SERVING_ALONE,
+              warning(
+                  "This peer serves without its other seeds",
+                  "If they are running, they serve the same keys: check their names and the firewalls. Otherwise start them, or remove them from the seeds.")),
           entry(
               RETIRED_KEY,
               warning(

@@ -39,6 +39,7 @@ final class PeerDiagnosis {
   private static final Set<String> MINOR_CODES =
       Set.of(
           Condition.SEED,
+          PeerProblems.SERVING_ALONE,
           PeerProblems.PREVIOUS_CLUSTER,
           PeerProblems.LEFT_BEHIND,
           Condition.SIGNING_KEY,
@@ -71,6 +72,7 @@ final class PeerDiagnosis {
   private final Responders responders;
   private final Replacements replacements;
   private final States states;
+  private final LoneService lone;
   private final List<String> seeds;
   private final long probeMillis;
   private final long rejoinMillis;
@@ -112,6 +114,7 @@ final class PeerDiagnosis {
     this.responders = responders;
     this.swim = swim;
     this.door = swim.door();
+    this.lone = new LoneService(swim);
     this.seeds = config.seeds();
     this.probeMillis = config.protocol().probing().intervalMillis();
     config.remembered().stream()
@@ -122,6 +125,7 @@ final class PeerDiagnosis {
 
   void start(long now) {
     startedAt = now;
+    lone.start(now);
     contactAt = now;
     answeredAt = now;
   }
@@ -147,6 +151,7 @@ final class PeerDiagnosis {
   void clockSet(long by) {
     startedAt += by;
     rivalAt += by;
+    lone.clockSet(by);
   }
 
   /** The stored members belong to another cluster, so none of them is expected. */
@@ -192,6 +197,7 @@ final class PeerDiagnosis {
       firstAt = now;
     }
     replacements.look(now);
+    lone.look(now);
     checkIsolation(now, out);
     reportedSilence = !swim.leaving() && silent(now);
     out.problems(troubles(now));
@@ -285,14 +291,14 @@ final class PeerDiagnosis {
   /** Seeds are missing during every ordered start and restart, which must not raise a warning. */
   private Optional<Problem> missingSeeds(long now, List<Problem> others) {
     for (Problem other : others) {
-      if (other.code().equals(Condition.NOT_JOINED)) {
+      if (other.code().equals(Condition.NOT_JOINED)
+          || other.code().equals(PeerProblems.SERVING_ALONE)) {
         return Optional.empty();
       }
     }
     boolean waited = swim.startedAlone() || (swim.firstSeed() && overdue(now, startedAt));
     if (waited && door.present() == 1) {
-      String text = "this peer is the only member, and is trying to join through " + seedOutcomes();
-      return Optional.of(PeerProblems.of(PeerProblems.SEEDS_MISSING, text));
+      return Optional.of(PeerProblems.of(PeerProblems.SEEDS_MISSING, onlyMember()));
     }
     List<String> names = unresolvedSeeds();
     return names.isEmpty() || !swim.anySeedWorks()
@@ -300,6 +306,10 @@ final class PeerDiagnosis {
         : Optional.of(
             PeerProblems.of(
                 PeerProblems.SEEDS_MISSING, "cannot resolve " + seeds(names) + retrying()));
+  }
+
+  private String onlyMember() {
+    return "this peer is the only member, and is trying to join through " + seedOutcomes();
   }
 
   private List<String> unresolvedSeeds() {
@@ -335,6 +345,9 @@ final class PeerDiagnosis {
         && ((!joined && !seeds.isEmpty() && !swim.settled())
             || !swim.unansweredSeeds().isEmpty())) {
       notJoined(now, troubles);
+    }
+    if (troubles.isEmpty() && lone.overdue(now)) {
+      troubles.add(PeerProblems.of(PeerProblems.SERVING_ALONE, onlyMember()));
     }
     if (swim.inPreviousCluster()) {
       troubles.add(previousCluster());

@@ -474,6 +474,16 @@ public final class Swim {
     return rules.rejoiner().anySeedWorks();
   }
 
+  /** Whether a seed leads to another member of this peer's cluster. */
+  public boolean seedIsMember() {
+    return rules.rejoiner().seedIsMember();
+  }
+
+  /** Whether a seed other than this peer has not admitted it. */
+  public boolean anySeedMissing() {
+    return rules.rejoiner().outcomes().anyMissing(core.self().address());
+  }
+
   /** The time at which this peer last received anything; {@link Long#MIN_VALUE} for never. */
   public long heardAt() {
     return core.health().heardAt();

@@ -2,6 +2,7 @@ package io.gossip.sim;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.gossip.member.MemberAddress;
 import io.gossip.member.Problem;
 import io.gossip.protocol.ProtocolConfig;
 import java.util.List;
@@ -54,7 +55,7 @@ class FirstSeedTest {
     assertThat(first.peer().notReady()).contains("b:7946").doesNotContain("Kubernetes");
     runWithoutProblems(1_100);
     assertThat(first.peer().notReady()).isEmpty();
-    runWithoutProblems(120_000);
+    runWithoutProblems(resolved ? 53_000 : 28_000);
     assertThat(first.peer().currentProblems(first.now()))
         .singleElement()
         .satisfies(notice -> assertThat(notice.code()).isEqualTo("seeds-missing"))
@@ -67,6 +68,50 @@ class FirstSeedTest {
     }
     assertThat(first.peer().counts().alive()).isEqualTo(3);
     assertThat(codes(first)).isEmpty();
+  }
+
+  @Test
+  void aSeedThatStaysAloneHasAWarningUntilAnotherSeedJoins() {
+    addRefusing("b", "c");
+    SimPeer first = start("a");
+    sim.runFor(61_000);
+    assertThat(codes(first)).containsExactly("serving-alone");
+    assertThat(first.peer().problems(first.now())).singleElement().asString().contains("b:7946");
+    assertThat(first.peer().notReady()).isEmpty();
+    start("b");
+    sim.runFor(1_000);
+    assertThat(codes(first)).isEmpty();
+
+    runWithoutProblems(60_000);
+    stop("b");
+    runWithoutProblems(120_000);
+  }
+
+  @Test
+  void aVisitorOnlyInterruptsThatWarning() {
+    addRefusing("b", "c");
+    SimPeer first = start("a");
+    sim.runFor(61_000);
+    sim.start("job", SEEDS);
+    sim.runFor(2_000);
+    runWithoutProblems(120_000);
+    stop("job");
+    runWithoutProblems(55_000);
+    sim.runFor(6_000);
+    assertThat(codes(first)).containsExactly("serving-alone");
+  }
+
+  @Test
+  void theOtherIpVersionOfItsOwnNameIsNoOtherSeed() {
+    SimPeer only = sim.start("a", "localhost:7946");
+    sim.name("localhost:7946", List.of(only.address(), MemberAddress.parse("[::1]:7946")));
+    runWithoutProblems(120_000);
+  }
+
+  private void stop(String name) {
+    sim.leave(name);
+    sim.runFor(2_000);
+    sim.crash(name);
   }
 
   @Test
@@ -112,11 +157,7 @@ class FirstSeedTest {
   void aRestartWhileASeedHasNoAddressIsANotice() {
     List.of("a", "b", "c").forEach(this::start);
     sim.runFor(10_000);
-    for (String name : List.of("c", "b")) {
-      sim.leave(name);
-      sim.runFor(2_000);
-      sim.crash(name);
-    }
+    List.of("c", "b").forEach(this::stop);
     sim.name("c:7946", List.of());
     sim.restart("b", true);
     runWithoutProblems(120_000);

@@ -8,6 +8,7 @@ import io.gossip.Manual;
 import io.gossip.config.Logged;
 import io.gossip.health.Finding;
 import io.gossip.health.Health;
+import io.gossip.health.Severity;
 import io.gossip.stack.Setup.Backend;
 import io.gossip.stack.Start.OtherSeeds;
 import io.gossip.stack.Start.PeerStore;
@@ -93,6 +94,18 @@ class StartTableTest {
             .map(Finding::code)
             .distinct()
             .collect(Collectors.joining(", ", status + ": ", ""));
+  }
+
+  @Test
+  void aMemberThatServesAloneApartFromItsClusterHasAWarningUnlessItIsItsOnlySeed() {
+    assertThat(RUNS)
+        .filteredOn(run -> run.aloneAndApart && run.start.role() != Role.ONLY_SEED)
+        .isNotEmpty()
+        .allSatisfy(
+            run ->
+                assertThat(run.healthWhenDue.status())
+                    .as("%s", run.start)
+                    .isGreaterThanOrEqualTo(Severity.WARNING));
   }
 
   @Test

@@ -50,6 +50,7 @@ final class CatchUpRule {
           PeerProblems.LEFT_BEHIND,
           PeerProblems.STOPPING,
           PeerProblems.SEEDS_MISSING,
+          PeerProblems.SERVING_ALONE,
           PeerProblems.RETIRED_KEY,
           PeerProblems.VERTX_MODULES,
           DataProblems.DISK_FAILED);

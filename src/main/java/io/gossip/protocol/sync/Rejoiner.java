@@ -194,7 +194,8 @@ public final class Rejoiner implements NameGuard.Attempts {
     return outcomes.includes(context.self().address()) || seedIsMember();
   }
 
-  private boolean seedIsMember() {
+  /** Whether a seed leads to another member of this peer's cluster. */
+  public boolean seedIsMember() {
     return outcomes
         .addresses()
         .filter(address -> !address.samePlace(context.self().address()))

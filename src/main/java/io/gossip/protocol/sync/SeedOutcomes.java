@@ -88,14 +88,25 @@ public final class SeedOutcomes {
     return outcomes.getOrDefault(seed, Map.of()).isEmpty();
   }
 
+  /** Whether a seed has no address, or one that is not this peer's own and has not admitted it. */
+  public boolean anyMissing(MemberAddress self) {
+    Predicate<Outcome> missing = outcome -> !outcome.equals(SELF) && !outcome.equals(RESPONDED);
+    return seeds.stream()
+        .anyMatch(seed -> unresolved(seed) || matching(seed, self, missing).findAny().isPresent());
+  }
+
   private Stream<MemberAddress> unanswered(String seed, MemberAddress self) {
+    return matching(seed, self, outcome -> !outcome.conclusive());
+  }
+
+  private Stream<MemberAddress> matching(String seed, MemberAddress self, Predicate<Outcome> test) {
     Map<MemberAddress, Outcome> byAddress = outcomes.getOrDefault(seed, Map.of());
     // A name such as localhost also has an IPv6 address, which a host without IPv6 never reaches.
     Predicate<MemberAddress> ownFamily =
         address -> address.folded().ip().length() == self.folded().ip().length();
     boolean anyOwnFamily = byAddress.keySet().stream().anyMatch(ownFamily);
     return byAddress.entrySet().stream()
-        .filter(each -> !each.getValue().conclusive())
+        .filter(each -> test.test(each.getValue()))
         .map(Map.Entry::getKey)
         .filter(address -> !anyOwnFamily || ownFamily.test(address));
   }
