@@ -82,6 +82,7 @@ public record Announcement(int version, long capabilities, List<Field> fields) {
           LinkHello,
           Run,
           Run.Asked,
+          SeedWait,
           UnknownField {}
 
   /**

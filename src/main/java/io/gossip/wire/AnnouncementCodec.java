@@ -19,6 +19,7 @@ import io.gossip.message.Announcement.Speaker;
 import io.gossip.message.Announcement.UnknownField;
 import io.gossip.message.NodeState;
 import io.gossip.message.Run;
+import io.gossip.message.SeedWait;
 import io.gossip.message.Signature;
 
 /** Writes the value of the key {@code _g}; the layout is that of wire §3. */
@@ -30,6 +31,7 @@ final class AnnouncementCodec {
   static final int SPEAKER = 4;
   static final int RUN = 5;
   static final int RUN_ASKED = 6;
+  static final int SEED_WAIT = 7;
   static final int DIGEST = 10;
   static final int SELF_DOUBTED = 11;
   static final int AWAY = 30;
@@ -86,6 +88,10 @@ final class AnnouncementCodec {
     }
     if (field instanceof Run.Asked) {
       return RUN_ASKED;
+    }
+    if (field instanceof SeedWait wait) {
+      out.octet(wait.over() ? 1 : 0);
+      return SEED_WAIT;
     }
     if (field instanceof Digest digest) {
       out.fixed(digest.view(), Long.BYTES);

@@ -21,6 +21,7 @@ import io.gossip.message.Announcement.Speaker;
 import io.gossip.message.Announcement.UnknownField;
 import io.gossip.message.NodeState;
 import io.gossip.message.Run;
+import io.gossip.message.SeedWait;
 import io.gossip.message.Signature;
 import java.util.ArrayList;
 import java.util.List;
@@ -96,6 +97,7 @@ final class AnnouncementReader {
       case AnnouncementCodec.SPEAKER -> in.left() == 0 ? new Speaker() : unknown(type);
       case AnnouncementCodec.RUN -> new Run(in.number(U32), in.number(U32));
       case AnnouncementCodec.RUN_ASKED -> in.left() == 0 ? new Run.Asked() : unknown(type);
+      case AnnouncementCodec.SEED_WAIT -> new SeedWait(in.octet() == 1);
       case AnnouncementCodec.DIGEST -> digest();
       case AnnouncementCodec.SELF_DOUBTED -> new SelfDoubted(number());
       case AnnouncementCodec.AWAY -> away();

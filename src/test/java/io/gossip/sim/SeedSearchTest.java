@@ -110,6 +110,43 @@ class SeedSearchTest {
   }
 
   @Test
+  void staleSeedsDoNotDelayAMemberThatMeetsOneWhoseWaitIsOver() {
+    String[] seeds = {seed.toString(), NAME, "gone.example:7946", "lost.example:7946"};
+    sim.start("new", seeds);
+    assertEquals("", seekingAfter(100));
+  }
+
+  @Test
+  void aMemberThatIsWaitingPassesTheEndOfItsWaitOn() {
+    startTwoBehindACut(3);
+    sim.runFor(20_000);
+    SimPeer late = sim.start("late", NAME);
+    sim.partition(List.of("late"));
+    sim.runFor(9_000);
+    assertTrue(late.peer().seeking().contains("no response"));
+    sim.runFor(5_000);
+    assertEquals("", late.peer().seeking());
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void aNewcomerWaitsBesideAMinorityButNotAfterCrashes(boolean crashes) {
+    List<String> others = List.of("old-1", "old-2");
+    others.forEach(name -> sim.start(name, seed.toString()));
+    sim.runFor(40_000);
+    if (crashes) {
+      others.forEach(sim::crash);
+      sim.runFor(5_000);
+    }
+    sim.partition(others);
+    sim.runFor(12_000);
+    sim.name(NAME, sim.peers().stream().map(SimPeer::address).toList());
+    sim.start("new", NAME);
+    assertEquals(crashes, seekingAfter(3_000).isEmpty());
+    assertEquals(crashes, seekingAfter(12_000).isEmpty());
+  }
+
+  @Test
   void twoMembersThatRestartBehindACutWaitForTheirOtherStoredMembers() {
     startTwoBehindACut(2);
     sim.heal();

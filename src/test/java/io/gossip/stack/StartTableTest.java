@@ -97,6 +97,16 @@ class StartTableTest {
   }
 
   @Test
+  void aMemberIsReadyWithinFiveSecondsOfMeetingAServingMember() {
+    assertThat(RUNS)
+        .filteredOn(run -> run.metAt != NEVER)
+        .isNotEmpty()
+        .allSatisfy(
+            run ->
+                assertThat(run.readyAt).as("%s", run.start).isLessThanOrEqualTo(run.metAt + 5_000));
+  }
+
+  @Test
   void aMemberThatServesAloneApartFromItsClusterHasAWarningUnlessItIsItsOnlySeed() {
     assertThat(RUNS)
         .filteredOn(run -> run.aloneAndApart && run.start.role() != Role.ONLY_SEED)
@@ -114,6 +124,12 @@ class StartTableTest {
         Map.of(
             "It is its only seed",
             first(OtherSeeds.NONE, Role.ONLY_SEED),
+            "It meets a serving member",
+            List.of(
+                new Start(
+                    Role.NOT_A_SEED, PeerStore.NONE, OtherSeeds.MOSTLY_STALE, Situation.REACHABLE)),
+            "Most seeds are stale, and all members are new",
+            first(OtherSeeds.MOSTLY_STALE, Role.ONE_OF_SEEDS, Role.NOT_A_SEED),
             "It is a seed, and the others refuse connections",
             first(OtherSeeds.REFUSING, Role.ONE_OF_SEEDS),
             "It is a seed, and the others do not resolve",

@@ -29,6 +29,7 @@ import io.gossip.message.Offer;
 import io.gossip.message.Ping;
 import io.gossip.message.PushPull;
 import io.gossip.message.Run;
+import io.gossip.message.SeedWait;
 import io.gossip.message.Signature;
 import io.gossip.message.Source;
 import java.util.List;
@@ -63,6 +64,8 @@ class AnnouncementTest {
               new Speaker(),
               new Run(0xffff_ffffL, 1_001),
               new Run.Asked(),
+              new SeedWait(false),
+              new SeedWait(true),
               new Digest(Long.MIN_VALUE + 5, 77),
               new SelfDoubted(4_321),
               new Away(1_700_000_000_000L),

@@ -9,6 +9,7 @@ import io.gossip.message.Announcement.SelfDoubted;
 import io.gossip.message.Announcement.SignatureAsked;
 import io.gossip.message.Ping;
 import io.gossip.message.Run;
+import io.gossip.message.SeedWait;
 import io.gossip.message.Source;
 import io.gossip.protocol.table.Entry;
 import io.gossip.protocol.table.ViewDigest;
@@ -56,6 +57,9 @@ public final class OwnWord {
         fields.add(new SignatureAsked());
       }
       exchangeRuns(core, now, target, fields);
+      if (!core.self().waitOver()) {
+        fields.add(new SeedWait(false));
+      }
     }
     return announcement(fields);
   }

@@ -5,6 +5,7 @@ import io.gossip.member.MemberAddress;
 import io.gossip.member.MemberState;
 import io.gossip.message.Ack;
 import io.gossip.message.Alive;
+import io.gossip.message.Announcement;
 import io.gossip.message.Announcement.Carried;
 import io.gossip.message.Announcement.RefusalAsked;
 import io.gossip.message.Announcement.SignatureAsked;
@@ -62,7 +63,8 @@ public final class PacketDelivery implements GossipMessage.Receiver {
         OwnWord.heard(core, now, by.name(), ping.announcement());
         rules.aliveRule().runRule().compare(now, ping.announcement(), by, out);
       }
-      answer(new Ack(ping.seqNo(), payload, OwnWord.withAck(core, now, ping, from)), back, ping);
+      Announcement own = OwnWord.withAck(core, now, ping, from);
+      answer(new Ack(ping.seqNo(), payload, rules.seedWaits().answer(now, ping, own)), back, ping);
     } else {
       out.refused(Refusal.UNEXPECTED, from);
     }
@@ -118,6 +120,7 @@ public final class PacketDelivery implements GossipMessage.Receiver {
             || rules.reconnector().acked(ack.seqNo(), out);
     if (expected) {
       core.health().contactConfirmed(now);
+      rules.seedWaits().acked(ack);
       rules.contacts().heard(core.members().at(from), ack.announcement().announced());
     } else {
       out.refused(Refusal.UNEXPECTED, from);

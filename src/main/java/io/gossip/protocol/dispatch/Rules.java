@@ -35,6 +35,7 @@ import io.gossip.protocol.sync.PushPulls;
 import io.gossip.protocol.sync.Reconnector;
 import io.gossip.protocol.sync.Rejoiner;
 import io.gossip.protocol.sync.SeedOutcomes;
+import io.gossip.protocol.sync.SeedWaits;
 import io.gossip.protocol.sync.UnseenMembers;
 import io.gossip.protocol.sync.ViewRepair;
 import io.gossip.protocol.table.Entry;
@@ -69,6 +70,7 @@ public final class Rules {
   private final Reconnector reconnector;
   private final Watches watches;
   private final Rejoiner rejoiner;
+  private final SeedWaits seedWaits;
   private final PreviousCluster previous;
   private final LeftBehind leftBehind;
   private final UnseenMembers unseen;
@@ -120,6 +122,7 @@ public final class Rules {
     watches = new Watches(core, streams, inquests, prober, contacts, paths);
     rejoiner =
         new Rejoiner(core, streams, pushPulls, nameGuard, reconnector, previous, outcomes, seeds);
+    seedWaits = new SeedWaits(core, contacts, deadRule);
     leaver = new Leaver(core, deadRule, streams, packer);
     server = new StreamServer(core, pushPulls, viewRepair, watches, contacts);
     client =
@@ -139,7 +142,8 @@ public final class Rules {
             claimVerifier,
             paths,
             addressCheck,
-            aliveRule);
+            aliveRule,
+            seedWaits);
   }
 
   public void start(Effects out) {
@@ -323,6 +327,10 @@ public final class Rules {
 
   public LeftBehind leftBehind() {
     return leftBehind;
+  }
+
+  SeedWaits seedWaits() {
+    return seedWaits;
   }
 
   public Rejoiner rejoiner() {

@@ -24,6 +24,7 @@ import io.gossip.protocol.sync.CatchUp;
 import io.gossip.protocol.sync.PushPulls;
 import io.gossip.protocol.sync.Reconnector;
 import io.gossip.protocol.sync.Rejoiner;
+import io.gossip.protocol.sync.SeedWaits;
 import io.gossip.protocol.sync.UnseenMembers;
 import io.gossip.protocol.sync.ViewRepair;
 
@@ -45,6 +46,7 @@ public final class StreamClient {
   private final BlockedPaths paths;
   private final AddressCheck addressCheck;
   private final AliveRule aliveRule;
+  private final SeedWaits seedWaits;
 
   StreamClient(
       Streams streams,
@@ -62,7 +64,9 @@ public final class StreamClient {
       ClaimVerifier claimVerifier,
       BlockedPaths paths,
       AddressCheck addressCheck,
-      AliveRule aliveRule) {
+      AliveRule aliveRule,
+      SeedWaits seedWaits) {
+    this.seedWaits = seedWaits;
     this.addressCheck = addressCheck;
     this.aliveRule = aliveRule;
     this.paths = paths;
@@ -136,6 +140,9 @@ public final class StreamClient {
         out.joined(stream.to());
       }
       catchUp.joined(stream.to(), out);
+      if (rejoiner.search().outnumbered()) {
+        seedWaits.ask(stream.to(), out);
+      }
     }
     end(token, stream, problem, out);
   }

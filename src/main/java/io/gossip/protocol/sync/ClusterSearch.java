@@ -22,15 +22,15 @@ public final class ClusterSearch {
   private final SeedOutcomes outcomes;
   private final PreviousCluster previous;
 
-  /** Members that depart later do not reopen the search. */
-  private boolean found;
-
   ClusterSearch(
       SwimContext context, List<String> seeds, SeedOutcomes outcomes, PreviousCluster previous) {
     this.context = context;
     this.seeds = seeds;
     this.outcomes = outcomes;
     this.previous = previous;
+    if (seeds.isEmpty()) {
+      context.self().endWait();
+    }
   }
 
   /** The seeds for which this peer waits; none if it has found its cluster or has none to find. */
@@ -59,11 +59,15 @@ public final class ClusterSearch {
   /** Called after every input. A peer that is {@link #first} stops waiting for the other seeds. */
   void update() {
     Self self = context.self();
+    if (!self.waitOver()
+        && (!self.youngerThan(context.now(), WAIT_MILLIS) || unanswered().isEmpty())) {
+      self.endWait();
+    }
     if (!self.startedAlone()
         && !self.merged()
         && !self.youngerThan(context.now(), TOGETHER_MILLIS)
         && first()) {
-      self.startedAlone(!self.youngerThan(context.now(), WAIT_MILLIS) || unanswered().isEmpty());
+      self.startedAlone(self.waitOver());
     }
   }
 
@@ -73,23 +77,19 @@ public final class ClusterSearch {
   }
 
   /**
-   * Whether this peer has joined fewer members than its seeds may hide. Two new members that reach
-   * only each other would otherwise repeat the counter values and locks of their cluster.
+   * Whether this peer has joined fewer members than its seeds may hide, and all of them are waiting
+   * too. Two new members that reach only each other would otherwise repeat the counter values and
+   * locks of their cluster.
    */
   public boolean outnumbered() {
-    if (found || !joined()) {
+    Self self = context.self();
+    // Members that restart together are all waiting, but know that they are their cluster.
+    if (self.waitOver() || !joined() || previous.foundAgain()) {
       return false;
     }
-    Self self = context.self();
     // Another member may join this peer before it knows how many addresses its seeds have.
-    boolean unknown =
-        outcomes.awaitsFirstLookup() && self.youngerThan(context.now(), LOOKUP_MILLIS);
-    boolean fewer =
-        self.youngerThan(context.now(), WAIT_MILLIS)
-            && outcomes.moreUnansweredThan(
-                context.others(), self.address(), address -> context.members().at(address) != null);
-    // Seeds whose hosts are gone, or do not exist yet, must not delay every restart.
-    found = (!unknown && !fewer) || previous.foundAgain();
-    return !found;
+    return (outcomes.awaitsFirstLookup() && self.youngerThan(context.now(), LOOKUP_MILLIS))
+        || outcomes.moreUnansweredThan(
+            context.others(), self.address(), address -> context.members().at(address) != null);
   }
 }

@@ -37,6 +37,11 @@ public final class Self {
   /** Whether this peer has stopped waiting for its other seeds, because none of them ran. */
   private boolean startedAlone;
 
+  /**
+   * Whether this peer has stopped waiting for its seeds. Members that depart do not change that.
+   */
+  private boolean waitOver;
+
   /** Whether a seed or the whole cluster refuses this peer. A refused peer accuses nobody. */
   private boolean refused;
 
@@ -143,6 +148,14 @@ public final class Self {
 
   public void startedAlone(boolean startedAlone) {
     this.startedAlone = startedAlone;
+  }
+
+  public boolean waitOver() {
+    return waitOver;
+  }
+
+  public void endWait() {
+    waitOver = true;
   }
 
   public boolean refused() {
