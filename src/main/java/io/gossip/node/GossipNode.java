@@ -371,9 +371,9 @@ public final class GossipNode {
         : Objects.requireNonNullElse(parts.advertised().current(), started.address());
   }
 
-  /** Returns whether the host has lost the advertised address, so that no member can reach it. */
+  /** Returns whether the advertised address is lost, or is loopback beside seeds on other hosts. */
   public boolean addressLost() {
-    return started != null && parts.advertised().gone();
+    return started != null && parts.advertised().unusable();
   }
 
   /**

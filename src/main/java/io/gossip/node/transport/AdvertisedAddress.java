@@ -44,6 +44,9 @@ public final class AdvertisedAddress {
   /** The seeds that are on other hosts or cannot be resolved. */
   private final Set<String> remoteSeeds = new TreeSet<>();
 
+  /** The seeds on other hosts, if the configured address is loopback. */
+  private final Set<String> seedsBeyondLoopback = new TreeSet<>();
+
   /** Null if the address is configured. */
   private @Nullable AddressChoice choice;
 
@@ -52,6 +55,9 @@ public final class AdvertisedAddress {
   private @Nullable InetAddress ip;
   private volatile @Nullable MemberAddress address;
   private volatile boolean gone;
+
+  /** Whether {@link #seedsBeyondLoopback} has any. */
+  private volatile boolean stranded;
 
   /** False for loopback and for an address of another host, such as a NAT gateway. */
   private boolean watched;
@@ -258,9 +264,37 @@ public final class AdvertisedAddress {
     }
     remote.forEach(each -> seedFamilies.add(Family.of(each)));
     InetAddress current = ip;
+    if (choice == null && current != null && current.isLoopbackAddress()) {
+      return addresses.isEmpty() ? Future.succeededFuture() : compareWithLoopback(seed, addresses);
+    }
     boolean provisional =
         choice != null && current != null && (confined() || !preferred().includes(current));
     return provisional && !remote.isEmpty() ? check() : Future.succeededFuture();
+  }
+
+  /**
+   * Debian maps a host's own name to 127.0.1.1. Members that advertise it would each be a ready
+   * cluster of one. A seed that cannot be resolved shows nothing, because a laptop has those too.
+   */
+  private Future<Void> compareWithLoopback(String seed, List<MemberAddress> addresses) {
+    List<InetAddress> all = addresses.stream().map(AdvertisedAddress::inet).toList();
+    Future<Boolean> onThisHost =
+        all.stream().anyMatch(AdvertisedAddress::local)
+            ? Future.succeededFuture(true)
+            : Workers.COMPUTE
+                .run(context, () -> all.stream().anyMatch(HostAddresses.read()::has))
+                .otherwise(!seedsBeyondLoopback.contains(seed));
+    return onThisHost
+        .onSuccess(
+            here -> {
+              if (here) {
+                seedsBeyondLoopback.remove(seed);
+              } else {
+                seedsBeyondLoopback.add(seed);
+              }
+              stranded = !seedsBeyondLoopback.isEmpty();
+            })
+        .mapEmpty();
   }
 
   /** The current address, or {@code null} before {@link #select}. From any thread. */
@@ -268,13 +302,16 @@ public final class AdvertisedAddress {
     return address;
   }
 
-  /** Whether the host has lost the address. From any thread. */
-  public boolean gone() {
-    return gone;
+  /**
+   * Whether the host has lost the address, or it is configured as loopback although a seed is on
+   * another host. From any thread.
+   */
+  public boolean unusable() {
+    return gone || stranded;
   }
 
   private boolean confined() {
-    return gone || (choice != null && ip != null && ip.isLoopbackAddress());
+    return unusable() || (choice != null && ip != null && ip.isLoopbackAddress());
   }
 
   /** Whether the peer may send datagrams to this address and accept connections from it. */
@@ -289,11 +326,17 @@ public final class AdvertisedAddress {
 
   /** Why the address keeps the peer from being ready; empty if it does not. */
   public String problem() {
-    return gone || (confined() && !remoteSeeds.isEmpty()) ? reason() : "";
+    return unusable() || (confined() && !remoteSeeds.isEmpty()) ? reason() : "";
   }
 
   /** Why {@link #mayConnect} has returned false. */
   public String reason() {
+    if (stranded) {
+      return ("this peer advertises the loopback address %s, which seed %s on another host cannot"
+              + " reach. Set host or advertiseHost to an address of the network, or correct the"
+              + " name in /etc/hosts, and restart this peer")
+          .formatted(Objects.requireNonNull(address).host(), seedsBeyondLoopback.iterator().next());
+    }
     if (!gone) {
       return "this host has no address other than loopback, so members on other hosts cannot reach"
           + " this peer. It joins when the network is up; set advertiseHost to use a link-local"

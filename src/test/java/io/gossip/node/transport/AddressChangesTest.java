@@ -32,7 +32,7 @@ class AddressChangesTest {
   @Test
   void aPeerWithoutANetworkTalksOnlyToItsOwnHost() {
     assertEquals("127.0.0.1:7946", select("0.0.0.0", List.of()));
-    assertFalse(address.gone());
+    assertFalse(address.unusable());
     assertTrue(address.mayConnect(LOCAL));
     assertFalse(address.mayConnect(REMOTE));
     assertFalse(address.mayAnswer(REMOTE));
@@ -80,7 +80,7 @@ class AddressChangesTest {
     select(bound, List.of(), "eth0 10.0.0.5");
     quickCheck(false);
     list();
-    assertTrue(address.gone());
+    assertTrue(address.unusable());
     assertThat(address.problem())
         .startsWith("this host no longer has the advertised address 10.0.0.5" + advice);
     assertTrue(address.mayAnswer(LOCAL));
@@ -89,7 +89,7 @@ class AddressChangesTest {
 
     loop.tick(1);
     list("eth0 10.0.0.5");
-    assertFalse(address.gone());
+    assertFalse(address.unusable());
     assertEquals("", address.problem());
     assertEquals(List.of(), moves);
   }
@@ -131,7 +131,7 @@ class AddressChangesTest {
     quickCheck(false);
     assertEquals(List.of(), loop.timers.set());
     loop.work.remove().fail("too many open files");
-    assertFalse(address.gone());
+    assertFalse(address.unusable());
     assertThat(loop.timers.set()).hasSize(1).allMatch(delay -> delay > 0 && delay <= 1_000);
     address.close();
     assertEquals(List.of(), loop.timers.set());
@@ -155,6 +155,45 @@ class AddressChangesTest {
         select("10.0.0.5", List.of(ip(configured)), "lo 127.0.0.1", "eth0 10.0.0.5"));
     assertEquals(List.of(), loop.timers.set());
     assertTrue(address.mayConnect(REMOTE));
+  }
+
+  @Test
+  void aConfiguredLoopbackAddressIsAProblemWhileASeedIsOnAnotherHost() {
+    selectLoopback();
+    Future<Void> checked = address.seedResolved("b:7946", List.of(REMOTE));
+    assertFalse(checked.isComplete());
+    loop.work.remove().complete(false);
+    assertThat(address.problem()).contains("127.0.1.1", "b:7946", "advertiseHost");
+    assertTrue(address.unusable());
+    assertFalse(address.mayConnect(REMOTE));
+
+    address.seedResolved("b:7946", List.of());
+    assertTrue(address.unusable());
+    address.seedResolved("b:7946", List.of(LOCAL));
+    assertEquals("", address.problem());
+  }
+
+  @Test
+  void seedsThatAreUnresolvedOrOnThisHostLeaveALoopbackAddressAlone() {
+    selectLoopback();
+    address.seedResolved("unknown", List.of());
+    address.seedResolved("loopback", List.of(MemberAddress.parse("127.0.0.2:7946")));
+    address.seedResolved("own interface", List.of(REMOTE));
+    loop.work.remove().complete(true);
+    assertEquals("", address.problem());
+    assertTrue(address.mayConnect(REMOTE));
+  }
+
+  @Test
+  void aPeerBehindASidecarListensOnLoopback() {
+    select("127.0.0.1", List.of(ip("10.9.0.5")), "lo 127.0.0.1", "eth0 10.0.0.5");
+    assertTrue(address.seedResolved("seed", List.of(REMOTE)).succeeded());
+    assertEquals("", address.problem());
+  }
+
+  private void selectLoopback() {
+    PortPair ports = new PortPair(null, new FakeDatagrams().bind(loop, "127.0.1.1"), 7946);
+    assertTrue(address.select(ip("127.0.1.1"), ports, List.of(), 7946).succeeded());
   }
 
   @Test
