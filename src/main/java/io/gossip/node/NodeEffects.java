@@ -134,6 +134,7 @@ final class NodeEffects implements PeerEffects {
             })
         .otherwise(List.of())
         .compose(addresses -> parts.advertised().seedResolved(seed, addresses).map(addresses))
+        .compose(addresses -> parts.reach().seedResolved(addresses).map(addresses))
         .onSuccess(addresses -> parts.inputs().resolved(seed, addresses));
   }
 
@@ -217,6 +218,7 @@ final class NodeEffects implements PeerEffects {
     parts.timings().changed(change);
     MemberEvent event = parts.hostTimes().of(change);
     parts.mirror().changed(event);
+    parts.reach().changed(event);
     parts.log().changed(event);
     parts.testimonies().changed(event);
     parts.counters().add("events." + event.type().text());

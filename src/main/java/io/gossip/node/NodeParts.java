@@ -13,6 +13,7 @@ import io.gossip.node.tracking.EvidenceCache;
 import io.gossip.node.tracking.Joins;
 import io.gossip.node.tracking.Leave;
 import io.gossip.node.tracking.MembershipLog;
+import io.gossip.node.transport.AddressReach;
 import io.gossip.node.transport.AdvertisedAddress;
 import io.gossip.node.transport.DatagramsFirst;
 import io.gossip.node.transport.InboundStreams;
@@ -25,6 +26,7 @@ import io.gossip.node.transport.ProtocolPeriod;
 import io.gossip.node.transport.SeedNames;
 import io.gossip.node.transport.WakeupQueue;
 import io.gossip.node.transport.WatchStreams;
+import io.gossip.peer.PacketRoutes;
 import io.gossip.protocol.ProtocolConfig;
 import io.gossip.wire.PacketCodec;
 import io.gossip.wire.StreamCodec;
@@ -60,6 +62,7 @@ record NodeParts(
     CarriedState carried,
     Timings timings,
     AdvertisedAddress advertised,
+    AddressReach reach,
     AddressMirror mirror,
     MembershipLog log,
     EvidenceCache testimonies,
@@ -139,6 +142,14 @@ record NodeParts(
         new CarriedState(userState, faults),
         timings,
         advertised,
+        new AddressReach(
+            context,
+            clock,
+            advertised,
+            packets,
+            streams,
+            protocol.probing().intervalMillis(),
+            options.toPacketMode() != PacketRoutes.Mode.ALWAYS),
         new AddressMirror(),
         new MembershipLog(vertx, LOG::info),
         new EvidenceCache(),
@@ -153,6 +164,7 @@ record NodeParts(
   void close() {
     inputs.detach();
     advertised.close();
+    reach.close();
     wakeups.close();
     fallback.close();
     inbound.close();

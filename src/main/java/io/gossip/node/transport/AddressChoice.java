@@ -63,6 +63,9 @@ final class AddressChoice {
   private @Nullable Candidate chosen;
   private long lastSeen;
 
+  /** The address that members reach in place of the best candidate. It outranks all others. */
+  private @Nullable InetAddress reached;
+
   AddressChoice(Family served) {
     this.served = served;
   }
@@ -72,6 +75,13 @@ final class AddressChoice {
    * address, and the previous choice if it is gone and nothing can replace it.
    */
   InetAddress choose(long now, HostAddresses host, Family preferred) {
+    for (Candidate each : reached == null ? List.<Candidate>of() : candidates(host)) {
+      if (each.address().equals(reached)) {
+        chosen = each;
+        lastSeen = now;
+        return each.address();
+      }
+    }
     Candidate current = chosen;
     boolean kept = current != null && host.has(current.address());
     if (kept) {
@@ -88,9 +98,15 @@ final class AddressChoice {
     Candidate next = candidates(host).stream().filter(replaces).min(order(preferred)).orElse(null);
     if (next != null) {
       chosen = next;
+      reached = null;
       lastSeen = now;
     }
     return chosen == null ? InetAddress.getLoopbackAddress() : chosen.address();
+  }
+
+  /** Makes this the choice for as long as the host has it. */
+  void prefer(InetAddress address) {
+    reached = address;
   }
 
   /** Notes that the host still has the chosen address. */

@@ -50,6 +50,7 @@ public final class AdvertisedAddress {
   /** Null if the address is configured. */
   private @Nullable AddressChoice choice;
 
+  private String option = "advertiseHost";
   private Family defaultFamily = Family.BOTH;
   private Consumer<MemberAddress> moved = address -> {};
   private @Nullable InetAddress ip;
@@ -82,6 +83,9 @@ public final class AdvertisedAddress {
   public Future<MemberAddress> select(
       InetAddress host, PortPair ports, List<InetAddress> configured, int port) {
     InetAddress bound = ports.socket().address().getAddress();
+    if (configured.isEmpty() && !bound.isAnyLocalAddress()) {
+      option = "host";
+    }
     if (configured.isEmpty() && bound.isLoopbackAddress()) {
       return Future.succeededFuture(use(bound, port));
     }
@@ -297,6 +301,27 @@ public final class AdvertisedAddress {
         .mapEmpty();
   }
 
+  /** Moves a selected address to another of this host, at which members have reached the peer. */
+  Future<Void> prefer(MemberAddress reached) {
+    Objects.requireNonNull(choice).prefer(inet(reached));
+    return check();
+  }
+
+  /** Whether the peer has selected its address, and may therefore change it. */
+  boolean selected() {
+    return choice != null;
+  }
+
+  /** Whether the address is meant for other hosts, and the peer may contact them. */
+  boolean exposed() {
+    return ip != null && !ip.isLoopbackAddress() && !confined();
+  }
+
+  /** The option that decides the address. */
+  String option() {
+    return option;
+  }
+
   /** The current address, or {@code null} before {@link #select}. From any thread. */
   public @Nullable MemberAddress current() {
     return address;
@@ -333,9 +358,12 @@ public final class AdvertisedAddress {
   public String reason() {
     if (stranded) {
       return ("this peer advertises the loopback address %s, which seed %s on another host cannot"
-              + " reach. Set host or advertiseHost to an address of the network, or correct the"
+              + " reach. Set %s to an address of the network, or correct the"
               + " name in /etc/hosts, and restart this peer")
-          .formatted(Objects.requireNonNull(address).host(), seedsBeyondLoopback.iterator().next());
+          .formatted(
+              Objects.requireNonNull(address).host(),
+              seedsBeyondLoopback.iterator().next(),
+              option);
     }
     if (!gone) {
       return "this host has no address other than loopback, so members on other hosts cannot reach"

@@ -2,6 +2,7 @@ package io.gossip.node.transport;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
+import io.gossip.member.MemberAddress;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.DatagramSocket;
@@ -11,6 +12,7 @@ import java.net.InterfaceAddress;
 import java.net.NetworkInterface;
 import java.net.SocketException;
 import java.net.StandardProtocolFamily;
+import java.net.UnknownHostException;
 import java.nio.channels.SocketChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -52,6 +54,21 @@ record HostAddresses(List<Assigned> assigned, List<InetAddress> routed) {
    */
   record Assigned(
       String networkInterface, InetAddress address, boolean up, boolean extra, boolean leased) {}
+
+  /** The address from which this host sends to a member, which may run on this host. */
+  record Route(MemberAddress to, InetAddress source, boolean onThisHost) {}
+
+  /** Leaves out loopback, and the addresses that have no route. Blocks. */
+  static List<Route> routes(List<MemberAddress> addresses) throws UnknownHostException {
+    List<Route> routes = new ArrayList<>();
+    for (MemberAddress to : addresses) {
+      InetAddress ip = InetAddress.getByAddress(to.ip().toArray());
+      source(to.host())
+          .filter(source -> !source.isLoopbackAddress() && !source.isLinkLocalAddress())
+          .ifPresent(source -> routes.add(new Route(to, source, usable(ip))));
+    }
+    return routes;
+  }
 
   /** Asks the operating system, so call it where blocking is allowed. */
   static HostAddresses read() throws SocketException {

@@ -17,6 +17,7 @@ import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.net.SocketAddress;
 import java.util.List;
+import java.util.function.BiPredicate;
 
 /** Datagrams in and out: opened, counted and handed to the peer, or sealed, counted and sent. */
 public final class PacketDoor {
@@ -36,6 +37,7 @@ public final class PacketDoor {
   private final Kinds messagesIn;
   private final Kinds messagesOut;
   private Router router = (from, transport, message, deliver) -> deliver.run();
+  private BiPredicate<MemberAddress, List<GossipMessage>> screen = (from, messages) -> false;
   private PacketSocket socket;
   private long datagrams;
   private long lost;
@@ -64,6 +66,11 @@ public final class PacketDoor {
     router = first;
   }
 
+  /** Shows each packet to a test first. Those that it accepts do not reach the peer. */
+  void screen(BiPredicate<MemberAddress, List<GossipMessage>> takes) {
+    screen = takes;
+  }
+
   /** Takes a whole datagram. Whatever the bytes are, this returns. */
   public void received(byte[] datagram, MemberAddress from) {
     datagrams++;
@@ -79,6 +86,10 @@ public final class PacketDoor {
     }
     Opened opened = codec.open(datagram);
     opened.drops().forEach(reason -> drop(reason, from));
+    if (screen.test(from, opened.messages())) {
+      opened.messages().forEach(messagesIn::add);
+      return;
+    }
     Origin origin = new Origin(from, datagram.length - codec.overhead());
     for (GossipMessage message : opened.messages()) {
       messagesIn.add(message);

@@ -163,7 +163,7 @@ class AddressChangesTest {
     Future<Void> checked = address.seedResolved("b:7946", List.of(REMOTE));
     assertFalse(checked.isComplete());
     loop.work.remove().complete(false);
-    assertThat(address.problem()).contains("127.0.1.1", "b:7946", "advertiseHost");
+    assertThat(address.problem()).contains("127.0.1.1", "b:7946", "Set host to");
     assertTrue(address.unusable());
     assertFalse(address.mayConnect(REMOTE));
 

@@ -26,6 +26,19 @@ class AddressChoiceTest {
   }
 
   @Test
+  void anAddressThatMembersReachIsKeptForAsLongAsTheHostHasIt() {
+    HostAddresses both = host("10.0.2.15", "eth0 10.0.2.15", "docker0 172.17.0.1");
+    assertEquals(ip("10.0.2.15"), choice.choose(0, both, Family.IPV4));
+    choice.prefer(ip("172.17.0.1"));
+    assertEquals(ip("172.17.0.1"), choice.choose(1, both, Family.IPV4));
+    assertEquals(ip("172.17.0.1"), choice.choose(60_000, both, Family.IPV4));
+
+    HostAddresses one = host("10.0.2.15", "eth0 10.0.2.15");
+    assertEquals(ip("10.0.2.15"), choice.choose(61_000, one, Family.IPV4));
+    assertEquals(ip("10.0.2.15"), choice.choose(62_000, both, Family.IPV4));
+  }
+
+  @Test
   void aCarrierGradeNatAddressIsChosenToo() {
     assertChosen("100.72.3.9", "100.72.3.9", "eth0 100.72.3.9", "br-1a2b 172.18.0.1");
   }
