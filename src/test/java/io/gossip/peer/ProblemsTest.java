@@ -12,7 +12,10 @@ import io.gossip.member.Bytes;
 import io.gossip.member.MemberAddress;
 import io.gossip.member.Problem;
 import io.gossip.member.StateVersion;
+import io.gossip.message.Ack;
 import io.gossip.message.Alive;
+import io.gossip.message.Encoded;
+import io.gossip.message.Ping;
 import io.gossip.message.Announcement;
 import io.gossip.message.Dead;
 import io.gossip.message.GossipMessage;
@@ -46,6 +49,13 @@ class ProblemsTest {
         }
 
         @Override
+        public void sendPacket(MemberAddress to, List<Encoded> parts, boolean checksummed) {
+          if (parts.get(0).message() instanceof Ping sent) {
+            ping = sent.seqNo();
+          }
+        }
+
+        @Override
         public void openStream(long token, MemberAddress to, GossipMessage request) {
           if (request instanceof PushPull) {
             exchange = token;
@@ -53,6 +63,7 @@ class ProblemsTest {
         }
       };
   private long exchange;
+  private long ping;
   private long now = 1_700_000_000_000L;
 
   private Peer start(String... seeds) {
@@ -92,6 +103,7 @@ class ProblemsTest {
   void aNameConflictIsReportedUntilItHasBeenSilentForAMinute() {
     Peer peer = start();
     claimed(peer, "self", RIVAL);
+    peer.received(now, new Origin(RIVAL, 100), new Ack(ping, Bytes.NIL, Announcement.NONE), out);
     pass(peer, 30);
     assertEquals(1, told.size(), told.toString());
     assertTrue(told.get(0).text().contains("127.0.0.1:7950 also uses the name self"));

@@ -85,9 +85,9 @@ class OwnUpdatesTest {
   void theFormerAddressIsNotANameConflict() {
     swim.move(driver.now, SECOND, out);
     driver.receive(alive(1, OWN, Bytes.EMPTY));
-    assertEquals(List.of(), out.conflicts);
+    assertEquals(List.of(Refusal.STALE), out.refusals);
     driver.receive(alive(5, OWN, Bytes.EMPTY));
-    assertEquals(List.of("self"), out.conflicts);
+    assertEquals(List.of(Refusal.STALE, Refusal.CONFLICT), out.refusals);
   }
 
   @Test

@@ -103,7 +103,7 @@ public final class Rules {
     eagerPush = new EagerPush(core, streams, contacts);
     lazyPush = new LazyPush(core, contacts);
     gossiper = new Gossiper(core, packer, lazyPush, contacts);
-    pushPulls = new PushPulls(core, streams, aliveRule, suspectRule, deadRule, contacts);
+    pushPulls = new PushPulls(core, streams, aliveRule, addressCheck, suspectRule, deadRule, contacts);
     viewRepair = new ViewRepair(core, streams, pushPulls);
     agreement = new Agreement(core, viewRepair);
     catchUp = new CatchUp(core, viewRepair, agreement);

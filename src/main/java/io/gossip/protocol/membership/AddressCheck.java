@@ -20,9 +20,13 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /**
- * When one of ours claims the name of a present member at a new address, with a newer incarnation:
- * the old address is pinged, and if nobody answers there, the member has moved (wire §5). A host
- * can also keep its old address, so a member that responds there is asked which one it advertises.
+ * Checks a claim on a member's name at another address by pinging the known one. Only a response
+ * makes it a conflict: the cluster still lists a member that has just crashed when its successor
+ * starts.
+ *
+ * <p>If nobody responds, and the claim is a vertx-gossip peer's with a newer incarnation, the
+ * member has moved (wire §5). A host can also keep its old address, so a member that responds there
+ * is asked which one it advertises.
  */
 public final class AddressCheck {
   /** More at a time than any honest change of addresses needs at one peer. */
@@ -32,43 +36,62 @@ public final class AddressCheck {
   private final Streams streams;
 
   /** The claims whose old address is being asked, by stream token. */
-  private final Map<Long, Alive> asked = new HashMap<>();
+  private final Map<Long, Check> asked = new HashMap<>();
 
   private final Map<Long, Check> running = new HashMap<>();
-  private final Map<Long, MemberAddress> rivals = new HashMap<>();
+  private final Map<Long, Rival> rivals = new HashMap<>();
+
+  private record Rival(MemberAddress address, boolean reported) {}
 
   /**
    * What is claimed.
    *
+   * @param mayMove whether the claim can replace the known address
    * @param again whether the old address is asked for the second time
    */
-  private record Check(Alive claim, boolean again) {}
+  private record Check(Alive claim, boolean mayMove, boolean again) {
+    Alive move() {
+      return mayMove ? claim : null;
+    }
+  }
 
   public AddressCheck(SwimContext core, Streams streams) {
     this.core = core;
     this.streams = streams;
   }
 
-  void start(long now, Alive claim, Entry entry, Effects out) {
+  void start(Alive claim, Entry entry, Effects out) {
+    boolean mayMove = claim.announcement().announced() && claim.incarnation() > entry.incarnation();
     boolean known =
-        Stream.concat(running.values().stream().map(Check::claim), asked.values().stream())
+        Stream.concat(running.values().stream(), asked.values().stream())
             .anyMatch(
                 other ->
-                    other.node().equals(claim.node()) && other.address().equals(claim.address()));
+                    other.claim().node().equals(claim.node())
+                        && other.claim().address().equals(claim.address())
+                        && (other.mayMove() || !mayMove));
     if (known || running.size() + asked.size() >= MAX_CHECKS) {
       return;
     }
     long seqNo = core.nextSeqNo();
-    running.put(seqNo, new Check(claim, false));
+    running.put(seqNo, new Check(claim, mayMove, false));
     ping(seqNo, entry.name(), entry.address(), out);
   }
 
-  /** Asks whether somebody answers to our own name elsewhere. */
-  public void pingRival(MemberAddress rival, Effects out) {
+  /** Reports a claim on this peer's own name as a conflict, if the claimed address responds. */
+  public void checkRival(MemberAddress address, Effects out) {
+    ping(new Rival(address, false), out);
+  }
+
+  /** Asks whether the other side of a reported conflict is still running. */
+  public void pingRival(MemberAddress address, Effects out) {
+    ping(new Rival(address, true), out);
+  }
+
+  private void ping(Rival rival, Effects out) {
     if (!rivals.containsValue(rival) && rivals.size() < MAX_CHECKS) {
       long seqNo = core.nextSeqNo();
       rivals.put(seqNo, rival);
-      ping(seqNo, core.self().name, rival, out);
+      ping(seqNo, core.self().name, rival.address(), out);
     }
   }
 
@@ -81,9 +104,13 @@ public final class AddressCheck {
 
   /** Handles an ack, and returns whether it belongs to one of these pings. */
   public boolean acked(long seqNo, Effects out) {
-    MemberAddress rival = rivals.remove(seqNo);
+    Rival rival = rivals.remove(seqNo);
     if (rival != null) {
-      out.rivalAnswered(rival);
+      if (rival.reported()) {
+        out.rivalAnswered(rival.address());
+      } else {
+        out.conflicted(core.self().name, core.self().address(), rival.address());
+      }
       return true;
     }
     Check check = running.remove(seqNo);
@@ -93,8 +120,7 @@ public final class AddressCheck {
     Entry entry = core.members().get(check.claim().node());
     if (entry != null && entry.ours()) {
       PushPull question = PushPull.about(entry.name());
-      asked.put(
-          streams.open(Streams.Purpose.OLD_ADDRESS, entry.address(), question, out), check.claim());
+      asked.put(streams.open(Streams.Purpose.OLD_ADDRESS, entry.address(), question, out), check);
     } else {
       conflict(check.claim(), out);
     }
@@ -103,12 +129,15 @@ public final class AddressCheck {
 
   /** Returns the claim if the member at the old address confirms it, otherwise {@code null}. */
   public Alive answered(long token, GossipMessage response, Effects out) {
-    Alive claim = asked.remove(token);
-    if (response instanceof PushPull exchange
-        && exchange.nodes().stream().anyMatch(node -> confirms(node, claim))) {
-      return claim;
+    Check check = asked.remove(token);
+    List<NodeState> nodes = response instanceof PushPull exchange ? exchange.nodes() : List.of();
+    if (nodes.stream().anyMatch(node -> confirms(node, check.claim()))) {
+      return check.move();
     }
-    conflict(claim, out);
+    // A member responds for a moment after its leave, of which its successor may have heard first.
+    if (nodes.stream().noneMatch(node -> node.state() == NodeState.LEFT)) {
+      conflict(check.claim(), out);
+    }
     return null;
   }
 
@@ -120,12 +149,12 @@ public final class AddressCheck {
 
   /** The old address has acked the ping, but has not responded to the question. */
   public void failed(long token, Effects out) {
-    conflict(asked.remove(token), out);
+    conflict(asked.remove(token).claim(), out);
   }
 
   private void conflict(Alive claim, Effects out) {
     Entry entry = core.members().get(claim.node());
-    if (entry != null && !entry.address().samePlace(claim.address())) {
+    if (entry != null && entry.present() && !entry.address().samePlace(claim.address())) {
       out.conflicted(entry.name(), entry.address(), claim.address());
     }
   }
@@ -139,11 +168,11 @@ public final class AddressCheck {
     rivals.remove(seqNo);
     Check check = running.remove(seqNo);
     if (check == null || check.again()) {
-      return check == null ? null : check.claim();
+      return check == null ? null : check.move();
     }
     Entry entry = core.members().get(check.claim().node());
     if (entry != null && !entry.address().samePlace(check.claim().address())) {
-      running.put(seqNo, new Check(check.claim(), true));
+      running.put(seqNo, new Check(check.claim(), check.mayMove(), true));
       ping(seqNo, entry.name(), entry.address(), out);
     }
     return null;

@@ -206,11 +206,9 @@ public final class AliveRule {
     out.refused(Refusal.CONFLICT, from);
     if (core.self().is(claim.node())) {
       core.self().contested(true);
-      out.conflicted(entry.name(), entry.address(), claim.address());
-    } else if (claim.announcement().announced() && claim.incarnation() > entry.incarnation()) {
-      addressCheck.start(now, claim, entry, out);
+      addressCheck.checkRival(claim.address(), out);
     } else {
-      out.conflicted(entry.name(), entry.address(), claim.address());
+      addressCheck.start(claim, entry, out);
     }
   }
 
@@ -242,7 +240,7 @@ public final class AliveRule {
     if (before == SUSPECT && !causedByAnother(now, entry)) {
       core.recordFlap(now, entry, false);
     }
-    if (moved && claim.incarnation() > entry.incarnation()) {
+    if (moved) {
       core.moves().record(entry, claim.address());
     }
     entry.suspicion(null);

@@ -20,6 +20,7 @@ import io.gossip.protocol.context.Contacts;
 import io.gossip.protocol.context.MemberSignatures;
 import io.gossip.protocol.context.Streams;
 import io.gossip.protocol.context.SwimContext;
+import io.gossip.protocol.membership.AddressCheck;
 import io.gossip.protocol.membership.AliveRule;
 import io.gossip.protocol.membership.Compatibility;
 import io.gossip.protocol.membership.Compatibility.Mismatch;
@@ -34,6 +35,7 @@ public final class PushPulls {
   private final SwimContext core;
   private final Streams streams;
   private final AliveRule aliveRule;
+  private final AddressCheck addressCheck;
   private final SuspectRule suspectRule;
   private final DeadRule deadRule;
   private final Contacts contacts;
@@ -44,6 +46,7 @@ public final class PushPulls {
       SwimContext core,
       Streams streams,
       AliveRule aliveRule,
+      AddressCheck addressCheck,
       SuspectRule suspectRule,
       DeadRule deadRule,
       Contacts contacts) {
@@ -51,6 +54,7 @@ public final class PushPulls {
     this.contacts = contacts;
     this.streams = streams;
     this.aliveRule = aliveRule;
+    this.addressCheck = addressCheck;
     this.suspectRule = suspectRule;
     this.deadRule = deadRule;
     this.joinVerifier = new JoinVerifier(core);
@@ -157,7 +161,7 @@ public final class PushPulls {
     NodeState rival = rival(exchange);
     if (rival != null) {
       out.refused(Refusal.CONFLICT, from);
-      out.conflicted(core.self().name, core.self().address(), rival.address());
+      addressCheck.checkRival(rival.address(), out);
       return nameUsedBy(rival);
     }
     if (!exchange.join()) {

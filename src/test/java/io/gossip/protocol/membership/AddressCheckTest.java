@@ -15,6 +15,7 @@ import io.gossip.message.PushPull;
 import io.gossip.protocol.Fixture;
 import io.gossip.protocol.ProtocolConfig;
 import io.gossip.protocol.RecordedEffects;
+import io.gossip.protocol.Refusal;
 import io.gossip.protocol.StreamFailure;
 import io.gossip.protocol.table.Entry;
 import java.util.List;
@@ -37,9 +38,12 @@ class AddressCheckTest {
 
   private void respondsThatItIsAt(MemberAddress address) {
     assertEquals(old, out.streams.get(0).to());
+    respond(address, NodeState.ALIVE);
+  }
+
+  private void respond(MemberAddress address, int ownState) {
     Announcement itself = Announcement.of(new Announcement.Speaker());
-    NodeState state =
-        new NodeState("n", address, Bytes.EMPTY, 4, NodeState.ALIVE, Fixture.PLAIN, itself);
+    NodeState state = new NodeState("n", address, Bytes.EMPTY, 4, ownState, Fixture.PLAIN, itself);
     PushPull response = new PushPull(false, List.of(state), Bytes.EMPTY);
     peer.rules.client().answered(peer.now, out.streams.get(0).token(), response, out);
   }
@@ -134,20 +138,69 @@ class AddressCheckTest {
     claim(ELSEWHERE, 4);
     peer.rules.addressCheck().acked(asked().seqNo(), out);
     respondsThatItIsAt(ELSEWHERE);
+    out.clear();
     claim(old, before);
-    assertEquals(List.of(), out.conflicts);
+    assertEquals(List.of(), out.packets);
     claim(old, before + 1);
+    acknowledgePingTo(ELSEWHERE);
+    respond(ELSEWHERE, NodeState.ALIVE);
     assertEquals(List.of("n"), out.conflicts);
   }
 
   @Test
-  void anOlderClaimOrOneFromAMemberlistMemberIsAConflictAtOnce() {
-    claim(ELSEWHERE, 3);
-    assertEquals(List.of("n"), out.conflicts);
+  void aClaimThatCannotBeAMoveIsAConflictOnlyIfTheOwnerResponds() {
+    Alive older = new Alive(3, "n", ELSEWHERE, Bytes.EMPTY, Fixture.PLAIN, Announcement.PLAIN);
     Alive plain = new Alive(4, "n", ELSEWHERE, Bytes.EMPTY, Fixture.PLAIN, Announcement.NONE);
-    peer.rules.aliveRule().apply(peer.now, plain, ELSEWHERE, out);
-    assertEquals(List.of("n", "n"), out.conflicts);
-    assertEquals(List.of(), out.packets);
+    for (Alive claim : List.of(older, plain)) {
+      out.clear();
+      peer.rules.aliveRule().apply(peer.now, claim, ELSEWHERE, out);
+      timeOutBothPings();
+      assertEquals(List.of(), out.conflicts);
+      assertEquals(old, member.address());
+
+      out.clear();
+      peer.rules.aliveRule().apply(peer.now, claim, ELSEWHERE, out);
+      acknowledgePingTo(old);
+      respondsThatItIsAt(old);
+      assertEquals(List.of("n"), out.conflicts);
+    }
+  }
+
+  /** A successor without a store raises its incarnation as soon as it learns the old one. */
+  @Test
+  void theCheckOfAnOlderClaimDoesNotDelayAMove() {
+    claim(ELSEWHERE, 1);
+    out.clear();
+    claim(ELSEWHERE, 4);
+    timeOutBothPings();
+    assertEquals(ELSEWHERE, member.address());
+  }
+
+  @Test
+  void aMemberThatRespondsAfterItsLeaveIsNotInConflict() {
+    claim(ELSEWHERE, 1);
+    acknowledgePingTo(old);
+    respond(old, NodeState.LEFT);
+    assertEquals(List.of(), out.conflicts);
+  }
+
+  @Test
+  void aLateClaimOfThePredecessorIsNotAConflict() {
+    peer.core.members().become(member, MemberState.LEFT, peer.now);
+    claim(ELSEWHERE, 1);
+    out.clear();
+    claim(old, 3);
+    assertEquals(List.of(Refusal.STALE), out.refusals);
+  }
+
+  private void acknowledgePingTo(MemberAddress address) {
+    assertEquals(address, out.packets.get(0).to());
+    assertTrue(peer.rules.addressCheck().acked(out.packets.get(0).first(Ping.class).seqNo(), out));
+  }
+
+  private void timeOutBothPings() {
+    peer.rules.woken(peer.now + 500, out.wakeups.get(0).wakeup(), out);
+    peer.rules.woken(peer.now + 1_000, out.wakeups.get(1).wakeup(), out);
   }
 
   @Test

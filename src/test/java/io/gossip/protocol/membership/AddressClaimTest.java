@@ -48,6 +48,9 @@ class AddressClaimTest {
   void aClaimOfTheLocalNameContestsIt() {
     hear(claim("self", Fixture.SECOND, 4));
     assertTrue(peer.core.self().contested());
+    assertEquals(List.of(), out.conflicts);
+    assertTrue(ack());
+    assertEquals(List.of("self"), out.conflicts);
   }
 
   @Test

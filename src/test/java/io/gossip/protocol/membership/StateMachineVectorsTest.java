@@ -18,12 +18,14 @@ import io.gossip.protocol.Fixture;
 import io.gossip.protocol.Identity;
 import io.gossip.protocol.MemberChange;
 import io.gossip.protocol.ProtocolConfig;
+import io.gossip.protocol.Refusal;
 import io.gossip.protocol.Vectors;
 import io.gossip.protocol.table.Entry;
 import io.gossip.protocol.table.Members;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
@@ -151,7 +153,10 @@ class StateMachineVectorsTest {
       assertEquals(after.getBoolean("suspicionTimer"), entry.suspicion() != null);
     }
     assertEquals(vector.getInteger("awarenessDelta"), fixture.core.health().score());
-    assertEquals(vector.getInteger("conflictCallbacks"), fixture.out.conflicts.size());
+    // Memberlist reports each such claim at once, and a peer only if the other address responds.
+    assertEquals(
+        vector.getInteger("conflictCallbacks"),
+        Collections.frequency(fixture.out.refusals, Refusal.CONFLICT));
     assertEquals(broadcasts(vector), queued(fixture));
     assertEquals(vector.getJsonArray("events").getList(), events(fixture));
   }

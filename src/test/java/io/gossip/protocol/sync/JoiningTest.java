@@ -236,7 +236,7 @@ class JoiningTest {
         new PushPull(true, List.of(self(ELSEWHERE, NodeState.ALIVE, 4)), Bytes.EMPTY);
     fixture.rules.server().received(fixture.now, 1, Fixture.FIRST, request, out);
     assertEquals(List.of(new PushPull(true, List.of(), Bytes.EMPTY)), out.replies);
-    assertEquals(List.of("self"), out.conflicts);
+    assertEquals(ELSEWHERE, out.packets.get(0).to(), "the owner is pinged");
     assertEquals(List.of(Refusal.CONFLICT), out.refusals);
   }
 
