@@ -40,6 +40,7 @@ final class NodeEffects implements PeerEffects {
   private final Consumer<MemberAddress> nameLost;
   private final Consumer<IncomingQuery> askedWhy;
 
+  private final Monitoring monitoring;
   private final Consumer<String> seedSearch;
   private final Sparing conflictLog = new Sparing(CONFLICT_LOG_PAUSE_MILLIS);
 
@@ -60,6 +61,7 @@ final class NodeEffects implements PeerEffects {
       Consumer<IncomingQuery> askedWhy,
       Monitoring monitoring) {
 
+    this.monitoring = monitoring;
     this.seedSearch = monitoring.beginSeedSearch();
     this.askedWhy = askedWhy;
     this.parts = parts;
@@ -245,6 +247,16 @@ final class NodeEffects implements PeerEffects {
   @Override
   public void seeking(String reason) {
     seedSearch.accept(reason);
+  }
+
+  @Override
+  public void awaitingName(String reason) {
+    monitoring.awaitName(reason);
+    if (reason.isEmpty()) {
+      LOG.info("This peer no longer waits for its name");
+    } else {
+      LOG.warn("Not ready: {}. If both members should run, rename one", Printable.of(reason));
+    }
   }
 
   @Override

@@ -21,6 +21,7 @@ final class FirstJoin {
   private final Swim swim;
   private final SharedState state;
   private String reason = "";
+  private String awaitedName = "";
   private boolean ended;
   private long describeAt = Long.MIN_VALUE;
 
@@ -36,6 +37,16 @@ final class FirstJoin {
 
   /** Called after every input. */
   void update(long now, PeerEffects out) {
+    // First, so that services see no gap between the wait for the name and that for the state.
+    updateSearch(now, out);
+    String name = swim.awaitedName();
+    if (!name.equals(awaitedName)) {
+      awaitedName = name;
+      out.awaitingName(name);
+    }
+  }
+
+  private void updateSearch(long now, PeerEffects out) {
     if (ended) {
       return;
     }

@@ -521,7 +521,8 @@ public final class Peer {
    * just started knows nobody. One without seeds is the first of its group.
    */
   public String notReady() {
-    return standing.notReady();
+    String name = swim.awaitedName();
+    return name.isEmpty() ? standing.notReady() : name;
   }
 
   /** Whether it is a seed, and no other seed runs, as far as the network tells. */

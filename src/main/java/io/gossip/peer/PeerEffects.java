@@ -38,6 +38,9 @@ public interface PeerEffects extends World, ApplicationEffects {
   /** {@link Peer#seeking} has changed. */
   default void seeking(String reason) {}
 
+  /** This peer waits for its name to become free, or has stopped waiting if the reason is empty. */
+  default void awaitingName(String reason) {}
+
   /** A direct ping was answered. */
   default void probed(double rttMillis) {}
 

@@ -225,7 +225,8 @@ public final class Swim {
   }
 
   public void received(long now, Origin origin, GossipMessage message, Effects out) {
-    if (rules.previous().ignores(origin.address())) {
+    // The ack of a waiting peer would carry its name to the cluster.
+    if (rules.previous().ignores(origin.address()) || rules.pushPulls().nameWait().active()) {
       return;
     }
     if (message instanceof Ack ack
@@ -526,6 +527,11 @@ public final class Swim {
   /** The seeds for which this peer waits; none once it has found its cluster. */
   public List<String> unansweredSeeds() {
     return rules.rejoiner().search().unanswered();
+  }
+
+  /** What this peer waits for while its name is in use; otherwise empty. */
+  public String awaitedName() {
+    return rules.pushPulls().nameWait().reason();
   }
 
   /** The seeds that have responded to the initial join but have not listed this peer yet. */

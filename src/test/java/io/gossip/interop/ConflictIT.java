@@ -20,10 +20,13 @@ import org.junit.jupiter.api.io.TempDir;
  * Whoever comes with a name that is taken goes again, whichever of the two kinds it is; no agent
  * that was there first is harmed.
  */
-@Timeout(120)
+@Timeout(180)
 class ConflictIT {
   /** A query of six members takes 3.2 s; a vote is one. */
   private static final int VOTE = 30;
+
+  /** A starting peer waits a minute for its name. */
+  private static final int NAME_WAIT = 90;
 
   @Test
   void aSerfAgentWithTheNameOfOneOfOursGoes(@TempDir Path folder) throws Exception {
@@ -61,7 +64,7 @@ class ConflictIT {
                   .setSeeds(List.of(pool.theirs("serf-2").address())));
       Waiting.until(
           pool.peers().vertx(),
-          VOTE,
+          NAME_WAIT,
           () -> Future.succeededFuture(List.copyOf(conflicts)),
           heard -> heard.stream().anyMatch(NameConflict::lost));
       NameConflict last = conflicts.get(conflicts.size() - 1);
@@ -105,7 +108,7 @@ class ConflictIT {
       }
       Waiting.until(
           pool.peers().vertx(),
-          VOTE,
+          NAME_WAIT,
           () -> Future.succeededFuture(List.copyOf(conflicts)),
           heard -> heard.stream().anyMatch(NameConflict::lost));
 

@@ -3,6 +3,7 @@ package io.gossip.node;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
+import io.gossip.Slow;
 import io.gossip.bus.NameConflict;
 import io.gossip.bus.Schemas;
 import io.gossip.member.Member;
@@ -16,9 +17,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** Two peers with one name, as those hear of it who listen on the bus. */
-@Timeout(60)
+@Timeout(150)
 class ConflictTest {
   @Test
+  @Slow
   void inThePlainDialectItIsPublishedAndNobodyGoes() throws Exception {
     try (LoopbackPeers peers = new LoopbackPeers()) {
       List<JsonObject> seenByTwin = conflicts(peers, "twin");
@@ -31,7 +33,7 @@ class ConflictTest {
         JsonObject first =
             Waiting.until(
                     peers.vertx(),
-                    20,
+                    90,
                     () -> Future.succeededFuture(List.copyOf(seen)),
                     heard -> !heard.isEmpty())
                 .get(0);
@@ -50,6 +52,7 @@ class ConflictTest {
   }
 
   @Test
+  @Slow
   void whoLostItsNameIsDeployedAgainOnceTheOtherIsGone() throws Exception {
     try (LoopbackPeers peers = new LoopbackPeers()) {
       GossipVerticle owner = peers.start(LoopbackPeers.quick("x").setAddress("owner"));
@@ -59,7 +62,7 @@ class ConflictTest {
       GossipVerticle twin = peers.start(options);
       Waiting.until(
           peers.vertx(),
-          30,
+          90,
           () -> Future.succeededFuture(List.copyOf(seen)),
           heard -> heard.stream().anyMatch(each -> NameConflict.ofJson(each).lost()));
       peers.vertx().undeploy(owner.deploymentID()).await(20, TimeUnit.SECONDS);

@@ -204,7 +204,9 @@ class CopiedStoreTest {
     String name = image("shop-vertx-1", "copy");
     startOriginal();
     GossipVerticle copy = rig.start(unnamed("copy"));
-    rig.until(
+    Waiting.until(
+        rig.peers.vertx(),
+        90,
         () -> copy.node().members().map("running").otherwise(Throwable::getMessage),
         text -> text.endsWith("restart it with a different name (option name)"));
     assertEquals(name, copy.name());

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.gossip.Slow;
 import io.gossip.bus.Addresses;
 import io.gossip.bus.ForeignTraffic;
 import io.gossip.bus.JoinResult;
@@ -210,6 +211,8 @@ class GroupsApartTest {
   }
 
   @Test
+  @Slow
+  @Timeout(150)
   void whoComesSecondToANameStopsSaysSoAndLeavesTheJvmAlone() throws Exception {
     List<GossipVerticle> group = peers.group("a", "b", "c");
     for (String name : List.of("a", "b", "c")) {
@@ -224,7 +227,8 @@ class GroupsApartTest {
             LoopbackPeers.quick("b").setAddress("second").setSeeds(List.of(at(group.get(0)))));
     NameConflict conflict = null;
     while (conflict == null || !conflict.lost()) {
-      JsonObject json = take(conflicts);
+      JsonObject json = conflicts.poll(90, TimeUnit.SECONDS);
+      assertTrue(json != null, "the peer did not stop after its wait for the name");
       Schemas.assertValid("conflict", json);
       conflict = NameConflict.ofJson(json);
     }

@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.gossip.Slow;
 import io.gossip.bus.NameConflict;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
@@ -16,7 +17,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** Control characters in a member's name must not reach the log. */
-@Timeout(60)
+@Slow
+@Timeout(150)
 class LoggedNamesTest {
   private static final String NAME = "b\u001b[2J";
 
@@ -52,7 +54,7 @@ class LoggedNamesTest {
                 }
               });
       peers.start(LoopbackPeers.quick(NAME).setAddress("second").setSeeds(seeds));
-      lost.get(20, TimeUnit.SECONDS);
+      lost.get(90, TimeUnit.SECONDS);
     } finally {
       peers.close();
     }

@@ -14,13 +14,13 @@ import io.gossip.member.Problem;
 import io.gossip.member.StateVersion;
 import io.gossip.message.Ack;
 import io.gossip.message.Alive;
-import io.gossip.message.Encoded;
-import io.gossip.message.Ping;
 import io.gossip.message.Announcement;
 import io.gossip.message.Dead;
+import io.gossip.message.Encoded;
 import io.gossip.message.GossipMessage;
 import io.gossip.message.NodeState;
 import io.gossip.message.Origin;
+import io.gossip.message.Ping;
 import io.gossip.message.PushPull;
 import io.gossip.message.StateDelta;
 import io.gossip.message.StateDelta.Item;
@@ -121,6 +121,7 @@ class ProblemsTest {
         new NodeState("server", RIVAL, Bytes.EMPTY, 3, 0, VERSIONS, Announcement.NONE);
     PushPull state = new PushPull(false, List.of(server), Bytes.EMPTY);
     peer.resolved(now, "pool:4648", List.of(RIVAL), out);
+    peer.streamAnswered(now, exchange, state, out); // The name is free.
     peer.streamAnswered(now, exchange, state, out);
     assertEquals("waiting for seed server to list this peer as a member", peer.notReady());
     for (int i = 0; i < 2; i++) {

@@ -34,6 +34,7 @@ class JoinStatusTest {
   private void joinSeed() {
     driver.start();
     swim.resolved(driver.now, "seed", List.of(FIRST), out);
+    driver.respond(OMITTED); // The name is free.
     driver.respond(OMITTED);
   }
 

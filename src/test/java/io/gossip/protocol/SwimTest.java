@@ -67,6 +67,8 @@ class SwimTest {
     assertEquals(List.of("seed.example:7946"), out.resolves);
     swim.resolved(now, "seed.example:7946", List.of(Fixture.FIRST, Fixture.OWN), out);
     assertEquals(1, out.streams.size(), "its own address is no seed");
+    assertEquals(PushPull.about("self"), out.streams.get(0).request());
+    swim.streamAnswered(now, out.streams.remove(0).token(), MemberLists.memberList(), out);
     assertTrue(((PushPull) out.streams.get(0).request()).join());
   }
 
@@ -651,6 +653,7 @@ class SwimTest {
     assertFalse(swim.settled());
     NodeState member =
         new NodeState("n", Fixture.FIRST, Bytes.EMPTY, 1, 0, Fixture.PLAIN, Announcement.NONE);
+    swim.streamAnswered(now, out.streams.remove(0).token(), MemberLists.memberList(), out);
     long token = out.streams.get(0).token();
     swim.streamAnswered(now, token, new PushPull(true, List.of(member), Bytes.EMPTY), out);
     assertTrue(swim.settled());

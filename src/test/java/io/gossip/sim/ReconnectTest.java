@@ -102,7 +102,8 @@ class ReconnectTest {
   void anIsolatedPeerDoesNotAnnounceANameThatWasTakenMeanwhile(long seed) {
     Simulation sim = new Simulation(seed, ProtocolConfig.lan(), Conditions.LAN);
     sim.dialect(Dialect.SERF);
-    sim.startFormed(4);
+    sim.startGroup(4);
+    sim.runFor(10 * SECOND);
     SimPeer isolated = sim.peer("peer-3");
     sim.partition(List.of("peer-3"));
     sim.runFor(120 * SECOND);

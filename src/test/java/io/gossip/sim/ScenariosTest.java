@@ -271,7 +271,7 @@ class ScenariosTest {
         sim -> {
           form(sim, 5);
           SimPeer twin = sim.startTwin("peer-2", sim.peer("peer-0").address().toString());
-          sim.runFor(20 * SECOND);
+          sim.runFor(65 * SECOND);
           assertTrue(twin.hasLostItsName());
           assertEquals(List.of(), List.copyOf(sim.conflicts()));
           assertEquals(sim.peer("peer-2").address(), sim.peer("peer-4").member("peer-2").address());

@@ -343,7 +343,7 @@ class SerfScenariosTest {
                       Simulation sim = group(seed, 6, Conditions.LAN);
                       SimPeer twin =
                           sim.startTwin("peer-2", sim.peer("peer-0").address().toString());
-                      sim.runFor(30 * SECOND);
+                      sim.runFor(65 * SECOND);
                       assertTrue(twin.hasLostItsName());
                       assertFalse(sim.peer("peer-2").hasLostItsName());
                     }));

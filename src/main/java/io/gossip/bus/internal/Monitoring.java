@@ -46,6 +46,7 @@ public final class Monitoring {
   private volatile boolean cutOff;
   private volatile int expectedNodes = 1;
   private volatile SeedSearch seedSearch = SeedSearch.NONE;
+  private volatile String awaitedName = "";
   private final AtomicReference<@Nullable Vertx> owner = new AtomicReference<>();
 
   public Monitoring() {
@@ -101,21 +102,38 @@ public final class Monitoring {
     cutOff = current;
   }
 
-  /** The peer's search for its cluster, on the clock of {@link #now}. */
+  /**
+   * The peer's search for its cluster, on the clock of {@link #now}. Its time does not run while
+   * the peer waits for its name: the cluster is known to exist, so no service may go on alone.
+   */
   public SeedSearch seedSearch() {
-    return seedSearch;
+    String name = awaitedName;
+    return name.isEmpty() ? seedSearch : new SeedSearch(now(), name);
   }
 
   /** Notes that a peer starts, and returns the receiver of what its search waits for. */
   public Consumer<String> beginSeedSearch() {
-    long since = now();
-    seedSearch = SeedSearch.NONE;
-    return reason -> seedSearch = new SeedSearch(since, reason);
+    seedSearch = new SeedSearch(now(), "");
+    awaitedName = "";
+    return reason -> seedSearch = new SeedSearch(seedSearch.since(), reason);
+  }
+
+  /**
+   * Notes why the peer waits for its name. An empty reason ends the wait and restarts the search.
+   */
+  public void awaitName(String reason) {
+    seedSearch = new SeedSearch(now(), seedSearch.reason());
+    awaitedName = reason;
+  }
+
+  /** Whether the peer waits for another member to give up its name. */
+  public boolean awaitsName() {
+    return !awaitedName.isEmpty();
   }
 
   /** What this member waits for, while it is seeking with the default delay; otherwise empty. */
   public String seeking() {
-    SeedSearch search = seedSearch;
+    SeedSearch search = seedSearch();
     return search.remainingMillis(now(), Settings.DEFAULT_TAKEOVER_DELAY_MILLIS) > 0
         ? search.reason()
         : "";

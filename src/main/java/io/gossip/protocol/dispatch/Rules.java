@@ -67,6 +67,7 @@ public final class Rules {
   private final CatchUp catchUp;
   private final Inquests inquests;
   private final RejectedPorts rejectedPorts;
+  private final NameGuard nameGuard;
   private final Reconnector reconnector;
   private final Watches watches;
   private final Rejoiner rejoiner;
@@ -103,7 +104,8 @@ public final class Rules {
     eagerPush = new EagerPush(core, streams, contacts);
     lazyPush = new LazyPush(core, contacts);
     gossiper = new Gossiper(core, packer, lazyPush, contacts);
-    pushPulls = new PushPulls(core, streams, aliveRule, addressCheck, suspectRule, deadRule, contacts);
+    pushPulls =
+        new PushPulls(core, streams, aliveRule, addressCheck, suspectRule, deadRule, contacts);
     viewRepair = new ViewRepair(core, streams, pushPulls);
     agreement = new Agreement(core, viewRepair);
     catchUp = new CatchUp(core, viewRepair, agreement);
@@ -112,7 +114,7 @@ public final class Rules {
     leftBehind = new LeftBehind(core, streams);
     SeedOutcomes outcomes = new SeedOutcomes(seeds);
     previous = new PreviousCluster(core, streams, seeds, outcomes, unseen, leftBehind);
-    NameGuard nameGuard = new NameGuard(core, streams, pushPulls, previous);
+    nameGuard = new NameGuard(core, streams, pushPulls, previous);
     reconnector = new Reconnector(core, streams, nameGuard, previous, leftBehind);
     paths = new BlockedPaths(core, streams);
     cuts = new CutDetector(core, packer, streams, suspectRule, inquests, agreement);
@@ -124,7 +126,7 @@ public final class Rules {
         new Rejoiner(core, streams, pushPulls, nameGuard, reconnector, previous, outcomes, seeds);
     seedWaits = new SeedWaits(core, contacts, deadRule);
     leaver = new Leaver(core, deadRule, streams, packer);
-    server = new StreamServer(core, pushPulls, viewRepair, watches, contacts);
+    server = new StreamServer(core, pushPulls, nameGuard, viewRepair, watches, contacts);
     client =
         new StreamClient(
             streams,
@@ -160,6 +162,7 @@ public final class Rules {
       rejectedPorts.due(now, out);
       reconnector.pingOverUdp(out);
       rejoiner.pingSeeds(out);
+      nameGuard.due(out);
       unseen.due(now, out);
       leftBehind.due(out);
       paths.due(out);

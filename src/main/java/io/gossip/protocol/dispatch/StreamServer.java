@@ -16,6 +16,7 @@ import io.gossip.protocol.Refusal;
 import io.gossip.protocol.context.Contacts;
 import io.gossip.protocol.context.SwimContext;
 import io.gossip.protocol.detection.Watches;
+import io.gossip.protocol.sync.NameGuard;
 import io.gossip.protocol.sync.PushPulls;
 import io.gossip.protocol.sync.ViewRepair;
 
@@ -23,6 +24,7 @@ import io.gossip.protocol.sync.ViewRepair;
 public final class StreamServer {
   private final SwimContext core;
   private final PushPulls pushPulls;
+  private final NameGuard nameGuard;
   private final ViewRepair viewRepair;
   private final Watches watches;
   private final Contacts contacts;
@@ -30,12 +32,14 @@ public final class StreamServer {
   StreamServer(
       SwimContext core,
       PushPulls pushPulls,
+      NameGuard nameGuard,
       ViewRepair viewRepair,
       Watches watches,
       Contacts contacts) {
     this.contacts = contacts;
     this.core = core;
     this.pushPulls = pushPulls;
+    this.nameGuard = nameGuard;
     this.viewRepair = viewRepair;
     this.watches = watches;
   }
@@ -49,6 +53,11 @@ public final class StreamServer {
   public void received(
       long now, long token, MemberAddress from, GossipMessage request, Effects out) {
     if (request instanceof PushPull exchange) {
+      GossipMessage refusal = nameGuard.refusal(exchange, out);
+      if (refusal != null) {
+        out.reply(token, refusal);
+        return;
+      }
       // Our state first: the asker shall see the group as it was without him.
       PushPull reply = pushPulls.reply(exchange);
       out.reply(token, spoken(exchange) ? viewRepair.compact(reply) : reply);

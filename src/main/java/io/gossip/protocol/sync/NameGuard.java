@@ -1,7 +1,9 @@
 package io.gossip.protocol.sync;
 
+import io.gossip.member.Bytes;
 import io.gossip.member.MemberAddress;
 import io.gossip.message.Announcement;
+import io.gossip.message.ErrorReply;
 import io.gossip.message.GossipMessage;
 import io.gossip.message.NodeState;
 import io.gossip.message.Ping;
@@ -12,7 +14,9 @@ import io.gossip.protocol.Wakeup;
 import io.gossip.protocol.context.Streams;
 import io.gossip.protocol.context.SwimContext;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Keeps this peer from announcing itself to a cluster in which a live member has its name. A Serf
@@ -21,7 +25,8 @@ import java.util.Map;
  *
  * <p>An entry with this name prevents the join if its address responds. A peer that has moved or
  * restarted elsewhere finds its own old entry. If that address is silent and this peer has a later
- * incarnation, it joins. Otherwise it waits until the cluster declares the entry failed.
+ * incarnation, it joins. Otherwise it waits until the cluster declares the entry failed. A starting
+ * peer gives up a configured name only after its {@link NameWait}.
  */
 public final class NameGuard {
   /** Receives the outcome of an attempt to join. */
@@ -44,6 +49,7 @@ public final class NameGuard {
   private final PushPulls pushPulls;
   private final JoinVerifier joinVerifier;
   private final PreviousCluster previous;
+  private final NameWait wait;
   private final Map<Long, Attempt> looks = new HashMap<>();
   private final Map<Long, Rival> rivals = new HashMap<>();
 
@@ -71,6 +77,7 @@ public final class NameGuard {
     this.streams = streams;
     this.pushPulls = pushPulls;
     this.previous = previous;
+    this.wait = pushPulls.nameWait();
     this.joinVerifier = pushPulls.joinVerifier();
   }
 
@@ -85,11 +92,66 @@ public final class NameGuard {
     begin(new Attempt(to, 0, false, Kind.LOST_MEMBER), out);
   }
 
+  /** Called once per probe interval, because the next round of joins may be half a minute away. */
+  public void due(Effects out) {
+    wait.due().ifPresent(source -> ask(source, out));
+  }
+
+  /**
+   * Returns the response of a starting peer that must not merge a request, or {@code null} if the
+   * usual rules apply.
+   */
+  public @Nullable GossipMessage refusal(PushPull request, Effects out) {
+    NodeState held = joinVerifier.named(request);
+    boolean elsewhere = held != null && !held.address().samePlace(context.self().address());
+    if (held != null && elsewhere && JoinVerifier.present(held)) {
+      // An error would count against the health of the sender, which may be the owner.
+      return wait.active() || (!isLaterRun(held) && askAnotherMember(request, out))
+          ? new PushPull(request.join(), List.of(), Bytes.EMPTY)
+          : null;
+    }
+    if (!wait.active() || elsewhere) {
+      return null;
+    }
+    if (!request.nodes().isEmpty()) {
+      // An empty list would tell a newcomer that it has found its cluster.
+      return new ErrorReply("its name is in use, so it has not joined the cluster yet");
+    }
+    // An owner that is alone would take this peer's entry for a reason to give up the name.
+    return context.self().is(request.about()) ? new PushPull(false, List.of(), Bytes.EMPTY) : null;
+  }
+
+  /** A successor that is the only seed learns of its cluster when a member joins it. */
+  private boolean askAnotherMember(PushPull request, Effects out) {
+    if (!wait.possible() || !context.self().youngerThan(context.now(), NameWait.LIMIT_MILLIS)) {
+      return false;
+    }
+    List<MemberAddress> others =
+        request.nodes().stream()
+            .filter(node -> node.state() == NodeState.ALIVE && !context.self().is(node.name()))
+            .map(node -> context.self().withPort(node.address()))
+            .filter(context.self()::canDial)
+            .toList();
+    if (others.isEmpty()) {
+      return false;
+    }
+    ask(others.get(context.random().nextInt(others.size())), out);
+    return true;
+  }
+
+  private void ask(MemberAddress address, Effects out) {
+    if (!streams.opening(address)) {
+      join(address, 0, true, out);
+    }
+  }
+
   private void begin(Attempt attempt, Effects out) {
     boolean wholeList = attempt.kind() == Kind.NEW_SEED;
     if (wholeList
         || context.layer().guardsName()
         || context.self().yieldsName()
+        || wait.active()
+        || (wait.possible() && attempt.join() == 0)
         || (attempt.alias() && attempt.join() == 0 && inGroup())) {
       PushPull question = PushPull.about(wholeList ? "" : context.self().name);
       looks.put(streams.open(Streams.Purpose.NAME_LOOK, attempt.to(), question, out), attempt);
@@ -133,8 +195,15 @@ public final class NameGuard {
         return; // Only a user may merge two clusters.
       }
       NodeState held = joinVerifier.named(exchange);
-      if (held == null
-          || !JoinVerifier.present(held)
+      if (held == null) {
+        if (attempt.join() != 0 || !wait.distrusts(attempt.to())) {
+          enter(attempt, out);
+        }
+      } else if (held.state() == NodeState.LEFT) {
+        // The predecessor responds for a moment longer, and another seed may still list it.
+        context.moves().record(held.name(), held.address(), held.incarnation());
+        enter(attempt, out);
+      } else if (!JoinVerifier.present(held)
           || context.moves().outdated(held.name(), held.address(), held.incarnation())) {
         enter(attempt, out);
       } else if (!held.address().samePlace(context.self().address())) {
@@ -191,18 +260,31 @@ public final class NameGuard {
     if (context.self().yieldsName() && !inGroup()) {
       out.nameTaken(owner);
     } else if (attempt.join() != 0) {
-      end(
-          attempt,
-          "the name " + context.self().name + " is already used by the live member at " + owner,
-          out);
+      end(attempt, usedBy(owner), out);
     } else if (inGroup()) {
-      out.conflicted(context.self().name, context.self().address(), owner);
+      // A seed that lists itself may be a successor that has just started. If it has a cluster,
+      // the joins of the other members reveal the conflict.
+      if (!attempt.to().samePlace(owner)) {
+        out.conflicted(context.self().name, context.self().address(), owner);
+      }
       attempts.alreadyIn(attempt.to());
+    } else if (wait.inUse(attempt.to(), owner, true)) {
+      attempts.waiting(attempt.to(), usedBy(owner), out);
+    } else if (!context.layer().guardsName() && !context.self().merged()) {
+      enter(attempt, out); // In the memberlist dialect, both keep running.
     } else if (outvoted(attempt, owner)) {
       out.nameTaken(owner);
     } else {
       out.rivalAnswered(owner);
     }
+  }
+
+  private boolean isLaterRun(NodeState held) {
+    return context.self().entry().incarnation() > held.incarnation();
+  }
+
+  private String usedBy(MemberAddress owner) {
+    return "the name " + context.self().name + " is already used by the live member at " + owner;
   }
 
   /**
@@ -219,9 +301,13 @@ public final class NameGuard {
   private void silent(Rival rival, Attempts attempts, Effects out) {
     NodeState held = rival.held();
     Attempt attempt = rival.attempt();
-    if (context.self().entry().incarnation() > held.incarnation()) {
+    // A duplicate pings its owner many times, and one late response must not admit it.
+    if (isLaterRun(held) && !wait.ownerResponded()) {
       enter(attempt, out);
       return;
+    }
+    if (attempt.join() == 0) {
+      wait.inUse(attempt.to(), held.address(), false);
     }
     String problem =
         "the name "

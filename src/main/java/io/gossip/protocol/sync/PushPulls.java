@@ -40,6 +40,7 @@ public final class PushPulls {
   private final DeadRule deadRule;
   private final Contacts contacts;
   private final JoinVerifier joinVerifier;
+  private final NameWait nameWait;
   private final DisputedMembers disputed = new DisputedMembers(this::gone);
 
   public PushPulls(
@@ -58,6 +59,11 @@ public final class PushPulls {
     this.suspectRule = suspectRule;
     this.deadRule = deadRule;
     this.joinVerifier = new JoinVerifier(core);
+    this.nameWait = new NameWait(core);
+  }
+
+  public NameWait nameWait() {
+    return nameWait;
   }
 
   /** Whether others list us. */
@@ -155,7 +161,7 @@ public final class PushPulls {
    * @return why nothing was applied; empty if it was
    */
   public String merge(long now, PushPull exchange, MemberAddress from, Effects out) {
-    if (exchange.nodes().isEmpty() && exchange.userState().isEmpty()) {
+    if (exchange.nodes().isEmpty() && exchange.userState().isEmpty() && !exchange.join()) {
       return ""; // an observer, who is in no group and brings none
     }
     NodeState rival = rival(exchange);

@@ -137,6 +137,7 @@ public final class Rejoiner implements NameGuard.Attempts {
   /** Starts the first round immediately and resets the backoff. */
   public void start(Effects out) {
     joinVerifier.restart();
+    pushPulls.nameWait().restart();
     restartRounds(out);
   }
 
@@ -157,6 +158,7 @@ public final class Rejoiner implements NameGuard.Attempts {
   public void clockSet(long by) {
     seekingSince += by;
     joinVerifier.clockSet(by);
+    pushPulls.nameWait().clockSet(by);
   }
 
   /** Resets the backoff when a member has failed or a seed has left. Called after every input. */

@@ -19,7 +19,12 @@ public final class Moves {
   /** Call this before the entry changes. */
   public void record(Entry member, MemberAddress next) {
     former.remove(new Place(member.name(), next.folded()));
-    former.put(new Place(member.name(), member.address().folded()), member.incarnation());
+    record(member.name(), member.address(), member.incarnation());
+  }
+
+  /** Notes the last incarnation that a name had at an address. */
+  public void record(String name, MemberAddress address, long incarnation) {
+    former.put(new Place(name, address.folded()), incarnation);
   }
 
   /** Whether a claim describes a member as it was before it moved. */

@@ -45,6 +45,7 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -274,6 +275,22 @@ class GossipClusterManagerTest {
     for (int i = 0; i < 4; i++) {
       assertEquals("second", ask(asking, "a"));
     }
+  }
+
+  @Test
+  void aNodeWhoseNameIsInUseStartsOnlyWhenItsPredecessorHasLeft() throws Exception {
+    Vertx asking = start(managers.next());
+    GossipClusterManager first = managers.next();
+    Vertx predecessor = start(first);
+    GossipClusterOptions options = managers.options().setJoinMillis(500);
+    options.getGossip().setName(first.peer().name());
+    Future<Vertx> starting = Managers.start(new GossipClusterManager(options), new VertxOptions());
+    starting.onSuccess(started::add);
+    assertThrows(TimeoutException.class, () -> starting.await(3, TimeUnit.SECONDS));
+
+    predecessor.close().await(20, TimeUnit.SECONDS);
+    consume(starting.await(20, TimeUnit.SECONDS), "a", "successor");
+    assertEquals("successor", ask(asking, "a"));
   }
 
   @Test

@@ -54,6 +54,12 @@ class JoiningTest {
     fixture.rules.rejoiner().resolved("seed", List.of(address), out);
   }
 
+  /** Resolves a seed, and responds to the query that the name is free. */
+  private void startJoin(MemberAddress address) {
+    resolved(address);
+    answer();
+  }
+
   private void inGroup() {
     fixture.add("first", Fixture.FIRST, MemberState.ALIVE, 3, Bytes.EMPTY);
     fixture.core.self().merged(true);
@@ -171,7 +177,7 @@ class JoiningTest {
 
   @Test
   void aPeerChecksOnceAfterAJoinWhetherItIsListed() {
-    resolved(Fixture.FIRST);
+    startJoin(Fixture.FIRST);
     answer(
         new NodeState("first", Fixture.FIRST, Bytes.EMPTY, 3, 0, Fixture.PLAIN, Announcement.NONE));
     fixture.core.now(fixture.now + 10_000);
@@ -255,7 +261,7 @@ class JoiningTest {
 
   @Test
   void settingTheClockForwardReportsNoRefusalEarly() {
-    resolved(Fixture.FIRST);
+    startJoin(Fixture.FIRST);
     NodeState first =
         new NodeState("first", Fixture.FIRST, Bytes.EMPTY, 3, 0, Fixture.PLAIN, Announcement.NONE);
     answer(first);
@@ -272,7 +278,7 @@ class JoiningTest {
 
   @Test
   void aMemberThatRespondsButNeverListsThisPeerIsReported() {
-    resolved(Fixture.FIRST);
+    startJoin(Fixture.FIRST);
     NodeState first =
         new NodeState("first", Fixture.FIRST, Bytes.EMPTY, 3, 0, Fixture.PLAIN, Announcement.NONE);
     answer(first);
@@ -406,6 +412,7 @@ class JoiningTest {
     assertEquals("old-" + first.to().ip().at(3), ping.node());
     Ack ack = new Ack(ping.seqNo(), Bytes.NIL, Announcement.NONE);
     fixture.rules.client().answered(fixture.now, first.token(), ack, out);
+    answer();
     assertTrue(joins());
   }
 
@@ -504,7 +511,7 @@ class JoiningTest {
 
   @Test
   void aJoinReportsTheMemberThatAcceptedIt() {
-    resolved(Fixture.FIRST);
+    startJoin(Fixture.FIRST);
     assertEquals(List.of(), out.joinedBy);
     answer(
         new NodeState("first", Fixture.FIRST, Bytes.EMPTY, 3, 0, Fixture.PLAIN, Announcement.NONE));

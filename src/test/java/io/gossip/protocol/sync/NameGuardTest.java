@@ -86,10 +86,20 @@ class NameGuardTest {
   }
 
   @Test
-  void aNewPeerReportsALiveNamesakeAsARival() {
+  void aNewPeerReportsALiveNamesakeAsARivalAfterAMinute() {
+    findLiveNamesake();
+    assertEquals(List.of(), out.rivals);
+    peer.core.now(peer.core.now() + NameWait.LIMIT_MILLIS);
     findLiveNamesake();
     assertEquals(List.of(SECOND), out.rivals);
     assertEquals(List.of(), out.streams);
+  }
+
+  @Test
+  void aGeneratedNameIsGivenUpAtOnce() {
+    peer.core.self().yieldsName(() -> true);
+    findLiveNamesake();
+    assertEquals(List.of(SECOND), out.nameOwners);
   }
 
   @Test

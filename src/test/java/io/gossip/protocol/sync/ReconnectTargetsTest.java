@@ -82,6 +82,7 @@ class ReconnectTargetsTest {
 
   @Test
   void aUdpAckReplacesThePendingTcpPingWithAJoin() {
+    peer.core.self().merged(true);
     addFailed(1, 0);
     reconnector.pingOverTcp(Map.of(), out);
     ping(1);

@@ -69,6 +69,7 @@ class ReconnectorTest {
   }
 
   private void addFailedMember() {
+    fixture.core.self().merged(true);
     fixture.add("gone", Fixture.FIRST, MemberState.DEAD, 3, Bytes.EMPTY);
   }
 

@@ -53,6 +53,8 @@ public final class InnerPeer {
   /** For the store's queries and for host name lookups. */
   private static final int WORKERS = 2;
 
+  private static final long NAME_POLL_MILLIS = 100;
+
   private final GossipClusterOptions options;
   private final Vertx vertx;
   private final Context context;
@@ -105,14 +107,42 @@ public final class InnerPeer {
 
   private Future<Void> joined() {
     Future<Void> inStep = peer.node().inStep();
-    return inStep
-        .timeout(options.getJoinMillis(), TimeUnit.MILLISECONDS)
+    return inTime(inStep)
         .recover(
             late ->
                 peer.node()
                     .members()
                     .map(list -> list.members().stream().anyMatch(InnerPeer::reachable))
                     .compose(contact -> contact ? synchronizing(inStep) : alone()));
+  }
+
+  /** A node whose name is in use has found its cluster, and must not start alone beside it. */
+  private Future<Void> inTime(Future<Void> inStep) {
+    return inStep
+        .timeout(options.getJoinMillis(), TimeUnit.MILLISECONDS)
+        .recover(
+            late ->
+                awaitsName(inStep)
+                    ? endOfNameWait(inStep).compose(ended -> inTime(inStep))
+                    : Future.failedFuture(late));
+  }
+
+  private Future<Void> endOfNameWait(Future<Void> inStep) {
+    Promise<Void> ended = Promise.promise();
+    vertx.setPeriodic(
+        NAME_POLL_MILLIS,
+        timer -> {
+          if (!awaitsName(inStep)) {
+            vertx.cancelTimer(timer);
+            ended.complete();
+          }
+        });
+    return ended.future();
+  }
+
+  private boolean awaitsName(Future<Void> inStep) {
+    return !inStep.isComplete()
+        && LocalMember.of(vertx, addresses().prefix()).monitoring().awaitsName();
   }
 
   private static boolean reachable(Member member) {

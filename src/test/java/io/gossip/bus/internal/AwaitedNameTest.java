@@ -1,0 +1,33 @@
+package io.gossip.bus.internal;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.gossip.keyed.MinorityWait;
+import io.gossip.keyed.Standing;
+import java.util.function.Consumer;
+import org.junit.jupiter.api.Test;
+
+/** Services do not go on alone while their peer waits for its name. */
+class AwaitedNameTest {
+  private static final long DELAY_MILLIS = 30_000;
+
+  private long now;
+  private final Monitoring monitoring = new Monitoring(() -> now);
+  private final MinorityWait wait = new MinorityWait(DELAY_MILLIS, monitoring::seedSearch);
+
+  @Test
+  void theTakeoverDelayBeginsWhenTheWaitEnds() {
+    Consumer<String> search = monitoring.beginSeedSearch();
+    search.accept("joining");
+    monitoring.awaitName("the name is in use");
+    now += 55_000;
+    assertEquals(Standing.SEEKING, wait.standing(now));
+    assertEquals("the name is in use", wait.describe());
+
+    search.accept("catching up");
+    monitoring.awaitName("");
+    assertEquals(DELAY_MILLIS, wait.waitMillis(now));
+    now += DELAY_MILLIS;
+    assertEquals(Standing.ALONE, wait.standing(now));
+  }
+}
