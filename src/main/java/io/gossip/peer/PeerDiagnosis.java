@@ -91,7 +91,7 @@ final class PeerDiagnosis {
   private long checkedAt;
   private boolean joined;
 
-  /** When this peer was last the only one of its seeds to run. */
+  /** When this peer was last the only one of its seeds to run, or waited for its name. */
   private long firstAt = Long.MIN_VALUE;
 
   private boolean reportedSilence;
@@ -193,7 +193,7 @@ final class PeerDiagnosis {
       answeredAt = now; // no other member could have responded
     }
 
-    if (swim.firstSeed()) {
+    if (swim.firstSeed() || !swim.awaitedName().isEmpty()) {
       firstAt = now;
     }
     replacements.look(now);
