@@ -149,6 +149,7 @@ public final class GossipNode {
     this.protocol = options.toProtocolConfig();
     this.listeners.add(calls::changed);
     this.listeners.add(event -> setup.changed(event.member()));
+    this.listeners.add(event -> parts.keys().changed(vertx, event.member()));
     this.listeners.add(listener);
     this.userState = userState;
     if (userState != UserState.NONE && options.toDialect() != Dialect.MEMBERLIST) {

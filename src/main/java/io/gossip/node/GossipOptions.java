@@ -297,7 +297,8 @@ public final class GossipOptions extends ProtocolOptions<GossipOptions> {
    * base64-encoded keys, with the primary key first. The file is read at startup and rewritten
    * whenever a key is installed, made primary or removed. If it does not exist, {@code encrypt}
    * provides the first key. If it exists, {@code encrypt} must be unset, one of its keys, or a key
-   * that this peer has removed from it.
+   * that this peer has removed from it. Another key replaces the first key only if this peer has
+   * never met a member or changed the keyring.
    */
   public GossipOptions setKeyring(String value) {
     keyring = Rule.text("keyring", value, 4_096);

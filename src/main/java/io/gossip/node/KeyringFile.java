@@ -23,10 +23,12 @@ final class KeyringFile {
 
   private final String path;
   private final RetiredKeys retired;
+  private final UnconfirmedKeyring unconfirmed;
 
   private KeyringFile(String path) {
     this.path = path;
     this.retired = new RetiredKeys(path);
+    this.unconfirmed = new UnconfirmedKeyring(path);
   }
 
   /**
@@ -48,30 +50,68 @@ final class KeyringFile {
   private NodeKeys keys(GossipOptions options) {
     List<Bytes> configured = given(options).keys();
     // Vert.x would look in vertx.cwd and on the class path, and a missed file would be overwritten.
-    if (Files.exists(Path.of(path))) {
-      Keyring keyring = read();
-      SecretFile.restrictIfPublic(Path.of(path), LOG::warn);
-      configured.stream()
-          .filter(key -> !keyring.keys().contains(key))
-          .forEach(this::requireRetired);
-      return new NodeKeys(keyring, this, configured);
+    if (!Files.exists(Path.of(path))) {
+      if (options.getEncrypt() == null) {
+        throw Rule.broken(
+            "keyring", "be an existing file, unless encrypt provides its first key", path);
+      }
+      return create(given(options));
     }
-    if (options.getEncrypt() == null) {
-      throw Rule.broken(
-          "keyring", "be an existing file, unless encrypt provides its first key", path);
+    String text = read();
+    Keyring keyring = parse(text);
+    SecretFile.restrictIfPublic(Path.of(path), LOG::warn);
+    if (!keyring.keys().containsAll(configured) && unconfirmed.covers(text)) {
+      // Both texts are marked meanwhile, so that a crash leaves a keyring that can be replaced.
+      mark(List.of(text, text(given(options).toBase64())));
+      write(given(options).toBase64());
+      mark(List.of(text(given(options).toBase64())));
+      LOG.info(
+          "The configured key has replaced the one in the keyring {}, with which this peer had never met a member",
+          path);
+      return new NodeKeys(given(options), this, configured);
     }
-    Keyring keyring = given(options);
-    write(keyring.toBase64());
+    configured.stream().filter(key -> !keyring.keys().contains(key)).forEach(this::requireRetired);
     return new NodeKeys(keyring, this, configured);
   }
 
-  /** An unknown key may be that of another cluster, which the keyring must not silently replace. */
+  private NodeKeys create(Keyring keyring) {
+    // First, so that a crash cannot leave a protected keyring with a wrong key.
+    mark(List.of(text(keyring.toBase64())));
+    write(keyring.toBase64());
+    return new NodeKeys(keyring, this, keyring.keys());
+  }
+
+  /** A failure only protects the keyring early, so it does not prevent the start. */
+  private void mark(List<String> texts) {
+    try {
+      unconfirmed.mark(texts);
+    } catch (IOException e) {
+      LOG.warn(
+          "Cannot write {}, so another configured key cannot replace this one: {}",
+          unconfirmed.file(),
+          e.toString());
+    }
+  }
+
+  /** Protects the keyring against another configured key from now on. Blocks. */
+  void confirm() {
+    try {
+      unconfirmed.clear();
+    } catch (IOException e) {
+      LOG.warn(
+          "Cannot delete {}, so another configured key would replace the keyring: {}",
+          unconfirmed.file(),
+          e.toString());
+    }
+  }
+
+  /** An unknown key may be that of another cluster, and must not silently replace the keyring. */
   private void requireRetired(Bytes configured) {
     if (!retired.contains(configured)) {
       throw Rule.broken(
           "encrypt",
-          "be omitted once the keyring " + path + " exists, or be one of its keys",
-          "a different key");
+          "be one of the keys in the keyring " + path,
+          "a different key; restore the previous key, or delete the keyring to use the new one");
     }
   }
 
@@ -87,13 +127,15 @@ final class KeyringFile {
     }
   }
 
-  private Keyring read() {
-    String text;
+  private String read() {
     try {
-      text = TextFile.read(Path.of(path));
+      return TextFile.read(Path.of(path));
     } catch (IllegalArgumentException e) {
       throw new IllegalArgumentException("keyring: " + e.getMessage(), e);
     }
+  }
+
+  private Keyring parse(String text) {
     JsonArray keys;
     try {
       keys = JsonText.array(text);
@@ -111,6 +153,10 @@ final class KeyringFile {
         "the keyring " + path + " must be a JSON array of keys of 16, 24 or 32 bytes in base64");
   }
 
+  private static String text(List<String> keys) {
+    return JsonFormat.indented(new JsonArray(keys)) + "\n";
+  }
+
   /**
    * Puts the new file in place of the old one, whole or not at all. A few bytes, seldom: done at
    * once, since whoever asked for the change is told whether it is kept.
@@ -119,7 +165,7 @@ final class KeyringFile {
    */
   void write(List<String> keys) {
     try {
-      TextFile.renew(Path.of(path), JsonFormat.indented(new JsonArray(keys)) + "\n");
+      TextFile.renew(Path.of(path), text(keys));
     } catch (IOException e) {
       LOG.warn(
           "Cannot write the keyring {}, so a restart would load the old keys: {}",

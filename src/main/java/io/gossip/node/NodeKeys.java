@@ -1,11 +1,14 @@
 package io.gossip.node;
 
+import io.gossip.isolation.Workers;
 import io.gossip.member.Bytes;
+import io.gossip.member.Member;
 import io.gossip.member.PeerProblems;
 import io.gossip.member.Problem;
 import io.gossip.serf.Keys;
 import io.gossip.wire.Keyring;
 import io.gossip.wire.WireOptions;
+import io.vertx.core.Vertx;
 import java.util.List;
 import java.util.Optional;
 
@@ -14,6 +17,7 @@ final class NodeKeys implements Keys {
   private final Keyring keyring;
   private final KeyringFile file;
   private final List<Bytes> configured;
+  private boolean confirmed;
 
   /**
    * @param file {@code null} if the keys are not kept
@@ -45,6 +49,19 @@ final class NodeKeys implements Keys {
                 ? "This peer has no keyring, so it cannot rejoin with that key after a restart"
                 : "This peer uses its keyring, but a new member cannot join with that key");
     return Optional.of(PeerProblems.of(PeerProblems.RETIRED_KEY, text));
+  }
+
+  /** Protects the keyring once this peer has met a member with its keys. */
+  void changed(Vertx vertx, Member member) {
+    if (file != null && !confirmed && !member.self() && member.state().present()) {
+      confirmed = true;
+      Workers.FILES.run(
+          vertx,
+          () -> {
+            file.confirm();
+            return null;
+          });
+    }
   }
 
   @Override
@@ -86,6 +103,7 @@ final class NodeKeys implements Keys {
    */
   private void keep() {
     if (file != null) {
+      file.confirm();
       file.write(keyring.toBase64());
     }
   }

@@ -51,7 +51,7 @@ final class RetiredKeys {
         Files.exists(file) ? TextFile.read(file).lines().toList() : Set.of());
   }
 
-  private static String hash(Bytes key) {
+  static String hash(Bytes key) {
     try {
       return HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(key.toArray()));
     } catch (NoSuchAlgorithmException e) {

@@ -116,9 +116,11 @@ class KeyRotationTest {
     assertMode("rw-------", file("a"));
     await(peers.vertx().undeploy(a.deploymentID()));
     GossipVerticle again = peers.start(kept("a").setEncrypt(OLD));
+    await(peers.client("a").useKey(OLD));
     await(peers.vertx().undeploy(again.deploymentID()));
     Exception refused = assertThrows(Exception.class, () -> peers.start(kept("a").setEncrypt(NEW)));
-    assertTrue(refused.getMessage().startsWith("encrypt must be omitted"), refused.getMessage());
+    assertTrue(
+        refused.getMessage().startsWith("encrypt must be one of the keys"), refused.getMessage());
   }
 
   @Test
@@ -172,6 +174,7 @@ class KeyRotationTest {
     peers.start(
         patient(LoopbackPeers.quick("a")).setEncrypt(OLD).setKeyring(gone.resolve("k").toString()));
     Files.delete(gone.resolve("k"));
+    Files.delete(gone.resolve("k.unconfirmed"));
     Files.delete(gone);
     KeysAnswer answer = await(peers.client("a").installKey(NEW));
     assertEquals(0, answer.obeyed());
