@@ -108,7 +108,7 @@ public final class Monitoring {
    */
   public SeedSearch seedSearch() {
     String name = awaitedName;
-    return name.isEmpty() ? seedSearch : new SeedSearch(now(), name);
+    return name.isEmpty() ? seedSearch : new SeedSearch(now(), name, true);
   }
 
   /** Notes that a peer starts, and returns the receiver of what its search waits for. */

@@ -16,6 +16,16 @@ class AwaitedNameTest {
   private final MinorityWait wait = new MinorityWait(DELAY_MILLIS, monitoring::seedSearch);
 
   @Test
+  void aServiceWithoutATakeoverDelayWaitsToo() {
+    MinorityWait none = new MinorityWait(0, monitoring::seedSearch);
+    monitoring.beginSeedSearch().accept("joining");
+    monitoring.awaitName("the name is in use");
+    assertEquals(Standing.SEEKING, none.standing(now));
+    monitoring.awaitName("");
+    assertEquals(Standing.ALONE, none.standing(now));
+  }
+
+  @Test
   void theTakeoverDelayBeginsWhenTheWaitEnds() {
     Consumer<String> search = monitoring.beginSeedSearch();
     search.accept("joining");
