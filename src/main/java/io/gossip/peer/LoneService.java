@@ -33,7 +33,7 @@ final class LoneService {
 
   /** Called once per probe interval. */
   void look(long now) {
-    if (swim.door().present() > 1 || swim.leaving()) {
+    if (swim.door().present() > 1 || swim.leaving() || !swim.awaitedName().isEmpty()) {
       aloneSince = now;
       metSeed = metSeed || swim.seedIsMember();
     }
