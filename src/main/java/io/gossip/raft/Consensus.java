@@ -595,6 +595,9 @@ public final class Consensus {
         control.advance(replica.view());
       }
       if (!persistence.stalled()) {
+        // A leader that still counted itself as lost would give its seat away after a repair, if
+        // need be to a node without a data directory.
+        nodeTracker.markOwnDiskWorking();
         leaderTasks.exceedFenceBase(replica, reports.tokenFloor(replica.group()));
         leaderTasks.run(replica);
       }

@@ -76,6 +76,24 @@ class DiskFaultTest {
     cluster.assertIntact(ENTRIES);
   }
 
+  @ParameterizedTest(name = "hangs: {0}, the other node has a directory: {1}")
+  @CsvSource({"false, false", "true, false", "false, true", "true, true"})
+  void aSoleVoterSharesItsSeatWithNobodyAfterARepair(boolean hangs, boolean durable) {
+    Node voter = cluster.durable(1, ENTRIES).get(0);
+    network.start("other", durable ? new SimulatedDisk(network) : null);
+    network.run(2_000);
+    stall(voter, hangs);
+    network.run(11_000);
+
+    repair(voter);
+
+    assertFalse(
+        network.runUntil(
+            10_000,
+            () -> !voter.consensus.status().group().voterNodes().equals(List.of(voter.self()))));
+    cluster.assertIntact(ENTRIES);
+  }
+
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
   void oneStalledAndOneStoppedVoterAreAnOutageThatEndsWithTheRepair(boolean hangs) {

@@ -222,8 +222,12 @@ final class Accidents {
 
   /** Makes a disk slow, full or hanging, or lets all or some of its flushes fail. */
   void impairDisk(Machine machine, long millis) {
+    impairDisk(
+        machine, cluster.any(List.of("slow", "full", "hanging", "failing", "flaky")), millis);
+  }
+
+  void impairDisk(Machine machine, String how, long millis) {
     SimulatedDisk disk = machine.disk;
-    String how = cluster.any(List.of("slow", "full", "hanging", "failing", "flaky"));
     disk.minLatency = how.equals("slow") ? 300 : 1;
     disk.full = how.equals("full");
     disk.hangs = how.equals("hanging");

@@ -89,6 +89,15 @@ final class DataAccidents {
         });
   }
 
+  /** The first machine's disk is full for a while. Another durable node starts at its repair. */
+  void addNodeAfterAFullDisk() {
+    Machine voter = cluster.machines.get(0);
+    accidents.impairDisk(voter, "full", 10_000);
+    cluster.time.run(11_500);
+    cluster.start(cluster.add(true));
+    AvailabilityOracle.awaitRecovery(cluster);
+  }
+
   void fillMaps(Machine machine, long millis) {
     if (machine.up() && machine.process.ready()) {
       cluster.journal.note(machine.process + " fills the maps for " + millis + " ms");

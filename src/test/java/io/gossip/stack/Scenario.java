@@ -232,6 +232,10 @@ enum Scenario {
       Setup.of(Backend.DISK, 2),
       (accidents, cluster) ->
           accidents.crashLoop(cluster.machines.get(0), cluster.machines.get(1))),
+  DISK_OF_THE_SOLE_VOTER_IS_REPAIRED(
+      Rule.HEALTH_CLEARS,
+      Setup.ofDefaults(Backend.DISK, 1, false).withClients(1),
+      (accidents, cluster) -> new DataAccidents(accidents).addNodeAfterAFullDisk()),
   MEMBER_RETURNS_WITH_AN_OUTDATED_CLAIM_TO_A_DIRECTORY(
       Rule.DATA_SERVED,
       Setup.of(Backend.DISK, 5).asPods(0),

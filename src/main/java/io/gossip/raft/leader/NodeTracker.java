@@ -127,8 +127,14 @@ public final class NodeTracker {
     stalledAt.put(node, host.now());
   }
 
+  /** Ends this node's stall at once, instead of after {@link #STALLED_MILLIS}. */
+  public void markOwnDiskWorking() {
+    stalledAt.remove(host.self());
+  }
+
   private boolean stalled(String node) {
-    return reports.stalled(node)
+    // This node's own report can be a tick behind its disk.
+    return (!node.equals(host.self()) && reports.stalled(node))
         || stalledAt.getOrDefault(node, Long.MIN_VALUE) > host.now() - STALLED_MILLIS;
   }
 
