@@ -223,6 +223,7 @@ public final class KeyedEndpoint {
       // The sender may have declared this member failed since, and have ended these requests.
       return new Ack(Verdict.DEFERRED, 0, now);
     }
+    peer.answeredAt = now;
     if (peer.channel.receive(batch.number())) {
       batch.messages().forEach(message -> apply(now, peer, message, sent));
     }
@@ -331,6 +332,7 @@ public final class KeyedEndpoint {
     route.accepted(transfer.via());
     transfer.channel.acknowledged();
     transfer.peer.acceptedAt = transfer.started;
+    transfer.peer.askedAt = Long.MAX_VALUE;
     Takeovers.delivered(transfer.peer, transfer.batch());
   }
 
@@ -402,6 +404,9 @@ public final class KeyedEndpoint {
     noticePause(now);
     lastTick = now;
     wait.advance(now);
+    if (activeKeys() > 0 && !instances.exclusive()) {
+      takeovers.noticeSilence(now);
+    }
     takeovers.tick(now);
     peers.tick(now);
     settle(now);
@@ -444,6 +449,7 @@ public final class KeyedEndpoint {
 
   private void transmit(long now, Peer peer) {
     Route route = peer.channel.route;
+    peer.askedAt = Math.min(peer.askedAt, now);
     if (route.startDirect(now)) {
       effects.send(Transfer.of(now, status().session(), peer, null));
     }

@@ -30,11 +30,15 @@ import java.util.function.Supplier;
  * replaced it. Questions without a time are answered as of the last call with one.
  */
 public final class MinorityWait {
-  /**
-   * How long a server has to answer, and how long its answer stays valid. No silent member is
-   * declared failed sooner.
-   */
+  /** How long a server has to answer, and how long its answer stays valid. */
   static final long ANSWER_MILLIS = 3_000;
+
+  /**
+   * How long an answer binds the server that gave it. The extra second covers a save that has just
+   * begun, and the answers of servers that hear of a failure later. By default, no silent member is
+   * declared failed sooner, so an ordinary failover does not wait.
+   */
+  static final long PROMISE_MILLIS = ANSWER_MILLIS + 1_000;
 
   /** The failures of one cut, and the returns after it, are spread over at most this time. */
   static final long INCIDENT_MILLIS = 10_000;
@@ -140,6 +144,13 @@ public final class MinorityWait {
     }
   }
 
+  /** Notes that most servers have not answered a batch in time. */
+  void unanswered(long now) {
+    if (state == Standing.JOINED && delayMillis > 0) {
+      doubt(now);
+    }
+  }
+
   /** Notes that another member had declared this one failed. */
   void replaced(long now) {
     doubt(now);
@@ -223,6 +234,11 @@ public final class MinorityWait {
   boolean awaits(Peer server) {
     // A member is listed as alive again before its server has reconnected.
     return minority && (server.live() || majority.isSilent(server.status.member()));
+  }
+
+  /** Whether a server may still save, because of the last answer that this member gave it. */
+  boolean promised(long now, Peer server) {
+    return server.answeredAt > now - Math.min(PROMISE_MILLIS, delayMillis);
   }
 
   /** Whether this member must wait until most of the live servers have answered. It asks them. */

@@ -59,8 +59,14 @@ final class Peer {
   /** The start of the last transfer that it has accepted. */
   long acceptedAt = Long.MIN_VALUE;
 
+  /** The first attempt to send it a batch since it last accepted one; the maximum if none. */
+  long askedAt = Long.MAX_VALUE;
+
   /** When its last batch has arrived, even if its member counted as failed. */
   long heardAt = Long.MIN_VALUE;
+
+  /** When this endpoint last accepted one of its batches, which it counts as an answer. */
+  long answeredAt = Long.MIN_VALUE;
 
   /** The keys of which it has yet to learn that this endpoint loaded them in its absence. */
   final Set<String> taken = new LinkedHashSet<>();

@@ -314,6 +314,7 @@ final class Peers {
     Channel old = peer.channel;
     peer.channel = new Channel(epoch);
     peer.connected = false;
+    peer.askedAt = Long.MAX_VALUE;
     peer.resetClearance();
     peer.redirectedKeys.clear();
     listener.disconnected(peer, old);

@@ -5,6 +5,7 @@ import io.gossip.keyed.KeyedMessage.Taken;
 import io.gossip.keyed.MinorityWait.Answers;
 import java.util.NavigableSet;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -61,26 +62,31 @@ final class Takeovers {
   }
 
   private Answers poll(long now, long since) {
-    int lead = 1;
     for (Peer peer : peers.others()) {
-      if (peer.participates()) {
-        lead += peer.answeredSince(since) ? 1 : -1;
-      }
       if (peer.status.phase() != Phase.IDLE && peer.acceptedAt < since) {
         peers.probe(peer);
       }
     }
-    if (lead < 0 || (lead == 0 && !wait.isMajority(side(since)))) {
+    if (!most(peer -> peer.answeredSince(since))) {
       return Answers.FEW;
     }
     confirmedAt = now;
     return peers.answeredSince(since) ? Answers.ALL : Answers.MOST;
   }
 
-  private NavigableSet<String> side(long since) {
-    return Stream.concat(
-            Stream.of(peers.self),
-            peers.others().stream().filter(peer -> peer.answeredSince(since)))
+  /** Whether this server and those that match are the majority of the live servers. */
+  private boolean most(Predicate<Peer> onThisSide) {
+    int lead = 1;
+    for (Peer peer : peers.others()) {
+      if (peer.participates()) {
+        lead += onThisSide.test(peer) ? 1 : -1;
+      }
+    }
+    return lead > 0 || (lead == 0 && wait.isMajority(side(onThisSide)));
+  }
+
+  private NavigableSet<String> side(Predicate<Peer> onThisSide) {
+    return Stream.concat(Stream.of(peers.self), peers.others().stream().filter(onThisSide))
         .map(peer -> peer.status.member())
         .collect(Collectors.toCollection(TreeSet::new));
   }
@@ -122,6 +128,13 @@ final class Takeovers {
   /** Returns the missing server for which this key is reserved, if any. */
   @Nullable Status reservedFor(long now, String key) {
     for (Peer peer : peers.missing()) {
+      // A suspicion can run out just after a cut has ended and the server has been answered. On the
+      // strength of that answer, it would save over a new instance here.
+      if (mayHaveInstances(peer)
+          && wait.promised(now, peer)
+          && outranks(peer, RendezvousHash.of(key))) {
+        return peer.status;
+      }
       boolean awaited = wait.awaits(peer);
       if (mayRun(peer)
           && (awaited || peer.missingSince > confirmedAt)
@@ -143,6 +156,10 @@ final class Takeovers {
 
   private static boolean mayRun(Peer peer) {
     return peer.status.phase() == Phase.SERVING && !peer.stopped();
+  }
+
+  private static boolean mayHaveInstances(Peer peer) {
+    return mayRun(peer) || (peer.status.phase() == Phase.DRAINING && !peer.stopped());
   }
 
   private boolean outranks(Peer peer, long keyHash) {
@@ -233,6 +250,16 @@ final class Takeovers {
         listed -= peer.taken.size();
         peer.supersede();
       }
+    }
+  }
+
+  /**
+   * Notices a cut that may end before the member list shows it. One server may have taken over by
+   * then, while most have yet to hear of the failure, so their answers must not allow a save.
+   */
+  void noticeSilence(long now) {
+    if (!most(peer -> peer.askedAt > now - MinorityWait.ANSWER_MILLIS)) {
+      wait.unanswered(now);
     }
   }
 

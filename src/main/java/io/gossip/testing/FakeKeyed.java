@@ -43,12 +43,14 @@ import org.jspecify.annotations.Nullable;
  */
 @NullMarked
 final class FakeKeyed implements MemberCalls {
+  /** A fake member that fails has crashed, so no takeover waits for it. */
   private static final Settings SETTINGS =
       new Settings(
           false,
           KeyedOptions.DEFAULT_MAX_ACTIVE_KEYS,
           KeyedOptions.DEFAULT_IDLE_MILLIS,
-          KeyedOptions.DEFAULT_TIMEOUT_MILLIS);
+          KeyedOptions.DEFAULT_TIMEOUT_MILLIS,
+          0);
 
   private record Address(String member, String endpoint) {}
 

@@ -67,6 +67,25 @@ class HeldSavesTest {
     return Math.max(longestGap, cluster.time.now() - savedAt);
   }
 
+  /** Only one server has heard of the failure, and m has suspected nobody. */
+  @Test
+  void afterAShortCutTheAnswersOfMostServersAllowNoSave() {
+    List<Node> others = form("a", "b", "z");
+    others.forEach(other -> cluster.setLink(m, other, false));
+    others.forEach(other -> m.request(keysOf(other.name, 1, "a", "b", "m", "z").get(0)));
+    cluster.run(4_800);
+    Node informed = others.get(0);
+    informed.see(m, MemberEventType.FAILED, MemberState.DEAD);
+    others.forEach(other -> cluster.setLink(m, other, true));
+    long repairedAt = cluster.time.now();
+    cluster.run(3_000);
+    assertThat(savedAt).isLessThan(repairedAt);
+
+    informed.see(m, MemberEventType.JOIN, MemberState.ALIVE);
+    cluster.run(2_000);
+    assertThat(savedAt).isGreaterThan(repairedAt);
+  }
+
   @ParameterizedTest(name = "second server: {0}, {1} clients")
   @CsvSource({"true, 3", "false, 1"})
   void silentClientsHoldNothing(boolean second, int clients) {

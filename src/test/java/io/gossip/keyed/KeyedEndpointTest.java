@@ -339,6 +339,7 @@ class KeyedEndpointTest {
     endpoint.members(now, Set.of());
     flush();
     assertResult(Kind.UNKNOWN, 504, "member b failed");
+    pass(MinorityWait.PROMISE_MILLIS);
     completeLoadsAndHandlers();
     assertEquals(List.of(Result.success(Bytes.EMPTY), Result.success(Bytes.EMPTY)), results);
   }

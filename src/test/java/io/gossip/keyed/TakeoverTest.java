@@ -87,6 +87,35 @@ class TakeoverTest {
     assertEquals(1, cluster.count("c release " + ofC.get(0) + " SUPERSEDED"));
   }
 
+  @Test
+  void aServerThatFailsJustAfterAnAnswerKeepsItsKeysWhileItMaySave() {
+    form(PLAIN);
+    List.of(a, b).forEach(sender -> sender.request(ofC.get(0)));
+    cluster.run(50);
+    for (Node other : List.of(a, b)) {
+      cluster.setLink(other, c, false);
+      other.see(c, MemberEventType.FAILED, MemberState.DEAD);
+    }
+    cluster.run(10);
+
+    Call call = a.request(ofC.get(0));
+    cluster.run(3_500);
+    assertEquals("pending", call.outcome());
+    cluster.run(600);
+    assertTrue(Set.of("a", "b").contains(call.outcome()), call.outcome());
+  }
+
+  @Test
+  void aServerThatCrashesJustAfterAnAnswerIsReplacedAtOnce() {
+    form(PLAIN);
+    List.of(a, b).forEach(sender -> sender.request(ofC.get(0)));
+    cluster.run(50);
+    cluster.kill(c);
+    cluster.run(10);
+
+    assertServedByTheMajority(ofC.get(0), 50);
+  }
+
   @ParameterizedTest(name = "paused: {0}")
   @ValueSource(booleans = {false, true})
   void aStaleInstanceIsNotSavedByItsTimerOrAsIdle(boolean paused) {

@@ -1,5 +1,6 @@
 package io.gossip.stack;
 
+import io.gossip.member.MemberState;
 import io.gossip.sim.Conditions;
 import io.gossip.stack.Faults.Kind;
 import java.util.ArrayList;
@@ -101,6 +102,28 @@ final class KeyedAccidents {
     cluster.time.run(30_000);
     cluster.start(stopped);
     cluster.carts.keys = keys;
+  }
+
+  /**
+   * A cut is interrupted while a server is suspect. The others answer its requests again, but no
+   * datagram brings them its refutation, so they declare it failed just after an answer.
+   */
+  void failJustAfterAnAnswer(Machine server) {
+    int pause = cluster.carts.pauseMillis;
+    cluster.carts.pauseMillis = 20;
+    Runnable repair = cluster.network.dropUdp((a, b) -> a.equals(server) || b.equals(server));
+    accidents.cut(List.of(server), 3_000);
+    String name = server.process.name();
+    if (!cluster.await(
+        10_000,
+        () -> cluster.machines.stream().anyMatch(m -> m.peer.stateOf(name) == MemberState.DEAD))) {
+      throw new AssertionError(name + " was not declared failed");
+    }
+    accidents.cut(List.of(server), 8_000);
+    repair.run();
+    cluster.time.run(8_000);
+    cluster.carts.pauseMillis = pause;
+    cluster.time.run(35_000);
   }
 
   /** A server is cut off, and another receives no datagrams until shortly before its failure. */

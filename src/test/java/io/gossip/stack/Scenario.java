@@ -79,6 +79,11 @@ enum Scenario {
       Rule.UPDATE_KEPT,
       Setup.of(Backend.NONE, 9).withCarts(false, true),
       (accidents, cluster) -> accidents.cut(List.of(cluster.any(cluster.machines)), 29_000)),
+  SERVER_IS_DECLARED_FAILED_JUST_AFTER_AN_ANSWER(
+      Rule.UPDATE_KEPT,
+      Setup.of(Backend.NONE, 3).withCarts(false, true),
+      (accidents, cluster) ->
+          cluster.machines.forEach(new KeyedAccidents(accidents)::failJustAfterAnAnswer)),
   CLIENTS_GO_SILENT(
       Rule.TIMERS_PUNCTUAL,
       Setup.of(Backend.NONE, 2).withCarts(false, true).withClients(3),
