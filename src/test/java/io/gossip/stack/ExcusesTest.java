@@ -193,6 +193,22 @@ class ExcusesTest {
         });
   }
 
+  @ParameterizedTest
+  @CsvSource({"25000, false", "35000, true"})
+  void aPausedSeedExcusesTheOthersOnlyAfterTheWaitOfANewMember(long millis, boolean excused) {
+    play(
+        Setup.ofDefaults(Backend.NONE, 3, true).withCarts(false, true),
+        (accidents, cluster) -> {
+          long start = cluster.time.now();
+          new StartAccidents(accidents).startWhileTheOnlySeedIsPaused(millis);
+          cluster.time.run(30_000);
+          AppProcess healthy = process(cluster, 1);
+          assertFalse(cluster.reach.unprotected(healthy, start, start + 29_000));
+          assertEquals(excused, unprotectedSince(cluster, start).contains(healthy));
+          assertEquals(List.of(), unprotectedSince(cluster, start + millis + 2_000));
+        });
+  }
+
   private static List<AppProcess> unprotectedSince(Cluster cluster, long since) {
     return cluster.running().stream()
         .filter(each -> cluster.reach.unprotected(each, since, each.now()))

@@ -35,11 +35,19 @@ final class Reach {
     /** Its last attempt to join has found no seed, and the next one may be this late. */
     long retriesAt;
 
+    /** Whether its seeds have been paused ever since its start, and it knows no other member. */
+    boolean unanswered;
+
     boolean seeking = true;
     long hiddenAt;
 
     History(AppProcess process) {
       joinedAt = process.startedAt + JOIN_MILLIS;
+      // Only a restart under the same name, with a peer store, can remember members.
+      unanswered =
+          !process.cluster.setup.production()
+              || process.cluster.processes.stream()
+                  .noneMatch(each -> !each.equals(process) && each.name().equals(process.name()));
     }
   }
 
@@ -94,7 +102,8 @@ final class Reach {
         history.disturbed.add(now);
       }
       boolean noSeed = cluster.seedIsDown() || process.machine.resolver.failing(now);
-      if (joining(process) && (noSeed || seedsAreSilent(process, running))) {
+      boolean gaveUp = gaveUpOnPausedSeeds(process, running);
+      if (joining(process) && (noSeed || gaveUp || seedsAreSilent(process, running))) {
         of(process).retriesAt = now + RETRY_MILLIS;
       }
       if (joining(process)
@@ -116,12 +125,27 @@ final class Reach {
   }
 
   private boolean seedsAreSilent(AppProcess process, List<AppProcess> running) {
-    List<AppProcess> seeds =
-        running.stream()
-            .filter(each -> !each.equals(process))
-            .filter(each -> !cluster.setup.oneSeed() || cluster.isOnlySeed(each.machine))
-            .toList();
+    List<AppProcess> seeds = seeds(process, running);
     return !seeds.isEmpty() && seeds.stream().noneMatch(each -> linked(process, each));
+  }
+
+  /**
+   * The limit in "A member starts": a member works apart from its cluster if all its seeds "stay
+   * unreachable for longer than takeoverDelayMillis". A shorter pause of its seeds excuses nothing.
+   */
+  private boolean gaveUpOnPausedSeeds(AppProcess process, List<AppProcess> running) {
+    History history = of(process);
+    List<AppProcess> seeds = seeds(process, running);
+    history.unanswered &= !seeds.isEmpty() && seeds.stream().allMatch(AppProcess::paused);
+    return history.unanswered
+        && process.now() + CHECK_MILLIS - process.startedAt >= Faults.SHORT_CUT_MILLIS;
+  }
+
+  private List<AppProcess> seeds(AppProcess process, List<AppProcess> running) {
+    return running.stream()
+        .filter(each -> !each.equals(process))
+        .filter(each -> !cluster.setup.oneSeed() || cluster.isOnlySeed(each.machine))
+        .toList();
   }
 
   /** Whether nothing could have told a process that it has, or has no, cluster. */

@@ -322,6 +322,10 @@ enum Scenario {
       Rule.KEYS_SERVED,
       Setup.ofDefaults(Backend.NONE, 1, true),
       (accidents, cluster) -> new StartAccidents(accidents).startBeforeTheOnlySeed()),
+  ONLY_SEED_IS_PAUSED_BEYOND_THE_WAIT(
+      Rule.UPDATE_KEPT,
+      Setup.ofDefaults(Backend.NONE, 3, true).withCarts(false, true),
+      (accidents, cluster) -> new StartAccidents(accidents).startWhileTheOnlySeedIsPaused(35_000)),
   ONLY_SEED_RESTARTS(
       Rule.MEMBERS_KNOWN,
       Setup.ofDefaults(Backend.NONE, 3, true),

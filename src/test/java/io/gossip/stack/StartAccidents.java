@@ -89,6 +89,13 @@ final class StartAccidents {
     cluster.time.run(10_000);
   }
 
+  /** The other members run, but the new server cannot learn of them until the pause ends. */
+  void startWhileTheOnlySeedIsPaused(long millis) {
+    accidents.pause(cluster.machines.get(0), millis);
+    cluster.start(cluster.add(true));
+    cluster.time.run(millis);
+  }
+
   /** The first member of a cluster must not wait for a seed that refuses its connections. */
   void startBeforeTheOnlySeed() {
     Machine seed = cluster.machines.get(0);
