@@ -19,6 +19,7 @@ final class Instances {
   final Mailboxes mailboxes = new Mailboxes();
   final Timers timers = new Timers(workers);
   final Handover handover;
+  final Reunion reunion;
 
   private final Peers peers;
   private final Fencing fencing;
@@ -44,13 +45,19 @@ final class Instances {
   private long lastRelease = Long.MIN_VALUE;
 
   Instances(
-      Peers peers, Fencing fencing, Takeovers takeovers, KeyedEffects effects, Counts counts) {
+      Peers peers,
+      MinorityWait wait,
+      Fencing fencing,
+      Takeovers takeovers,
+      KeyedEffects effects,
+      Counts counts) {
     this.peers = peers;
     this.fencing = fencing;
     this.takeovers = takeovers;
     this.effects = effects;
     this.counts = counts;
     this.handover = new Handover(peers);
+    this.reunion = new Reunion(peers, wait, this);
     this.admission = new Admission(workers, handover, fencing, takeovers);
     this.tasks = new Tasks(peers.self.status.session(), workers);
   }
@@ -61,6 +68,14 @@ final class Instances {
 
   @Nullable Slot slot(String key) {
     return slots.get(key);
+  }
+
+  /** The keys that have an instance, in any stage. */
+  List<String> loadedKeys() {
+    return slots.values().stream()
+        .filter(slot -> slot.stage != Stage.WAITING)
+        .map(slot -> slot.key)
+        .toList();
   }
 
   void enqueue(long now, Delivery delivery) {
@@ -153,6 +168,8 @@ final class Instances {
   private void load(long now, Slot slot) {
     slot.enter(Stage.LOADING);
     slot.worker = workers.assign();
+    slot.loadedAt = now;
+    reunion.loading(now, slot.key);
     slot.token = exclusive() ? fencing.token() : 0;
     counts.add(KeyedCounter.LOADS);
     effects.load(tasks.begin(now, slot, Long.MAX_VALUE, admission.pace));
@@ -365,6 +382,7 @@ final class Instances {
     timers.cancelAll(slot);
     slot.clear();
     handover.vacated(slot.key);
+    reunion.vacated(slot.key);
     readmit(slot);
   }
 
@@ -377,6 +395,7 @@ final class Instances {
     tasks.creditProgress();
     tasks.running().forEach(task -> expire(now, task, resumed));
     retireIdle(now);
+    reunion.tick(now);
     timers.dropUnusedLanes();
     withheld.removeIf(key -> answerClaims(now, key));
     admission.reviewReserved(now);

@@ -85,7 +85,7 @@ public final class KeyedEndpoint {
     router = new Router(peers, wait, counts);
     takeovers = new Takeovers(peers, wait);
     fencing = new Fencing(peers, wait, effects);
-    instances = new Instances(peers, fencing, takeovers, effects, counts);
+    instances = new Instances(peers, wait, fencing, takeovers, effects, counts);
     inbox = new Inbox(peers, instances, effects, counts);
   }
 
@@ -268,6 +268,7 @@ public final class KeyedEndpoint {
       instances.claimed(now, from, claim.key());
     } else if (message instanceof Released released) {
       instances.handover.released(from, released);
+      instances.reunion.released(from, released.key());
     } else if (message instanceof Cleared cleared) {
       instances.handover.cleared(from, cleared);
     } else if (message instanceof Superseded) {
@@ -494,6 +495,7 @@ public final class KeyedEndpoint {
       servers = peers.ranking().servers();
       boolean lostKeys = peers.phase() != Phase.SERVING || !before.containsAll(servers);
       inbox.serversChanged(lostKeys);
+      instances.reunion.serversChanged(now);
       fencing.review(now);
       router.retry(now);
     }

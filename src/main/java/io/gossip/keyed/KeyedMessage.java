@@ -52,7 +52,7 @@ public sealed interface KeyedMessage {
     }
   }
 
-  /** The response to a claim: {@link Cleared} for one key. */
+  /** {@link Cleared} for one key: the response to a claim, or a report in a {@link Reunion}. */
   record Released(String key, long senderVersion, long receiverVersion) implements KeyedMessage {
     @Override
     public int size() {

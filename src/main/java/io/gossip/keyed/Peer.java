@@ -53,6 +53,12 @@ final class Peer {
   /** Whether it has ever contacted this endpoint. */
   boolean met;
 
+  /** Whether it has ever participated, as far as {@link Reunion} has seen. */
+  boolean introduced;
+
+  /** When it first appeared, if it was already serving by then. */
+  long apartUntil = Long.MIN_VALUE;
+
   long missingSince;
   long returnedAt = Long.MIN_VALUE;
 

@@ -10,6 +10,7 @@ final class Slot {
   @Nullable Object state;
   long token;
   int worker;
+  long loadedAt;
 
   /** Numbers the instances, so that one that has ended cannot affect its successor. */
   int instance;

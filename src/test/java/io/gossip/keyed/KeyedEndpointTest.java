@@ -217,6 +217,8 @@ class KeyedEndpointTest {
     activate(1_000);
     endpoint.suspend(true);
     flush();
+    endpoint.members(now, Set.of("b"));
+    endpoint.listed(now, "b", new Status("b", 2, 0).advanceTo(Phase.JOINING));
     connectOther();
     assertEquals(Pace.MIN_CALLS, effects.releases.size());
 

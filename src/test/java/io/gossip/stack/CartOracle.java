@@ -259,6 +259,9 @@ final class CartOracle {
     if (outcome == Result.Kind.SUCCEEDED && request.cart != null) {
       Fate fate = stored ? Fate.SERVED : excuse(request.cart);
       journal.updates.merge(fate, 1, Integer::sum);
+      if (!stored) {
+        journal.lastLostUpdateAt = Math.max(journal.lastLostUpdateAt, request.call.end);
+      }
       if (fate == Fate.LOST) {
         journal.broken(
             Rule.UPDATE_KEPT,

@@ -20,6 +20,9 @@ final class Journal {
   /** The same for the updates of carts. */
   final Map<Fate, Integer> updates = new EnumMap<>(Fate.class);
 
+  /** When the last update that the store lacks was acknowledged, whether or not it is excused. */
+  long lastLostUpdateAt = Long.MIN_VALUE;
+
   final Coverage coverage = new Coverage();
 
   private final VirtualTime time;

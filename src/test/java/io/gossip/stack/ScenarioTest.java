@@ -17,10 +17,13 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Random;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 @LongSimulation
 class ScenarioTest {
@@ -32,6 +35,25 @@ class ScenarioTest {
           List.of(),
           scenario.play(seed).journal.failures(),
           "seed " + seed + " of the scenario for " + scenario.rule);
+    }
+  }
+
+  /** The excuse for a key with two instances would also cover one that outlives the meeting. */
+  @ParameterizedTest
+  @ValueSource(longs = {0, 1_000})
+  void aServerThatStartedAloneCostsNoUpdateAfterItHasMetItsCluster(long lateMillis) {
+    Setup setup = Setup.ofDefaults(Backend.NONE, 3, true).withCarts(false, true).late(lateMillis);
+    for (long seed = 0; seed < 3; seed++) {
+      AtomicLong resumedAt = new AtomicLong();
+      Consumer<Accidents> script =
+          accidents -> {
+            new StartAccidents(accidents).startWhileTheOnlySeedIsPaused(35_000);
+            resumedAt.set(accidents.cluster().time.now());
+          };
+      Journal journal = StackRun.of(seed, setup, Platform.PLAIN, script).play().journal;
+
+      assertEquals(List.of(), journal.failures());
+      assertThat(journal.lastLostUpdateAt).isLessThan(resumedAt.get() + Sides.REUNION_MILLIS);
     }
   }
 

@@ -121,6 +121,11 @@ record Setup(
     return with(clients, false, late, exclusive, writeBehind);
   }
 
+  /** Changes arrive up to this late. */
+  Setup late(long millis) {
+    return with(clients, namesReturn, millis, exclusive, writeBehind);
+  }
+
   Setup withClients(int count) {
     return with(count, namesReturn, lateMillis, exclusive, writeBehind);
   }
