@@ -66,7 +66,9 @@ final class FalseFindingOracle {
                   || restarts(CATCH_UP_MILLIS);
           case "catching-up" -> named.stream().allMatch(this::mayCatchUp);
           case "failed", "partition", "outage" ->
-              separated(CONTACT_MILLIS) || named.stream().allMatch(each -> !steady(each));
+              separated(CONTACT_MILLIS)
+                  || lackedUdpAtRepair(observer)
+                  || named.stream().allMatch(each -> !steady(each));
           case "udp-blocked", "tcp-blocked", "firewall", "leader-link" ->
               separated(CONTACT_MILLIS) || restarts(CATCH_UP_MILLIS);
           case "calls" -> callsMayFail();
@@ -144,6 +146,19 @@ final class FalseFindingOracle {
   private boolean separated(long millis) {
     return cluster.faults.recently(millis, FalseFindingOracle::clean)
         || cluster.faults.recently(STARTING_MILLIS, each -> each.kind.separates() && !clean(each));
+  }
+
+  /**
+   * The news of a return travels in datagrams, so the observer's time begins when it has them
+   * again. An outage that outlasts that time excuses nothing, because the peer must then use TCP.
+   */
+  private boolean lackedUdpAtRepair(AppProcess observer) {
+    return cluster.faults.recently(
+        2 * CONTACT_MILLIS,
+        fault ->
+            clean(fault)
+                && cluster.network.udpRestoredAt(observer.machine, fault.end)
+                    >= observer.now() - CONTACT_MILLIS);
   }
 
   private boolean otherFaults(long millis) {

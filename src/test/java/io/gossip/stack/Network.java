@@ -43,6 +43,8 @@ final class Network {
 
   private record Break(BiPredicate<Machine, Machine> links, Conditions conditions) {}
 
+  private record UdpOutage(BiPredicate<Machine, Machine> links, long start, long end) {}
+
   private record Route(AppProcess from, MemberAddress to) {}
 
   private final SimulatedHosts hosts;
@@ -53,6 +55,7 @@ final class Network {
 
   private final List<Break> breaks = new ArrayList<>();
   private final List<BiPredicate<Machine, Machine>> withoutUdp = new ArrayList<>();
+  private final List<UdpOutage> endedUdpOutages = new ArrayList<>();
 
   /** The latest process at every address that was ever used. */
   private final Map<MemberAddress, AppProcess> processes = new LinkedHashMap<>();
@@ -85,12 +88,35 @@ final class Network {
 
   /** Drops only the datagrams on the links that match, and returns the repair. */
   Runnable dropUdp(BiPredicate<Machine, Machine> links) {
+    long start = time.now();
     withoutUdp.add(links);
     apply();
     return () -> {
       withoutUdp.remove(links);
+      endedUdpOutages.add(new UdpOutage(links, start, time.now()));
       apply();
     };
+  }
+
+  /**
+   * Returns the end of the outage in which a machine could send or receive no datagram at a given
+   * moment. Returns that moment if there was none, or if it still lasts.
+   */
+  long udpRestoredAt(Machine machine, long moment) {
+    List<Machine> others =
+        processes.values().stream()
+            .map(each -> each.machine)
+            .filter(each -> !each.equals(machine))
+            .toList();
+    return endedUdpOutages.stream()
+        .filter(outage -> outage.start <= moment && outage.end > moment)
+        .filter(
+            outage ->
+                others.stream().allMatch(other -> outage.links.test(machine, other))
+                    || others.stream().allMatch(other -> outage.links.test(other, machine)))
+        .mapToLong(UdpOutage::end)
+        .max()
+        .orElse(moment);
   }
 
   private void apply() {
