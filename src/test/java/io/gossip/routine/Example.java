@@ -56,6 +56,9 @@ interface Example {
   /** The manual's steps for a stopped member that will neither return nor be replaced. */
   default void giveUp(Site site, Member stopped) throws IOException, InterruptedException {}
 
+  /** Stops expecting the values that only this member's disk has kept. */
+  default void diskLost(Member member) {}
+
   void backUp(Site site) throws IOException, InterruptedException;
 
   /** Restores the backup for these stopped members, and expects only the values in it. */

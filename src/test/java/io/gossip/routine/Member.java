@@ -6,7 +6,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 
-/** A member on one host. If it moves to another host, a new instance has its name and its disk. */
+/** A member on one host. If it moves or is replaced, a new instance has its name. */
 final class Member extends ChildProcess {
   static final int APPLICATION_PORT = 8080;
   static final int WEB_PORT = 8081;
@@ -16,11 +16,11 @@ final class Member extends ChildProcess {
   private final Path disk;
   private int linesRead;
 
-  Member(String name, String host, String address, Path folder) throws IOException {
+  Member(String name, String host, String address, Path folder, Path disk) throws IOException {
     super(name, folder.resolve(name + "-on-" + host + ".log"), address + ":" + WEB_PORT);
     this.host = host;
     this.address = address;
-    this.disk = Files.createDirectories(folder.resolve(name));
+    this.disk = Files.createDirectories(disk);
   }
 
   String host() {

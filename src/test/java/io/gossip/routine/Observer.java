@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.gossip.SpeedLimits;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -24,12 +25,15 @@ final class Observer {
     FAILED_REQUESTS_AND_WARNINGS
   }
 
+  private static final String WAITS_FOR_NAME = "If both members should run, rename one";
+
   private final Site site;
   private final Example example;
   private final Traffic traffic;
   private final Alerts alerts;
   private final List<String> faults = new ArrayList<>();
   private final List<Member> lostMembers = new ArrayList<>();
+  private final List<Member> awaitingTheirNames = new ArrayList<>();
   private long checkedAt = System.nanoTime();
 
   Observer(Site site, Example example, Traffic traffic, Alerts alerts) {
@@ -88,6 +92,7 @@ final class Observer {
     long seconds = NANOSECONDS.toSeconds(System.nanoTime() - checkedAt);
     checkedAt = System.nanoTime();
     List<String> noise = new ArrayList<>(warnings());
+    awaitingTheirNames.clear();
     alerts.pagedWithin(Math.max(1, seconds)).forEach(name -> noise.add("Paging alert " + name));
     log(
         "Finished %s in %d s: %d of %d requests failed",
@@ -105,6 +110,30 @@ final class Observer {
     }
     found.forEach(fault -> log("  FAULT: %s", fault));
     found.forEach(fault -> faults.add(step + ": " + fault));
+  }
+
+  /** Notes a member that has taken too long to become ready. */
+  void reviewStart(Member member, Duration taken, Duration limit) {
+    String result = member + " was ready after " + taken.toMillis() + " ms";
+    log("%s", result);
+    if (taken.compareTo(limit) > 0) {
+      faults.add(result + "; the limit is " + limit.toMillis() + " ms");
+    }
+  }
+
+  /** A successor cannot tell itself from a duplicate, so one warning is expected in this step. */
+  void awaitNameWarning(Member successor) throws InterruptedException {
+    site.await(successor + " to wait for its name", () -> successor.log().contains(WAITS_FOR_NAME));
+    awaitingTheirNames.add(successor);
+  }
+
+  /** The finding would last ten minutes, so there is no point in waiting for good health. */
+  void assertNoNameConflict() throws IOException, InterruptedException {
+    for (Member member : site.running()) {
+      assertThat(member.json("/api/v1/health", 10).encode())
+          .as("the health of %s", member)
+          .doesNotContain("Name conflict");
+    }
   }
 
   /** The cluster works after these faults, so one run can report those of all steps. */
@@ -165,6 +194,7 @@ final class Observer {
       SpeedLimits.withoutLoadWarnings(member.newLogLines()).stream()
           .filter(line -> !line.contains("] INFO "))
           .filter(line -> !aboutLostHost(line))
+          .filter(line -> !(awaitingTheirNames.contains(member) && line.contains(WAITS_FOR_NAME)))
           .forEach(line -> warnings.add(member + ": " + line));
     }
     return warnings;

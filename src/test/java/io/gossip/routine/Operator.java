@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.nio.file.Files;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -17,6 +18,9 @@ import java.util.Random;
 final class Operator {
   /** Members keep contacting their seeds, which would hide a split that the third member shows. */
   private static final int SEEDS = 2;
+
+  /** Ample for a busy machine, and a third of the wait for silent seeds. */
+  private static final Duration PROMPT_START = Duration.ofSeconds(10);
 
   private final Site site;
   private final Example example;
@@ -124,6 +128,61 @@ final class Operator {
     finish("scaling in", NOTHING);
   }
 
+  /** Five of the seeds are dead, which is more than the members that ever run in this step. */
+  void startWithStaleSeeds() throws IOException, InterruptedException {
+    List<String> live = site.seeds();
+    List<String> seeds = new ArrayList<>(live);
+    seeds.addAll(List.of("retired-1", "retired-2"));
+    seeds.addAll(List.of(site.silentAddress(), site.silentAddress(), site.silentAddress()));
+    Collections.shuffle(seeds, random);
+    site.useSeeds(seeds);
+
+    Member restarted = any();
+    site.stop(restarted);
+    joinPromptly(restarted);
+    finish("a restart with stale seeds", NOTHING);
+
+    joinPromptly(site.newMember());
+    finish("a new member with stale seeds", NOTHING);
+
+    site.useSeeds(live);
+    remove(any());
+    finish("scaling in with stale seeds", NOTHING);
+  }
+
+  /**
+   * The predecessor gets its signal once the successor waits. Otherwise its stop of a few seconds
+   * could be over before the successor's JVM has started.
+   */
+  void replaceStoppingMember() throws IOException, InterruptedException {
+    Member predecessor = any();
+    Member successor = site.namesakeOf(predecessor);
+    site.start(successor);
+    observer.awaitNameWarning(successor);
+    site.stop(predecessor);
+    site.removeHost(predecessor);
+    awaitSuccessor(successor);
+    finish("replacing a stopping member", NOTHING);
+  }
+
+  void replaceKilledMember() throws IOException, InterruptedException {
+    Member predecessor = any();
+    Member successor = site.namesakeOf(predecessor);
+    site.kill(List.of(predecessor));
+    start(successor);
+    long noticedAt = System.nanoTime();
+    awaitSuccessor(successor);
+    observer.awaitSettled();
+    observer.reviewLoss("replacing a killed member", predecessor, noticedAt);
+  }
+
+  private void awaitSuccessor(Member successor) throws IOException, InterruptedException {
+    example.diskLost(successor);
+    awaitReady(List.of(successor));
+    observer.awaitOneCluster();
+    observer.assertNoNameConflict();
+  }
+
   void replaceLostHost() throws IOException, InterruptedException {
     boolean replacedBeforeNoticed = random.nextBoolean();
     if (replacedBeforeNoticed) {
@@ -192,6 +251,15 @@ final class Operator {
 
   private void join(Member member) throws IOException, InterruptedException {
     startTogether(List.of(member));
+    observer.awaitOneCluster();
+  }
+
+  /** The time of the JVM's start does not count. */
+  private void joinPromptly(Member member) throws IOException, InterruptedException {
+    start(member);
+    long runningAt = System.nanoTime();
+    awaitReady(List.of(member));
+    observer.reviewStart(member, Duration.ofNanos(System.nanoTime() - runningAt), PROMPT_START);
     observer.awaitOneCluster();
   }
 

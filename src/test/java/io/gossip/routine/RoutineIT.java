@@ -37,7 +37,9 @@ class RoutineIT {
     SEEDS,
     ADDRESSES,
     SCALING,
+    STALE_SEEDS,
     LOST_HOST,
+    SAME_NAME,
     SMALLER_RETURN
   }
 
@@ -103,7 +105,12 @@ class RoutineIT {
               case SEEDS -> operator.replaceSeeds();
               case ADDRESSES -> operator.changeAddresses();
               case SCALING -> operator.scaleOutAndIn();
+              case STALE_SEEDS -> operator.startWithStaleSeeds();
               case LOST_HOST -> operator.replaceLostHost();
+              case SAME_NAME -> {
+                operator.replaceStoppingMember();
+                operator.replaceKilledMember();
+              }
               case SMALLER_RETURN -> operator.returnWithFewerMembers();
             }
             operator.restartAMember();

@@ -28,13 +28,14 @@ final class Site extends ProcessCluster<Member> implements AutoCloseable {
   static final int GRACE_SECONDS = 30;
 
   private static final List<String> HOSTS =
-      IntStream.rangeClosed(1, 14).mapToObj(n -> "h" + n).toList();
+      IntStream.rangeClosed(1, 18).mapToObj(n -> "h" + n).toList();
 
   private final Path folder;
   private final Example example;
   private final FaultyNetwork network = new FaultyNetwork(HOSTS);
   private final List<String> gone = new ArrayList<>();
   private final Map<String, String> addressesByName = new TreeMap<>();
+  private final Map<String, Path> disksByName = new HashMap<>();
   private final Map<String, String> variables = new HashMap<>();
   private String classPath = "";
   private int names;
@@ -84,9 +85,24 @@ final class Site extends ProcessCluster<Member> implements AutoCloseable {
     return Duration.ofNanos(System.nanoTime() - namedAt);
   }
 
+  /** A member that takes the disk of this name with it. */
   Member onNewHost(String name) throws IOException {
     String host = HOSTS.get(all().size());
-    return add(new Member(name, host, network.address(host), folder));
+    Path disk = disksByName.computeIfAbsent(name, first -> folder.resolve(name + "-from-" + host));
+    return add(new Member(name, host, network.address(host), folder, disk));
+  }
+
+  /** A member with the other's name, a new host and an empty disk. */
+  Member namesakeOf(Member member) throws IOException {
+    disksByName.remove(member.name());
+    return onNewHost(member.name());
+  }
+
+  /** The address of a host that runs no member, and stays silent. */
+  String silentAddress() throws IOException, InterruptedException {
+    Member neverStarted = onNewHost("unused");
+    removeHost(neverStarted);
+    return neverStarted.address();
   }
 
   /** Drops all packets from and to the member's host, for good. */

@@ -121,6 +121,11 @@ final class StorefrontExample implements Example {
   }
 
   @Override
+  public void diskLost(Member member) {
+    acknowledged.removeIf(entry -> entry.owner().equals(member.name()));
+  }
+
+  @Override
   public void backUp(Site site) throws IOException, InterruptedException {
     Matcher command = BACKUP.matcher(ManualCommands.section(WrittenPage.file("storage"), "files"));
     if (!command.find()) {
