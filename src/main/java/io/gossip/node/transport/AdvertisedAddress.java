@@ -286,7 +286,7 @@ public final class AdvertisedAddress {
         all.stream().anyMatch(AdvertisedAddress::local)
             ? Future.succeededFuture(true)
             : Workers.COMPUTE
-                .run(context, () -> all.stream().anyMatch(HostAddresses.read()::has))
+                .run(context, () -> all.stream().allMatch(HostAddresses.read()::has))
                 .otherwise(!seedsBeyondLoopback.contains(seed));
     return onThisHost
         .onSuccess(
@@ -358,8 +358,8 @@ public final class AdvertisedAddress {
   public String reason() {
     if (stranded) {
       return ("this peer advertises the loopback address %s, which seed %s on another host cannot"
-              + " reach. Set %s to an address of the network, or correct the"
-              + " name in /etc/hosts, and restart this peer")
+              + " reach. Set %s to an address of the network, or correct the name in /etc/hosts,"
+              + " and restart this peer")
           .formatted(
               Objects.requireNonNull(address).host(),
               seedsBeyondLoopback.iterator().next(),
