@@ -54,6 +54,9 @@ final class PeerDiagnosis {
   /** The consecutive failed lookups after which a seed is reported. DNS names often appear late. */
   private static final int MOST_MISSES = 3;
 
+  /** The last working seed may be restarting for this long, which must not raise a warning. */
+  private static final long SEED_RESTART_MILLIS = 60_000;
+
   /** A name conflict is reported for this long after it was last observed. */
   private static final long RIVAL_MILLIS = 60_000;
 
@@ -93,6 +96,9 @@ final class PeerDiagnosis {
 
   /** When this peer was last the only one of its seeds to run, or waited for its name. */
   private long firstAt = Long.MIN_VALUE;
+
+  /** When a seed last worked while another did not resolve. */
+  private long seedWorkedAt = Long.MIN_VALUE;
 
   private boolean reportedSilence;
 
@@ -195,6 +201,9 @@ final class PeerDiagnosis {
 
     if (swim.firstSeed() || !swim.awaitedName().isEmpty()) {
       firstAt = now;
+    }
+    if (!unresolved.isEmpty() && swim.anySeedWorks()) {
+      seedWorkedAt = now;
     }
     replacements.look(now);
     lone.look(now);
@@ -301,11 +310,15 @@ final class PeerDiagnosis {
       return Optional.of(PeerProblems.of(PeerProblems.SEEDS_MISSING, onlyMember()));
     }
     List<String> names = unresolvedSeeds();
-    return names.isEmpty() || !swim.anySeedWorks()
+    return names.isEmpty() || noSeedWorks(now)
         ? Optional.empty()
         : Optional.of(
             PeerProblems.of(
                 PeerProblems.SEEDS_MISSING, "cannot resolve " + seeds(names) + retrying()));
+  }
+
+  private boolean noSeedWorks(long now) {
+    return seedWorkedAt < now - SEED_RESTART_MILLIS && !swim.anySeedWorks();
   }
 
   private String onlyMember() {
@@ -388,7 +401,7 @@ final class PeerDiagnosis {
       troubles.add(PeerProblems.of(Condition.STATE_FULL, "", text, advice, withoutRoom));
     }
     door.rejectedKeys(now).forEach(claim -> troubles.add(rejectedKey(claim)));
-    if (!unresolved.isEmpty() && !swim.anySeedWorks()) {
+    if (!unresolved.isEmpty() && noSeedWorks(now)) {
       for (String seed : unresolvedSeeds()) {
         String text = "cannot resolve seed " + seed + retrying();
         troubles.add(PeerProblems.of(Condition.SEED, seed, text, "", List.of()));

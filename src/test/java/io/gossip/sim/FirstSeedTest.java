@@ -154,6 +154,19 @@ class FirstSeedTest {
   }
 
   @Test
+  void staleNamesAreNoWarningWhileTheLastWorkingSeedRestarts() {
+    start("a");
+    SimPeer other = sim.start("d", SEEDS);
+    sim.start("e", SEEDS);
+    sim.runFor(40_000);
+    stop("a");
+    runWithoutProblems(55_000);
+    assertThat(codes(other)).containsExactly("seeds-missing");
+    sim.runFor(10_000);
+    assertThat(codes(other)).containsOnly("seed");
+  }
+
+  @Test
   void aRestartWhileASeedHasNoAddressIsANotice() {
     List.of("a", "b", "c").forEach(this::start);
     sim.runFor(10_000);
