@@ -45,6 +45,25 @@ class AddressChangeTest {
     assertEquals("", peer.peer().notReady(), where);
   }
 
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void aNewcomerThatHearsOfBothAddressesReportsNoConflict(boolean keepOld) {
+    for (long seed = 1; seed <= SEEDS; seed++) {
+      Simulation sim = cluster(seed, 2, false);
+      // The other member lists the old address until its check of the move has ended.
+      sim.move(MOVER, keepOld);
+      sim.link(MOVER, "peer-0", Conditions.CUT);
+      SimPeer newcomer = sim.start("new", sim.peer(MOVER).address().toString());
+      sim.runFor(20);
+      newcomer.peer().join(newcomer.now(), sim.peer("peer-0").address(), newcomer.effects());
+      sim.runFor(20);
+      sim.heal();
+      sim.runFor(20 * SECOND);
+      assertListedEverywhere(sim, MOVER, seed);
+      assertEquals(0, newcomer.conflicts(), "seed " + seed);
+    }
+  }
+
   private static void assertCrashIsDetectedAtOnce(Simulation sim, String name, long seed) {
     sim.crash(name);
     sim.runFor(100);

@@ -38,6 +38,9 @@ public final class AddressCheck {
   /** The claims whose old address is being asked, by stream token. */
   private final Map<Long, Check> asked = new HashMap<>();
 
+  /** The earlier claims whose own address is being asked, by stream token. */
+  private final Map<Long, Check> earlier = new HashMap<>();
+
   private final Map<Long, Check> running = new HashMap<>();
   private final Map<Long, Rival> rivals = new HashMap<>();
 
@@ -63,13 +66,14 @@ public final class AddressCheck {
   void start(Alive claim, Entry entry, Effects out) {
     boolean mayMove = claim.announcement().announced() && claim.incarnation() > entry.incarnation();
     boolean known =
-        Stream.concat(running.values().stream(), asked.values().stream())
+        Stream.of(running, asked, earlier)
+            .flatMap(checks -> checks.values().stream())
             .anyMatch(
                 other ->
                     other.claim().node().equals(claim.node())
                         && other.claim().address().equals(claim.address())
                         && (other.mayMove() || !mayMove));
-    if (known || running.size() + asked.size() >= MAX_CHECKS) {
+    if (known || running.size() + asked.size() + earlier.size() >= MAX_CHECKS) {
       return;
     }
     long seqNo = core.nextSeqNo();
@@ -129,27 +133,53 @@ public final class AddressCheck {
 
   /** Returns the claim if the member at the old address confirms it, otherwise {@code null}. */
   public Alive answered(long token, GossipMessage response, Effects out) {
-    Check check = asked.remove(token);
     List<NodeState> nodes = response instanceof PushPull exchange ? exchange.nodes() : List.of();
+    Check old = earlier.remove(token);
+    if (old != null) {
+      if (nodes.stream().anyMatch(node -> repeats(node, old.claim()))) {
+        conflict(old.claim(), out);
+      }
+      return null;
+    }
+    Check check = asked.remove(token);
     if (nodes.stream().anyMatch(node -> confirms(node, check.claim()))) {
       return check.move();
     }
     // A member responds for a moment after its leave, of which its successor may have heard first.
     if (nodes.stream().noneMatch(node -> node.state() == NodeState.LEFT)) {
-      conflict(check.claim(), out);
+      ownerRuns(check, out);
     }
     return null;
   }
 
+  /**
+   * A member that has not accepted a move yet still lists the previous address, and a newcomer
+   * hears of both. An earlier claim is therefore a conflict only if its own address repeats it.
+   */
+  private void ownerRuns(Check check, Effects out) {
+    Alive claim = check.claim();
+    Entry entry = core.members().get(claim.node());
+    if (entry != null && claim.incarnation() < entry.incarnation()) {
+      PushPull question = PushPull.about(claim.node());
+      earlier.put(streams.open(Streams.Purpose.OLD_ADDRESS, claim.address(), question, out), check);
+    } else {
+      conflict(claim, out);
+    }
+  }
+
+  private static boolean repeats(NodeState node, Alive claim) {
+    return node.name().equals(claim.node()) && node.address().samePlace(claim.address());
+  }
+
   private static boolean confirms(NodeState node, Alive claim) {
-    return node.announcement().field(Announcement.Speaker.class) != null
-        && node.name().equals(claim.node())
-        && node.address().samePlace(claim.address());
+    return node.announcement().field(Announcement.Speaker.class) != null && repeats(node, claim);
   }
 
   /** The old address has acked the ping, but has not responded to the question. */
   public void failed(long token, Effects out) {
-    conflict(asked.remove(token).claim(), out);
+    if (earlier.remove(token) == null) {
+      ownerRuns(asked.remove(token), out);
+    }
   }
 
   private void conflict(Alive claim, Effects out) {
