@@ -148,6 +148,8 @@ class StartTableTest {
             .dropWhile(line -> !line.isEmpty())
             .skip(1)
             .takeWhile(line -> !line.equals("|==="))
+            // No start has that option. ReadinessTableTest checks these rows with real nodes.
+            .filter(line -> !line.startsWith("|`expectNodes`"))
             .toList();
     List<String> simulated = new ArrayList<>();
     situations.forEach(

@@ -31,6 +31,7 @@ import org.junit.jupiter.api.Timeout;
 class ReadinessTableTest {
   private static final String SELF = "self";
   private static final String UNKNOWN = "nowhere.invalid:7946";
+  private static final String ALSO_UNKNOWN = "elsewhere.invalid:7946";
   private static final long WAIT_MILLIS = 30_000;
 
   /** Longer than a ready node needs to show it after the wait. */
@@ -79,19 +80,29 @@ class ReadinessTableTest {
   void bothChecksDoWhatTheManualSays() throws Exception {
     try (ServerSocket silent = new ServerSocket(0, 1_000, InetAddress.getLoopbackAddress())) {
       String refusing = "127.0.0.1:" + LoopbackPorts.next();
+      int serving = LoopbackPorts.next();
+      int waiting = LoopbackPorts.next();
       Map<String, Setup> setups =
           Map.of(
+              "It meets a serving member",
+                  new Setup(1, "127.0.0.1:" + serving, UNKNOWN, ALSO_UNKNOWN),
+              "Most seeds are stale, and all members are new",
+                  new Setup(1, "127.0.0.1:" + waiting, UNKNOWN, ALSO_UNKNOWN),
               "It is its only seed", new Setup(1, SELF),
               "It is a seed, and the others refuse connections", new Setup(1, SELF, refusing),
               "It is a seed, and the others do not resolve", new Setup(1, SELF, UNKNOWN),
               "It is not a seed, and all seeds refuse connections", new Setup(1, refusing),
               "It is not a seed, and no seed resolves", new Setup(1, UNKNOWN),
-              "Another seed is silent", new Setup(1, SELF, "127.0.0.1:" + silent.getLocalPort()),
+              "Another seed is silent or has no route",
+                  new Setup(1, SELF, "127.0.0.1:" + silent.getLocalPort()),
               "`expectNodes` is unmet, and it is its only seed", new Setup(2, SELF),
               "`expectNodes` is unmet, and it has other seeds", new Setup(2, SELF, refusing));
       Map<String, List<String>> table = table();
       assertThat(table.keySet()).isEqualTo(setups.keySet());
       table.forEach((situation, cells) -> start(situation, setups.get(situation), cells));
+      // These start last, so that the end of their wait cannot shorten that of a row.
+      startSeed(serving, SELF);
+      startSeed(waiting, SELF, UNKNOWN, ALSO_UNKNOWN);
       within(60, Future.all(nodes));
 
       long end = now() + WATCH_MILLIS;
@@ -129,15 +140,22 @@ class ReadinessTableTest {
     return rows;
   }
 
+  private static GossipClusterOptions options(int port, List<String> seeds) {
+    List<String> named =
+        seeds.stream().map(seed -> seed.equals(SELF) ? "127.0.0.1:" + port : seed).toList();
+    return new GossipClusterOptions()
+        .setGossip(new GossipOptions().setHost("127.0.0.1").setPort(port).setSeeds(named));
+  }
+
+  private void startSeed(int port, String... seeds) {
+    GossipClusterManager manager = new GossipClusterManager(options(port, List.of(seeds)));
+    nodes.add(Managers.start(manager, new VertxOptions()));
+  }
+
   private void start(String situation, Setup setup, List<String> cells) {
-    int port = LoopbackPorts.next();
     int web = LoopbackPorts.next();
-    List<String> seeds =
-        setup.seeds().stream().map(seed -> seed.equals(SELF) ? "127.0.0.1:" + port : seed).toList();
     GossipClusterOptions options =
-        new GossipClusterOptions()
-            .setGossip(new GossipOptions().setHost("127.0.0.1").setPort(port).setSeeds(seeds))
-            .setWeb(new WebOptions().setPort(web));
+        options(LoopbackPorts.next(), setup.seeds()).setWeb(new WebOptions().setPort(web));
     if (setup.expectNodes() > 1) {
       options.setExpectNodes(setup.expectNodes());
     }
