@@ -217,7 +217,10 @@ class PlantedFaultsTest {
 
   @Test
   void aSearchThatEndsAtTheFirstMember() throws Exception {
-    plant("protocol/sync/ClusterSearch", "!unknown && !fewer", "true");
+    plant(
+        "protocol/sync/ClusterSearch",
+        "self.waitOver() || !joined() || previous.foundAgain()",
+        "true");
     assertReports(Scenario.TWO_NEW_SERVERS_REACH_ONLY_EACH_OTHER);
   }
 
