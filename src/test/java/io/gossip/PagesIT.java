@@ -52,7 +52,7 @@ class PagesIT {
           new Elsewhere("measuring.adoc", "src/bench/bench.sh", "takes minutes to hours"),
           new Elsewhere("security-tests.adoc", "./mvnw verify", "each of its tests runs by itself"),
           new Elsewhere("simulation.adoc", "./mvnw verify", "ClientIncidentsIT runs by itself"),
-          new Elsewhere("simulation.adoc", "./mvnw test", "StackTest runs by itself"),
+          new Elsewhere("simulation.adoc", "./mvnw test", "each of its tests runs by itself"),
           new Elsewhere("working.adoc", "./mvnw -q test", "SwimTest runs by itself"),
           new Elsewhere("kubernetes.adoc", "kubectl", KUBERNETES),
           new Elsewhere("kubernetes.adoc", "deploy/kubernetes", KUBERNETES),
