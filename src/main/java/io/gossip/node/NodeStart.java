@@ -84,6 +84,7 @@ final class NodeStart {
 
   private void accept(NetSocket socket) {
     if (parts.advertised().mayAnswer(PacketDoor.address(socket.remoteAddress()))) {
+      parts.reach().accepted();
       parts.inbound().accept(socket);
     } else {
       socket.close();

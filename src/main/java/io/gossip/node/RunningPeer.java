@@ -338,8 +338,7 @@ final class RunningPeer {
     if (!unreachable().isEmpty()) {
       problems.add(0, PeerProblems.of(Condition.ADDRESS, unreachable()));
     } else if (!peer.leaving()) {
-      boolean refused = problems.stream().anyMatch(each -> each.code().equals(Condition.REFUSED));
-      parts.reach().problem(refused).ifPresent(problem -> problems.add(0, problem));
+      parts.reach().problem(accompanied()).ifPresent(problem -> problems.add(0, problem));
     }
     parts.mirror().problem(parts.advertised().current()).ifPresent(problems::add);
     parts.keys().notice().ifPresent(problems::add);

@@ -51,7 +51,7 @@ public final class AddressReach {
 
     long joinedAt = NEVER;
     boolean suspected;
-    boolean anyPacket;
+    boolean anythingArrived;
     boolean probed;
     boolean reachedFromAnotherHost;
 
@@ -123,6 +123,11 @@ public final class AddressReach {
     }
   }
 
+  /** Notes that another process has connected to this peer. */
+  public void accepted() {
+    current().anythingArrived = true;
+  }
+
   private Future<Void> examine(List<MemberAddress> others) {
     Evidence known = current();
     MemberAddress own = known.address;
@@ -156,7 +161,7 @@ public final class AddressReach {
    */
   private boolean takes(MemberAddress from, List<GossipMessage> messages) {
     Evidence known = current();
-    known.anyPacket = true;
+    known.anythingArrived = true;
     for (int i = 0; i < messages.size(); i++) {
       if (messages.get(i) instanceof Ping ping) {
         if (trials.takes(ping, () -> fromThisHost(known, from))) {
@@ -181,16 +186,16 @@ public final class AddressReach {
   }
 
   /**
-   * Present if members have suspected this peer, and none of their probes has ever arrived.
+   * Present if no probe has ever arrived, and either members have suspected this peer or nothing at
+   * all arrives. A peer that listens only on an unreachable address never hears of its failure.
    *
-   * @param refused whether the members do not list this peer. One that receives nothing cannot hear
-   *     of its failure, and sees only that.
+   * @param accompanied whether this peer lists another member as present
    */
-  public Optional<Problem> problem(boolean refused) {
+  public Optional<Problem> problem(boolean accompanied) {
     Evidence known = current();
     if (known.probed
         || known.reachedFromAnotherHost
-        || !(known.suspected || (refused && !known.anyPacket))
+        || !(known.suspected || (accompanied && !known.anythingArrived))
         || known.sources.isEmpty()
         || clock.elapsed() - PATIENCE_PROBES * probeMillis < known.joinedAt) {
       return Optional.empty();
