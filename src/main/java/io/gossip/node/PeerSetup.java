@@ -8,6 +8,7 @@ import io.gossip.member.MemberState;
 import io.gossip.member.Printable;
 import io.gossip.member.SomeNames;
 import io.gossip.peer.Peer;
+import io.gossip.protocol.sync.StoredTrials;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
@@ -48,6 +49,7 @@ final class PeerSetup {
   private boolean leftBefore;
   private boolean left;
   private List<String> replaced = List.of();
+  private StoredTrials trials = StoredTrials.NONE;
 
   private boolean keepTags;
   private Map<String, String> tags;
@@ -93,6 +95,7 @@ final class PeerSetup {
     nameConfigured |= setup.getBoolean("nameConfigured", false);
     leftBefore |= setup.getBoolean("left", false);
     replaced = texts(setup, "replaced");
+    trials = TrialsJson.decode(setup.getJsonObject("replacements", new JsonObject()));
     keepTags = reply.getBoolean("keepTags");
     if (keepTags && setup.containsKey("tags")) {
       tags = KeptTags.restore(setup.getJsonObject("tags"), options);
@@ -146,7 +149,23 @@ final class PeerSetup {
     if (!added.isEmpty()) {
       LOG.info("A new member has replaced {}", Printable.of(SomeNames.of(added, MOST_NAMES)));
     }
+    Set<String> still = Set.copyOf(current);
+    List<String> withdrawn =
+        trials.trials().stream()
+            .map(StoredTrials.Trial::name)
+            .filter(name -> known.contains(name) && !still.contains(name))
+            .toList();
+    if (!withdrawn.isEmpty()) {
+      LOG.info(
+          "The cluster has shrunk again, which withdraws the replacement of {}",
+          Printable.of(SomeNames.of(withdrawn, MOST_NAMES)));
+    }
     replaced = current;
+    save();
+  }
+
+  private void trialsChanged(StoredTrials current) {
+    trials = current;
     save();
   }
 
@@ -161,6 +180,7 @@ final class PeerSetup {
         !options.getLabel().isEmpty() || (keys.encrypted() && options.isVerifyOutgoing());
     peer.ignore(ignored);
     peer.resumeReplaced(replaced, this::replacedChanged);
+    peer.resumeTrials(trials, this::trialsChanged);
     if (leftBefore) {
       peer.leftBefore();
     }
@@ -183,6 +203,7 @@ final class PeerSetup {
             .put("nameConfigured", nameConfigured)
             .put("left", left)
             .put("replaced", new JsonArray(replaced))
+            .put("replacements", TrialsJson.encode(trials))
             .put("seeds", new JsonArray(seeds))
             .put("ignored", new JsonArray(ignored.stream().map(MemberAddress::toString).toList()));
     if (keepTags) {

@@ -25,6 +25,7 @@ import io.gossip.protocol.StreamFailure;
 import io.gossip.protocol.Swim;
 import io.gossip.protocol.Transport;
 import io.gossip.protocol.Wakeup;
+import io.gossip.protocol.sync.StoredTrials;
 import io.gossip.serf.DialectRules;
 import io.gossip.serf.Keys;
 import io.gossip.serf.Serf;
@@ -171,6 +172,11 @@ public final class Peer {
    * @param changed is given the names for the next run whenever they change
    */
   public void resumeReplaced(List<String> before, Consumer<List<String>> changed) {
+    replacements.resume(before, changed);
+  }
+
+  /** The same for the replacements that are not final yet; before the start. */
+  public void resumeTrials(StoredTrials before, Consumer<StoredTrials> changed) {
     replacements.resume(before, changed);
   }
 

@@ -158,6 +158,7 @@ final class PeerDiagnosis {
     startedAt += by;
     rivalAt += by;
     lone.clockSet(by);
+    replacements.clockSet(by);
   }
 
   /** The stored members belong to another cluster, so none of them is expected. */

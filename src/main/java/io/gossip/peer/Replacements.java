@@ -8,6 +8,8 @@ import io.gossip.protocol.LayerDoor;
 import io.gossip.protocol.MemberChange;
 import io.gossip.protocol.MemberRecord;
 import io.gossip.protocol.Swim;
+import io.gossip.protocol.sync.StoredTrials;
+import io.gossip.protocol.sync.StoredTrials.Trial;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -27,7 +29,8 @@ import org.jspecify.annotations.NullMarked;
 
 /**
  * Decides which failed members have been replaced: a member with a new name that joins after a loss
- * takes the place of one lost member, the latest. It changes no membership and sends nothing.
+ * takes the place of one lost member, the latest, provided that the cluster then keeps its size. It
+ * changes no membership and sends nothing.
  */
 @NullMarked
 final class Replacements {
@@ -60,6 +63,9 @@ final class Replacements {
   /** When each member was replaced. */
   private final Map<String, Long> replaced = new TreeMap<>();
 
+  private final Tenure tenure = new Tenure();
+  private final ReplacementTrials trials = new ReplacementTrials(tenure);
+
   private boolean firstJoinAhead;
   private List<String> reported = List.of();
   private Consumer<List<String>> listener = names -> {};
@@ -73,20 +79,33 @@ final class Replacements {
     this.firstJoinAhead = stored.isEmpty();
     stored.forEach(member -> absent.add(member.name()));
     stored.stream()
+        .filter(member -> member.state().present())
+        .forEach(member -> tenure.expect(member.name()));
+    stored.stream()
         .filter(member -> member.state() == MemberState.DEAD)
         .sorted(Comparator.comparingLong(Member::since))
-        .forEach(member -> vacancies.add(new Vacancy(member.name(), true, LONG_AGO)));
+        .forEach(member -> vacancies.add(new Vacancy(member.name(), true, member.since())));
   }
 
   /** See {@link Peer#resumeReplaced}. */
   void resume(Collection<String> before, Consumer<List<String>> changed) {
     listener = changed;
     reported = List.copyOf(before);
+    long lastLoss = vacancies.stream().mapToLong(Vacancy::since).max().orElse(LONG_AGO);
     for (String name : before) {
       if (removeVacancy(name)) {
-        replaced.put(name, LONG_AGO);
+        replaced.put(name, lastLoss);
       }
     }
+  }
+
+  /** See {@link Peer#resumeTrials}. */
+  void resume(StoredTrials before, Consumer<StoredTrials> changed) {
+    trials.resume(before, name -> replaced.containsKey(name) || failure(name).isPresent(), changed);
+  }
+
+  void clockSet(long by) {
+    tenure.clockSet(by);
   }
 
   /** The replaced members that are listed as failed, sorted. */
@@ -121,6 +140,7 @@ final class Replacements {
     if (firstJoinAhead) {
       firstJoinAhead = false;
       newcomers.put(door.self(), now);
+      tenure.arrived(now, door.self());
     }
   }
 
@@ -145,7 +165,7 @@ final class Replacements {
       case FAILED -> failed(now, change);
       case LEAVE -> left(now, change);
       case REAP -> {
-        gone(name);
+        gone(now, name);
         // A stored member that was forgotten, unlike one that was listed, may just be late.
         if (!EventReasons.unknownToCluster(change.reason())) {
           absent.remove(name);
@@ -153,11 +173,18 @@ final class Replacements {
       }
       case UPDATE -> {}
     }
+    enforceSizes(now);
     report();
   }
 
   private void arrived(long now, String name) {
+    boolean hadFailed = replaced.containsKey(name) || failure(name).isPresent();
+    // A member that was restarting during a replacement is missing from the size of that trial.
+    tenure.arrived(now, name).stream()
+        .filter(leftAt -> !hadFailed)
+        .forEach(leftAt -> trials.resizeSince(leftAt, 1));
     removeVacancy(name);
+    trials.end(name);
     Long replacedAt = replaced.remove(name);
     boolean known = absent.remove(name);
     if (!known) {
@@ -174,7 +201,7 @@ final class Replacements {
     String name = change.record().name();
     long lostAt = suspectedAt.getOrDefault(name, now);
     long memberSince = joinedAt.getOrDefault(name, LONG_AGO);
-    gone(name);
+    gone(now, name);
     Predicate<String> successor =
         newcomer ->
             change.reason().equals(EventReasons.AFTER_RESTART)
@@ -183,6 +210,7 @@ final class Replacements {
                     && joinedUnnoticed(newcomer, name, memberSince, lostAt));
     if (!inMaintenance(now, name) && takeNewcomer(successor)) {
       replaced.put(name, now);
+      trials.begin(new Trial(name, now, now, size()));
     } else {
       vacancies.add(new Vacancy(name, true, now));
     }
@@ -206,20 +234,73 @@ final class Replacements {
   private void left(long now, MemberChange change) {
     String name = change.record().name();
     boolean wasPresent = !absent.contains(name);
-    gone(name);
+    gone(now, name);
+    enforceSizes(now);
     // The successor of this member must not be taken for that of an earlier failure.
     if (wasPresent && !vacancies.isEmpty()) {
       vacancies.add(new Vacancy(name, false, now));
     }
   }
 
-  private void gone(String name) {
-    absent.add(name);
+  private void gone(long now, String name) {
+    // Removing a member that had already failed says nothing about a later replacement.
+    failure(name).ifPresent(vacancy -> trials.resizeSince(vacancy.since(), -1));
+    trials.end(name);
+    tenure.gone(now, name, absent.add(name));
     joinedAt.remove(name);
     newcomers.remove(name);
     suspectedAt.remove(name);
     replaced.remove(name);
     removeVacancy(name);
+  }
+
+  private Optional<Vacancy> failure(String name) {
+    return vacancies.stream().filter(each -> each.failed() && each.name().equals(name)).findAny();
+  }
+
+  private int failuresUntil(long time) {
+    return (int) vacancies.stream().filter(each -> each.failed() && each.since() <= time).count();
+  }
+
+  /** A failure does not reduce this number, because it is reported by itself. */
+  private int size() {
+    return door.present() + swim.unseen().size() + failuresUntil(Long.MAX_VALUE);
+  }
+
+  /** Withdraws one replacement for each member that has gone, and restores it when one returns. */
+  private void enforceSizes(long now) {
+    List<Trial> all = trials.all();
+    if (all.isEmpty() || swim.leaving()) {
+      return;
+    }
+    int size = size();
+    for (int i = all.size() - 1; i >= 0; i--) {
+      Trial trial = all.get(i);
+      if (size < trial.size() && replaced.remove(trial.name()) != null) {
+        vacancies.add(new Vacancy(trial.name(), true, trial.failedAt()));
+        size++;
+      }
+    }
+    for (Trial trial : all) {
+      if (size > trial.size() && removeVacancy(trial.name())) {
+        replaced.put(trial.name(), now);
+        size--;
+      }
+    }
+  }
+
+  /**
+   * Makes a replacement final once the cluster has its size without the recent members. A job that
+   * was killed does not count either, or removing it with force-leave would hide the first loss.
+   */
+  private void endTrials() {
+    int established = door.present() - tenure.recentCount();
+    for (Trial trial : trials.all()) {
+      if (replaced.containsKey(trial.name())
+          && established + failuresUntil(trial.replacedAt()) >= trial.size()) {
+        trials.end(trial.name());
+      }
+    }
   }
 
   private boolean removeVacancy(String name) {
@@ -228,7 +309,8 @@ final class Replacements {
 
   private boolean takeNewcomer(Predicate<String> fits) {
     Optional<String> newcomer = newcomers.keySet().stream().filter(fits).findFirst();
-    newcomer.ifPresent(newcomers::remove);
+    // The trials since its join have counted both the newcomer and the member that it replaces.
+    newcomer.map(newcomers::remove).ifPresent(joined -> trials.resizeSince(joined, -1));
     return newcomer.isPresent();
   }
 
@@ -236,10 +318,11 @@ final class Replacements {
   private boolean fillVacancy(long now, long time) {
     for (int i = vacancies.size() - 1; i >= 0; i--) {
       Vacancy vacancy = vacancies.get(i);
-      if (vacancy.since() <= time && !inMaintenance(now, vacancy.name())) {
+      if (Math.min(vacancy.since(), now) <= time && !inMaintenance(now, vacancy.name())) {
         vacancies.remove(i);
         if (vacancy.failed()) {
           replaced.put(vacancy.name(), time);
+          trials.begin(new Trial(vacancy.name(), vacancy.since(), now, size()));
         }
         return true;
       }
@@ -262,10 +345,15 @@ final class Replacements {
       newcomers.values().removeIf(at -> at < earliest);
       joinedAt.values().removeIf(at -> at < earliest - margin);
     }
+    tenure.expire(now);
+    enforceSizes(now);
+    endTrials();
     report();
   }
 
   private void report() {
+    // First, because a replacement that is stored without its trial is final in the next run.
+    trials.report();
     List<String> current = decided();
     if (!current.equals(reported)) {
       reported = current;

@@ -17,6 +17,7 @@ import io.gossip.protocol.ProtocolConfig;
 import io.gossip.protocol.StreamFailure;
 import io.gossip.protocol.Transport;
 import io.gossip.protocol.Wakeup;
+import io.gossip.protocol.sync.StoredTrials;
 import io.gossip.serf.Keys;
 import io.gossip.state.StateConfig;
 import io.gossip.wire.PacketCodec;
@@ -65,6 +66,7 @@ public final class SimPeer {
 
   private List<MemberAddress> ignored = List.of();
   private List<String> replaced = List.of();
+  private StoredTrials trials = StoredTrials.NONE;
   private boolean left;
   private boolean labeled;
 
@@ -122,6 +124,7 @@ public final class SimPeer {
     storedSeeds = storedSeeds == null ? seeds : storedSeeds;
     peer.ignore(ignored);
     peer.resumeReplaced(replaced, names -> replaced = names);
+    peer.resumeTrials(trials, current -> trials = current);
     if (left) {
       peer.leftBefore();
     }
@@ -171,6 +174,7 @@ public final class SimPeer {
     disk = List.of();
     storedSeeds = null;
     replaced = List.of();
+    trials = StoredTrials.NONE;
     left = false;
     ignored = List.of();
     state.forgetDisk();

@@ -40,21 +40,25 @@ class StoredMembersTest {
   }
 
   @Test
-  void aReplacedMemberStaysReplacedAfterARestart() throws Exception {
+  void aReplacementAndItsTrialSurviveARestart() throws Exception {
     within(30, second.node().close());
     rig.peers.awaitState("a", 30, "b", MemberState.DEAD);
-    rig.start(StoredPeers.options("c", first));
+    GossipVerticle third = rig.start(StoredPeers.options("c", first));
     rig.until(first.node()::stats, stats -> stats.containsKey("replaced"));
-    rig.stop("c");
     rig.stop("a");
 
-    JsonObject stats = within(30, rig.start(StoredPeers.options("a")).node().stats());
+    GossipNode back = rig.start(StoredPeers.options("a", third)).node();
+    rig.peers.awaitState("a", 30, "c", MemberState.ALIVE);
+    JsonObject stats = within(30, back.stats());
 
     Schemas.assertValid("stats", stats);
     assertThat(stats.getJsonArray("replaced")).containsExactly("b");
     assertThat(stats.getJsonObject("gauges").getInteger("members.failed")).isEqualTo(1);
     assertThat(stats.getJsonObject("gauges").getInteger("replaced.members")).isEqualTo(1);
     assertThat(stats.getJsonArray("problems")).isNull();
+
+    rig.stop("c");
+    rig.until(back::stats, current -> !current.containsKey("replaced"));
   }
 
   @ParameterizedTest

@@ -11,6 +11,7 @@ import io.gossip.protocol.ProtocolConfig;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Which failed members count as replaced, and that all members agree on it. */
@@ -151,12 +152,189 @@ class ReplacementsTest {
   }
 
   @Test
-  void aScaleInBeforeOrAfterChangesNothing() {
+  void aScaleInBeforeOrFiveMinutesAfterChangesNothing() {
     form(1, 5);
     stop("peer-4");
     loseHost(LOST, 20_000);
-    add("new", 20_000);
+    add("new", 5 * MINUTE + 2_000);
     stop("peer-3");
+    assertAllReplaced();
+  }
+
+  private void forceLeave(String name) {
+    SimPeer operator = sim.peer("peer-0");
+    operator.input(
+        () -> operator.peer().serf().forceLeave(operator.now(), name, false, operator.effects()));
+    sim.runFor(5_000);
+  }
+
+  @ParameterizedTest
+  @ValueSource(longs = {3_000, 4 * MINUTE + 50_000})
+  void aVisitorHidesNoLoss(long visitMillis) {
+    form(1, 3);
+    crash(LOST);
+    add("job", visitMillis);
+    assertAllReplaced();
+    stop("job");
+    assertStillFailed(LOST);
+    sim.runFor(10 * MINUTE);
+    assertStillFailed(LOST);
+    add("new", 3_000);
+    assertAllReplaced();
+  }
+
+  @Test
+  void aReplacementMayFollowAVisitorAtOnce() {
+    form(1, 4);
+    crash(LOST);
+    crash("peer-3");
+    add("job", 3_000);
+    stop("job");
+    add("new", 3_000);
+    assertStillFailed(LOST);
+    add("newer", 3_000);
+    assertAllReplaced();
+  }
+
+  @Test
+  void jobsWithFixedNamesHideNoLossHoweverOftenTheyRun() {
+    form(1, 3);
+    crash(LOST);
+    List<String> jobs = List.of("backup", "report");
+    jobs.forEach(job -> add(job, 2_000));
+    for (int run = 0; run < 10; run++) {
+      jobs.forEach(this::stop);
+      assertStillFailed(LOST);
+      sim.runFor(MINUTE);
+      jobs.forEach(this::restart);
+    }
+  }
+
+  @Test
+  void removingAKilledVisitorHidesNoLoss() {
+    form(1, 3);
+    crash(LOST);
+    add("job", 3_000);
+    crash("job");
+    assertStillFailed("job");
+    sim.runFor(30 * MINUTE);
+    forceLeave("job");
+    assertStillFailed(LOST);
+  }
+
+  @Test
+  void removingAnotherFailedMemberKeepsTheReplacement() {
+    form(1, 4);
+    crash("peer-3");
+    crash(LOST);
+    add("new", 3_000);
+    forceLeave("peer-3");
+    assertAllReplaced();
+    stop("new");
+    assertStillFailed(LOST);
+  }
+
+  @Test
+  void aReplacementThatCrashesCanBeReplacedItself() {
+    form(1, 3);
+    crash(LOST);
+    add("new", 3_000);
+    crash("new");
+    add("newer", 6 * MINUTE);
+    assertAllReplaced();
+    stop("newer");
+    assertAllReplaced();
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void aMemberThatReturnsDuringAVisitDoesNotStandInForTheVisitor(boolean graceful) {
+    form(1, 4);
+    sim.runFor(5 * MINUTE);
+    if (graceful) {
+      stop("peer-3");
+    } else {
+      crash("peer-3");
+    }
+    crash(LOST);
+    add("job", 3_000);
+    restart("peer-3");
+    stop("job");
+    assertStillFailed(LOST);
+  }
+
+  @Test
+  void anUpdateThatStartsEachSuccessorFirstHidesNoLoss() {
+    form(1, 20);
+    crash(LOST);
+    for (int i = 3; i < 20; i++) {
+      add("successor-" + i, 40_000);
+      stop("peer-" + i);
+      assertStillFailed(LOST);
+    }
+    sim.runFor(10 * MINUTE);
+    assertStillFailed(LOST);
+  }
+
+  @Test
+  void suchAnUpdateKeepsARealReplacement() {
+    form(1, 5);
+    crash(LOST);
+    add("new", 3_000);
+    for (String old : List.of("peer-3", "new", "peer-4")) {
+      add("after-" + old, 10_000);
+      stop(old);
+      assertAllReplaced();
+    }
+  }
+
+  @Test
+  void restartsNeitherUndoAReplacementNorExtendItsFiveMinutes() {
+    form(1, 4);
+    sim.runFor(5 * MINUTE);
+    crash(LOST);
+    add("new", 3_000);
+    for (int i = 0; i < 5; i++) {
+      String restarted = i % 2 == 0 ? "peer-1" : "peer-3";
+      stop(restarted);
+      restart(restarted);
+      assertAllReplaced();
+    }
+    stop("peer-3");
+    assertAllReplaced();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"false, false", "false, true", "true, false", "true, true"})
+  void aRestartOfTheObserverDoesNotMakeAVisitFinal(boolean graceful, boolean leavesMeanwhile) {
+    form(1, 3);
+    crash(LOST);
+    add("job", 3_000);
+    if (graceful) {
+      stop("peer-1");
+    } else {
+      sim.crash("peer-1");
+    }
+    if (leavesMeanwhile) {
+      stop("job");
+      sim.runFor(10 * MINUTE);
+      restart("peer-1");
+    } else {
+      restart("peer-1");
+      assertAllReplaced();
+      stop("job");
+    }
+    assertStillFailed(LOST);
+  }
+
+  @Test
+  void aReplacementSurvivesARestartOfEveryMemberInItsFirstMinutes() {
+    form(1, 3);
+    crash(LOST);
+    add("new", 3_000);
+    List<String> running = List.of("peer-0", "peer-1", "new");
+    running.forEach(this::stop);
+    running.forEach(this::restart);
     assertAllReplaced();
   }
 
@@ -249,7 +427,7 @@ class ReplacementsTest {
   void theLastMemberIsNotIsolatedFromAReplacedOne() {
     form(1, 3);
     loseHost(LOST, MINUTE);
-    add("new", MINUTE);
+    add("new", 6 * MINUTE);
     List.of("peer-1", "new").forEach(this::stop);
     SimPeer last = sim.peer("peer-0");
     assertThat(last.peer().problems(last.now())).isEmpty();
