@@ -32,7 +32,7 @@ public final class FindingChanges {
           HistoryNote.DATA_KEPT,
           HistoryNote.DATA_DISCARDED);
 
-  private static final int MAX_MEMBERS = 20;
+  static final int MAX_MEMBERS = 20;
 
   private record Change(Finding finding, long at) {}
 

@@ -37,7 +37,7 @@ final class FindingFacts {
         continue; // recorded by a second server of the same peer
       }
       if (finding.code().equals(MemberFindings.REPLACED)) {
-        // It resolves a failure, and ends only when the member is removed or returns.
+        // It resolves a failure. WithdrawalFacts tells whether its end matters.
         if (!note.ends()) {
           facts.add(Fact.of(Kind.RESOLVED, at, describe(finding)));
         }

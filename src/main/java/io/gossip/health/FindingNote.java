@@ -47,6 +47,12 @@ record FindingNote(Finding finding) {
     return finding.severity() == Severity.OK;
   }
 
+  /** Whether the finding certainly does not concern this member any more. */
+  boolean omits(String member) {
+    List<String> members = finding.members();
+    return ends() || (members.size() < FindingChanges.MAX_MEMBERS && !members.contains(member));
+  }
+
   HistoryNote at(long at) {
     return new HistoryNote(
         at,

@@ -152,6 +152,7 @@ public final class HealthTimeline {
 
   private void apply(FindingNote note) {
     if (note.finding().code().equals(MemberFindings.REPLACED)) {
+      replaced.removeIf(note::omits);
       replaced.addAll(note.ends() ? List.of() : note.finding().members());
     } else if (note.ends()) {
       findings.remove(note.finding().id());

@@ -114,6 +114,7 @@ public record History(
     List<Long> restarts =
         ofMembers.stream().filter(fact -> fact.kind() == Kind.RESTARTED).map(Fact::at).toList();
     List<Fact> facts = new ArrayList<>(FindingFacts.of(notes, restarts));
+    facts.addAll(WithdrawalFacts.of(notes, ofMembers));
     long detectedAt = Fact.UNKNOWN;
     for (HistoryNote note : notes) {
       long since = detectedAt;

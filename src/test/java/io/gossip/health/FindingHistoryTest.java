@@ -136,6 +136,27 @@ class FindingHistoryTest {
     assertEquals(List.of(Severity.CRITICAL, Severity.NOTICE), replayWithFailedMember());
   }
 
+  @Test
+  void aWithdrawnReplacementIsCriticalAgainInTheHistoryAndInAReplay() {
+    observe(5, finding("replaced", Severity.NOTICE, "b"));
+    observe(5);
+    assertEquals(
+        List.of(
+            "1000 resolved Title (b). Text.",
+            "6000 critical The cluster shrank again, which withdrew the replacement of b."),
+        steps());
+    assertEquals(
+        List.of(Severity.CRITICAL, Severity.NOTICE, Severity.CRITICAL), replayWithFailedMember());
+  }
+
+  @Test
+  void theReturnOfAReplacedMemberWithdrawsNothing() {
+    observe(5, finding("replaced", Severity.NOTICE, "b"));
+    observe(5);
+    Fact back = new Fact(Step.Kind.BACK, 5_500, List.of("b"), 0, Sentence.EMPTY, false);
+    assertEquals(List.of(), WithdrawalFacts.of(notes, List.of(back)));
+  }
+
   private List<Severity> replayWithFailedMember() {
     List<Member> members = List.of(SampleMembers.plain("b", MemberState.DEAD, 1));
     Film film = new Film("a", 0, now, "r", 0, members, List.of(), false);
