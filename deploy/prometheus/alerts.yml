@@ -42,7 +42,7 @@ groups:
             gossip_members{state="failed"} - ignoring (state) gossip_replaced_members
             or ignoring (state) gossip_members{state="failed"}
           )
-      - alert: GossipMembersFailed
+      - record: job:gossip_members:missing
         expr: |
           (
             job:gossip_members:max_unreplaced
@@ -50,7 +50,16 @@ groups:
             or job:gossip_members:max_unreplaced
           ) > 0
           unless on (job) gossip_cluster_findings{code=~"partition|outage"}
-        for: 5m
+      - alert: GossipMembersFailed
+        # A member has been missing for five of the last six minutes, or the alert has only just ended.
+        # "for: 5m" would start again after every member that passes briefly for its replacement.
+        expr: |
+          job:gossip_members:missing
+          and on (job) (
+            count_over_time(job:gossip_members:missing[6m:15s]) > 20
+            or last_over_time(ALERTS{alertname="GossipMembersFailed", alertstate="firing"}[6m])
+          )
+        for: 1s
         labels: {severity: critical}
         annotations:
           summary: "{{ $labels.job }}: failed members: {{ $value | printf \"%.0f\" }}. Run gossip why NAME, or gossip force-leave NAME for a decommissioned member"

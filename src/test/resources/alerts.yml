@@ -410,6 +410,37 @@ tests:
               summary: "gossip: failed members: 1. Run gossip why NAME, or gossip force-leave NAME for a decommissioned member"
               runbook_url: http://127.0.0.1:8080/docs/operate.html#finding-failed
 
+  - name: visitors and restarts around a replacement
+    interval: 15s
+    input_series:
+      - {series: 'gossip_up{job="gossip", instance="a"}', values: "1x80"}
+      # A visit of four minutes begins at 8m.
+      - {series: 'gossip_members{job="visit", instance="a", state="failed"}', values: "1x80"}
+      - {series: 'gossip_replaced_members{job="visit", instance="a"}', values: "0x31 1x15 0x32"}
+      # A job joins for one scrape every two minutes.
+      - {series: 'gossip_members{job="cron", instance="a", state="failed"}', values: "1x80"}
+      - series: 'gossip_replaced_members{job="cron", instance="a"}'
+        values: "0x6 1 0x6 1 0x6 1 0x6 1 0x6 1 0x6 1 0x6 1 0x6 1 0x6 1 0x8"
+      # A quick replacement is followed by five minutes of restarts.
+      - {series: 'gossip_members{job="restarts", instance="a", state="failed"}', values: "1x80"}
+      - series: 'gossip_replaced_members{job="restarts", instance="a"}'
+        values: "0 0 1 0x2 1 0x2 1 0x2 1 0x2 1 0x2 1x58"
+      # Members crash every five minutes, and each is replaced after three.
+      - {series: 'gossip_members{job="spot", instance="a", state="failed"}', values: "1x19 2x19 3x19 4x20"}
+      - {series: 'gossip_replaced_members{job="spot", instance="a"}', values: "0x11 1x19 2x19 3x19 4x8"}
+    promql_expr_test:
+      - {expr: 'count_over_time(ALERTS{alertstate="firing"}[5m])', eval_time: 5m}
+      - expr: count by (alertname, job) (ALERTS{alertstate="firing"})
+        eval_time: 8m30s
+        exp_samples:
+          - {labels: '{alertname="GossipMembersFailed", job="cron"}', value: 1}
+      - expr: count by (alertname, job) (ALERTS{alertstate="firing"})
+        eval_time: 12m30s
+        exp_samples:
+          - {labels: '{alertname="GossipMembersFailed", job="visit"}', value: 1}
+          - {labels: '{alertname="GossipMembersFailed", job="cron"}', value: 1}
+      - {expr: 'count_over_time(ALERTS{job=~"restarts|spot"}[20m])', eval_time: 20m}
+
   - name: a cold start and ten idle minutes
     interval: 1m
     input_series:

@@ -12,7 +12,9 @@ import java.net.URLEncoder;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.function.UnaryOperator;
 
 /**
  * Prometheus with the project's alerting rules. It evaluates them more often than in production,
@@ -35,8 +37,12 @@ final class Alerts implements AutoCloseable {
   private final Process process;
 
   Alerts(Path parent) throws IOException {
+    this(parent, UnaryOperator.identity());
+  }
+
+  Alerts(Path parent, UnaryOperator<String> editRules) throws IOException {
     folder = Files.createDirectories(parent.resolve("prometheus"));
-    String rules = Files.readString(Path.of("deploy/prometheus/alerts.yml"));
+    String rules = editRules.apply(Files.readString(Path.of("deploy/prometheus/alerts.yml")));
     Files.writeString(
         folder.resolve("alerts.yml"),
         rules.replaceFirst("(?m)^( +interval:) .*", "$1 " + INTERVAL_SECONDS + "s"));
@@ -68,9 +74,16 @@ final class Alerts implements AutoCloseable {
     return query("count_over_time(" + firing + "[" + seconds + "s])", "alertname");
   }
 
+  List<String> firing() throws IOException {
+    return query("ALERTS{alertstate=\"firing\"}", "alertname");
+  }
+
   /** The paging alerts that fire, or will if nothing changes. Most wait longer than a step. */
   List<String> active() throws IOException {
-    return query("ALERTS{severity=\"critical\"}", "alertname");
+    List<String> active = new ArrayList<>(query("ALERTS{severity=\"critical\"}", "alertname"));
+    // GossipMembersFailed waits in its expression, so it is not pending meanwhile.
+    active.addAll(query("job:gossip_members:missing", "__name__"));
+    return active;
   }
 
   /** The members that deliver metrics, sorted by name. Without them, silence proves nothing. */
