@@ -24,6 +24,7 @@ import io.gossip.raft.store.DurableStore;
 import io.gossip.raft.store.Persistence;
 import io.gossip.raft.store.RestoredLog;
 import io.gossip.raft.store.StoredReplica;
+import java.time.Instant;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -175,6 +176,9 @@ final class LocalReplica implements CallerContext {
           stopped.failure());
       // The disk is unaffected, and serves a restart better than data that may be inconsistent.
       data = data == null || persistence.durable() ? null : data.asLastResort();
+    } else if (stopped.diverged()) {
+      setAside(stopped, data);
+      data = null;
     } else if (behind(stopped)) {
       LOG.error(
           "The data directory holds less than this node has acknowledged, so it must be an older copy. The node stops voting, and copies the data again if the other voters have a quorum");
@@ -182,6 +186,22 @@ final class LocalReplica implements CallerContext {
     }
     check.end();
     keep(later(data, spare));
+  }
+
+  /** Its files are the only copy of the writes that a rolled-back majority has lost. */
+  private void setAside(Replica stopped, @Nullable DataCopy data) {
+    DataSummary held =
+        data == null ? DataSummary.EMPTY : DataSummary.of(data, data.state().history());
+    String message =
+        "Discarded the copy of "
+            + host.self()
+            + ", which has committed entries that the leader lacks (last write: "
+            + Instant.ofEpochMilli(held.lastWriteAt())
+            + "). Most voters must have started from older copies of their data directories. The node copies the data again"
+            + (persistence.stores() ? ". The replaced files remain in its data directory" : "");
+    host.discarded(
+        stopped.group().origin() + "-" + host.self() + "-" + stopped.self().number(), message);
+    persistence.setAside();
   }
 
   /**
@@ -200,7 +220,7 @@ final class LocalReplica implements CallerContext {
     if (replica == null) {
       return Running.NONE;
     }
-    if (replica.over() || behind(replica)) {
+    if (replica.over() || replica.diverged() || behind(replica)) {
       return Running.UNUSABLE;
     }
     return replica.caughtUp() ? Running.CAUGHT_UP : Running.CATCHING_UP;

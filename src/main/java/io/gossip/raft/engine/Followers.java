@@ -5,6 +5,7 @@ import io.gossip.raft.message.RaftCodec;
 import io.gossip.raft.message.RetainedLog;
 import io.gossip.raft.model.Endpoint;
 import io.gossip.raft.model.Host;
+import io.gossip.raft.model.LogCategory;
 import io.microraft.RaftEndpoint;
 import io.microraft.model.log.LogEntry;
 import io.microraft.model.log.SnapshotChunk;
@@ -22,6 +23,8 @@ import java.util.Objects;
 import java.util.OptionalLong;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Tracks the other replicas during one term of a leader, and adapts MicroRaft's appends to them.
@@ -31,6 +34,7 @@ import org.jspecify.annotations.Nullable;
  * that a Raft leader may send at any time: a shorter batch, a heartbeat or its snapshot.
  */
 public final class Followers {
+  private static final Logger LOG = LoggerFactory.getLogger(LogCategory.RAFT);
   private static final int BATCH_BYTES = 384 * 1024;
   private static final int MAX_LAG_ENTRIES = 100;
   private static final long IGNORED_FLOW_NUMBER = Long.MAX_VALUE;
@@ -49,6 +53,7 @@ public final class Followers {
     boolean caughtUp;
     boolean rejected;
     boolean empty;
+    boolean ahead;
 
     Follower(long now) {
       respondedAt = now;
@@ -102,6 +107,36 @@ public final class Followers {
   /** Whether the replica is making progress but has not reached the index yet. */
   boolean approaching(RaftEndpoint member, long index) {
     return of(member).matchIndex < index && of(member).progressedAt > host.now() - STALLED_MILLIS;
+  }
+
+  /**
+   * Whether MicroRaft may see this message. After a majority was rolled back, the remaining replica
+   * acknowledges entries that the leader does not have. MicroRaft would count it for writes that it
+   * never received, so it is ignored for the rest of the term, and is reported as silent.
+   */
+  boolean admits(RaftMessage message, long lastIndex) {
+    Follower follower = of(message.getSender());
+    if (message instanceof AppendEntriesSuccessResponse success
+        && success.getLastLogIndex() > lastIndex
+        && !follower.ahead) {
+      follower.ahead = true;
+      LOG.error(
+          "{} has committed entries that this leader lacks, so most voters must have started from older copies of their data directories. It does not count until it has copied the data again",
+          ((Endpoint) message.getSender()).node());
+    }
+    return !follower.ahead;
+  }
+
+  boolean ahead(Endpoint member) {
+    return of(member).ahead;
+  }
+
+  /** A heartbeat from which a replica that is ahead can tell that the logs have diverged. */
+  static RaftMessage showing(CommittedEntry committed, AppendEntriesRequest append) {
+    return heartbeat(append)
+        .setPreviousLogIndex(committed.index())
+        .setPreviousLogTerm(committed.term())
+        .build();
   }
 
   /**

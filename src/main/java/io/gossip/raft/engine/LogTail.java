@@ -27,6 +27,7 @@ import org.jspecify.annotations.Nullable;
 final class LogTail {
   private final Deque<LogEntry> entries = new ArrayDeque<>();
   private @Nullable SnapshotChunk latestChunk;
+  private CommittedEntry committed = CommittedEntry.NONE;
   private LongConsumer appending = index -> {};
 
   LogTail(@Nullable RestoredLog restored) {
@@ -61,7 +62,29 @@ final class LogTail {
     return null;
   }
 
+  CommittedEntry committed() {
+    return committed;
+  }
+
+  /** Notes that the entry or the snapshot with this index is committed. */
+  void committed(long index) {
+    if (index <= committed.index()) {
+      return;
+    }
+    if (latestChunk != null && latestChunk.getIndex() == index) {
+      committed = new CommittedEntry(index, latestChunk.getTerm());
+      return;
+    }
+    for (LogEntry entry : entries) {
+      if (entry.getIndex() == index) {
+        committed = new CommittedEntry(index, entry.getTerm());
+        return;
+      }
+    }
+  }
+
   void applied(long index) {
+    committed(index);
     while (!entries.isEmpty() && entries.getFirst().getIndex() <= index) {
       entries.removeFirst();
     }

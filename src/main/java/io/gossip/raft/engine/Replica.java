@@ -30,6 +30,7 @@ import io.microraft.RaftConfig;
 import io.microraft.RaftEndpoint;
 import io.microraft.RaftNode;
 import io.microraft.RaftNodeStatus;
+import io.microraft.model.message.AppendEntriesRequest;
 import io.microraft.model.message.InstallSnapshotRequest;
 import io.microraft.model.message.PreVoteRequest;
 import io.microraft.model.message.PreVoteResponse;
@@ -97,6 +98,7 @@ public final class Replica {
   private final Reads reads;
   private final Followers followers;
   private int followersTerm;
+  private boolean diverged;
 
   /**
    * Starts the replica. One of the first voters looks for a leader; any other waits to be added.
@@ -123,6 +125,7 @@ public final class Replica {
     this.raftClock = new RaftClock(host);
     this.turns = new Turns(host, new TurnOwner());
     this.tail = new LogTail(start.log);
+    tail.committed(start.data == null ? 0 : start.data.index());
     RetainedLog log = new RetainedLog(limits.logBytes());
     this.data = new ReplicaData(start, host, tail, log, granted, changed);
     tail.onAppend(data::appending);
@@ -300,12 +303,24 @@ public final class Replica {
     if (message instanceof InstallSnapshotRequest request && request.getSnapshotChunk() != null) {
       ((Saved) request.getSnapshotChunk().getOperation()).part().replaceAll(existing::share);
     }
-    if (!incoming.received(message) || !elections.received(message)) {
+    diverged |=
+        message.getTerm() >= raft.getTerm().getTerm()
+            && tail.committed().missingAtSenderOf(message);
+    if (diverged || !incoming.received(message) || !elections.received(message)) {
       return;
     }
     // A late response from an earlier term says nothing about the entries of this one.
     boolean ownTerm = leads() && message.getTerm() == raft.getTerm().getTerm();
-    raft.handle(ownTerm ? followers().received(message) : message);
+    if (!ownTerm) {
+      raft.handle(message);
+    } else if (followers().admits(message, lastIndex())) {
+      raft.handle(followers().received(message));
+    }
+  }
+
+  /** Whether its leader lacks entries that it has seen committed. It then takes no more input. */
+  public boolean diverged() {
+    return diverged;
   }
 
   /** Whether this replica has ended, has failed or was removed from the group. */
@@ -480,7 +495,10 @@ public final class Replica {
       if (message instanceof TriggerLeaderElectionRequest) {
         elections.handingOver();
       }
-      RaftMessage adapted = followers().sending(target, message, snapshots.latest());
+      RaftMessage adapted =
+          followers().ahead(target) && message instanceof AppendEntriesRequest append
+              ? Followers.showing(tail.committed(), append)
+              : followers().sending(target, message, snapshots.latest());
       outbox.send(target.node(), new ControlMessage.Raft(group, target.number(), adapted));
     }
 

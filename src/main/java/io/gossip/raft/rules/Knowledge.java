@@ -41,7 +41,7 @@ public record Knowledge(
     NONE,
     CATCHING_UP,
     CAUGHT_UP,
-    /** It has ended, has thrown, or has less than it acknowledged. */
+    /** It has ended, has thrown, has less than it acknowledged, or has diverged from its leader. */
     UNUSABLE
   }
 

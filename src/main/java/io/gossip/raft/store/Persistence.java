@@ -180,13 +180,18 @@ public final class Persistence {
    * which has removed the replica. Otherwise its files are set aside.
    */
   public void clear(Group current) {
-    if (!stores()) {
-      return;
-    }
-    if (dispensable || current.equals(storedGroup)) {
+    if (stores() && (dispensable || current.equals(storedGroup))) {
       journal.add(StoredState::eraseReplica);
       journal.flush();
+      storedGroup = null;
     } else {
+      setAside();
+    }
+  }
+
+  /** Moves the stored data, if any, to where no replica uses or deletes it. */
+  public void setAside() {
+    if (stores()) {
       savedVote = null;
       journal.save(new Disk.SetAside(), StoredState.idRow(self), formerRow());
       if (savedView != null) {
