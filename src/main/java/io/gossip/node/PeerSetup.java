@@ -1,5 +1,7 @@
 package io.gossip.node;
 
+import static java.util.stream.Collectors.toMap;
+
 import io.gossip.bus.LocalBus;
 import io.gossip.bus.internal.SetupAddresses;
 import io.gossip.member.Member;
@@ -8,7 +10,6 @@ import io.gossip.member.MemberState;
 import io.gossip.member.Printable;
 import io.gossip.member.SomeNames;
 import io.gossip.peer.Peer;
-import io.gossip.protocol.sync.StoredTrials;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
@@ -49,7 +50,7 @@ final class PeerSetup {
   private boolean leftBefore;
   private boolean left;
   private List<String> replaced = List.of();
-  private StoredTrials trials = StoredTrials.NONE;
+  private Map<String, Map<String, Long>> trials = Map.of();
 
   private boolean keepTags;
   private Map<String, String> tags;
@@ -95,7 +96,7 @@ final class PeerSetup {
     nameConfigured |= setup.getBoolean("nameConfigured", false);
     leftBefore |= setup.getBoolean("left", false);
     replaced = texts(setup, "replaced");
-    trials = TrialsJson.decode(setup.getJsonObject("replacements", new JsonObject()));
+    trials = numbers(setup.getJsonObject("trials", new JsonObject()));
     keepTags = reply.getBoolean("keepTags");
     if (keepTags && setup.containsKey("tags")) {
       tags = KeptTags.restore(setup.getJsonObject("tags"), options);
@@ -104,6 +105,21 @@ final class PeerSetup {
 
   private static List<String> texts(JsonObject json, String field) {
     return json.getJsonArray(field, new JsonArray()).stream().map(String::valueOf).toList();
+  }
+
+  private static Map<String, Map<String, Long>> numbers(JsonObject json) {
+    Map<String, Map<String, Long>> byName = new TreeMap<>();
+    for (String name : json.fieldNames()) {
+      JsonObject fields = json.getJsonObject(name);
+      byName.put(name, fields.fieldNames().stream().collect(toMap(key -> key, fields::getLong)));
+    }
+    return byName;
+  }
+
+  private static JsonObject json(Map<String, Map<String, Long>> byName) {
+    JsonObject json = new JsonObject();
+    byName.forEach((name, numbers) -> json.put(name, new JsonObject(new TreeMap<>(numbers))));
+    return json;
   }
 
   /** Whether no user has chosen this name. For a store of 0.5.0 or earlier, only its form tells. */
@@ -151,10 +167,7 @@ final class PeerSetup {
     }
     Set<String> still = Set.copyOf(current);
     List<String> withdrawn =
-        trials.trials().stream()
-            .map(StoredTrials.Trial::name)
-            .filter(name -> known.contains(name) && !still.contains(name))
-            .toList();
+        replaced.stream().filter(name -> !still.contains(name) && onTrial(name)).toList();
     if (!withdrawn.isEmpty()) {
       LOG.info(
           "The cluster has shrunk again, which withdraws the replacement of {}",
@@ -164,7 +177,12 @@ final class PeerSetup {
     save();
   }
 
-  private void trialsChanged(StoredTrials current) {
+  /** A member that has returned or was removed is not. */
+  private boolean onTrial(String name) {
+    return trials.getOrDefault(name, Map.of()).containsKey("replacedAt");
+  }
+
+  private void trialsChanged(Map<String, Map<String, Long>> current) {
     trials = current;
     save();
   }
@@ -203,7 +221,7 @@ final class PeerSetup {
             .put("nameConfigured", nameConfigured)
             .put("left", left)
             .put("replaced", new JsonArray(replaced))
-            .put("replacements", TrialsJson.encode(trials))
+            .put("trials", json(trials))
             .put("seeds", new JsonArray(seeds))
             .put("ignored", new JsonArray(ignored.stream().map(MemberAddress::toString).toList()));
     if (keepTags) {

@@ -25,7 +25,6 @@ import io.gossip.protocol.StreamFailure;
 import io.gossip.protocol.Swim;
 import io.gossip.protocol.Transport;
 import io.gossip.protocol.Wakeup;
-import io.gossip.protocol.sync.StoredTrials;
 import io.gossip.serf.DialectRules;
 import io.gossip.serf.Keys;
 import io.gossip.serf.Serf;
@@ -175,8 +174,12 @@ public final class Peer {
     replacements.resume(before, changed);
   }
 
-  /** The same for the replacements that are not final yet; before the start. */
-  public void resumeTrials(StoredTrials before, Consumer<StoredTrials> changed) {
+  /**
+   * The same for the replacements that are not final yet; before the start. They take the form of
+   * named numbers per member, and a failed member that is on trial has {@code replacedAt}.
+   */
+  public void resumeTrials(
+      Map<String, Map<String, Long>> before, Consumer<Map<String, Map<String, Long>>> changed) {
     replacements.resume(before, changed);
   }
 

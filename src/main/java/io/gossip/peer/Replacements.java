@@ -4,12 +4,11 @@ import io.gossip.member.EventReasons;
 import io.gossip.member.Member;
 import io.gossip.member.MemberEventType;
 import io.gossip.member.MemberState;
+import io.gossip.peer.ReplacementTrials.Trial;
 import io.gossip.protocol.LayerDoor;
 import io.gossip.protocol.MemberChange;
 import io.gossip.protocol.MemberRecord;
 import io.gossip.protocol.Swim;
-import io.gossip.protocol.sync.StoredTrials;
-import io.gossip.protocol.sync.StoredTrials.Trial;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -100,7 +99,8 @@ final class Replacements {
   }
 
   /** See {@link Peer#resumeTrials}. */
-  void resume(StoredTrials before, Consumer<StoredTrials> changed) {
+  void resume(
+      Map<String, Map<String, Long>> before, Consumer<Map<String, Map<String, Long>>> changed) {
     trials.resume(before, name -> replaced.containsKey(name) || failure(name).isPresent(), changed);
   }
 

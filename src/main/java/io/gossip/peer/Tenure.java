@@ -27,9 +27,9 @@ final class Tenure {
     departedAt.put(name, STILL_PRESENT);
   }
 
-  /** Restores the result of {@link #recent}. */
-  void resume(Map<String, Long> recent) {
-    arrivedAt.putAll(recent);
+  /** Restores one entry of {@link #recent}. */
+  void resume(String name, long at) {
+    arrivedAt.put(name, at);
   }
 
   /** Returns the time of the member's departure if it was established. */

@@ -17,7 +17,6 @@ import io.gossip.protocol.ProtocolConfig;
 import io.gossip.protocol.StreamFailure;
 import io.gossip.protocol.Transport;
 import io.gossip.protocol.Wakeup;
-import io.gossip.protocol.sync.StoredTrials;
 import io.gossip.serf.Keys;
 import io.gossip.state.StateConfig;
 import io.gossip.wire.PacketCodec;
@@ -66,7 +65,7 @@ public final class SimPeer {
 
   private List<MemberAddress> ignored = List.of();
   private List<String> replaced = List.of();
-  private StoredTrials trials = StoredTrials.NONE;
+  private Map<String, Map<String, Long>> trials = Map.of();
   private boolean left;
   private boolean labeled;
 
@@ -174,7 +173,7 @@ public final class SimPeer {
     disk = List.of();
     storedSeeds = null;
     replaced = List.of();
-    trials = StoredTrials.NONE;
+    trials = Map.of();
     left = false;
     ignored = List.of();
     state.forgetDisk();
