@@ -5,6 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gossip.member.MemberAddress;
+import io.gossip.member.MemberEvent;
+import io.gossip.member.MemberState;
 import io.gossip.member.Problem;
 import io.gossip.protocol.ProtocolConfig;
 import java.util.List;
@@ -262,6 +264,24 @@ class ReplacedSeedsTest {
     seedLeadsTo(seed);
     move();
     assertStayed(2_000, "test", "other", "mover");
+  }
+
+  @Test
+  void aStoredFailureIsPublishedWhenThePeerStays() {
+    sim.crash("test");
+    sim.runFor(60_000);
+    seedLeadsTo("other");
+    move();
+    sim.runFor(5_000);
+
+    List<MemberEvent> events = sim.peer("mover").events();
+    String run = events.get(events.size() - 1).run();
+    assertEquals(
+        List.of(MemberState.DEAD),
+        events.stream()
+            .filter(event -> event.run().equals(run) && event.member().name().equals("test"))
+            .map(event -> event.member().state())
+            .toList());
   }
 
   @Test

@@ -12,12 +12,14 @@ import io.gossip.protocol.MemberRecord;
 import io.gossip.protocol.context.Streams;
 import io.gossip.protocol.context.SwimContext;
 import io.gossip.protocol.table.Entry;
+import java.util.ArrayDeque;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Queue;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
@@ -85,6 +87,9 @@ public final class PreviousCluster {
 
   /** The seeds that have answered without any other member. */
   private final Set<MemberAddress> loneSeeds = new HashSet<>();
+
+  /** The failed members that have entered the table after the start. */
+  private final Queue<String> unannounced = new ArrayDeque<>();
 
   private Stage stage = Stage.SETTLED;
   private boolean labeled;
@@ -163,6 +168,25 @@ public final class PreviousCluster {
       unseen.remember(member);
     } else if (context.members().get(member.name()) == null && !context.members().full()) {
       context.members().createGone(member);
+    }
+  }
+
+  private void restoreLate(MemberRecord member) {
+    if (member.state() == MemberState.DEAD && context.members().get(member.name()) == null) {
+      unannounced.add(member.name());
+    }
+    restore(member);
+  }
+
+  /** Health follows the events, so it would miss a failed member that was listed without one. */
+  private void announceRestored(Effects out) {
+    for (String name = unannounced.poll(); name != null; name = unannounced.poll()) {
+      Entry entry = context.members().get(name);
+      if (entry != null && entry.is(MemberState.DEAD)) {
+        MemberRecord record = entry.record(context.now());
+        out.changed(
+            new MemberChange(MemberEventType.UPDATE, record, "failed before this peer restarted"));
+      }
     }
   }
 
@@ -343,6 +367,7 @@ public final class PreviousCluster {
     } else if (undecided()) {
       lookForStay(seedIsMember);
     }
+    announceRestored(out);
     boolean due = roundDue;
     roundDue = false;
     return due;
@@ -360,7 +385,7 @@ public final class PreviousCluster {
       }
     }
     if (stage == Stage.OPEN && listsStored()) {
-      stored.values().forEach(this::restore);
+      stored.values().forEach(this::restoreLate);
       stage = Stage.RETURNED;
     }
   }
@@ -394,7 +419,7 @@ public final class PreviousCluster {
   private void stay() {
     if (!returned()) {
       open();
-      stored.values().forEach(this::restore);
+      stored.values().forEach(this::restoreLate);
     }
     settle();
   }
