@@ -13,7 +13,7 @@ import { tagsText, visible } from "./names.js";
 import { prose } from "./prose.js";
 import { get } from "./requests.js";
 import { askSession, session } from "./session.js";
-import { clock, dayOf, exact, longTime, peerNow } from "./time.js";
+import { clock, exact, longTime, peerNow } from "./time.js";
 
 /** @type {[string, number][]} */
 const SPANS = [["15 min", 900_000], ["1 h", 3_600_000], ["24 h", 86_400_000]];
@@ -188,7 +188,6 @@ export const History = {
         ]),
         !story.value ? h("p", { class: "empty" }, problem.value || "Loading…") : [
           Summary(story.value),
-          story.value.from > chosen.from + 60_000 && story.value.truncated ? h("p", { class: "found" }, `Events before ${dayOf(story.value.from)}, ${longTime(story.value.from)} are omitted. Select a shorter period to see them.`) : null,
           h("ol", { class: "log", "aria-label": "Changes, oldest first" }, story.value.steps.slice(0, TOLD).map(Step)),
           story.value.steps.length > TOLD ? h("p", { class: "found" }, `${(story.value.steps.length - TOLD).toLocaleString(LANGUAGE)} more entries. Select a shorter period to see them.`) : null,
         ],

@@ -47,6 +47,15 @@ final class Story {
             + ".");
   }
 
+  /** What is missing before the newest events, which begin at this time. */
+  static String omissions(long at, boolean moreFailures) {
+    return " Before "
+        + moment(at)
+        + (moreFailures
+            ? ", only the latest failures are shown; use --at to see earlier ones."
+            : ", only failures are shown.");
+  }
+
   /** The last event with which the member failed or left. */
   private static Optional<MemberEvent> departure(List<MemberEvent> events) {
     return events.stream()

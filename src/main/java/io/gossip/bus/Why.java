@@ -1,5 +1,6 @@
 package io.gossip.bus;
 
+import io.gossip.bus.internal.FailureEvents;
 import io.gossip.member.Member;
 import io.gossip.member.MemberEvent;
 import io.gossip.member.MemberState;
@@ -28,7 +29,7 @@ public record Why(
     List<String> sentences,
     List<MemberEvent> events,
     Optional<Vote> vote) {
-  /** Events that are told of at most: those before them hardly explain the present. */
+  /** The number of newest events that are shown. Of earlier ones, only failures are. */
   public static final int MAX_EVENTS = 12;
 
   public Why {
@@ -71,7 +72,21 @@ public record Why(
       return of(known, story.of(known), told);
     }
     List<MemberEvent> last = told.subList(Math.max(0, told.size() - MAX_EVENTS), told.size());
-    return of(last.get(last.size() - 1).member(), story.of(last), last);
+    Member member = last.get(last.size() - 1).member();
+    // A member that changes its tags often would otherwise hide its own crash.
+    List<MemberEvent> earlier =
+        member.self() ? List.of() : told.subList(0, told.size() - last.size());
+    List<MemberEvent> shown =
+        new ArrayList<>(FailureEvents.select(earlier, FailureEvents.MAX_IN_WHY));
+    boolean gaps = !shown.isEmpty();
+    shown.addAll(last);
+    List<String> sentences = new ArrayList<>(story.of(shown));
+    if (gaps) {
+      boolean more =
+          earlier.stream().filter(FailureEvents::counts).count() > FailureEvents.MAX_IN_WHY;
+      sentences.set(0, sentences.get(0) + Story.omissions(last.get(0).at(), more));
+    }
+    return of(member, sentences, shown);
   }
 
   /**

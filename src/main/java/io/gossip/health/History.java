@@ -5,6 +5,7 @@ import io.gossip.bus.Disagreement;
 import io.gossip.bus.Film;
 import io.gossip.bus.HistoryNote;
 import io.gossip.bus.Recovery;
+import io.gossip.bus.internal.BeforeFilm;
 import io.gossip.health.Step.Kind;
 import io.gossip.member.Member;
 import io.gossip.member.MemberState;
@@ -22,7 +23,8 @@ import java.util.Set;
  *
  * @param from epoch milliseconds
  * @param until epoch milliseconds
- * @param truncated whether earlier events were omitted because there were too many
+ * @param truncated whether earlier events, other than failures, were omitted because there were too
+ *     many
  * @param summary statements about the whole period
  * @param incidents oldest first
  * @param steps oldest first
@@ -42,18 +44,28 @@ public record History(
    * @param actions the audit entries of the same period that the reader may see
    */
   public static History of(Film film, List<HistoryNote> notes, List<AuditEntry> actions) {
+    return of(film, BeforeFilm.unknown(), notes, actions);
+  }
+
+  /** Describes a recording, and the failures that its period had before it. */
+  public static History of(
+      Film film, BeforeFilm before, List<HistoryNote> notes, List<AuditEntry> actions) {
+    Coverage coverage = new Coverage(film, before);
     MemberFacts members = new MemberFacts(film);
+    List<Fact> ofMembers = new ArrayList<>(coverage.earlierFacts());
+    ofMembers.addAll(members.facts());
     List<Fact> facts = new ArrayList<>();
     actions.stream()
         .filter(entry -> !entry.action().equals(Recovery.ACTION))
         .forEach(entry -> facts.add(ActionFacts.of(entry)));
-    facts.addAll(ofNotes(notes, members.facts()));
-    facts.addAll(members.facts());
+    facts.addAll(ofNotes(notes, ofMembers));
+    facts.addAll(ofMembers);
     film.disagreements().forEach(each -> facts.add(differed(each, film.from())));
     facts.sort(Comparator.comparingLong(Fact::at));
     List<Incident> incidents = Incidents.of(facts, members.members());
     List<Step> steps = Steps.of(facts);
-    List<Sentence> summary = new ArrayList<>(List.of(overall(incidents, steps)));
+    List<Sentence> summary =
+        new ArrayList<>(List.of(overall(incidents, steps, coverage.hasAllFailures())));
     Set<String> inIncidents = new HashSet<>();
     incidents.forEach(incident -> inIncidents.addAll(incident.members().keySet()));
     List<String> earlier =
@@ -65,13 +77,21 @@ public record History(
     if (!earlier.isEmpty()) {
       summary.add(
           Sentence.about(earlier)
-              .words(" had failed before this period and had not come back by its end."));
+              .words(
+                  coverage.hasAllFailures()
+                      ? " had failed before this period and had not come back by its end."
+                      : " had failed earlier and had not come back by the end of this period."));
     }
     summary.addAll(FindingFacts.summary(notes));
     latest(facts, Kind.DATA_DISCARDED, "discards of shared data").ifPresent(summary::add);
     latest(facts, Kind.RECOVERY, "recoveries").ifPresent(summary::add);
     latest(facts, Kind.SINGLETON_OVERLAP, "singleton overlaps").ifPresent(summary::add);
-    return new History(film.from(), film.until(), film.truncated(), summary, incidents, steps);
+    summary.addAll(coverage.sentences());
+    long from =
+        film.truncated() && !facts.isEmpty()
+            ? Math.min(film.from(), facts.get(0).at())
+            : film.from();
+    return new History(from, film.until(), film.truncated(), summary, incidents, steps);
   }
 
   /** Counts facts, because one step can combine several. */
@@ -86,18 +106,18 @@ public record History(
         .map(last -> last.detail().words("." + count));
   }
 
-  private static Sentence overall(List<Incident> incidents, List<Step> steps) {
+  private static Sentence overall(List<Incident> incidents, List<Step> steps, boolean whole) {
+    String period = whole ? " in this period." : " in the known part of this period.";
     int n = incidents.size();
     if (n > 0) {
       return Sentence.of(
           Words.number(n)
               + Words.choose(n, " incident was", " incidents were")
-              + " recorded in this period.");
+              + " recorded"
+              + period);
     }
     return Sentence.of(
-        steps.isEmpty()
-            ? "No changes were recorded in this period."
-            : "No member was declared failed in this period.");
+        (steps.isEmpty() ? "No changes were recorded" : "No member was declared failed") + period);
   }
 
   private static Fact differed(Disagreement each, long from) {

@@ -3,6 +3,7 @@ package io.gossip.storage;
 import io.gossip.bus.AuditEntry;
 import io.gossip.bus.Disagreement;
 import io.gossip.bus.HistoryNote;
+import io.gossip.bus.internal.HistoryStart;
 import io.gossip.member.Member;
 import io.gossip.member.MemberEvent;
 import io.gossip.member.Printable;
@@ -248,6 +249,26 @@ final class FallbackStore implements PeerStore {
   @Override
   public Future<List<MemberEvent>> lastOfEach(long until) {
     return current.lastOfEach(until);
+  }
+
+  @Override
+  public Future<List<MemberEvent>> failures(long from, long until, int limit) {
+    return current.failures(from, until, limit);
+  }
+
+  @Override
+  public Future<List<MemberEvent>> failures(String name, long until, int limit) {
+    return current.failures(name, until, limit);
+  }
+
+  @Override
+  public Future<HistoryStart> start() {
+    return current.start();
+  }
+
+  @Override
+  public Future<List<HistoryNote>> notesWithoutUserEvents(long from, long until, int limit) {
+    return current.notesWithoutUserEvents(from, until, limit);
   }
 
   @Override

@@ -12,6 +12,7 @@ import io.gossip.bus.StateJson;
 import io.gossip.bus.StorageOpened;
 import io.gossip.bus.Why;
 import io.gossip.bus.WhyRequest;
+import io.gossip.bus.internal.BeforeFilm;
 import io.gossip.bus.internal.SetupAddresses;
 import io.gossip.isolation.JsonFormat;
 import io.gossip.member.Member;
@@ -296,16 +297,26 @@ final class Keeper {
                         new StoredFilm(store, self, clock.getAsLong()).read(asked)));
   }
 
+  /** Serves {@link BeforeFilm#address}. */
+  Future<JsonObject> period(Object body) {
+    FilmRequest asked = FilmRequest.of(body);
+    String self = identity.map(Identity::name).orElse("");
+    return readings.next(
+        () ->
+            writer
+                .flush()
+                .transform(
+                    (stored, refused) ->
+                        new StoredPeriod(store, self, clock.getAsLong()).read(asked)));
+  }
+
   /** Serves {@code why}, from what is stored and what still waits. */
   Future<JsonObject> why(Object body) {
     WhyRequest request = WhyRequest.of(body);
     String self = identity.map(Identity::name).orElse("");
     return writer
         .flush()
-        .transform(
-            (stored, refused) -> store.history(request.name(), request.until(), Why.MAX_EVENTS))
-        .compose(
-            events -> listed(events, request).map(member -> Why.of(self, request, events, member)))
+        .transform((stored, refused) -> new StoredWhy(store, self, request).read())
         .compose(
             why ->
                 why.name().equals(self) && request.at().isEmpty()
@@ -321,11 +332,6 @@ final class Keeper {
             new Addresses(options.getAddress()).stats(), new JsonObject(), PEER_PATIENCE_MILLIS)
         .map(why::withProblems)
         .otherwise(why);
-  }
-
-  /** The row of one whose events are forgotten, or were never stored. */
-  private Future<Optional<Member>> listed(List<MemberEvent> events, WhyRequest request) {
-    return events.isEmpty() ? store.peer(request.name()) : Future.succeededFuture(Optional.empty());
   }
 
   JsonObject stats() {

@@ -5,6 +5,7 @@ import io.gossip.bus.HistoryNote;
 import io.gossip.bus.LocalBus;
 import io.gossip.bus.Requests;
 import io.gossip.bus.internal.AlignedTimers;
+import io.gossip.bus.internal.BeforeFilm;
 import io.gossip.bus.internal.Contexts;
 import io.gossip.bus.internal.LocalMember;
 import io.gossip.bus.internal.ModuleCheck;
@@ -145,6 +146,7 @@ public final class StorageVerticle extends VerticleBase {
                   return Future.succeededFuture(new JsonObject());
                 }),
             bus.serve(addresses.film(), ready::film),
+            bus.serve(BeforeFilm.address(addresses.prefix()), ready::period),
             bus.serve(addresses.audit(), audit::keep),
             bus.serve(addresses.auditList(), audit::list),
             bus.serve(

@@ -32,6 +32,15 @@ final class StoredFilm {
 
   /** What is needed is read when this ends; to make the JSON of it is work for a worker. */
   Future<Callable<JsonObject>> read(FilmRequest asked) {
+    return readWithCut(asked).map(Cut::json);
+  }
+
+  /**
+   * A recording, and the time up to which it omits events; the requested start if it omits none.
+   */
+  record Cut(Callable<JsonObject> json, long cutAt) {}
+
+  Future<Cut> readWithCut(FilmRequest asked) {
     long until = Math.max(asked.from(), Math.min(now, asked.until()));
     // Up to now is up to the last one: a clock that was ahead has given some a later time.
     long last = asked.until() < now ? until : Long.MAX_VALUE;
@@ -40,7 +49,7 @@ final class StoredFilm {
         .compose(found -> film(asked.from(), until, MonotonicTimes.of(found, now)));
   }
 
-  private Future<Callable<JsonObject>> film(long from, long until, List<MemberEvent> found) {
+  private Future<Cut> film(long from, long until, List<MemberEvent> found) {
     List<MemberEvent> events = Film.cut(found);
     boolean truncated = events.size() < found.size();
     long start =
@@ -54,13 +63,14 @@ final class StoredFilm {
                     .compose(
                         apart ->
                             opening(start, until, events)
-                                .map(
+                                .<Callable<JsonObject>>map(
                                     opening ->
                                         () ->
                                             HistoryNote.addTo(
                                                 Film.with(
                                                     apart, json(opening, until, events, truncated)),
-                                                notes))));
+                                                notes))))
+        .map(json -> new Cut(json, start));
   }
 
   /** The moment at which a film begins, and the last event of each member up to then. */

@@ -3,6 +3,7 @@ package io.gossip.web;
 import io.gossip.bus.AuditEntry;
 import io.gossip.bus.Film;
 import io.gossip.bus.HistoryNote;
+import io.gossip.bus.internal.BeforeFilm;
 import io.gossip.health.History;
 import io.gossip.isolation.Workers;
 import io.gossip.web.api.FilmRoute;
@@ -42,11 +43,17 @@ final class HistoryRoutes {
 
   private Future<JsonObject> history(RoutingContext rc, List<AuditEntry> actions) {
     return films
-        .film(rc)
+        .period(rc)
         .compose(
             film ->
                 Workers.COMPUTE.run(
                     rc.vertx(),
-                    () -> History.of(Film.ofJson(film), HistoryNote.in(film), actions).toJson()));
+                    () ->
+                        History.of(
+                                Film.ofJson(film),
+                                BeforeFilm.in(film),
+                                HistoryNote.in(film),
+                                actions)
+                            .toJson()));
   }
 }

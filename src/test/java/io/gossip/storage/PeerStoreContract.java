@@ -12,6 +12,8 @@ import io.gossip.bus.Disagreement;
 import io.gossip.bus.Film;
 import io.gossip.bus.FilmRequest;
 import io.gossip.bus.HistoryNote;
+import io.gossip.bus.SampleMembers;
+import io.gossip.bus.internal.HistoryStart;
 import io.gossip.member.Bytes;
 import io.gossip.member.Evidence;
 import io.gossip.member.Member;
@@ -26,6 +28,7 @@ import io.gossip.storage.store.Batch;
 import io.gossip.storage.store.Identity;
 import io.gossip.storage.store.PeerRow;
 import io.gossip.storage.store.PeerStore;
+import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -81,6 +84,56 @@ abstract class PeerStoreContract {
     assertEquals(
         List.of(plain("a", MemberState.LEFT, 2), plain("b", MemberState.DEAD, 3), remembered("c")),
         await(store.peers()));
+  }
+
+  @Test
+  void failuresAreFoundWithTheirSuspicionAndTheirEnd() throws Exception {
+    Member alive = plain("b", MemberState.ALIVE, 1);
+    Member failed = plain("b", MemberState.DEAD, 1);
+    List<MemberEvent> events =
+        List.of(
+            event("r", 1, MemberEventType.JOIN, SampleMembers.self("a", 1)),
+            event("r", 2, MemberEventType.JOIN, alive),
+            event("r", 3, MemberEventType.SUSPECT, plain("b", MemberState.SUSPECT, 1)),
+            event("r", 4, MemberEventType.JOIN, plain("c", MemberState.ALIVE, 1)),
+            event("r", 5, MemberEventType.FAILED, failed),
+            event("r", 6, MemberEventType.UPDATE, failed),
+            event("r", 7, MemberEventType.ALIVE, alive),
+            event("r", 8, MemberEventType.UPDATE, alive),
+            event("r", 9, MemberEventType.FAILED, failed),
+            event("r", 10, MemberEventType.REAP, failed));
+    write(events);
+    long zero = events.get(0).at() - 1;
+    long end = Long.MAX_VALUE;
+    assertEquals(List.of(1L, 3L, 5L, 7L, 9L, 10L), numbers(store.failures(0, end, 9)));
+    assertEquals(List.of(9L, 10L), numbers(store.failures(0, end, 1)));
+    assertEquals(List.of(5L), numbers(store.failures(zero + 3, zero + 6, 9)));
+    assertEquals(List.of(3L, 5L, 7L, 9L), numbers(store.failures("b", zero + 9, 9)));
+    assertEquals(List.of(), numbers(store.failures("c", end, 9)));
+  }
+
+  private static List<Long> numbers(Future<List<MemberEvent>> events) throws Exception {
+    return await(events).stream().map(MemberEvent::seq).toList();
+  }
+
+  @Test
+  void theStartOfTheHistoryIsKnownOnceEventsAreDeleted() throws Exception {
+    assertEquals(HistoryStart.COMPLETE, await(store.start()));
+    List<MemberEvent> events = writeStableReapedAndBusy();
+    assertEquals(HistoryStart.COMPLETE, await(store.start()));
+    await(store.prune(0, 4));
+    assertEquals(new HistoryStart(events.get(5).at()), await(store.start()));
+  }
+
+  @Test
+  void notesCanBeReadWithoutUserEvents() throws Exception {
+    HistoryNote partition = new HistoryNote(1, HistoryNote.PARTITION, List.of("b"), "");
+    List<HistoryNote> notes =
+        List.of(partition, new HistoryNote(2, HistoryNote.USER_EVENT, List.of("chat"), ""));
+    await(
+        store.write(
+            new Batch(Optional.empty(), List.of(), List.of(), List.of(), List.of(), notes)));
+    assertEquals(List.of(partition), await(store.notesWithoutUserEvents(0, 9, 1)));
   }
 
   @Test

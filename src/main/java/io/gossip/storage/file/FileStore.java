@@ -3,6 +3,7 @@ package io.gossip.storage.file;
 import io.gossip.bus.AuditEntry;
 import io.gossip.bus.Disagreement;
 import io.gossip.bus.HistoryNote;
+import io.gossip.bus.internal.HistoryStart;
 import io.gossip.isolation.JsonFormat;
 import io.gossip.isolation.Workers;
 import io.gossip.member.Member;
@@ -115,6 +116,26 @@ public final class FileStore implements PeerStore {
   @Override
   public Future<List<MemberEvent>> lastOfEach(long until) {
     return memory.lastOfEach(until);
+  }
+
+  @Override
+  public Future<List<MemberEvent>> failures(long from, long until, int limit) {
+    return memory.failures(from, until, limit);
+  }
+
+  @Override
+  public Future<List<MemberEvent>> failures(String name, long until, int limit) {
+    return memory.failures(name, until, limit);
+  }
+
+  @Override
+  public Future<HistoryStart> start() {
+    return memory.start();
+  }
+
+  @Override
+  public Future<List<HistoryNote>> notesWithoutUserEvents(long from, long until, int limit) {
+    return memory.notesWithoutUserEvents(from, until, limit);
   }
 
   @Override

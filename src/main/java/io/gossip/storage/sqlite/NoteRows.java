@@ -22,6 +22,9 @@ final class NoteRows {
   static final String BETWEEN =
       "select * from history_notes where at > ? and at <= ? order by at desc, rowid desc limit ?";
 
+  static final String WITHOUT_USER_EVENTS =
+      BETWEEN.replace(" where ", " where type <> '" + HistoryNote.USER_EVENT + "' and ");
+
   private NoteRows() {}
 
   /** In the order of {@link #SAVE}. */

@@ -3,6 +3,7 @@ package io.gossip.storage.sqlite;
 import io.gossip.bus.AuditEntry;
 import io.gossip.bus.Disagreement;
 import io.gossip.bus.HistoryNote;
+import io.gossip.bus.internal.HistoryStart;
 import io.gossip.isolation.Workers;
 import io.gossip.member.Member;
 import io.gossip.member.MemberEvent;
@@ -234,6 +235,30 @@ public final class SqliteStore implements PeerStore {
   public Future<List<AuditEntry>> audit(long from, long until, int limit) {
     return reader
         .read(AuditRows.BETWEEN, AuditRows::entry, from, until, limit)
+        .map(SqliteStore::oldestFirst);
+  }
+
+  @Override
+  public Future<List<MemberEvent>> failures(long from, long until, int limit) {
+    return reader.read(FailureRows.OF_PERIOD, MemberRows::event, from, until, limit);
+  }
+
+  @Override
+  public Future<List<MemberEvent>> failures(String name, long until, int limit) {
+    return reader.read(FailureRows.OF_MEMBER, MemberRows::event, name, until, limit);
+  }
+
+  @Override
+  public Future<HistoryStart> start() {
+    return reader
+        .read(FailureRows.START, row -> new HistoryStart(row.number("at")))
+        .map(rows -> rows.get(0));
+  }
+
+  @Override
+  public Future<List<HistoryNote>> notesWithoutUserEvents(long from, long until, int limit) {
+    return reader
+        .read(NoteRows.WITHOUT_USER_EVENTS, NoteRows::note, from, until, limit)
         .map(SqliteStore::oldestFirst);
   }
 

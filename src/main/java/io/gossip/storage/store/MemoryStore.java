@@ -3,6 +3,8 @@ package io.gossip.storage.store;
 import io.gossip.bus.AuditEntry;
 import io.gossip.bus.Disagreement;
 import io.gossip.bus.HistoryNote;
+import io.gossip.bus.internal.FailureEvents;
+import io.gossip.bus.internal.HistoryStart;
 import io.gossip.member.Member;
 import io.gossip.member.MemberEvent;
 import io.gossip.member.MemberState;
@@ -22,6 +24,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** Keeps things as long as the process lives: the store of those who want none or have no disk. */
@@ -130,10 +133,41 @@ public final class MemoryStore implements PeerStore {
   }
 
   @Override
+  public Future<List<MemberEvent>> failures(long from, long until, int limit) {
+    return between(from, until, Integer.MAX_VALUE).map(all -> FailureEvents.select(all, limit));
+  }
+
+  @Override
+  public Future<List<MemberEvent>> failures(String name, long until, int limit) {
+    return history(name, until, Integer.MAX_VALUE).map(all -> FailureEvents.select(all, limit));
+  }
+
+  @Override
+  public Future<HistoryStart> start() {
+    MemberEvent first = events.peekFirst();
+    long kept = first == null ? Long.MAX_VALUE : first.at();
+    if (!baseline.events().isEmpty()) {
+      return Future.succeededFuture(new HistoryStart(Math.min(baseline.end(), kept)));
+    }
+    // A file of an early release has no baseline, so only the first number shows the gap.
+    return Future.succeededFuture(new HistoryStart(first != null && first.seq() > 1 ? kept : 0));
+  }
+
+  @Override
+  public Future<List<HistoryNote>> notesWithoutUserEvents(long from, long until, int limit) {
+    return notes(note -> !note.type().equals(HistoryNote.USER_EVENT), from, until, limit);
+  }
+
+  @Override
   public Future<List<HistoryNote>> notes(long from, long until, int limit) {
+    return notes(note -> true, from, until, limit);
+  }
+
+  private Future<List<HistoryNote>> notes(
+      Predicate<HistoryNote> wanted, long from, long until, int limit) {
     List<HistoryNote> all =
         notes.stream()
-            .filter(note -> note.at() > from && note.at() <= until)
+            .filter(note -> note.at() > from && note.at() <= until && wanted.test(note))
             .sorted(Comparator.comparingLong(HistoryNote::at))
             .toList();
     return Future.succeededFuture(all.subList(Math.max(0, all.size() - limit), all.size()));

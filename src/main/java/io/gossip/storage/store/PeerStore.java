@@ -3,6 +3,7 @@ package io.gossip.storage.store;
 import io.gossip.bus.AuditEntry;
 import io.gossip.bus.Disagreement;
 import io.gossip.bus.HistoryNote;
+import io.gossip.bus.internal.HistoryStart;
 import io.gossip.member.Member;
 import io.gossip.member.MemberEvent;
 import io.gossip.member.StateEntry;
@@ -73,6 +74,21 @@ public interface PeerStore {
    */
   Future<List<MemberEvent>> between(long from, long until, int limit);
 
+  /**
+   * The {@link io.gossip.bus.internal.FailureEvents} of a period, oldest first.
+   *
+   * @param from epoch milliseconds, exclusive
+   * @param until epoch milliseconds, inclusive
+   * @param limit the number of failures and starts, of which the newest are returned
+   */
+  Future<List<MemberEvent>> failures(long from, long until, int limit);
+
+  /** The same for one member, since the start of the history. */
+  Future<List<MemberEvent>> failures(String name, long until, int limit);
+
+  /** Up to when events have been deleted. */
+  Future<HistoryStart> start();
+
   /** All keys of shared state that are remembered, by owner and key. */
   Future<List<StateEntry>> state();
 
@@ -100,6 +116,9 @@ public interface PeerStore {
    * @param until epoch milliseconds, inclusive
    */
   Future<List<HistoryNote>> notes(long from, long until, int limit);
+
+  /** Like {@link #notes}, for the notes that a busy application would displace. */
+  Future<List<HistoryNote>> notesWithoutUserEvents(long from, long until, int limit);
 
   /** Stores all of it or nothing; when it succeeds, it outlives a crash if the kind can. */
   Future<Void> write(Batch batch);

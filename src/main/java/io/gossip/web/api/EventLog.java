@@ -1,6 +1,7 @@
 package io.gossip.web.api;
 
 import io.gossip.bus.MemberJson;
+import io.gossip.bus.internal.HistoryStart;
 import io.gossip.isolation.JsonFormat;
 import io.gossip.member.MemberEvent;
 import java.util.ArrayList;
@@ -72,6 +73,13 @@ public final class EventLog {
   /** Takes some milliseconds for a full log: work for any thread but the event loop. */
   static List<MemberEvent> read(List<String> events) {
     return events.stream().map(text -> MemberJson.decodeEvent(JsonFormat.object(text))).toList();
+  }
+
+  /** Where the log begins, once it is so full that it drops events. */
+  HistoryStart start() {
+    return floor > 0 && seq - floor == ring.length
+        ? new HistoryStart(read(List.of(event(floor + 1))).get(0).at())
+        : HistoryStart.COMPLETE;
   }
 
   /** Empty before the peer was first heard of. */

@@ -5,6 +5,9 @@ import io.gossip.bus.Film;
 import io.gossip.bus.FilmRequest;
 import io.gossip.bus.HistoryNote;
 import io.gossip.bus.MemberJson;
+import io.gossip.bus.Why;
+import io.gossip.bus.internal.BeforeFilm;
+import io.gossip.bus.internal.HistoryStart;
 import io.gossip.health.HealthTimeline;
 import io.gossip.health.History;
 import io.gossip.isolation.Workers;
@@ -109,6 +112,22 @@ public final class FilmRoute {
   public Future<JsonObject> film(RoutingContext rc) {
     FilmRequest asked = span(rc);
     return peer.film(asked.toJson()).recover(problem -> withoutStore(rc, asked, problem));
+  }
+
+  /** The same recording, with what is known about the part of the period before it. */
+  public Future<JsonObject> period(RoutingContext rc) {
+    FilmRequest asked = span(rc);
+    return peer.period(asked.toJson())
+        .recover(
+            problem ->
+                Why.noStore(problem) ? peer.film(asked.toJson()) : Future.failedFuture(problem))
+        .recover(problem -> withoutStore(rc, asked, problem).map(film -> withStart(film, asked)));
+  }
+
+  /** The recording has everything that the log still holds of the period. */
+  private JsonObject withStart(JsonObject film, FilmRequest asked) {
+    HistoryStart start = log.start().within(asked.from());
+    return new BeforeFilm(new JsonArray(), BeforeFilm.Extent.NOTHING_KEPT, start).addTo(film);
   }
 
   /** What this start of the peer has shown since, if nobody remembers more. */

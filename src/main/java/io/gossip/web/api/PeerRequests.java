@@ -7,6 +7,7 @@ import io.gossip.bus.FilmRequest;
 import io.gossip.bus.HistoryNote;
 import io.gossip.bus.LocalBus;
 import io.gossip.bus.WhyRequest;
+import io.gossip.bus.internal.BeforeFilm;
 import io.gossip.bus.internal.HttpRoute;
 import io.gossip.bus.internal.Operation;
 import io.vertx.core.Future;
@@ -52,6 +53,11 @@ public final class PeerRequests {
   /** What is stored of some time; NOT_STARTED without a store. */
   Future<JsonObject> film(JsonObject body) {
     return bus.request(addresses.film(), body);
+  }
+
+  /** The same with {@link BeforeFilm}; NOT_STARTED also with an application's own store. */
+  Future<JsonObject> period(JsonObject body) {
+    return bus.request(BeforeFilm.address(addresses.prefix()), body);
   }
 
   /** Keeps on record who did what; NOT_STARTED without a store. */

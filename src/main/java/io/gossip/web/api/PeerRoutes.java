@@ -5,6 +5,7 @@ import io.gossip.bus.FailureCode;
 import io.gossip.bus.MemberJson;
 import io.gossip.bus.Why;
 import io.gossip.bus.WhyRequest;
+import io.gossip.bus.internal.HistoryStart;
 import io.gossip.bus.internal.HttpRoute;
 import io.gossip.bus.internal.Operation;
 import io.gossip.isolation.Workers;
@@ -119,10 +120,17 @@ public final class PeerRoutes {
   private Future<JsonObject> withoutStore(
       RoutingContext rc, WhyRequest request, Throwable problem) {
     List<String> events = Why.noStore(problem) ? log.events() : List.of();
+    HistoryStart start = Why.noStore(problem) ? log.start() : HistoryStart.COMPLETE;
     return Why.unknown(problem)
         ? peer.list()
             .compose(list -> Workers.COMPUTE.run(rc.vertx(), () -> ofList(request, events, list)))
             .compose(told -> ofNow(request, told))
+            .map(why -> withSentences(why, start.addTo(why.sentences())))
+            // The store's refusal says where its history begins.
+            .recover(
+                none ->
+                    Future.failedFuture(
+                        Why.noStore(problem) || !Why.unknown(none) ? none : problem))
             .map(Why::toJson)
         : Future.failedFuture(problem);
   }
@@ -156,6 +164,10 @@ public final class PeerRoutes {
         sentences.add(Math.min(1, sentences.size()), condition.text() + ".");
       }
     }
+    return withSentences(why, sentences);
+  }
+
+  private static Why withSentences(Why why, List<String> sentences) {
     return new Why(why.name(), why.state(), why.since(), sentences, why.events(), why.vote());
   }
 

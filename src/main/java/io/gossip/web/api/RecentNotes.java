@@ -18,7 +18,12 @@ public final class RecentNotes {
       return;
     }
     if (notes.size() == HistoryNote.MAX_LISTED) {
-      notes.removeFirst();
+      // A busy application must not displace partitions and findings with its own events.
+      notes.remove(
+          notes.stream()
+              .filter(old -> old.type().equals(HistoryNote.USER_EVENT))
+              .findFirst()
+              .orElse(notes.getFirst()));
     }
     notes.addLast(note);
     // The type of a finding can contain a service name, of which there is no bounded set.

@@ -1,6 +1,7 @@
 package io.gossip.web.api;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gossip.bus.Addresses;
@@ -13,6 +14,7 @@ import io.gossip.member.MemberEventType;
 import io.gossip.member.MemberState;
 import io.gossip.web.FakePeer;
 import io.gossip.web.Site;
+import io.gossip.web.WebOptions;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonObject;
@@ -52,6 +54,20 @@ class WhyRoutesTest {
     assertEquals(2, answer.json().getJsonArray("events").size());
     assertEquals(404, site.get("/api/v1/members/nobody/why").status());
     assertTrue(site.get("/api/v1/members/me/why").body().contains("No events are stored"));
+  }
+
+  @Test
+  void withoutAStoreWhyAndTheHistorySayWhereAFullLogBegins() throws Exception {
+    peer.happens(MemberEventType.FAILED, FakePeer.member("b", 2, MemberState.DEAD, 0), "");
+    peer.happens(MemberEventType.ALIVE, FakePeer.member("b", 2, MemberState.ALIVE, 0), "");
+    assertFalse(site.heard(2).get("/api/v1/history").body().contains("history begins"));
+    for (int i = 0; i < WebOptions.DEFAULT_EVENTS_KEPT; i++) {
+      peer.happens(MemberEventType.UPDATE, FakePeer.member("b", 2, MemberState.ALIVE, 0), "");
+    }
+    String history = site.heard(2 + WebOptions.DEFAULT_EVENTS_KEPT).get("/api/v1/history").body();
+    assertTrue(history.contains("in the known part of this period"), history);
+    assertTrue(history.contains("The history begins at"), history);
+    assertTrue(site.get("/api/v1/members/b/why").body().contains("The history begins at"));
   }
 
   @Test
