@@ -187,6 +187,16 @@ class ActionRoutesTest {
     assertTrue(peer.commands().isEmpty());
   }
 
+  /** The origin is the only sign of a proxy that adds no header. */
+  @Test
+  void aRemoteBrowserBehindABareProxyIsNotTakenForLocal() throws Exception {
+    String[] headers = {"origin", "https://ops.example", "sec-fetch-site", "same-origin"};
+    assertProblem(
+        403,
+        "Actions are not allowed from the origin https://ops.example.",
+        site.asking("/api/v1/leave", "{}", headers).await(30, TimeUnit.SECONDS));
+  }
+
   @Test
   void onlyJsonIsTaken() throws Exception {
     for (String type : List.of("text/plain", "application/x-www-form-urlencoded", "")) {

@@ -69,7 +69,8 @@ class ExplainRouteTest {
     assertEquals(421, open.post(PATH, "{}", "content-type", JSON, "host", "a.example").status());
     assertProblem(
         403,
-        "Uploads are not allowed from the origin http://a.example.",
+        "Uploads are not allowed from the origin http://a.example, because the Host header is 127.0.0.1:%d. A proxy must keep that header, set X-Forwarded-Host, or use HTTPS."
+            .formatted(open.verticle.actualPort()),
         open.post(PATH, "{}", "content-type", JSON, "origin", "http://a.example"));
     assertEquals(403, open.postJson("/api/v1/leave", "{}").status());
     Waiting.until(vertx, 20, () -> Future.succeededFuture(audit), lines -> !lines.isEmpty());

@@ -29,6 +29,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Actions for those who log in, and for nobody else. */
 @Timeout(60)
@@ -158,6 +160,39 @@ class LoginTest {
       assertEquals(415, form.status());
     }
     assertTrue(peer.commands().isEmpty());
+  }
+
+  /** The first is nginx's default, and the second is its {@code $host}, which lacks the port. */
+  @ParameterizedTest
+  @ValueSource(strings = {"127.0.0.1:8080", "localhost"})
+  void aProxyThatChangesTheHostNeedsHttpsOrTheForwardedHost(String host) throws Exception {
+    String page = "ops.example:8443";
+    assertEquals(200, loginAt(host, "https://" + page, "sec-fetch-site", "same-origin").status());
+    assertEquals(200, loginAt(host, "http://" + page, "x-forwarded-host", page).status());
+    assertProblem(
+        403,
+        "Actions are not allowed from the origin http://%s, because the Host header is %s. A proxy must keep that header, set X-Forwarded-Host, or use HTTPS."
+            .formatted(page, host),
+        loginAt(host, "http://" + page, "x-forwarded-proto", "http"));
+    for (String other : List.of("same-site", "cross-site", "none")) {
+      assertEquals(403, loginAt(host, "https://" + page, "sec-fetch-site", other).status(), other);
+    }
+    assertEquals(403, loginAt(host, "https://" + host, "sec-fetch-site", "cross-site").status());
+  }
+
+  private Site.Answer loginAt(String host, String origin, String header, String value)
+      throws Exception {
+    return site.post(
+        "/api/v1/login",
+        RIGHT,
+        "content-type",
+        JSON,
+        "host",
+        host,
+        "origin",
+        origin,
+        header,
+        value);
   }
 
   @Test

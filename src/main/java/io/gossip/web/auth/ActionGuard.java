@@ -12,8 +12,6 @@ import io.vertx.ext.web.Route;
 import io.vertx.ext.web.RoutingContext;
 import io.vertx.ext.web.handler.SecurityPolicyHandler;
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -179,9 +177,8 @@ public final class ActionGuard {
   }
 
   private @Nullable String crossSite(HttpServerRequest request, String what) {
-    return application
-        ? ApplicationLogin.crossSiteRefusal(request).orElse(null)
-        : anotherSite(request, ownOrigins(request), what);
+    CrossSite rule = application ? CrossSite.HOST_ONLY : CrossSite.WITH_FORWARDED_HOST;
+    return rule.refusal(request, what).orElse(null);
   }
 
   /** Why nobody may log in from there. */
@@ -304,30 +301,13 @@ public final class ActionGuard {
     if (!Loopback.is(HostGuard.withoutPort(host))) {
       return "Actions require a loopback Host header, was " + host + ".";
     }
-    String scheme = request.isSSL() ? "https://" : "http://";
-    return anotherSite(request, List.of(scheme + host), "Actions");
-  }
-
-  /** A proxy that speaks TLS has another scheme, and often another name. */
-  private static List<String> ownOrigins(HttpServerRequest request) {
-    List<String> own = new ArrayList<>();
-    for (String host : Arrays.asList(Source.host(request), request.getHeader("x-forwarded-host"))) {
-      if (host != null) {
-        own.add("http://" + host);
-        own.add("https://" + host);
-      }
-    }
-    return own;
-  }
-
-  private static String anotherSite(HttpServerRequest request, List<String> own, String what) {
+    // No credentials are needed here, and another origin reveals a proxy that adds no header.
     String origin = request.getHeader("origin");
-    if (origin != null && own.stream().noneMatch(origin::equalsIgnoreCase)) {
-      return what + " are not allowed from the origin " + origin + ".";
+    String own = (request.isSSL() ? "https://" : "http://") + host;
+    if (origin != null && !origin.equalsIgnoreCase(own)) {
+      return "Actions are not allowed from the origin " + origin + ".";
     }
-    String site = request.getHeader("sec-fetch-site");
-    boolean same = site == null || site.equals("same-origin") || site.equals("none");
-    return same ? null : "Cross-site " + what.toLowerCase(Locale.ROOT) + " are not allowed.";
+    return CrossSite.HOST_ONLY.refusal(request, "Actions").orElse(null);
   }
 
   private static boolean json(String contentType) {

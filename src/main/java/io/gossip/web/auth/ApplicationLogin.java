@@ -1,8 +1,6 @@
 package io.gossip.web.auth;
 
-import io.gossip.web.http.Source;
 import io.vertx.core.Future;
-import io.vertx.core.http.HttpServerRequest;
 import io.vertx.ext.auth.User;
 import io.vertx.ext.web.RoutingContext;
 import java.util.Objects;
@@ -95,26 +93,5 @@ public final class ApplicationLogin {
   static Supplier<Future<Boolean>> streamLease() {
     long opened = System.nanoTime();
     return () -> Future.succeededFuture(System.nanoTime() - opened < STREAM_NANOS);
-  }
-
-  /**
-   * Why an action is refused as another site's; empty if it is not. Ignores {@code
-   * X-Forwarded-Host}: the application's CORS policy may let other sites send it with the login.
-   */
-  static Optional<String> crossSiteRefusal(HttpServerRequest request) {
-    String site = request.getHeader("sec-fetch-site");
-    if (site != null) {
-      return site.equals("same-origin") || site.equals("none")
-          ? Optional.empty()
-          : Optional.of("Cross-site actions are not allowed.");
-    }
-    // Browsers omit Sec-Fetch-Site over plain HTTP.
-    String host = Source.host(request);
-    return Optional.ofNullable(request.getHeader("origin"))
-        .filter(origin -> !origin.replaceFirst("^https?://", "").equalsIgnoreCase(host))
-        .map(
-            origin ->
-                "Actions are not allowed from the origin %s, because the Host header is %s. A proxy must keep that header, or use HTTPS."
-                    .formatted(origin, host));
   }
 }
