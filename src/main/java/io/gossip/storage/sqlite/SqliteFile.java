@@ -55,6 +55,12 @@ public final class SqliteFile {
   /** A file that is larger than the default history is checked as a whole only after the start. */
   private static final long CHECKED_AT_ONCE = 150_000_000;
 
+  /**
+   * The size to which the write-ahead log returns after a long reader has made it grow. It is just
+   * above the 1,000 pages of a checkpoint, so that ordinary writes keep reusing the file.
+   */
+  private static final int WAL_LIMIT_BYTES = 4 << 20;
+
   private static final int BUSY_MILLIS = 2000;
   private static final List<String> LOGS = List.of("-wal", "-shm");
 
@@ -189,6 +195,7 @@ public final class SqliteFile {
   public SQLiteDataSource writer() {
     SQLiteConfig config = new SQLiteConfig();
     config.setJournalMode(SQLiteConfig.JournalMode.WAL);
+    config.setJournalSizeLimit(WAL_LIMIT_BYTES);
     config.setSynchronous(SQLiteConfig.SynchronousMode.FULL);
     // Never IMMEDIATE: after a commit the driver begins the next transaction at once, and would
     // hold the write lock for ever.

@@ -86,6 +86,29 @@ class SqliteFileTest {
   }
 
   @Test
+  void theWriteAheadLogShrinksAfterALongReader() throws Exception {
+    Path log = folder.resolve("store.db-wal");
+    FileGuard guard = file.guard(FileOwner.of(path));
+    try (Connection writer = file.guarded(file.writer(), guard).getConnection();
+        Statement writes = writer.createStatement()) {
+      try (Connection reader = file.reader().getConnection();
+          Statement reads = reader.createStatement()) {
+        reader.setAutoCommit(false);
+        reads.executeQuery("select count(*) from a").close();
+        for (int i = 0; i < 8; i++) {
+          writes.execute("insert into a values (zeroblob(1000000))");
+        }
+        assertTrue(Files.size(log) > 8_000_000, "the reader keeps the log from being reused");
+      }
+      writes.execute("insert into a values (1)"); // Its checkpoint copies the whole log.
+      writes.execute("insert into a values (2)");
+      assertEquals(4 << 20, Files.size(log));
+    } finally {
+      guard.close();
+    }
+  }
+
+  @Test
   void connectingCreatesNoMissingDatabase() throws Exception {
     Files.delete(path);
     assertThrows(SQLException.class, file::hold);
