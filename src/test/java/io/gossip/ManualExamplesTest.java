@@ -3,6 +3,7 @@ package io.gossip;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -38,6 +39,17 @@ class ManualExamplesTest {
                     line.matches("(include::|\\[source, ?java\\b|```java\\b|(//|<!--) example:).*"))
             .toList();
     assertEquals(List.of(), unchecked, page.toString());
+  }
+
+  @Test
+  void theJavadocShowsTheTestedRoleExample() throws IOException {
+    String block =
+        "// example: src/test/java/examples/DashboardLogin.java#mount\n[source,java]\n----\n";
+    String code = Example.refresh(block + "----").replace(block, "").replace("----", "");
+    String javadoc =
+        Files.readString(Path.of("src/main/java/io/gossip/app/Gossip.java"))
+            .replaceAll("(?m)^ +\\* ", "");
+    assertTrue(javadoc.contains("<pre>{@code\n" + code + "}</pre>"), "Gossip must show:\n" + code);
   }
 
   @Test

@@ -158,9 +158,14 @@ public final class Gossip {
    * needs no token, users file or sticky sessions. Add the authentication handler first:
    *
    * <pre>{@code
-   * router.route("/gossip/*").handler(login);
-   * gossip.mount(router, "/gossip", user -> admins.match(user) ? DashboardRole.ADMIN : null);
+   * var roles = Map.of("admin", DashboardRole.ADMIN, "support", DashboardRole.READER);
+   * router.route("/gossip/*").handler(login); // any AuthenticationHandler
+   * return Gossip.start(vertx)
+   *     .compose(gossip -> gossip.mount(router, "/gossip", user -> roles.get(user.subject())));
    * }</pre>
+   *
+   * <p>An authentication handler loads no authorizations. To decide by {@code
+   * Authorization.match(user)}, first call your {@code AuthorizationProvider} in another handler.
    *
    * @param roles returns the role of a request's user, or {@code null} to deny access
    * @see GossipDashboard#mount(Router, String, Function)

@@ -22,6 +22,7 @@ import java.time.Clock;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
@@ -160,15 +161,15 @@ class ApplicationLoginTest {
             .listen(0, "127.0.0.1")
             .await(30, SECONDS)
             .actualPort();
-    String support =
-        new UsernamePasswordCredentials("support", LoginApplication.PASSWORD).toHttpAuthorization();
-    assertThat(
-            new Site(vertx, "", port, new HttpClientOptions())
-                .get("/gossip/api/v1/session", AUTHORIZATION, support)
-                .json()
-                .getMap())
-        .containsEntry("user", "support")
-        .containsEntry("role", "reader");
+    Site mounted = new Site(vertx, "", port, new HttpClientOptions());
+    for (var expected : Map.of("admin", "admin", "support", "reader").entrySet()) {
+      String user = expected.getKey();
+      String login =
+          new UsernamePasswordCredentials(user, LoginApplication.PASSWORD).toHttpAuthorization();
+      assertThat(mounted.get("/gossip/api/v1/session", AUTHORIZATION, login).json().getMap())
+          .containsEntry("user", user)
+          .containsEntry("role", expected.getValue());
+    }
   }
 
   @Test
