@@ -4,6 +4,7 @@ import io.gossip.app.Gossip;
 import io.gossip.member.Member;
 import io.vertx.core.Future;
 import io.vertx.core.VerticleBase;
+import io.vertx.core.json.JsonObject;
 import java.util.List;
 import org.jspecify.annotations.NullMarked;
 
@@ -13,7 +14,8 @@ import org.jspecify.annotations.NullMarked;
 public class Databases extends VerticleBase {
   @Override
   public Future<?> start() {
-    return Gossip.start(vertx, config()) // reads the file if config() is empty
+    JsonObject member = config().getJsonObject("member", new JsonObject());
+    return Gossip.start(vertx, member) // reads the file if that section is empty
         .compose(gossip -> gossip.client().group("role", "db").onChange(this::publish).ready());
   }
 

@@ -34,8 +34,9 @@ class DatabasesClusterTest {
         });
     var options = new GossipOptions().setHost("127.0.0.1").setPort(0).setTags(Map.of("role", "db"));
     for (Vertx vertx : members) {
-      var config =
-          JsonObject.of("gossip", options.setName("db-" + members.indexOf(vertx)).toJson());
+      options.setName("db-" + members.indexOf(vertx));
+      var member = JsonObject.of("gossip", options.toJson());
+      var config = JsonObject.of("member", member, "port", 0); // beside the application's settings
       vertx.deployVerticle(new Databases(), new DeploymentOptions().setConfig(config)).await();
       Member started = GossipClient.create(vertx).self().await();
       options.setSeeds(List.of(started.address().toString())); // has the assigned port
