@@ -13,6 +13,7 @@ import io.gossip.member.MemberAddress;
 import io.gossip.member.MemberCounts;
 import io.gossip.member.MemberState;
 import io.gossip.member.PeerProblems;
+import io.gossip.member.Printable;
 import io.gossip.member.Problem;
 import io.gossip.member.StateEntry;
 import io.gossip.member.StateVersion;
@@ -44,9 +45,13 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** A started peer and what can be asked of it. Used on the node's context only. */
 final class RunningPeer {
+  private static final Logger LOG = LoggerFactory.getLogger(GossipNode.class);
+
   /** A join waits for the group's state for so long. */
   private static final long STATE_MILLIS = 1_000;
 
@@ -267,6 +272,7 @@ final class RunningPeer {
         .leave()
         .begin(
             () -> {
+              LOG.info("{} is leaving the cluster", Printable.of(name()));
               deleteTransientKeys();
               peer.leave(now(), effects);
             });

@@ -89,6 +89,7 @@ class DeployedIT {
     for (String line : SpeedLimits.withoutLoadWarnings(third.lines())) {
       assertFalse(line.matches("\\s+at .*|.* (WARN|ERROR) .*"), line);
     }
+    assertLoggedOnce(third, "gossip-3 is leaving the cluster");
     awaitStates("gossip-1", Map.of("gossip-1", "alive", "gossip-2", "alive", "gossip-3", "left"));
     composed(image, "gossip-3", services.getJsonObject("gossip-3"), names).start();
     assertEquals("2", containers.get("gossip-3").agent().await(KNOWN, PATIENCE).group(1));
@@ -151,6 +152,12 @@ class DeployedIT {
     last.agent().terminate();
     Duration grace = Duration.ofSeconds(pod.getInteger("terminationGracePeriodSeconds"));
     assertEquals(TERMINATED, last.agent().exitCode(grace));
+    assertLoggedOnce(last.agent(), "gossip-1 is leaving the cluster");
+  }
+
+  private static void assertLoggedOnce(Agent agent, String text) throws Exception {
+    List<String> log = agent.lines();
+    assertEquals(1, log.stream().filter(line -> line.contains(text)).count(), log::toString);
   }
 
   private Container podded(String name, JsonObject pod, JsonObject spec, Path config, Path names)

@@ -34,6 +34,7 @@ import org.junit.jupiter.api.io.TempDir;
 @NoRetry
 class ProductionChecklistIT {
   private static final Pattern ORDER = Pattern.compile("(?m)^order (\\d+) on (shop-\\d)$");
+  private static final Pattern LEAVE = Pattern.compile(".* - shop-1 is leaving the cluster\n");
   private static final String CLASS_PATH = "-cp 'target/classes:target/dependency/*'";
   private static final String MAIN = CLASS_PATH + " Shop";
   private static final int SLOW_START_SECONDS = 20;
@@ -186,16 +187,19 @@ class ProductionChecklistIT {
 
   private void assertLogs() throws IOException {
     ManualLog manual = new ManualLog("cluster-production.adoc");
+    String stopped = read("shop-1.log");
+    assertEquals(1, LEAVE.matcher(stopped).results().count(), stopped);
+    String restarted = LEAVE.matcher(stopped).replaceFirst("");
     int seconds = read("start-seconds").lines().mapToInt(Integer::parseInt).max().orElseThrow();
     SpeedLimits.assertWithin(SLOW_START_SECONDS * 1_000L, seconds * 1_000L, "The slower start");
     if (seconds > SLOW_START_SECONDS) {
       // With a fraction of a core each, nodes wait seconds for their first responses, and say so.
       manual.assertIncludedIn(read("first.log"), folder);
-      manual.assertIncludedIn(read("shop-1.log"), folder);
+      manual.assertIncludedIn(restarted, folder);
       return;
     }
     manual.assertSame(read("first.log"), folder);
-    manual.assertSame(read("shop-1.log"), folder);
+    manual.assertSame(restarted, folder);
     for (String log : List.of(read("shop-2.log"), read("shop-3.log"))) {
       ManualLog.assertNoWarning(log);
     }
