@@ -84,8 +84,8 @@ public final class WebVerticle extends VerticleBase {
         .compose(files -> openRoutes.apply(vertx, options))
         .map(opened -> routes = opened)
         .compose(opened -> claim.exclusiveAddress(vertx, options.getPort()))
-        .compose(address -> listen(address, BIND_RETRIES))
-        .compose(listening -> started(options))
+        .compose(address -> listen(address, BIND_RETRIES).map(address))
+        .compose(address -> started(options, address))
         .recover(problem -> stop().transform(stopped -> Future.failedFuture(problem)));
   }
 
@@ -171,21 +171,24 @@ public final class WebVerticle extends VerticleBase {
         .setClientAuth(files.getClientAuth());
   }
 
-  private Future<?> started(WebOptions options) {
+  private Future<?> started(WebOptions options, SocketAddress bound) {
     String host = options.getHost();
     boolean anywhere = host.equals("0.0.0.0") || host.equals("::");
     port = server.actualPort();
     claim.found(port, options.getAddress());
     String scheme = TlsFiles.wanted(options) ? "https://" : "http://";
     url = scheme + new HostAndPort(anywhere ? "localhost" : host, port);
+    // Unlike the URL for a browser, this shows who can connect.
+    String listening = scheme + new HostAndPort(bound.hostAddress(), port);
     if (options.getActions().equals("loopback")) {
       LOG.info(
           "Dashboard {} grants write access to all local clients, including remote"
               + " clients of a local proxy that does not forward their address. Behind a"
               + " proxy, set actions to token",
-          url);
+          listening);
     } else {
-      LOG.info("Dashboard is listening on {}, with actions set to {}", url, options.getActions());
+      LOG.info(
+          "Dashboard is listening on {}, with actions set to {}", listening, options.getActions());
     }
     if (tls != null) {
       TlsReload certificate =

@@ -89,6 +89,7 @@ class DeployedIT {
     for (String line : SpeedLimits.withoutLoadWarnings(third.lines())) {
       assertFalse(line.matches("\\s+at .*|.* (WARN|ERROR) .*"), line);
     }
+    assertLoggedOnce(third, "Dashboard is listening on http://0.0.0.0:8080,");
     assertLoggedOnce(third, "gossip-3 is leaving the cluster");
     awaitStates("gossip-1", Map.of("gossip-1", "alive", "gossip-2", "alive", "gossip-3", "left"));
     composed(image, "gossip-3", services.getJsonObject("gossip-3"), names).start();
