@@ -15,7 +15,7 @@ data:
         "Used by deploy/kubernetes, which sets GOSSIP_NAME, GOSSIP_ADVERTISE and ZONE from the pod and the key from a Secret.",
         "join: the headless Service, which resolves to all pods, including those that are not ready.",
         "db: stored on the pod's volume, so that a restarted pod keeps its identity.",
-        "web: listens on all interfaces for kubelet probes and Prometheus. Write access requires the owner token."
+        "web: listens on all interfaces for kubelet probes and Prometheus. All other data and all actions require the owner token."
       ],
       "profile": "lan",
       "bind": "0.0.0.0:7946",
@@ -24,6 +24,7 @@ data:
       "db": "/data/gossip.db",
       "web": "0.0.0.0:8080",
       "webActions": "token",
+      "webOptions": {"reading": "token"},
       "storage": {"historyDays": 7}
     }
 ---
@@ -42,6 +43,7 @@ spec:
     - {name: gossip-udp, port: 7946, targetPort: gossip-udp, protocol: UDP, appProtocol: udp}
 ---
 # Serves the dashboard from any ready pod: kubectl port-forward service/gossip-web 8080
+# The page asks for the owner token of the pod that serves it, and names the file in that pod.
 apiVersion: v1
 kind: Service
 metadata:

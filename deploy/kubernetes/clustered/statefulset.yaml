@@ -17,7 +17,7 @@ metadata:
   labels: {app.kubernetes.io/name: orders}
 data:
   # The dashboard needs vertx-web, and its /metrics needs micrometer-registry-prometheus. It listens on
-  # IPv4 and IPv6. Other pods can read it, but actions require the owner token, a file in the pod.
+  # IPv4 and IPv6. Only health checks and /metrics are public. The rest needs the owner token, a file in the pod.
   # A new cluster is not ready until expectNodes pods run, so never create it with a single replica.
   cluster.json: |
     {
@@ -30,7 +30,7 @@ data:
       "dataDirectory": "/var/lib/orders/raft",
       "maxDataBytes": 536870912,
       "expectNodes": 2,
-      "web": {"host": "0.0.0.0", "port": 8081, "actions": "token", "allowedHosts": ["localhost"]}
+      "web": {"host": "0.0.0.0", "port": 8081, "reading": "token", "actions": "token", "allowedHosts": ["localhost"]}
     }
 ---
 # Seed discovery. Includes pods that are not ready, because no pod is ready until a quorum has formed.

@@ -12,7 +12,7 @@ metadata:
   labels: {app.kubernetes.io/name: shop}
 data:
   # The dashboard needs vertx-web, and its /metrics needs micrometer-registry-prometheus. It listens on
-  # IPv4 and IPv6. Other pods can read it, but actions require the owner token, a file in the pod.
+  # IPv4 and IPv6. Only health checks and /metrics are public. The rest needs the owner token, a file in the pod.
   # With gossip.jar in the image, this command recovers from the loss of two pods:
   # kubectl exec deployment/shop -- java -jar gossip.jar recover --web 127.0.0.1:8081
   cluster.json: |
@@ -25,7 +25,7 @@ data:
       },
       "maxDataBytes": 536870912,
       "expectNodes": 2,
-      "web": {"host": "0.0.0.0", "port": 8081, "actions": "token", "allowedHosts": ["localhost"]}
+      "web": {"host": "0.0.0.0", "port": 8081, "reading": "token", "actions": "token", "allowedHosts": ["localhost"]}
     }
 ---
 # Seed discovery. Includes pods that are not ready, because pods must find each other to become ready.

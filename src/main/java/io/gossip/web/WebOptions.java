@@ -80,7 +80,7 @@ public final class WebOptions {
 
   /**
    * Host name or IP address to listen on. Defaults to loopback, because any client that can connect
-   * has read access unless {@code reading} is {@code login}.
+   * has read access while {@code reading} is {@code open}.
    */
   public WebOptions setHost(String value) {
     host = OptionRule.text("host", value);
@@ -134,12 +134,15 @@ public final class WebOptions {
   }
 
   /**
-   * Read access: {@code open} (no authentication) or {@code login} (users listed in {@code users}
-   * or identified by {@code userHeader}). With {@code login}, only {@code /health} remains public,
-   * without details, and {@code actions} must not be {@code loopback}.
+   * Read access: {@code open} (no authentication), {@code token} (the owner token, or a user listed
+   * in {@code users}) or {@code login} (users listed in {@code users} or identified by {@code
+   * userHeader}). With {@code token}, the health checks remain public, without details, and so does
+   * {@code /metrics} unless the dashboard is mounted; {@code actions} must be {@code token} too.
+   * With {@code login}, only the health checks remain public, and {@code actions} must not be
+   * {@code loopback}.
    */
   public WebOptions setReading(String value) {
-    reading = OptionRule.oneOf("reading", value, List.of("open", "login"));
+    reading = OptionRule.oneOf("reading", value, List.of("open", "token", "login"));
     readingChosen = true;
     return this;
   }

@@ -138,7 +138,7 @@ final class WebRoutes {
    */
   Router newApplicationRouter() {
     Router added = Router.router(vertx);
-    addRoutes(added, ActionGuard.forApplicationLogin(options.getActions()), null, true);
+    addRoutes(added, ActionGuard.forApplicationLogin(options.getActions()), null, true, true);
     return added;
   }
 
@@ -201,12 +201,22 @@ final class WebRoutes {
 
   private void addOwnRoutes() {
     ActionGuard guard = new ActionGuard(options.getActions(), login, owner);
-    addRoutes(router, guard, login, Login.guardsReading(options, mounted));
+    addRoutes(
+        router,
+        guard,
+        login,
+        Login.guardsReading(options, mounted),
+        Login.guardsMetrics(options, mounted));
   }
 
-  private void addRoutes(Router router, ActionGuard guard, @Nullable Login login, boolean closed) {
+  private void addRoutes(
+      Router router,
+      ActionGuard guard,
+      @Nullable Login login,
+      boolean closed,
+      boolean metricsClosed) {
     Source source = new Source(new TrustedProxies(options.getTrustedProxies()));
-    HealthRoutes health = new HealthRoutes(peer, watch, monitor, !closed);
+    HealthRoutes health = new HealthRoutes(peer, watch, monitor, rc -> !closed || guard.proven(rc));
     MemberGuard member = new MemberGuard(watch::name, closed);
     Route all = router.route().handler(new Audit(source, trail)).handler(new SecurityHeaders());
     if (mounted && Loopback.is(options.getHost())) {
@@ -240,7 +250,7 @@ final class WebRoutes {
             extra -> extra.mount(router, guard::guard, () -> own.runOnContext(peerReplaced)));
     health.mount(router);
     DocRoutes.mount(vertx, router);
-    if (closed) {
+    if (metricsClosed) {
       guard.guardLooking(router.route(MetricsRoute.PATH), member);
     }
     new MetricsRoute(peer, monitor, problems::certificateExpiry, counts).mount(router);

@@ -136,6 +136,8 @@ class DeployedIT {
         String path = spec.getJsonObject(probe).getJsonObject("httpGet").getString("path");
         assertEquals(200, get(name, path).statusCode(), probe);
       }
+      assertEquals(200, get(name, "/metrics").statusCode());
+      assertEquals(401, get(name, "/api/v1/events").statusCode());
       long peak = containers.get(name).peakMegabytes();
       assertTrue(peak < megabytes(limit), name + " took " + peak + " MB of " + limit);
     }
@@ -256,9 +258,26 @@ class DeployedIT {
   }
 
   private HttpResponse<String> get(String name, String path) throws Exception {
+    return http.send(request(name, path).build(), HttpResponse.BodyHandlers.ofString());
+  }
+
+  private static HttpRequest.Builder request(String name, String path) {
     URI page = URI.create("http://" + containerAddress(name) + ":8080" + path);
-    HttpRequest request = HttpRequest.newBuilder(page).timeout(Duration.ofSeconds(5)).build();
-    return http.send(request, HttpResponse.BodyHandlers.ofString());
+    return HttpRequest.newBuilder(page).timeout(Duration.ofSeconds(5));
+  }
+
+  /** Reads the owner token in the container if the agent asks for it. */
+  private HttpResponse<String> getAsOwner(String name, String path) throws Exception {
+    HttpResponse<String> anonymous = get(name, path);
+    if (anonymous.statusCode() != 401) {
+      return anonymous;
+    }
+    Path token = folder.resolve("token.txt");
+    String file = new JsonObject(anonymous.body()).getString("tokenFile");
+    assertEquals(0, containers.get(name).exec(List.of("cat", file), token));
+    return http.send(
+        request(name, path).header("Authorization", "Bearer " + read(token).strip()).build(),
+        HttpResponse.BodyHandlers.ofString());
   }
 
   private void awaitStates(String name, Map<String, String> wanted) throws Exception {
@@ -267,7 +286,7 @@ class DeployedIT {
 
   private Map<String, String> states(String name) throws Exception {
     try {
-      HttpResponse<String> answer = get(name, "/api/v1/members");
+      HttpResponse<String> answer = getAsOwner(name, "/api/v1/members");
       return answer.statusCode() != 200
           ? Map.of("status", answer.statusCode() + answer.body())
           : DeployFilesTest.objects(new JsonObject(answer.body()).getJsonArray("members")).stream()

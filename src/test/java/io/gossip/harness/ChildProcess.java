@@ -41,6 +41,7 @@ public class ChildProcess {
   private volatile Process process;
   private volatile CommandPipe pipe;
   private volatile boolean running;
+  private volatile String ownerToken = "";
 
   /** {@code web} is the host and port of the HTTP API. */
   public ChildProcess(String name, Path log, String web) throws IOException {
@@ -160,15 +161,22 @@ public class ChildProcess {
   /** Sends a GET request to the HTTP API. */
   public CompletableFuture<HttpResponse<String>> request(String path, int seconds) {
     URI uri = URI.create("http://" + web + path);
-    return HTTP.sendAsync(
-        HttpRequest.newBuilder(uri).timeout(Duration.ofSeconds(seconds)).build(),
-        HttpResponse.BodyHandlers.ofString());
+    HttpRequest.Builder request = HttpRequest.newBuilder(uri).timeout(Duration.ofSeconds(seconds));
+    if (!ownerToken.isEmpty()) {
+      request.header("Authorization", "Bearer " + ownerToken);
+    }
+    return HTTP.sendAsync(request.build(), HttpResponse.BodyHandlers.ofString());
   }
 
-  /** Returns the body of a successful response of the HTTP API. */
+  /** Returns the body of a successful response of the HTTP API, as its owner if necessary. */
   public JsonObject json(String path, int seconds) throws IOException, InterruptedException {
     try {
       HttpResponse<String> response = request(path, seconds).get();
+      if (response.statusCode() == 401) {
+        Path file = Path.of(new JsonObject(response.body()).getString("tokenFile"));
+        ownerToken = Files.readString(file).strip();
+        response = request(path, seconds).get();
+      }
       if (response.statusCode() != 200) {
         throw new IOException(path + " on " + name + ": " + response.body());
       }

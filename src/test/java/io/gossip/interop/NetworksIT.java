@@ -93,6 +93,8 @@ class NetworksIT {
             "--join=_gossip._tcp.gossip");
     pod.environment().put("GOSSIP_NAME", "pod");
     pod.environment().put("GOSSIP_ADVERTISE", "fd42::3");
+    pod.environment()
+        .put("GOSSIP_WEB_OPTIONS", "{\"reading\": \"open\"}"); // Another host reads it.
     start("pod", pod);
     serf("[fd42::1]:7946");
     awaitMembers(

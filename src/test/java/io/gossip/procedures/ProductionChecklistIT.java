@@ -1,5 +1,6 @@
 package io.gossip.procedures;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
@@ -17,6 +18,7 @@ import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
@@ -46,16 +48,30 @@ class ProductionChecklistIT {
       trap 'kill -9 $(jobs -p) 2>/dev/null || true' EXIT
       curl() { command curl --retry 10 --retry-all-errors "$@"; }
       gossip() { java -jar "$JAR" "$@"; }
+      as_owner() {
+        local file=$(curl -fsS http://$1:8081/api/v1/session | grep -o '"tokenFile":"[^"]*' | cut -d'"' -f4)
+        curl -fsS -H "Authorization: Bearer $(cat "$file")" http://$1:8081/api/v1/$2
+      }
       """;
 
   /** TLS 1.2 reports a missing client certificate during the handshake. */
   private static final String INSPECTION =
       """
       echo "$DATA_ID" > data-id
-      curl -fsS http://127.0.0.1:8081/api/v1/stats > stats.json
+      as_owner 127.0.0.1 stats > stats.json
       connect() { openssl s_client -tls1_2 -connect 127.0.0.1:15701 "$@" </dev/null >/dev/null 2>&1; }
       connect -cert secrets/node.crt -key secrets/node.key
       if connect; then echo 'The event bus accepts a client without a certificate'; exit 1; fi
+      """;
+
+  /** Sends an event, and reads it with each kind of credentials and with none. */
+  private static final String PRIVATE_EVENT =
+      """
+      gossip event chat private-line --web 127.0.0.2:8081
+      SECONDS=0
+      until as_owner 127.0.0.1 events > owner.json; grep -q chat owner.json; do [ $SECONDS -lt 60 ]; sleep 0.2; done
+      curl -fsS -u admin:$(cut -d= -f2- logins.properties) http://127.0.0.1:8080/gossip/api/v1/events > admin.json
+      curl -sS -o /dev/null -w '%{http_code}' http://127.0.0.1:8081/api/v1/events > anonymous
       """;
 
   /** The snapshot that follows adds a line to the audit log. */
@@ -71,7 +87,7 @@ class ProductionChecklistIT {
       """
       nodes=($(jobs -p))
       kill ${nodes[0]}; wait ${nodes[0]} || true
-      until curl -fsS http://127.0.0.2:8081/api/v1/stats | grep '"tolerance"' >/dev/null; do sleep 0.2; done
+      until as_owner 127.0.0.2 stats | grep '"tolerance"' >/dev/null; do sleep 0.2; done
       kill ${nodes[1]} ${nodes[2]}; wait
       """;
 
@@ -124,15 +140,20 @@ class ProductionChecklistIT {
                 blocks.get(2) + two,
                 "grep -hv 'INFO io.vertx.launcher' web-?.log > first.log",
                 restart + all,
+                PRIVATE_EVENT,
                 "kill -9 $!; " + two,
                 restart + all,
                 stop,
                 start.replace("-instances", "-cluster -instances") + all,
-                "curl -fsS http://127.0.0.1:8081/api/v1/cluster > cluster.json",
-                "curl -fsS http://127.0.0.1:8081/api/v1/film > film.json",
+                "as_owner 127.0.0.1 cluster > cluster.json",
+                "as_owner 127.0.0.1 film > film.json",
                 stop));
 
     assertEquals("admin", new JsonObject(read("session.json")).getString("role"));
+    String payload = Base64.getEncoder().encodeToString("private-line".getBytes(UTF_8));
+    assertTrue(read("owner.json").contains(payload), read("owner.json"));
+    assertTrue(read("admin.json").contains(payload), read("admin.json"));
+    assertEquals("401", read("anonymous"));
     assertTrue(output.contains("gossip_members{"), output);
     assertTrue(read("data/1/keyring").contains(read("cluster.key").strip()));
     assertTrue(read("cluster.json").contains("web-3"), read("cluster.json"));

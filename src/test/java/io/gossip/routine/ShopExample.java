@@ -114,7 +114,7 @@ final class ShopExample implements Example {
 
   @Override
   public void afterFirstDeployment(Site site) throws IOException, InterruptedException {
-    String export = Example.commands(PAGE, "verify").get(0);
+    String export = String.join("\n", Example.commands(PAGE, "verify").subList(0, 2));
     String id = site.shell(site.running().get(0), export + "\necho $DATA_ID");
     site.variables().put("DATA_ID", id.strip());
   }

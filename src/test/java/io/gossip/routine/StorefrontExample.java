@@ -92,7 +92,8 @@ final class StorefrontExample implements Example {
   public void write(Site site) throws IOException, InterruptedException {
     for (Member member : site.running()) {
       Entry entry = new Entry(member.name(), "key-" + ++writes, "value-" + writes);
-      Path token = Path.of(member.json("/api/v1/session", 10).getString("tokenFile"));
+      Path token =
+          Path.of(new JsonObject(Http.get(member.web(), "/api/v1/session")).getString("tokenFile"));
       String headers =
           "Content-Type: application/json\r\nAuthorization: Bearer %s\r\n"
               .formatted(Files.readString(token).strip());

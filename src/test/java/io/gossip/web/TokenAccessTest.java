@@ -3,6 +3,7 @@ package io.gossip.web;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.gossip.Slow;
 import io.gossip.cli.common.AgentApi;
@@ -76,6 +77,21 @@ class TokenAccessTest {
     }
     assertThat(site.get("/gossip/health/live").status()).isEqualTo(200);
     assertThat(site.get("/gossip/health").json().fieldNames()).containsExactly("status");
+  }
+
+  /** The options of a member's own port also apply to the application's public one. */
+  @Test
+  void readingByTokenDoesNotOpenTheMetricsOfAMountedDashboard() throws Exception {
+    options.setReading("token");
+    assertThat(mount().get("/gossip/metrics").status()).isEqualTo(401);
+  }
+
+  @Test
+  void readingByTokenNeedsActionsByToken() {
+    for (String actions : List.of("loopback", "on", "off")) {
+      assertThatThrownBy(() -> new Site(vertx, options.setReading("token").setActions(actions)))
+          .hasMessage("actions must be token when reading is token, was " + actions);
+    }
   }
 
   @Test

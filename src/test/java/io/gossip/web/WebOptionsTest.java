@@ -47,7 +47,7 @@ class WebOptionsTest {
         "actions must be one of loopback, token, on, off, was all", "{\"actions\":\"all\"}");
     assertRefused("host must not be empty, was ", "{\"host\":\"\"}");
     assertRefused("users must not be empty, was ", "{\"users\":\"\"}");
-    assertRefused("reading must be one of open, login, was no", "{\"reading\":\"no\"}");
+    assertRefused("reading must be one of open, token, login, was no", "{\"reading\":\"no\"}");
     assertRefused(
         "trustedProxies must contain only IP addresses or networks such as 10.0.0.0/8, was proxy.example",
         "{\"trustedProxies\":[\"proxy.example\"]}");

@@ -10,6 +10,7 @@ import io.vertx.core.json.JsonObject;
 import io.vertx.ext.web.Route;
 import io.vertx.ext.web.Router;
 import io.vertx.ext.web.RoutingContext;
+import java.util.function.Predicate;
 
 /**
  * Live while HTTP is answered; ready while the peer answers as well, has its name and says that its
@@ -21,14 +22,15 @@ public final class HealthRoutes {
   private final PeerRequests peer;
   private final PeerWatch watch;
   private final HealthMonitor monitor;
-  private final boolean told;
+  private final Predicate<RoutingContext> told;
 
   /**
    * The routes.
    *
    * @param told whether whoever asks may know the reasons, which name members and addresses
    */
-  public HealthRoutes(PeerRequests peer, PeerWatch watch, HealthMonitor monitor, boolean told) {
+  public HealthRoutes(
+      PeerRequests peer, PeerWatch watch, HealthMonitor monitor, Predicate<RoutingContext> told) {
     this.monitor = monitor;
     this.told = told;
     this.peer = peer;
@@ -62,7 +64,7 @@ public final class HealthRoutes {
             health ->
                 JsonResponse.sendShort(
                     rc,
-                    told
+                    told.test(rc)
                         ? health.toJson()
                         : new JsonObject().put("status", health.status().text())),
             why -> down(rc, Problem.text(why)));
@@ -85,7 +87,8 @@ public final class HealthRoutes {
     JsonObject up = new JsonObject().put("status", "UP");
     JsonArray problems = stats.getJsonArray("problems", new JsonArray()).copy();
     monitor.serverFindings().forEach(finding -> problems.add(finding.text()));
-    JsonResponse.sendShort(rc, told && !problems.isEmpty() ? up.put("problems", problems) : up);
+    JsonResponse.sendShort(
+        rc, told.test(rc) && !problems.isEmpty() ? up.put("problems", problems) : up);
   }
 
   private void redundancy(RoutingContext rc) {
@@ -109,6 +112,6 @@ public final class HealthRoutes {
   private void down(RoutingContext rc, String reason) {
     rc.response().setStatusCode(UNAVAILABLE);
     JsonObject down = new JsonObject().put("status", "DOWN");
-    JsonResponse.sendShort(rc, told ? down.put("reason", reason) : down);
+    JsonResponse.sendShort(rc, told.test(rc) ? down.put("reason", reason) : down);
   }
 }

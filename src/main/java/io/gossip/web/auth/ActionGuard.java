@@ -199,7 +199,8 @@ public final class ActionGuard {
         : Workers.FILES.run(rc.vertx(), () -> owner.file(rc.request().localAddress().port()));
   }
 
-  private boolean proven(RoutingContext rc) {
+  /** Whether the request has the owner token. */
+  public boolean proven(RoutingContext rc) {
     return owner != null && owner.fits(TokenHeader.authorization(rc.request()));
   }
 

@@ -97,6 +97,11 @@ public final class Login {
    * Whether reading needs credentials. A mounted dashboard has no port that a firewall could close.
    */
   public static boolean guardsReading(WebOptions options, boolean mounted) {
+    return options.getReading().equals("token") || guardsMetrics(options, mounted);
+  }
+
+  /** Whether {@code /metrics} needs credentials too. A scraper cannot know the owner token. */
+  public static boolean guardsMetrics(WebOptions options, boolean mounted) {
     return forReading(options) || (mounted && options.getActions().equals("token"));
   }
 
@@ -115,6 +120,10 @@ public final class Login {
     if (forReading(options) && options.getActions().equals("loopback")) {
       throw new IllegalArgumentException(
           "actions must be token, on or off when reading is login, was loopback");
+    }
+    if (options.getReading().equals("token") && !options.getActions().equals("token")) {
+      throw new IllegalArgumentException(
+          "actions must be token when reading is token, was " + options.getActions());
     }
     if (options.getUserHeader() != null && options.getTrustedProxies().isEmpty()) {
       throw new IllegalArgumentException(
