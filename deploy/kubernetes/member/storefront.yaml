@@ -20,7 +20,8 @@ spec:
     - {name: gossip-tcp, port: 7946, targetPort: gossip-tcp, protocol: TCP, appProtocol: tcp}
     - {name: gossip-udp, port: 7946, targetPort: gossip-udp, protocol: UDP, appProtocol: udp}
 ---
-# The application's requests, which go only to ready pods.
+# The application's requests, which go only to ready pods. The dashboard is at http://storefront:8080/gossip/,
+# or at http://localhost:8080/gossip/ after "kubectl port-forward service/storefront 8080". Log in as admin.
 apiVersion: v1
 kind: Service
 metadata:
@@ -114,6 +115,16 @@ spec:
               valueFrom: {secretKeyRef: {name: storefront-gossip, key: key}}
             - name: DATA_DIR
               value: /var/lib/storefront/gossip
+            # kubectl port-forward connects to the pod's loopback address.
+            - name: HTTP_HOST
+              value: 0.0.0.0
+            - name: NAMESPACE
+              valueFrom: {fieldRef: {fieldPath: metadata.namespace}}
+            # The names of the Service. They replace the file's allowedHosts, so add the name of an Ingress here.
+            - name: GOSSIP_WEB_OPTIONS
+              value: >-
+                {"allowedHosts": ["storefront", "storefront.$(NAMESPACE)", "storefront.$(NAMESPACE).svc",
+                "storefront.$(NAMESPACE).svc.cluster.local"]}
             - name: LOGINS
               value: /etc/storefront/logins
             # Kubernetes 1.35 and later set this label. See "Zones" on the Kubernetes page of the manual.

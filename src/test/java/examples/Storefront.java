@@ -15,7 +15,8 @@ public class Storefront extends VerticleBase {
 
   @Override
   public Future<?> start() {
-    String host = config().getString("host", System.getenv("NODE_ADDRESS"));
+    String address = System.getenv().getOrDefault("HTTP_HOST", System.getenv("NODE_ADDRESS"));
+    String host = config().getString("host", address);
     String loginFile = config().getString("logins", System.getenv("LOGINS"));
     LiveMembers members = new LiveMembers();
     Router router = Router.router(vertx);

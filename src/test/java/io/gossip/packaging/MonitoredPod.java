@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import examples.Storefront;
 import io.gossip.ChildJvm;
 import io.gossip.cli.common.AgentApi;
+import io.gossip.harness.Poll;
 import io.gossip.harness.Processes;
 import io.gossip.integration.cluster.GossipClusterManager;
 import io.gossip.node.LoopbackDns;
@@ -27,6 +28,7 @@ import java.net.Socket;
 import java.net.URLEncoder;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
@@ -50,6 +52,9 @@ final class MonitoredPod {
 
   private static final int PROMETHEUS_PORT = 9090;
   private static final String KEY = Base64.getEncoder().encodeToString(new byte[32]);
+  private static final String ADMIN =
+      "Authorization: Basic " + Base64.getEncoder().encodeToString("admin:secret".getBytes(UTF_8));
+  private static final Poll POLL = new Poll(Duration.ofSeconds(60), 200);
   private static final String CONTAINER = "/spec/template/spec/containers/0";
 
   private final Vertx vertx = Vertx.vertx();
@@ -87,6 +92,7 @@ final class MonitoredPod {
       } else {
         application = startStorefront();
         awaitProbes();
+        checkMountedDashboard();
       }
       int port = containerPort("metrics");
       Set<String> job = Set.of("gossip-" + at(workload, "/metadata/name"));
@@ -96,6 +102,7 @@ final class MonitoredPod {
           "job",
           job);
 
+      assertEquals(401, status(IPV4, IPV4, port, "GET /api/v1/events", "Host: localhost"));
       assertEquals(401, action(IPV4, IPV4, port));
       assertEquals(401, action(IPV6, IPV6, port));
       assertEquals(401, action("127.0.0.6", IPV4, port), "through a sidecar");
@@ -120,6 +127,7 @@ final class MonitoredPod {
     Map<String, String> fields =
         Map.of(
             "metadata.name", "storefront-0",
+            "metadata.namespace", "default",
             "status.podIP", IPV4,
             "metadata.labels['topology.kubernetes.io/zone']", "");
     ProcessBuilder builder =
@@ -127,7 +135,9 @@ final class MonitoredPod {
                 "-cp",
                 ChildJvm.classPath() + File.pathSeparator + "conf/member",
                 "io.vertx.launcher.application.VertxApplication",
-                Storefront.class.getName())
+                Storefront.class.getName(),
+                "-instances",
+                "4")
             .inheritIO();
     Map<String, String> environment = builder.environment();
     String volume = at(workload, CONTAINER + "/volumeMounts/0/mountPath").toString();
@@ -163,6 +173,37 @@ final class MonitoredPod {
     }
     awaitOk(containerPort("http"), "/members");
     assertTrue(Files.exists(folder.resolve("gossip/keyring")), "the keyring is on the volume");
+  }
+
+  /** A port forward arrives on loopback, and a Service's request at the pod's address. */
+  private void checkMountedDashboard() throws Exception {
+    int port = containerPort("http");
+    String events = "GET /gossip/api/v1/events";
+    String service = at(workload, "/metadata/name").toString();
+    Map<String, String> addresses =
+        Map.of(
+            "localhost",
+            "127.0.0.1",
+            service,
+            IPV4,
+            service + ".default",
+            IPV4,
+            service + ".default.svc",
+            IPV4,
+            service + "." + DOMAIN,
+            IPV4);
+    for (var name : addresses.entrySet()) {
+      String to = name.getValue();
+      String host = "Host: " + name.getKey() + ":" + port;
+      String origin = "Origin: http://" + name.getKey() + ":" + port;
+      // The instances mount the dashboard after the probes succeed, and accept connections in turn.
+      for (int instance = 0; instance < 4; instance++) {
+        POLL.untilEqual(host, 200, () -> status(to, to, port, events, host, ADMIN));
+      }
+      assertEquals(200, status(to, to, port, "POST /gossip/api/v1/away", host, origin, ADMIN));
+      assertEquals(401, status(to, to, port, events, host));
+    }
+    assertEquals(421, status(IPV4, IPV4, port, events, "Host: other.example", ADMIN));
   }
 
   private void awaitOk(int port, String path) throws Exception {
@@ -257,10 +298,15 @@ final class MonitoredPod {
 
   /** The status of a harmless action from a client that claims to be local. */
   private static int action(String from, String to, int port) throws IOException {
-    String body = "{\"durationMillis\":0}";
+    return status(from, to, port, "POST /api/v1/away", "Host: localhost");
+  }
+
+  private static int status(String from, String to, int port, String target, String... headers)
+      throws IOException {
+    String body = target.startsWith("POST") ? "{\"durationMillis\":0}" : "";
     String request =
-        "POST /api/v1/away HTTP/1.1\r\nHost: localhost\r\nContent-Type: application/json\r\n"
-            + "Content-Length: %d\r\n\r\n%s".formatted(body.length(), body);
+        "%s HTTP/1.1\r\n%s\r\nContent-Type: application/json\r\nContent-Length: %d\r\n\r\n%s"
+            .formatted(target, String.join("\r\n", headers), body.length(), body);
     try (Socket socket = new Socket(to, port, InetAddress.getAllByName(from)[0], 0)) {
       socket.setSoTimeout(20_000);
       socket.getOutputStream().write(request.getBytes(UTF_8));
