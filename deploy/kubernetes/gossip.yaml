@@ -171,3 +171,31 @@ spec:
         accessModes: [ReadWriteOnce]
         resources:
           requests: {storage: 256Mi}
+---
+# The gossip port accepts only the members. Under "from", add any other workload or host that joins.
+# All other ports accept every client, even if another policy denies that, so narrow the second rule as needed.
+apiVersion: networking.k8s.io/v1
+kind: NetworkPolicy
+metadata:
+  name: gossip
+  labels: {app.kubernetes.io/name: gossip}
+spec:
+  podSelector:
+    matchExpressions:
+      - {key: app.kubernetes.io/name, operator: In, values: [gossip]}
+  policyTypes: [Ingress]
+  ingress:
+    - from:
+        - podSelector:
+            matchExpressions:
+              - {key: app.kubernetes.io/name, operator: In, values: [gossip]}
+      ports:
+        - {port: 7946, protocol: TCP}
+        - {port: 7946, protocol: UDP}
+    - ports:
+        # Also listed singly, because some network plugins ignore endPort.
+        - {port: 8080, protocol: TCP}
+        - {port: 1, endPort: 7945, protocol: TCP}
+        - {port: 7947, endPort: 65535, protocol: TCP}
+        - {port: 1, endPort: 7945, protocol: UDP}
+        - {port: 7947, endPort: 65535, protocol: UDP}

@@ -147,3 +147,34 @@ spec:
   selector: {app.kubernetes.io/name: shop}
   ports:
     - {name: metrics, port: 8081, targetPort: metrics, protocol: TCP, appProtocol: http}
+---
+# The gossip and event bus ports accept only the members. Under "from", add any other workload or host that joins.
+# All other ports accept every client, even if another policy denies that, so narrow the second rule as needed.
+apiVersion: networking.k8s.io/v1
+kind: NetworkPolicy
+metadata:
+  name: shop
+  labels: {app.kubernetes.io/name: shop}
+spec:
+  podSelector:
+    matchExpressions:
+      - {key: app.kubernetes.io/name, operator: In, values: [shop]}
+  policyTypes: [Ingress]
+  ingress:
+    - from:
+        - podSelector:
+            matchExpressions:
+              - {key: app.kubernetes.io/name, operator: In, values: [shop]}
+      ports:
+        - {port: 7946, protocol: TCP}
+        - {port: 7946, protocol: UDP}
+        - {port: 15701, protocol: TCP}
+    - ports:
+        # Also listed singly, because some network plugins ignore endPort.
+        - {port: 8080, protocol: TCP}
+        - {port: 8081, protocol: TCP}
+        - {port: 1, endPort: 7945, protocol: TCP}
+        - {port: 7947, endPort: 15700, protocol: TCP}
+        - {port: 15702, endPort: 65535, protocol: TCP}
+        - {port: 1, endPort: 7945, protocol: UDP}
+        - {port: 7947, endPort: 65535, protocol: UDP}
