@@ -128,6 +128,27 @@ class NginxIT extends InTheBrowser {
     }
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"", "proxy_set_header Host $host;"})
+  void aLoginOverHttpsNeedsNoForwardedHost(String header) throws Exception {
+    Path users = folder.resolve("users");
+    Files.writeString(users, "ada:" + PasswordHash.of("lovelace", 10_000) + "\n");
+    Site site =
+        site(new WebOptions().setActions("on").setReading("login").setUsers(users.toString()));
+    TestCertificate tls = TestCertificate.in(folder, "tls");
+    String server =
+        "server { listen PORT ssl; ssl_certificate %s; ssl_certificate_key %s; location / { proxy_pass %s; %s } }"
+            .formatted(tls.certificate(), tls.key(), site.verticle.url(), header);
+    try (Nginx nginx = new Nginx(folder, server);
+        Dashboard look = new Dashboard(chromium, "https://127.0.0.1:" + nginx.port)) {
+      look.expects("status of 401").at("");
+      look.find("#field-user").fill("ada");
+      look.find("#field-password").fill("lovelace");
+      look.page.keyboard().press("Enter");
+      assertThat(look.find(".picture [data-member]")).hasCount(2);
+    }
+  }
+
   /** With only proxy_pass, every client appears to the peer to be local. */
   @Test
   void actionsAndKeysAreRefusedBehindABareProxy() throws Exception {

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import com.microsoft.playwright.Locator;
 import io.gossip.bus.Schemas;
+import io.gossip.member.MemberEventType;
 import io.gossip.member.MemberState;
 import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonObject;
@@ -51,6 +52,19 @@ class PermitIT extends InTheBrowser {
         assertThat(button).isDisabled();
       }
       look.isAccessible();
+    }
+  }
+
+  @Test
+  void aPrivatePortAsksForTheOwnerTokenAndIsThenLive() throws Exception {
+    Site site = new Site(vertx, options().setActions("token").setReading("token"));
+    try (Dashboard look = new Dashboard(chromium, site.verticle.url())) {
+      look.expects("status of 401").at("");
+      assertThat(look.find(".entrance h2")).hasText("Owner token required");
+      look.entersOwnerToken();
+      assertThat(look.find(".picture [data-member]")).hasCount(3);
+      peer.happens(MemberEventType.JOIN, FakePeer.member("db", 4, MemberState.ALIVE, 0), "news");
+      assertThat(look.find(".picture [data-member]")).hasCount(4);
     }
   }
 
