@@ -3,12 +3,15 @@ package io.gossip.sim;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossip.LongSimulation;
+import io.gossip.Seeds;
 import io.gossip.member.Condition;
 import io.gossip.member.Member;
 import io.gossip.member.MemberState;
 import io.gossip.member.Problem;
 import io.gossip.protocol.ProtocolConfig;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Random;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -19,6 +22,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 class ReplacementsTest {
   private static final long MINUTE = 60_000;
   private static final String LOST = "peer-2";
+
+  private static final List<String> STEPS =
+      List.of("crash", "replace", "visit", "update", "restart", "restart an observer", "wait");
 
   private Simulation sim;
 
@@ -336,6 +342,60 @@ class ReplacementsTest {
     running.forEach(this::stop);
     running.forEach(this::restart);
     assertAllReplaced();
+  }
+
+  @Test
+  void theReportedFailuresAreTheMissingMembersInAnyOrderOfEvents() {
+    for (long seed : Seeds.stream(50).toArray()) {
+      form(seed, 7);
+      Random random = new Random(seed);
+      List<String> steps = new ArrayList<>();
+      int missing = 0;
+      for (int i = 0; i < 15; i++) {
+        List<String> others =
+            sim.peers().stream().filter(SimPeer::running).map(SimPeer::name).skip(2).toList();
+        String member = others.get(random.nextInt(others.size()));
+        String step = STEPS.get(random.nextInt(STEPS.size()));
+        steps.add(step + " " + member);
+        missing += take(step, member, "new-" + i, missing);
+        for (String observer : List.of("peer-0", "peer-1")) {
+          assertThat(unreplaced(sim.peer(observer)))
+              .as("%s with seed %d after %s", observer, seed, steps)
+              .hasSize(missing);
+        }
+      }
+    }
+  }
+
+  /** Returns the change in the number of missing members. */
+  private int take(String step, String member, String newName, int missing) {
+    switch (step) {
+      case "crash" -> {
+        if (missing < 3) {
+          // A member that joined just before the crash would pass for its replacement.
+          sim.runFor(MINUTE);
+          crash(member);
+          return 1;
+        }
+      }
+      case "replace" -> {
+        if (missing > 0) {
+          add(newName, 5_000);
+          return -1;
+        }
+      }
+      case "visit", "update" -> {
+        add(newName, 10_000);
+        stop(step.equals("visit") ? newName : member);
+      }
+      case "restart", "restart an observer" -> {
+        String name = step.equals("restart") ? member : "peer-1";
+        stop(name);
+        restart(name);
+      }
+      default -> sim.runFor(6 * MINUTE);
+    }
+    return 0;
   }
 
   @Test
