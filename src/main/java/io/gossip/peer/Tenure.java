@@ -3,6 +3,7 @@ package io.gossip.peer;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.OptionalLong;
+import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -21,6 +22,8 @@ final class Tenure {
 
   /** Of established members only, so that a job with a fixed name is recent at every visit. */
   private final Map<String, Long> departedAt = new HashMap<>();
+
+  private long nextExpiry = Long.MIN_VALUE;
 
   /** The member was present when the previous run ended. */
   void expect(String name) {
@@ -65,13 +68,22 @@ final class Tenure {
   }
 
   void expire(long now) {
+    // After a start, all members of a large cluster are recent, and most calls would find nothing.
+    if (now < nextExpiry) {
+      return;
+    }
     // A time that was stored under a fast clock would keep its member recent for hours.
     arrivedAt.replaceAll((name, at) -> Math.min(at, now));
     arrivedAt.values().removeIf(at -> at <= now - MILLIS);
     departedAt.values().removeIf(at -> at <= now - MILLIS);
+    nextExpiry =
+        MILLIS
+            + Stream.concat(arrivedAt.values().stream(), departedAt.values().stream())
+                .reduce(now, Math::min);
   }
 
   void clockSet(long by) {
+    nextExpiry = Long.MIN_VALUE;
     arrivedAt.replaceAll((name, at) -> at + by);
     departedAt.replaceAll((name, at) -> at == STILL_PRESENT ? at : at + by);
   }
