@@ -27,6 +27,8 @@ import io.vertx.core.json.JsonObject;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.Callable;
+import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
@@ -287,27 +289,18 @@ final class Keeper {
   /** Serves {@code film}, from what is stored and what still waits. */
   Future<JsonObject> film(Object body) {
     FilmRequest asked = FilmRequest.of(body);
-    String self = identity.map(Identity::name).orElse("");
-    return readings.next(
-        () ->
-            writer
-                .flush()
-                .transform(
-                    (stored, refused) ->
-                        new StoredFilm(store, self, clock.getAsLong()).read(asked)));
+    return afterFlush(self -> new StoredFilm(store, self, clock.getAsLong()).read(asked));
   }
 
   /** Serves {@link BeforeFilm#address}. */
   Future<JsonObject> period(Object body) {
     FilmRequest asked = FilmRequest.of(body);
+    return afterFlush(self -> new StoredPeriod(store, self, clock.getAsLong()).read(asked));
+  }
+
+  private Future<JsonObject> afterFlush(Function<String, Future<Callable<JsonObject>>> read) {
     String self = identity.map(Identity::name).orElse("");
-    return readings.next(
-        () ->
-            writer
-                .flush()
-                .transform(
-                    (stored, refused) ->
-                        new StoredPeriod(store, self, clock.getAsLong()).read(asked)));
+    return readings.next(() -> writer.flush().transform((stored, refused) -> read.apply(self)));
   }
 
   /** Serves {@code why}, from what is stored and what still waits. */
