@@ -95,7 +95,7 @@ function Trust() {
 }
 
 /** A member that has stopped needs no advice. */
-const cause = (name) => members.value.get(name)?.state === "alive" ? `, which may have restarted or may not be ready. ${STAY_ADVICE} ` : ". ";
+const cause = (name) => members.value.get(name)?.state === "alive" ? `, which may have restarted, may not be ready, or may be busier than the others. ${STAY_ADVICE} ` : ". ";
 
 const Moved = () => !followed.previous || !self.value || clock.past != null ? null : Bar("moved", "status",
   h("strong", ["This page now shows ", h(Name, { name: self.value.name }), ". "]), "Its requests no longer reached ", h(Name, { name: followed.previous }),

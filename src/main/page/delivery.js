@@ -15,6 +15,14 @@ const MAX_FOREIGN_ERRORS = 4;
 const ATTEMPTS_WITHOUT_PAUSE = 4;
 const MAX_PAUSE_MILLIS = 20;
 
+/** A load balancer that considers load avoids a member during each slow request, so the attempts must outlast one. */
+const BUSY_MILLIS = 3000;
+const MAX_BUSY_PAUSE_MILLIS = 250;
+const ATTEMPTS_PER_INQUIRY = 3;
+
+/** If one of two servers is chosen at random, it receives this many requests in a row once in 1,000 times. */
+const REQUESTS_TO_NOTICE = 10;
+
 /**
  * Who has responded. Both fields are empty for a proxy, the application or an earlier release.
  * @typedef {object} Responder
@@ -27,6 +35,13 @@ export const ANY_MEMBER = { name: "", server: "" };
 
 /** Whether several servers have responded at the page's address. */
 export const balancer = reactive({ noticed: false });
+
+/** The server that has last responded in a member's name, and how often. */
+let serving = { server: "", responses: 0 };
+
+/** The member that a request has given up, until it responds again. Other requests need not wait for it as long. */
+let lost = "";
+let runningActions = 0;
 
 export const STAY_ADVICE = "To stay with one member, enable sticky sessions in the load balancer, or open the member's own address.";
 
@@ -46,7 +61,7 @@ export class Refused extends Error {
 export class Unreachable extends Refused {
   /** @param {string} name */
   constructor(name) {
-    super(409, `Requests for ${name} reached only other members, which did nothing. It may have stopped, or may not be ready. ${STAY_ADVICE}`);
+    super(409, `Requests for ${name} reached only other members, which did nothing. It may have stopped, may not be ready, or may be busier than the others. ${STAY_ADVICE}`);
   }
 }
 
@@ -61,6 +76,19 @@ export const demandsLogin = (response) => !responderOf(response).server && respo
   && (response.type === "opaqueredirect" || response.redirected || [401, 403].includes(response.status));
 
 /**
+ * A new server starts without evidence, because a restart also causes refusals from a second server.
+ * @param {Responder} responder
+ */
+function noteResponse({ name, server }) {
+  if (server !== serving.server) {
+    serving = { server, responses: 0 };
+    balancer.noticed = false;
+  }
+  serving.responses += 1;
+  lost = lost === name ? "" : lost;
+}
+
+/**
  * A redirect to a login on another site would fail like a lost connection, so it is first detected and then followed.
  * @param {string} path
  * @param {RequestInit} options
@@ -72,10 +100,48 @@ async function attempt(path, options) {
   return response.type === "opaqueredirect" ? fetch(url, options).catch(() => response) : response;
 }
 
-/** Two clients that repeat their requests in step could each keep receiving the other's member. */
-const pause = () => new Promise((resume) => { setTimeout(resume, Math.random() * MAX_PAUSE_MILLIS); });
+/**
+ * Two clients that repeat their requests in step could each keep receiving the other's member.
+ * @param {number} maxMillis
+ */
+const pause = (maxMillis) => new Promise((resume) => { setTimeout(resume, Math.random() * maxMillis); });
 
 export const maxAttempts = () => Math.min(MAX_ATTEMPTS, Math.max(MIN_ATTEMPTS, ATTEMPTS_PER_MEMBER * (cluster.counts.alive + cluster.counts.suspect)));
+
+/**
+ * Sends the requests that are still needed to notice a load balancer, all at once.
+ * @param {() => Promise<unknown>} read sends one
+ */
+export const lookForBalancer = (read) => Promise.all(Array.from({ length: balancer.noticed ? 0 : REQUESTS_TO_NOTICE - serving.responses }, read));
+
+/**
+ * Runs an action. It can make its member the busiest for a long time, so reads do not give up meanwhile.
+ *
+ * @template T
+ * @param {() => Promise<T>} action
+ */
+export function acting(action) {
+  runningActions += 1;
+  return action().finally(() => { runningActions -= 1; });
+}
+
+/**
+ * Whether another member reports that this one is not alive, so that waiting for it would only delay the move.
+ *
+ * @param {string} name
+ * @param {RequestInit} options
+ */
+async function hasStopped(name, options) {
+  // Only a member that accepts the credentials names itself. A 401 would make the browser forget a proxy's password.
+  const session = await attempt("session", options);
+  session.body?.cancel().catch(() => null);
+  if (["", name].includes(responderOf(session).name)) {
+    return false;
+  }
+  const response = await attempt(`members/-?${new URLSearchParams({ name })}`, options);
+  const { state } = await response.json().catch(() => ({}));
+  return responderOf(response).name !== "" && (response.ok ? state !== "alive" : response.status === 404);
+}
 
 /**
  * Resolves with the member's response, an error response, or a demand to log in.
@@ -86,15 +152,23 @@ export const maxAttempts = () => Math.min(MAX_ATTEMPTS, Math.max(MIN_ATTEMPTS, A
  */
 export async function deliver(member, path, options) {
   if (!member.name) {
-    return attempt(path, options);
+    const response = await attempt(path, options);
+    const responder = responderOf(response);
+    responder.name && noteResponse(responder);
+    return response;
   }
   const headers = { ...options.headers, [MEMBER]: encodeURIComponent(member.name) };
   let foreignErrors = 0;
-  for (let attempts = 1; attempts <= maxAttempts(); attempts += 1) {
+  let since = Date.now();
+  for (let attempts = 1; attempts <= maxAttempts() || (member.name !== lost && Date.now() - since < BUSY_MILLIS); attempts += 1) {
     const response = await attempt(path, { ...options, headers });
     const { name, server } = responderOf(response);
     foreignErrors = server || response.ok ? 0 : foreignErrors + 1;
-    if (name === member.name || demandsLogin(response) || foreignErrors === MAX_FOREIGN_ERRORS) {
+    if (name === member.name) {
+      noteResponse({ name, server });
+      return response;
+    }
+    if (demandsLogin(response) || foreignErrors === MAX_FOREIGN_ERRORS) {
       return response;
     }
     // After any other status, an action may have taken effect. An application that starts or stops returns 404.
@@ -108,10 +182,21 @@ export async function deliver(member, path, options) {
     if (server && server === member.server) {
       break; // The member's server now has another peer.
     }
-    balancer.noticed ||= server !== "";
-    if (attempts >= ATTEMPTS_WITHOUT_PAUSE && !document.hidden) { // Browsers delay the timers of a hidden page.
-      await pause();
+    balancer.noticed ||= server !== "" && server !== serving.server;
+    if (attempts > maxAttempts()) {
+      await pause(MAX_BUSY_PAUSE_MILLIS);
+    } else if (attempts >= ATTEMPTS_WITHOUT_PAUSE && !document.hidden) { // Browsers delay the timers of a hidden page.
+      await pause(MAX_PAUSE_MILLIS);
+    }
+    if (options.method === "POST" || member.name === lost) {
+      continue;
+    }
+    if (runningActions) {
+      since = Date.now();
+    } else if (attempts >= maxAttempts() && attempts % ATTEMPTS_PER_INQUIRY === 0 && await hasStopped(member.name, options)) {
+      break;
     }
   }
+  lost = member.name;
   throw new Unreachable(member.name);
 }

@@ -1,8 +1,8 @@
 // @ts-nocheck
-// The way of the data into the page: list once, follow the stream, list again when told or lost.
+// The way of the data into the page: list once, follow the events, list again when told or lost.
 import { computed, onMounted, onUnmounted, reactive, watch } from "./lib/vue.js";
 import { caughtUp, cluster, happened, outside, refreshed, relisted, said, total } from "./cluster.js";
-import { responderOf, Unreachable } from "./delivery.js";
+import { balancer, lookForBalancer, responderOf, Unreachable } from "./delivery.js";
 import { followed, followMember } from "./followed.js";
 import { get, openStream, readFrom } from "./requests.js";
 import { askSession, session } from "./session.js";
@@ -12,6 +12,8 @@ import { adjustClock, clock } from "./time.js";
 
 const SILENCE_MILLIS = 8000; // the server speaks every 5 s
 const RENEWAL_MILLIS = 3000; // a connection that is only renewed is back by then
+const POLL_MILLIS = 1000;
+const POLLS_PER_MEASUREMENT = 5; // as often as a stream's heartbeat
 const REFRESH_MILLIS = 15_000;
 const HEALTH_GAP_MILLIS = 250; // between health requests during a burst of events
 const SETTLING_MILLIS = 10_000; // after a membership change
@@ -116,6 +118,14 @@ watch(() => session.mayRead, (may) => may ? startIn(0) : close());
 /** A load balancer that drains a member keeps its stream open, but sends it no further request. */
 watch(() => link.open && session.member.name !== "" && session.member.name !== followed.name, (lost) => lost && relist());
 
+/** Changes between the stream and polling at once, because requests may not reach a member that holds the stream. */
+watch(() => balancer.noticed, () => {
+  if (stream) {
+    stream.abort();
+    open();
+  }
+});
+
 /** After a failure: later and later, and not all pages at once. */
 function again() {
   failures += 1;
@@ -135,19 +145,57 @@ function startIn(millis) {
   }
 }
 
+/**
+ * A load balancer that considers load avoids the member that holds a stream, and HAProxy counts a stream for up to ten seconds
+ * after the page has closed it. The page therefore looks for a load balancer first, and polls behind one.
+ */
 async function open() {
   const mine = new AbortController();
   stream = mine;
   openedAt = Date.now();
   caught = false;
   try {
-    const response = await openStream(`events?${new URLSearchParams({ run: cluster.run, since: cluster.seq })}`, mine.signal);
-    mine === stream && opened();
-    const orderly = await readEvents(response, (type, data) => mine === stream && received(type, data));
-    // A server ends a stream to check the login again, which must not look like a lost connection.
-    mine === stream && (orderly && Date.now() - openedAt > LEAST_WAIT_MILLIS ? open() : reconnect());
+    followed.name && await lookForBalancer(() => get("session"));
+    mine === stream && await (balancer.noticed ? poll(mine) : listen(mine));
   } catch (failure) {
     mine === stream && failed(failure);
+  }
+}
+
+const newEvents = () => `events?${new URLSearchParams({ run: cluster.run, since: cluster.seq })}`;
+
+async function listen(mine) {
+  const response = await openStream(newEvents(), mine.signal);
+  if (mine === stream) {
+    opened();
+    catchUp();
+  }
+  const orderly = await readEvents(response, (type, data) => mine === stream && received(type, data));
+  // A server ends a stream to check the login again, which must not look like a lost connection.
+  mine === stream && (orderly && Date.now() - openedAt > LEAST_WAIT_MILLIS ? open() : reconnect());
+}
+
+async function poll(mine) {
+  for (let polls = 0; mine === stream; polls += 1) {
+    const page = await get(newEvents());
+    if (mine !== stream) {
+      return;
+    }
+    polls ? heard() : opened();
+    adjustClock(Date.now() + session.clockOffset);
+    if (page.run !== cluster.run || page.truncated) {
+      relist();
+      return;
+    }
+    page.events.forEach((event) => received("", event));
+    caughtUp(page.notices ?? []);
+    if (polls % POLLS_PER_MEASUREMENT === 0) {
+      // The server still lists its events when the peer no longer responds.
+      measure().then((problem) => { link.problem = mine === stream || link.resting ? problem : link.problem; });
+    }
+    caught = true;
+    rest();
+    await new Promise((next) => { setTimeout(next, POLL_MILLIS); });
   }
 }
 
@@ -156,7 +204,6 @@ function opened() {
   Object.assign(link, { open: true, resting: false });
   heard();
   assess();
-  catchUp();
 }
 
 function received(type, data) {
@@ -270,16 +317,18 @@ function watchSilence() {
   }
 }
 
-/** What the peer counts, and what is wrong with it although it serves, such as a full disk. */
+/** What the peer counts, and what is wrong with it although it serves, such as a full disk. Resolves with the server's reason if the peer does not respond. */
 async function measure() {
   assess();
-  const stats = await get("stats").catch(() => null); // the stream will tell what is wrong
+  let problem = "";
+  const stats = await get("stats").catch((failure) => { problem = failure.status >= 500 ? failure.message : ""; });
   if (stats) {
     followed.label = stats.label ?? "";
   }
   if (stats && !link.paused) {
     measured(stats);
   }
+  return problem;
 }
 
 /** Fetches the health result. Calls during a request cause one more request, so the last change is never missed. */

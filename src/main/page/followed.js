@@ -1,4 +1,4 @@
-// The member whose view the page shows. It holds the event stream, and receives every request.
+// The member whose view the page shows. It provides the events, and receives every request.
 import { reactive, watch } from "./lib/vue.js";
 
 /** `changes` counts the moves to another member, and `previous` names the one that was lost until that is dismissed. */

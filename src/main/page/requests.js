@@ -1,5 +1,5 @@
 // Reads from the member that the page follows, and sends actions to it.
-import { deliver, demandsLogin, Refused, Unreachable } from "./delivery.js";
+import { acting, deliver, demandsLogin, Refused, Unreachable } from "./delivery.js";
 import { followed, memberChosen } from "./followed.js";
 import { askSession, giveUp, LOGIN_ENDED, withPatience, withToken } from "./session.js";
 import { readEvents } from "./sse.js";
@@ -75,7 +75,7 @@ const action = (body, accept) => ({ method: "POST", headers: { "content-type": J
 
 /** @type {(path: string, body?: object, member?: Responder) => Promise<any>} */
 export const post = (path, body = {}, member = followed) =>
-  request(member, path, action(body, JSON_TYPE)).then((response) => response.json().catch(() => ({})));
+  acting(() => request(member, path, action(body, JSON_TYPE)).then((response) => response.json().catch(() => ({}))));
 
 /**
  * Passes the events of a streamed response to the listener, and resolves with the body of `done`.
@@ -86,7 +86,7 @@ export const post = (path, body = {}, member = followed) =>
  */
 export async function postAndHear(path, body, listener) {
   let result = null;
-  await readEvents(await request(followed, path, action(body, STREAM_TYPE)), (type, data) => {
+  await acting(async () => readEvents(await request(followed, path, action(body, STREAM_TYPE)), (type, data) => {
     if (type === "problem") {
       throw new Refused(0, data.detail);
     } else if (type === "done") {
@@ -94,7 +94,7 @@ export async function postAndHear(path, body, listener) {
     } else {
       listener(type, data);
     }
-  });
+  }));
   if (!result) {
     throw new Refused(0, "The connection closed before the response was complete.");
   }

@@ -13,8 +13,8 @@ export const LOGIN_ENDED = "Your login has ended or was not accepted. Reload the
 
 const NOBODY = { user: "", role: "", reason: "", allowed: false, login: false, owner: true, tokenFile: "", mayRead: true };
 
-/** `member` has sent this answer, and the page follows it. */
-export const session = reactive({ ...NOBODY, member: ANY_MEMBER, known: false, actions: "", reading: "open" });
+/** `member` has sent this answer, and the page follows it. Its clock is about `clockOffset` milliseconds ahead of the browser's. */
+export const session = reactive({ ...NOBODY, member: ANY_MEMBER, clockOffset: 0, known: false, actions: "", reading: "open" });
 
 /** Whether the owner token is the only way to gain access. */
 export const locked = () => !session.allowed && !session.login && session.tokenFile !== "";
@@ -86,7 +86,8 @@ async function sessionAt(member) {
     ownHeader = false;
     return sessionAt(member);
   }
-  return { ...answer, member: responderOf(response) };
+  const sentAt = Date.parse(response.headers.get("date")) + 500; // The header omits the milliseconds.
+  return { ...answer, member: responderOf(response), clockOffset: sentAt - Date.now() || 0 };
 }
 
 /** Stays with the current member while it responds. An owner token or a dashboard login is valid at one member, which this looks for. */

@@ -9,6 +9,10 @@ import io.gossip.interop.LoopbackPorts;
 import io.gossip.member.Member;
 import io.gossip.node.GossipOptions;
 import io.gossip.node.LoopbackPeers;
+import io.vertx.core.http.HttpClient;
+import io.vertx.core.http.HttpClientRequest;
+import io.vertx.core.http.HttpResponseExpectation;
+import io.vertx.core.http.RequestOptions;
 import java.io.InputStream;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
@@ -46,6 +50,7 @@ final class BalancedCluster implements AutoCloseable {
         balance roundrobin
         option httpchk GET /ready
         default-server check inter 300ms fall 1 rise 1
+        use-server %%[req.hdr(x-server)] if { req.hdr(x-server) -m found }
         %s
       """;
 
@@ -75,6 +80,39 @@ final class BalancedCluster implements AutoCloseable {
       add();
     }
     return "http://" + address;
+  }
+
+  /** Starts nginx in front of the running members, next to HAProxy. */
+  Nginx nginx(Path folder, String method) throws Exception {
+    StringBuilder servers = new StringBuilder();
+    members.values().forEach(member -> servers.append("server 127.0.0.1:" + member.port() + ";"));
+    return new Nginx(
+        folder,
+        """
+        upstream members { %s; %s }
+        server {
+          listen PORT;
+          location / { proxy_pass http://members; proxy_set_header Host $http_host; }
+        }
+        """
+            .formatted(method, servers));
+  }
+
+  /** Holds three requests to a member open in HAProxy, until the client is closed. */
+  void occupy(String name, HttpClient client) throws TimeoutException {
+    for (int i = 0; i < 3; i++) {
+      RequestOptions stream =
+          new RequestOptions()
+              .setAbsoluteURI("http://" + address + "/token/api/v1/events")
+              .putHeader("accept", "text/event-stream")
+              .putHeader("x-gossip-token", members.get(name).dashboard.ownerToken().orElseThrow())
+              .putHeader("x-server", name);
+      client
+          .request(stream)
+          .compose(HttpClientRequest::send)
+          .expecting(HttpResponseExpectation.SC_OK)
+          .await(30, SECONDS);
+    }
   }
 
   /** Starts a member with a name that was never used. */

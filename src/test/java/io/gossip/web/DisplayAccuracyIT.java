@@ -72,6 +72,7 @@ class DisplayAccuracyIT extends NineOnThePage {
     look.page.route(Pattern.compile(".*/api/v1/events\\?run=.*"), held::add);
     look.at("");
     assertThat(look.find(".picture [data-member]")).hasCount(9);
+    look.page.waitForCondition(() -> !held.isEmpty());
     assertThat(look.find(".notice")).hasCount(0);
     held.forEach(Route::resume);
     assertThat(look.find(".link-button")).hasClass(Pattern.compile("is-live"));

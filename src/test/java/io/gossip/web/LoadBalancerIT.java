@@ -4,13 +4,17 @@ import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertTha
 import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.Request;
 import com.microsoft.playwright.Route;
+import com.microsoft.playwright.assertions.LocatorAssertions;
 import io.gossip.SpeedLimits;
+import io.gossip.member.Member;
 import io.gossip.member.MemberState;
+import io.vertx.core.http.HttpClient;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -18,6 +22,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -25,6 +30,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The dashboard in Chromium, behind a load balancer that passes each request to any member. */
 @Timeout(300)
@@ -82,6 +88,126 @@ class LoadBalancerIT extends InTheBrowser {
     }
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"leastconn", "random", "roundrobin"})
+  void twentyActionsReachTheNamedMemberBehindHaproxy(String algorithm) throws Exception {
+    start("balance " + algorithm);
+    actAloneAndAmongOtherPages();
+  }
+
+  @Test
+  void twentyActionsReachTheNamedMemberBehindNginx() throws Exception {
+    cluster.start(folder, "");
+    try (Nginx nginx = cluster.nginx(folder, "least_conn")) {
+      url = "http://127.0.0.1:" + nginx.port;
+      try (Dashboard behindNginx = new Dashboard(chromium, url).expects("status of 409")) {
+        browser = behindNginx;
+        actAloneAndAmongOtherPages();
+      } finally {
+        browser = null;
+      }
+    }
+  }
+
+  /** The streams of three pages would load all members equally, so the page is alone at first. */
+  private void actAloneAndAmongOtherPages() throws Exception {
+    logIn("admin");
+    assertLive();
+    String named = named();
+    for (int round = 1; round <= 20; round++) {
+      assertTagReaches(named, "a" + round);
+    }
+    Page tab = browser.page.context().newPage();
+    tab.navigate(url + "/form/");
+    try (Dashboard other = new Dashboard(chromium, url).expects("status of 409")) {
+      other.page.setExtraHTTPHeaders(
+          Map.of("authorization", cluster.members.get("web-1").bearer("reader")));
+      other.at("jwt/");
+      for (int round = 1; round <= 5; round++) {
+        assertTagReaches(named, "b" + round);
+      }
+      for (Page page : List.of(browser.page, tab, other.page)) {
+        assertThat(page.locator(".event", new Page.LocatorOptions().setHasText(lastUpdate())))
+            .isVisible();
+        assertThat(page.locator(".is-moved")).hasCount(0);
+      }
+    }
+  }
+
+  private void assertTagReaches(String member, String tag) throws Exception {
+    openTagDialog(tag);
+    assertLive();
+    browser.find("dialog .go").click();
+    assertThat(browser.find(".result")).containsText(tag + "=done");
+    browser.find("dialog .go").click();
+    assertEquals(Set.of(member), withTag(tag));
+  }
+
+  @Test
+  void thePageDoesNotWaitForAMemberThatHasStopped() throws Exception {
+    start("");
+    browser.expects("ERR_").expects("status of 50");
+    // With this clock, the time for a busy member never ends.
+    browser.page.clock().setFixedTime(System.currentTimeMillis());
+    logIn("reader");
+    assertLive();
+    String old = named();
+    cluster.stop(old);
+    assertThat(browser.find(".is-moved")).containsText("no longer reached " + old);
+    assertLive();
+  }
+
+  @Test
+  void thePageAvoidsABusierMemberAndAnActionForItSaysSo() throws Exception {
+    start("balance leastconn");
+    logIn("admin");
+    assertLive();
+    String busy = named();
+    openTagDialog("first");
+    List<Route> held = new ArrayList<>();
+    browser.page.route("**/tags/update", held::add);
+    browser.find("dialog .go").click();
+    browser.page.waitForCondition(() -> !held.isEmpty());
+    HttpClient load = cluster.members.get(busy).vertx.createHttpClient();
+    cluster.occupy(busy, load);
+    browser.page.unroute("**/tags/update");
+    held.forEach(Route::resume);
+
+    assertThat(browser.find(".result")).containsText("Requests for " + busy + " reached only");
+    assertThat(browser.find(".result")).containsText("may be busier than the others");
+    assertEquals(Set.of(), withTag("first"));
+    browser.find("dialog .go").click();
+    assertThat(browser.find(".is-moved")).containsText("no longer reached " + busy);
+    assertLive();
+
+    browser.page.reload();
+    assertLive();
+    assertNotEquals(busy, named());
+    openTagDialog("second");
+    browser.find("dialog .go").click();
+    assertThat(browser.find(".result")).containsText("second=done");
+    assertEquals(Set.of(named()), withTag("second"));
+    load.close().await(30, SECONDS);
+  }
+
+  @Test
+  void aLongActionDoesNotMoveThePageAwayFromItsMember() throws Exception {
+    start("balance leastconn");
+    logIn("admin");
+    assertLive();
+    String named = named();
+    browser.find(".actions-button").click();
+    browser.find(".actions .do", "Send a query").click();
+    browser.find("#field-name").fill("unanswered");
+    browser.find("#field-millis").selectOption("15 seconds");
+    browser.find("dialog .go").click();
+    browser.find("dialog .go", "Send query").click();
+    assertThat(browser.find(".result"))
+        .containsText("Done", new LocatorAssertions.ContainsTextOptions().setTimeout(60_000));
+    assertLive();
+    assertEquals(named, named());
+  }
+
   @Test
   void thePageStaysLiveThroughARollingUpdate() throws Exception {
     start("");
@@ -134,7 +260,8 @@ class LoadBalancerIT extends InTheBrowser {
     leave();
     assertThat(browser.find(".result")).containsText("enable sticky sessions");
     browser.shotsOfWindow("balanced-unreachable");
-    assertEquals(24, attempts.get());
+    // After 24 quick attempts, the page pauses for 125 ms on average until 3 s have passed.
+    assertTrue(attempts.get() >= 24 && attempts.get() < 72, attempts + " attempts");
     assertEquals(Set.of(), departed());
   }
 
@@ -176,7 +303,7 @@ class LoadBalancerIT extends InTheBrowser {
 
   @Test
   void theStreamPassesTheLoginAgainWithinAMinuteUnnoticed() throws Exception {
-    start("");
+    start("balance first"); // Like sticky sessions, this lets the page keep its stream.
     logIn("reader");
     assertLive();
     String named = named();
@@ -266,7 +393,8 @@ class LoadBalancerIT extends InTheBrowser {
     assertThat(browser.find(".link-button .word")).hasText("live");
     assertTrue(cluster.members.containsKey(named()), named());
     LoginApplication member = cluster.members.get(named());
-    String event = "update-" + ++updates + "-sent";
+    updates++;
+    String event = lastUpdate();
     member
         .site
         .asking(
@@ -276,6 +404,25 @@ class LoadBalancerIT extends InTheBrowser {
             member.bearer("admin"))
         .await(30, SECONDS);
     assertThat(browser.find(".event[data-type='user-event']", event).first()).isVisible();
+  }
+
+  private String lastUpdate() {
+    return "update-" + updates + "-sent";
+  }
+
+  /** Leaves the dialog at its confirmation. */
+  private void openTagDialog(String tag) {
+    browser.find(".actions-button").click();
+    browser.find(".actions .do", "Change tags").click();
+    browser.find("dialog button", "Add a tag").click();
+    browser.find(".pair:last-of-type input").first().fill(tag);
+    browser.find(".pair:last-of-type input").last().fill("done");
+    browser.find("dialog .go").click();
+    assertThat(browser.find("dialog .effect")).containsText(tag);
+  }
+
+  private Set<String> withTag(String tag) throws Exception {
+    return membersThat(member -> member.tags().containsKey(tag));
   }
 
   private void openLeaveDialog() {
@@ -289,9 +436,13 @@ class LoadBalancerIT extends InTheBrowser {
   }
 
   private Set<String> departed() throws Exception {
+    return membersThat(member -> member.state() != MemberState.ALIVE);
+  }
+
+  private Set<String> membersThat(Predicate<Member> condition) throws Exception {
     Set<String> names = new HashSet<>();
     for (String name : cluster.members.keySet()) {
-      if (cluster.self(name).state() != MemberState.ALIVE) {
+      if (condition.test(cluster.self(name))) {
         names.add(name);
       }
     }

@@ -10,6 +10,10 @@ import io.vertx.core.Future;
 import io.vertx.core.json.JsonObject;
 import io.vertx.ext.web.Router;
 import io.vertx.ext.web.RoutingContext;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
+import java.util.Locale;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -19,6 +23,10 @@ import org.jspecify.annotations.Nullable;
 public final class SessionRoutes {
   /** A name and a password. */
   static final long MAX_BODY_BYTES = 8 * 1024;
+
+  private static final DateTimeFormatter HTTP_DATE =
+      DateTimeFormatter.ofPattern("EEE, dd MMM yyyy HH:mm:ss 'GMT'", Locale.ENGLISH)
+          .withZone(ZoneOffset.UTC);
 
   private final String actions;
   private final String reading;
@@ -65,6 +73,8 @@ public final class SessionRoutes {
     } else {
       MemberGuard.releaseConnection(rc); // Another member may accept the credentials.
     }
+    // A page that polls receives no heartbeat, and reads the peer's clock from this header.
+    rc.response().putHeader("date", HTTP_DATE.format(Instant.now()));
     JsonResponse.sendShort(rc, session);
   }
 
