@@ -5,6 +5,7 @@ import { peerNow } from "./time.js";
 
 export const STATES = ["alive", "suspect", "leaving", "left", "failed"];
 const EVENTS_KEPT = 1000;
+const NOTICES_KEPT = 200; // of each type
 const REDRAW_MILLIS = 50;
 const SAID = "said"; // in place of a run: user events and conflicts have none
 
@@ -56,9 +57,8 @@ export function relisted(list, page, moved) {
   }
   const known = page.run === list.run ? page.events : [];
   const notices = (page.notices ?? []).map(({ type, at, body }) => noticeOf(type, at, body));
-  events.value = [...known.filter((event) => event.seq <= list.seq).reverse(), ...notices.reverse(), ...earlier]
-    .sort((a, b) => b.at - a.at)
-    .slice(0, EVENTS_KEPT);
+  events.value = trimmed([...known.filter((event) => event.seq <= list.seq).reverse(), ...notices.reverse(), ...earlier]
+    .sort((a, b) => b.at - a.at));
   cluster.listed = true;
   known.forEach(happened);
 }
@@ -99,7 +99,7 @@ export function caughtUp(notices) {
   const here = new Set(events.value.map(({ whole }) => whole));
   const missed = notices.filter(({ body }) => !here.has(JSON.stringify(body)));
   if (missed.length) {
-    events.value = [...missed.map(({ type, at, body }) => noticeOf(type, at, body)), ...events.value].sort((a, b) => b.at - a.at).slice(0, EVENTS_KEPT);
+    events.value = trimmed([...missed.map(({ type, at, body }) => noticeOf(type, at, body)).reverse(), ...events.value].sort((a, b) => b.at - a.at));
   }
 }
 
@@ -119,9 +119,28 @@ function textOf(type, body) {
   return new TextDecoder().decode(bytes);
 }
 
+/** Drops the oldest events in place. Each type of notice has its own limit, so that a flood of one displaces nothing else. */
+function trimmed(list) {
+  const counts = {};
+  let kept = 0;
+  for (const event of list) {
+    const kind = event.run === SAID ? event.type : "member";
+    counts[kind] = (counts[kind] ?? 0) + 1;
+    if (counts[kind] <= (event.run === SAID ? NOTICES_KEPT : EVENTS_KEPT)) {
+      list[kept] = event;
+      kept += 1;
+    }
+  }
+  list.length = kept;
+  return list;
+}
+
+/** Whether the page or the server may have dropped older notices. */
+export const noticesDropped = () => events.value.filter(({ run }) => run === SAID).length >= NOTICES_KEPT;
+
 function remember(event) {
   events.value.unshift(event);
-  events.value.length = Math.min(events.value.length, EVENTS_KEPT);
+  trimmed(events.value);
   redrawSoon();
 }
 

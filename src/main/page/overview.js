@@ -1,28 +1,20 @@
 // The overview: whether the application works, and where it runs. It shows only the features that are in use.
 import { h } from "./lib/vue.js";
 import { polledServices } from "./activity.js";
-import { cluster, events } from "./cluster.js";
 import { Figures, raftCondition } from "./figures.js";
 import { Health } from "./health.js";
 import { Notice } from "./parts.js";
 import { MoreLink, Picture } from "./picture.js";
 import { polled } from "./polling.js";
+import { RecentEvents } from "./recent.js";
 import { get } from "./requests.js";
 import { clock, timeOfDay } from "./time.js";
-import { Item } from "./timeline.js";
 import { Coverage, Traffic } from "./traffic.js";
 
 const CLUSTER_MILLIS = 3000;
 const WITHOUT_NODES_MILLIS = 30_000;
 const SERVICES = 5;
-const EVENTS = 6;
 const RAFT_FIGURES = ["leader", "tolerance", "size"];
-
-const RecentEvents = () => h("section", { class: "panel events", "aria-label": "Recent events" }, [
-  h("div", { class: "toolbar" }, [h("h2", "Recent events"), h("span", { class: "gap" }), MoreLink("events", "All events")]),
-  events.value.length ? h("ol", { class: "log", "aria-label": "Events, newest first" }, events.value.slice(0, EVENTS).map(Item))
-    : h("p", { class: "empty" }, cluster.listed ? "No events since the server started." : "Loading…"),
-]);
 
 /** @type {(services: Api.Services, at: number, problem: string) => Vue.Node} */
 const Services = (services, at, problem) => h("div", { class: "cluster-parts is-wide" }, [

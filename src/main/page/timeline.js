@@ -12,7 +12,6 @@ import { prose } from "./prose.js";
 import { Ago, clock, exact, isoOf, peerNow, shortTime, timeOfDay } from "./time.js";
 
 const SLOTS = 60;
-const LISTED = 1000;
 const SPANS = [
   { label: "5 min", millis: 300_000, axis: ["5 min ago", "now"] },
   { label: "1 h", millis: 3_600_000, axis: ["1 h ago", "now"] },
@@ -70,10 +69,11 @@ const Strip = {
   },
 };
 
-/** An event never changes, so it is drawn once. */
+/** An event never changes, so it is drawn again only for another suffix. */
 const Line = {
-  props: ["event"],
-  setup: ({ event }) => () => {
+  props: ["event", "suffix"],
+  setup: (props) => () => {
+    const { event, suffix } = props;
     const look = eventLook(event);
     return h("li", { class: "event", "data-type": event.type }, [
       h(Mark, { shape: look.shape, tone: look.tone }),
@@ -82,7 +82,7 @@ const Line = {
           class: "name",
           title: event.member.host ? addressOf(event.member) : null,
         }, rowLink(event.member.name)),
-        ` ${look.verb}`,
+        ` ${look.verb}${suffix}`,
         event.reason && event.reason !== look.verb ? h("div", { class: "reason" }, prose(event.reason)) : null,
       ]),
       h("span", { class: "when", title: exact(event.at) }, [h(Ago, { at: event.at })]),
@@ -90,7 +90,7 @@ const Line = {
   },
 };
 
-export const Item = (event) => h(Line, { key: `${event.run}:${event.seq}`, event });
+export const Item = (event, suffix = "") => h(Line, { key: `${event.run}:${event.seq}`, event, suffix });
 
 const SAVED = ["at", "type", "name", "state", "incarnation", "reason", "run", "seq"];
 
@@ -113,6 +113,6 @@ export const Events = () => h("section", { class: "panel events", "aria-label": 
   ]),
   events.value.length ? h(Strip) : null,
   matching.value.length
-    ? h("ol", { class: "log", tabindex: 0, "aria-label": "Events, newest first" }, matching.value.slice(0, LISTED).map(Item))
+    ? h("ol", { class: "log", tabindex: 0, "aria-label": "Events, newest first" }, matching.value.map((event) => Item(event)))
     : h("p", { class: "empty" }, nothing()),
 ]);

@@ -7,8 +7,13 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.microsoft.playwright.options.BoundingBox;
 import io.gossip.member.MemberEventType;
 import io.gossip.member.MemberState;
+import io.vertx.core.json.JsonObject;
+import java.nio.charset.StandardCharsets;
+import java.util.Base64;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** The overview of a cluster that uses only membership. */
 class OverviewIT extends NineOnThePage {
@@ -82,6 +87,55 @@ class OverviewIT extends NineOnThePage {
     assertEquals(false, look.page.evaluate(ASKS, false));
     turn("api-5", MemberEventType.FAILED, MemberState.DEAD);
     look.page.waitForCondition(() -> (Boolean) look.page.evaluate(ASKS, false));
+  }
+
+  @Test
+  void userEventsWithOneNameShareARow() {
+    look.at("");
+    assertThat(look.find(".link-button .word")).hasText("live");
+    turn("api-5", MemberEventType.FAILED, MemberState.DEAD);
+    assertThat(look.find(".event").first()).containsText("api-5 failed");
+    for (int i = 1; i <= 12; i++) {
+      send(i == 5 ? "deploy" : "chat", i);
+    }
+    assertThat(look.find(".event .what"))
+        .containsText(
+            new String[] {"chat event sent 11 timesline 12", "deploy event sentline 5", "failed"});
+    look.shots("overview-user-events");
+    look.find(".more-link", "All events").click();
+    assertThat(look.find(".event[data-type='user-event']")).hasCount(12);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"1, chat-0 event sent at least", "1500, chat-0 event sentline 1500"})
+  void aFloodOfUserEventsDisplacesNoFailure(int names, String newest) {
+    look.at("");
+    assertThat(look.find(".link-button .word")).hasText("live");
+    turn("api-5", MemberEventType.FAILED, MemberState.DEAD);
+    peer.conflicts(JsonObject.of("name", "api-7", "address", "10.0.0.7:1", "rival", "10.0.0.9:1"));
+    assertThat(look.find(".event[data-type='conflict']")).isVisible();
+    for (int i = 1; i <= 1500; i++) {
+      send("chat-" + i % names, i);
+      if (i % 100 == 0) { // A stream drops the user events that its client cannot take.
+        assertThat(look.find(".event .reason").first()).hasText("line " + i);
+      }
+    }
+    for (boolean reload : List.of(false, true)) {
+      if (reload) {
+        look.page.reload();
+      }
+      assertThat(look.find(".event").first()).containsText(newest);
+      assertThat(look.find(".event", "api-5 failed")).isVisible();
+      assertThat(look.find(".event", "api-7 has a name conflict")).isVisible();
+      assertThat(look.find(".event:not([data-type='user-event'])")).hasCount(6);
+    }
+  }
+
+  private void send(String name, int line) {
+    byte[] payload = ("line " + line).getBytes(StandardCharsets.UTF_8);
+    peer.says(
+        JsonObject.of(
+            "name", name, "payload", Base64.getEncoder().encodeToString(payload), "lamport", line));
   }
 
   private void turn(String name, MemberEventType type, MemberState state) {

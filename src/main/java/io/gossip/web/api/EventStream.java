@@ -67,6 +67,7 @@ public final class EventStream {
 
   /** Passes on what has no number: a client that does not keep up misses it. */
   void pass(String event, JsonObject body) {
+    pump(); // A flood would otherwise refill the queue before a waiting member event is written.
     if (!finished() && !response.writeQueueFull()) {
       response.write(ServerSent.event(event, body));
     }

@@ -1,14 +1,22 @@
 package io.gossip.web.api;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gossip.client.GossipClient;
+import io.gossip.member.Member;
+import io.gossip.member.MemberCounts;
+import io.gossip.member.MemberEvent;
+import io.gossip.member.MemberEventType;
+import io.gossip.member.MemberState;
+import io.gossip.web.FakePeer;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpServer;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.http.HttpServerResponse;
+import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.lang.reflect.Proxy;
 import java.net.InetAddress;
@@ -72,6 +80,44 @@ class EventStreamsTest {
       streams.pass("second", new JsonObject());
       assertTrue(healthy.toString().matches("(?s).*first.*second.*"), healthy.toString());
       assertFalse(broken.toString().contains("second"), broken.toString());
+    } finally {
+      vertx.close().await(20, TimeUnit.SECONDS);
+    }
+  }
+
+  @Test
+  void aFloodOfUserEventsDisplacesNoOtherNotice() throws Exception {
+    try {
+      streams.note("conflict", JsonObject.of("name", "api-1"));
+      for (int i = 1; i <= 500; i++) {
+        streams.note("user-event", JsonObject.of("lamport", i));
+      }
+      JsonArray kept = streams.notices().toJson();
+      assertEquals(200, kept.size());
+      assertEquals("conflict", kept.getJsonObject(0).getString("type"));
+      assertEquals(JsonObject.of("lamport", 302), kept.getJsonObject(1).getJsonObject("body"));
+      assertEquals(JsonObject.of("lamport", 500), kept.getJsonObject(199).getJsonObject("body"));
+    } finally {
+      vertx.close().await(20, TimeUnit.SECONDS);
+    }
+  }
+
+  @Test
+  void aMemberEventThatIsWaitingPrecedesFurtherUserEvents() throws Exception {
+    List<String> written = new ArrayList<>();
+    try {
+      log.listed("run", 0);
+      streams.add(
+          "browser",
+          response(written, false),
+          new EventStream.Place("run", 0),
+          watch,
+          () -> Future.succeededFuture(true));
+      Member failed = FakePeer.member("api-2", 2, MemberState.DEAD, 0);
+      MemberCounts counts = MemberCounts.of(List.of(failed));
+      log.add(new MemberEvent("run", 1, 0, MemberEventType.FAILED, failed, counts, ""));
+      streams.note("user-event", JsonObject.of("name", "chat"));
+      assertTrue(written.toString().matches("(?s).*member-failed.*chat.*"), written.toString());
     } finally {
       vertx.close().await(20, TimeUnit.SECONDS);
     }
