@@ -60,6 +60,6 @@ const Balanced = () => h("p", { class: "notice" }, [
 
 export const Entrance = () => h("main", h("section", { class: "entrance act", "aria-labelledby": "entrance-title" }, [
   h("h2", { id: "entrance-title" }, session.login ? "Log in" : locked() ? Unlock.label : "Authentication required"),
-  balancer.noticed ? Balanced() : null,
+  balancer.noticed && (session.login || locked()) ? Balanced() : null,
   session.login ? h(LoginForm) : locked() ? [h("p", Unlock.about()), h(TokenForm)] : Denied(),
 ]));

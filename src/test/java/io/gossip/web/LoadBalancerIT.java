@@ -335,6 +335,16 @@ class LoadBalancerIT extends InTheBrowser {
   }
 
   @Test
+  void afterALogoutThePageGivesNoAdviceOnOtherCredentials() throws Exception {
+    start("");
+    logIn("reader");
+    assertLive();
+    browser.page.context().clearCookies();
+    assertThat(browser.find(".entrance")).containsText("Your login has ended");
+    assertThat(browser.find(".entrance .notice")).hasCount(0);
+  }
+
+  @Test
   void theOwnerTokenPassesAProxysPasswordAndLastsAsLongAsItsMember() throws Exception {
     start("http-request auth unless { http_auth(staff) }");
     browser.page.unrouteAll();
