@@ -68,12 +68,15 @@ export class Unreachable extends Refused {
 /** @type {(response: Response) => Responder} */
 export const responderOf = ({ headers }) => ({ name: decodeURIComponent(headers.get(MEMBER) ?? ""), server: headers.get("x-gossip-server") ?? "" });
 
+/** @type {(response: Response) => boolean} */
+export const wasRedirected = (response) => response.type === "opaqueredirect" || response.redirected;
+
 /**
  * Whether the application or a proxy demands its own login.
  * @param {Response} response
  */
 export const demandsLogin = (response) => !responderOf(response).server && response.headers.get("content-type") !== "application/problem+json"
-  && (response.type === "opaqueredirect" || response.redirected || [401, 403].includes(response.status));
+  && (wasRedirected(response) || [401, 403].includes(response.status));
 
 /**
  * A new server starts without evidence, because a restart also causes refusals from a second server.
@@ -90,14 +93,27 @@ function noteResponse({ name, server }) {
 
 /**
  * A redirect to a login on another site would fail like a lost connection, so it is first detected and then followed.
- * @param {string} path
+ * @param {string} address relative to the page
  * @param {RequestInit} options
  */
-async function attempt(path, options) {
+async function send(address, options) {
   // A relative URL would inherit a password from the page's address, which fetch rejects.
-  const url = new URL(`${API}/${path}`, location.origin + location.pathname).href;
+  const url = new URL(address, location.origin + location.pathname).href;
   const response = await fetch(url, { ...options, redirect: "manual" }).catch(() => { throw new Refused(0, "The server is not responding."); });
   return response.type === "opaqueredirect" ? fetch(url, options).catch(() => response) : response;
+}
+
+/** @type {(path: string, options: RequestInit) => Promise<Response>} */
+const attempt = (path, options) => send(`${API}/${path}`, options);
+
+/**
+ * Requests the page itself, and resolves with whether a login is demanded for it.
+ * @param {AbortSignal} signal
+ */
+export async function pageDemandsLogin(signal) {
+  const response = await send(location.search, { cache: "no-store", signal });
+  response.body?.cancel().catch(() => null);
+  return demandsLogin(response);
 }
 
 /**

@@ -1,7 +1,7 @@
 // @ts-nocheck
 // Who looks, and whether they may change something: the server says so, and decides again on each action.
 import { reactive } from "./lib/vue.js";
-import { ANY_MEMBER, balancer, deliver, demandsLogin, maxAttempts, Refused, responderOf } from "./delivery.js";
+import { ANY_MEMBER, balancer, deliver, demandsLogin, maxAttempts, pageDemandsLogin, Refused, responderOf, wasRedirected } from "./delivery.js";
 
 const PATIENCE_MILLIS = 35_000; // the server itself gives up after 30 s
 const RECHECK_MILLIS = 10_000;
@@ -72,11 +72,25 @@ export function withPatience(request) {
   return request(patience.signal).finally(() => clearTimeout(timer));
 }
 
+/**
+ * A login returns to the last address that was redirected to it, even from another tab. After a redirect, that must be
+ * the page and not the API, so the page's address is requested until the login works again.
+ */
+let redirected = false;
+
 async function sessionAt(member) {
+  const ended = { mayRead: false, reason: LOGIN_ENDED };
+  if (redirected && await withPatience(pageDemandsLogin)) {
+    return ended;
+  }
   const headers = withToken({});
   const response = await withPatience((signal) => deliver(member, "session", { headers, signal }));
+  redirected = demandsLogin(response) && wasRedirected(response);
+  if (redirected) {
+    await withPatience(pageDemandsLogin).catch(() => null);
+  }
   if (demandsLogin(response)) {
-    return { mayRead: false, reason: LOGIN_ENDED };
+    return ended;
   }
   if (!response.ok) {
     throw new Refused(response.status, `The server returned status ${response.status}.`);

@@ -334,6 +334,26 @@ class LoadBalancerIT extends InTheBrowser {
         .containsText("The application gives guest no dashboard role.");
   }
 
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void aLoginInASecondTabReturnsToThePage(boolean afterARecheck) throws Exception {
+    start("");
+    logIn("reader");
+    assertLive();
+    browser.page.context().clearCookies();
+    assertThat(browser.find(".entrance")).containsText("Your login has ended");
+    Page tab = browser.page.context().newPage();
+    tab.navigate(url + "/login");
+    if (afterARecheck) {
+      browser.page.waitForResponse("**/login", () -> {});
+    }
+    tab.locator("[name=username]").fill("reader");
+    tab.locator("[name=password]").fill(LoginApplication.PASSWORD);
+    tab.locator("button").click();
+    assertThat(tab).hasURL(url + "/form/");
+    assertLive();
+  }
+
   @Test
   void afterALogoutThePageGivesNoAdviceOnOtherCredentials() throws Exception {
     start("");
