@@ -43,6 +43,9 @@ class ArchitectureTest {
           "GossipClusterManager uses VertxInternal",
           // NetSocket.close waits for pending writes, which a stalled peer never reads.
           "HardClose uses NetSocketInternal",
+          // A request has no public way to get its server's context, and a login may change
+          // threads.
+          "HostedStreams uses HttpServerRequestInternal",
           // NetServerOptions cannot allow half-closed connections.
           "InboundStreams uses NetSocketInternal",
           // A public Promise cannot be bound to the caller's context, and neither the tracer nor a

@@ -8,6 +8,7 @@ import io.gossip.web.api.EventStreams;
 import io.gossip.web.api.PeerWatch;
 import io.gossip.web.auth.ActionGuard;
 import io.gossip.web.http.JsonResponse;
+import io.gossip.web.http.MountedRequest;
 import io.gossip.web.http.Problem;
 import io.gossip.web.http.ServerSent;
 import io.gossip.web.http.Source;
@@ -62,6 +63,10 @@ final class EventRoutes {
       Problem.send(rc, UNAVAILABLE, "Too many event streams are open (option maxStreams).");
     } else if (live) {
       streams.add(from, rc.response(), place(rc.request()), watch, guard.stillLooks(rc));
+      MountedRequest mounted = MountedRequest.of(rc);
+      if (mounted != null) {
+        mounted.onEventStream().run();
+      }
     } else {
       page(rc);
     }

@@ -48,6 +48,7 @@ final class MountVerticle extends VerticleBase {
   private Runnable stopReporting = () -> {};
   private volatile @Nullable WebRoutes routes;
   private @Nullable Router applicationRouter;
+  private @Nullable HostedStreams streams;
 
   /** Set while {@link #dispatch} calls the router, which accepts no argument but the request. */
   private @Nullable Entry entering;
@@ -60,6 +61,7 @@ final class MountVerticle extends VerticleBase {
   @Override
   public Future<?> start() {
     checkOptions();
+    streams = new HostedStreams(context);
     return WebRoutes.open(
             vertx, options, true, Login.Lifetime.USUAL, LoggerFactory.getLogger(Audit.LOGGER)::info)
         .map(
@@ -126,9 +128,12 @@ final class MountVerticle extends VerticleBase {
     Promise<Void> ended = Promise.promise();
     application.addEndHandler(done -> context.runOnContext(turn -> ended.tryComplete()));
     MultiMap headers = inheritedHeaders(application);
+    Runnable onEventStream =
+        () -> Objects.requireNonNull(streams).add(application.request(), ended.future());
     Consumer<Buffer> handOver =
         body -> {
-          MountedRequest mounted = new MountedRequest(uri, body, headers, ended.future());
+          MountedRequest mounted =
+              new MountedRequest(uri, body, headers, ended.future(), onEventStream);
           context.runOnContext(turn -> dispatch(application.request(), new Entry(mounted, login)));
         };
     if (ExplainRoute.serves(uri) && !application.request().isEnded()) {

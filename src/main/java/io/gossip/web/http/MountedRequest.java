@@ -15,9 +15,11 @@ import org.jspecify.annotations.Nullable;
  * @param responseHeaders headers that the application's handlers have set
  * @param ended completes on the dashboard's context when the response ends or the client
  *     disconnects; an end handler on our routing context would replace the application's
+ * @param onEventStream to be run once the response has become an event stream, which must not
+ *     outlast the application's verticle
  */
 public record MountedRequest(
-    String uri, Buffer body, MultiMap responseHeaders, Future<Void> ended) {
+    String uri, Buffer body, MultiMap responseHeaders, Future<Void> ended, Runnable onEventStream) {
   private static final String KEY = "gossip.mounted";
 
   /** Returns {@code null} for a request to {@code WebVerticle}. */
