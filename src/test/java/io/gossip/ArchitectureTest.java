@@ -43,8 +43,7 @@ class ArchitectureTest {
           "GossipClusterManager uses VertxInternal",
           // NetSocket.close waits for pending writes, which a stalled peer never reads.
           "HardClose uses NetSocketInternal",
-          // A request has no public way to get its server's context, and a login may change
-          // threads.
+          // A request does not expose its server's context, and a login may change threads.
           "HostedStreams uses HttpServerRequestInternal",
           // NetServerOptions cannot allow half-closed connections.
           "InboundStreams uses NetSocketInternal",
