@@ -9,7 +9,9 @@ import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -33,7 +35,7 @@ final class Observer {
   private final Alerts alerts;
   private final List<String> faults = new ArrayList<>();
   private final List<Member> lostMembers = new ArrayList<>();
-  private final List<Member> awaitingTheirNames = new ArrayList<>();
+  private final Map<Member, String> allowedWarnings = new HashMap<>();
   private long checkedAt = System.nanoTime();
 
   Observer(Site site, Example example, Traffic traffic, Alerts alerts) {
@@ -92,7 +94,7 @@ final class Observer {
     long seconds = NANOSECONDS.toSeconds(System.nanoTime() - checkedAt);
     checkedAt = System.nanoTime();
     List<String> noise = new ArrayList<>(warnings());
-    awaitingTheirNames.clear();
+    allowedWarnings.clear();
     alerts.pagedWithin(Math.max(1, seconds)).forEach(name -> noise.add("Paging alert " + name));
     log(
         "Finished %s in %d s: %d of %d requests failed",
@@ -124,7 +126,12 @@ final class Observer {
   /** A successor cannot tell itself from a duplicate, so one warning is expected in this step. */
   void awaitNameWarning(Member successor) throws InterruptedException {
     site.await(successor + " to wait for its name", () -> successor.log().contains(WAITS_FOR_NAME));
-    awaitingTheirNames.add(successor);
+    allowWarning(successor, WAITS_FOR_NAME);
+  }
+
+  /** Until the end of this step, the member may log warnings that contain the text. */
+  void allowWarning(Member member, String text) {
+    allowedWarnings.put(member, text);
   }
 
   /** The finding would last ten minutes, so there is no point in waiting for good health. */
@@ -191,10 +198,11 @@ final class Observer {
   private List<String> warnings() throws IOException {
     List<String> warnings = new ArrayList<>();
     for (Member member : site.all()) {
+      String allowed = allowedWarnings.get(member);
       SpeedLimits.withoutLoadWarnings(member.newLogLines()).stream()
           .filter(line -> !line.contains("] INFO "))
           .filter(line -> !aboutLostHost(line))
-          .filter(line -> !(awaitingTheirNames.contains(member) && line.contains(WAITS_FOR_NAME)))
+          .filter(line -> allowed == null || !line.contains(allowed))
           .forEach(line -> warnings.add(member + ": " + line));
     }
     return warnings;

@@ -98,6 +98,11 @@ final class Operator {
     old.sort(Comparator.comparing(this::isSeed));
     List<Member> seeds = List.of(site.newMember(), site.newMember());
     site.useSeeds(names(seeds));
+    if (site.variables().containsKey("DATA_ID")) {
+      // It really has no data until an old member joins. If the second seed arrives just as it
+      // stops seeking, its catch-up stands for that problem.
+      observer.allowWarning(seeds.get(0), "waited for its seeds");
+    }
     for (Member seed : seeds) {
       start(seed);
     }
