@@ -10,21 +10,12 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.BitSet;
 import java.util.List;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** Compares each manifest's policy with its pods. {@link KubernetesIT} applies the policies. */
 class NetworkPolicyTest {
   private static final String LABEL = "app.kubernetes.io/name";
 
-  @ParameterizedTest
-  @ValueSource(
-      strings = {
-        "gossip.yaml",
-        "clustered/vertx.yaml",
-        "clustered/statefulset.yaml",
-        "member/storefront.yaml"
-      })
+  @ForEachManifest
   void onlyMembersReachTheClustersPortsAndAnyoneReachesTheRest(String manifest) throws IOException {
     List<JsonObject> objects = YamlFile.documents(Path.of("deploy/kubernetes", manifest));
     List<JsonObject> workloads = ofKind(objects, "Deployment|StatefulSet");

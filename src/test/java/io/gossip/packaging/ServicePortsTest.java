@@ -8,8 +8,6 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** A service mesh guesses the protocol of a port that declares none. */
 class ServicePortsTest {
@@ -22,14 +20,7 @@ class ServicePortsTest {
           "http", "http",
           "metrics", "http");
 
-  @ParameterizedTest
-  @ValueSource(
-      strings = {
-        "gossip.yaml",
-        "clustered/vertx.yaml",
-        "clustered/statefulset.yaml",
-        "member/storefront.yaml"
-      })
+  @ForEachManifest
   void everyServicePortDeclaresItsProtocol(String manifest) throws IOException {
     List<JsonObject> ports =
         YamlFile.documents(Path.of("deploy/kubernetes", manifest)).stream()
