@@ -177,7 +177,7 @@ final class PeerSetup {
     save();
   }
 
-  /** A member that has returned or was removed is not. */
+  /** Tells a withdrawal from the return or removal of the member, which ends its trial. */
   private boolean onTrial(String name) {
     return trials.getOrDefault(name, Map.of()).containsKey("replacedAt");
   }
