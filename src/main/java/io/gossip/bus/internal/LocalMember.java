@@ -35,6 +35,7 @@ public final class LocalMember implements Shareable {
   private final Map<Vertx, Supplier<JsonObject>> stores = new ConcurrentHashMap<>();
   private final AtomicReference<@Nullable Peer> peer = new AtomicReference<>();
   private final AtomicReference<@Nullable MemberCalls> calls = new AtomicReference<>();
+  private final AtomicReference<@Nullable MemberData> data = new AtomicReference<>();
   private volatile @Nullable MemberCalls fakeCalls;
   private volatile boolean clustered;
 
@@ -103,6 +104,17 @@ public final class LocalMember implements Shareable {
   public Runnable useCalls(MemberCalls offered) {
     calls.set(offered);
     return () -> calls.compareAndSet(offered, null);
+  }
+
+  /** Returns the shared data of a member that no cluster manager runs; empty if it has none. */
+  public Optional<MemberData> data() {
+    return Optional.ofNullable(data.get());
+  }
+
+  /** Sets the {@link #data}, and returns an action that withdraws it. */
+  public Runnable useData(MemberData offered) {
+    data.set(offered);
+    return () -> data.compareAndSet(offered, null);
   }
 
   /** Like {@link #useCalls}, for a {@code FakeGossip}. */
