@@ -66,7 +66,7 @@ abstract class LayerRules {
           bus: TOP internal
           node: TOP tracking transport stats process
           storage: TOP sqlite file store
-          integration.cluster: TOP config replicated postgres eventbus encoding calls BASE
+          integration.cluster: TOP config data replicated postgres eventbus encoding calls BASE
           raft: TOP rules client leader engine store message data model
           web: TOP auth tls BASE metrics api http
           """);
@@ -169,6 +169,9 @@ abstract class LayerRules {
   /** The subpackage of a class. A class in the layer's own package is TOP unless it is in BASE. */
   private static String partOf(String name) {
     String rest = name.substring(layerOf(name).length() + 1);
+    if (rest.equals("PostgresAgreement")) { // The exported entry point of its part.
+      return "postgres";
+    }
     if (rest.contains(".")) {
       return rest.substring(0, rest.lastIndexOf('.'));
     }

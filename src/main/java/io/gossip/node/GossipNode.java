@@ -671,7 +671,7 @@ public final class GossipNode {
   }
 
   private boolean mayRename() {
-    return setup.generated(name()) && !parts.leave().begun() && !member.clustered();
+    return setup.generated(name()) && !parts.leave().begun() && !member.joinedAsNode();
   }
 
   /** Starts a new run under another generated name. */

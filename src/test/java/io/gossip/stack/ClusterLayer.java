@@ -5,16 +5,15 @@ import io.gossip.bus.Recovery;
 import io.gossip.bus.VertxNode;
 import io.gossip.integration.cluster.Agreement;
 import io.gossip.integration.cluster.GossipClusterOptions;
-import io.gossip.integration.cluster.SimulatedRelay;
-import io.gossip.integration.cluster.calls.ObservedCalls;
+import io.gossip.integration.cluster.data.DataNode;
+import io.gossip.integration.cluster.data.DataRequests;
 import io.gossip.integration.cluster.eventbus.ClusterNodes;
 import io.gossip.integration.cluster.replicated.DataDirectory;
 import io.gossip.integration.cluster.replicated.DiskSpace;
-import io.gossip.integration.cluster.replicated.ProblemReporter;
-import io.gossip.integration.cluster.replicated.RaftAgreement;
 import io.gossip.integration.cluster.replicated.RaftHost;
 import io.gossip.integration.cluster.replicated.RaftPeer;
 import io.gossip.keyed.MinorityWait;
+import io.gossip.keyed.SeedSearch;
 import io.gossip.keyed.Standing;
 import io.gossip.member.Bytes;
 import io.gossip.node.stats.Histogram;
@@ -32,7 +31,7 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
-/** Assembles the parts of the cluster manager, in the order in which the real one does. */
+/** Runs the real {@link DataNode} on the simulated network, clock and disk. */
 final class ClusterLayer implements RaftPeer, SimulatedDisk.User {
   /** The real defaults depend on the heap, which would make a seed depend on the machine. */
   private static final long MAX_BYTES = 64 << 20;
@@ -44,7 +43,7 @@ final class ClusterLayer implements RaftPeer, SimulatedDisk.User {
   final GossipClusterOptions options;
   final RaftHost raft;
   final Agreement agreement;
-  final SimulatedRelay relay;
+  final DataRequests relay;
 
   /** Null without a data directory. */
   final SimulatedDisk disk;
@@ -56,7 +55,7 @@ final class ClusterLayer implements RaftPeer, SimulatedDisk.User {
   private final GossipLayer gossip;
   private final Network network;
   private final ClusterNodes nodes = new ClusterNodes(new RegistrationListener() {}, Runnable::run);
-  private final ObservedCalls calls;
+  private final DataNode data;
   private final MinorityWait wait;
   private BiConsumer<String, Bytes> receiver = (from, message) -> {};
   private Consumer<String> linkLost = member -> {};
@@ -66,7 +65,6 @@ final class ClusterLayer implements RaftPeer, SimulatedDisk.User {
 
   ClusterLayer(AppProcess process) {
     this.process = process;
-    this.calls = new ObservedCalls(process.monitoring.calls(), () -> now() * 1_000_000);
     this.gossip = process.gossip;
     this.network = process.cluster.network;
     Cluster cluster = process.cluster;
@@ -85,7 +83,10 @@ final class ClusterLayer implements RaftPeer, SimulatedDisk.User {
           .setDataId(cluster.dataId);
     }
     wait = new MinorityWait(options.getTakeoverDelayMillis(), process::seedSearch);
-    raft = new RaftHost(this, nodes, SimulatedRelay.settings(options), wait);
+    Agreement database = cluster.setup.raft() ? null : cluster.database.connect(process);
+    data = new DataNode(options, this, nodes, process.monitoring, Promise::promise, database);
+    raft = data.raft();
+    agreement = data.agreement();
     disk = machine.usesDisk() ? machine.disk : null;
     startedEmpty = disk == null || disk.bytes() == 0;
     if (disk != null) {
@@ -98,18 +99,13 @@ final class ClusterLayer implements RaftPeer, SimulatedDisk.User {
               () -> Future.succeededFuture(new DiskSpace(DISK_BYTES / 2, DISK_BYTES)),
               Future::succeededFuture));
     }
-    agreement =
-        cluster.setup.raft()
-            ? new RaftAgreement(Promise::promise, raft, options.getHandoverMillis())
-            : cluster.database.connect(process);
-    relay = new SimulatedRelay(process, agreement);
+    relay = new DataRequests(process, data);
     gossip.listen(nodes);
     gossip.listen(raft);
   }
 
   /** Fails if the node refuses its data directory. */
   Future<?> join() {
-    String id = VertxNode.id(name(), process.run);
     VertxNode description =
         new VertxNode(process.run, process.address().host(), EVENT_BUS_PORT, null);
     return gossip
@@ -117,23 +113,21 @@ final class ClusterLayer implements RaftPeer, SimulatedDisk.User {
         .compose(
             joined -> {
               member = true;
-              nodes.joined(name(), id);
-              return raft.joined(id);
+              return data.join(process.run);
             })
-        .onSuccess(started -> new ProblemReporter(raft, calls).start(process.monitoring))
-        .compose(started -> setEverywhere(VertxNode.KEY, raft.describe(description.toBytes())));
+        .compose(started -> data.announce(description.toBytes()));
   }
 
   Future<Boolean> ready() {
     if (wait.standing(now()) == Standing.SEEKING) {
       return Future.succeededFuture(false);
     }
-    return agreement instanceof RaftAgreement own ? own.ready() : Future.succeededFuture(true);
+    return data.ready();
   }
 
   /** A map whose calls are observed, as those of an application are. */
   Future<AsyncMap<String, String>> map(String name) {
-    return calls.map(agreement.map(name));
+    return data.map(name);
   }
 
   Future<Recovery> recover(RecoverRequest request) {
@@ -141,16 +135,15 @@ final class ClusterLayer implements RaftPeer, SimulatedDisk.User {
   }
 
   Future<Void> decommission() {
-    return ((RaftAgreement) agreement).decommission();
+    return data.decommission();
   }
 
   Future<?> leave() {
-    relay.stop();
+    relay.close();
     long start = process.now();
-    return process
-        .within(options.getHandoverMillis() + 3_000L, agreement.leave())
+    return data.handOver(Future.succeededFuture(), options.getHandoverMillis())
         .andThen(ended -> AvailabilityOracle.checkHandover(process, start))
-        .transform(handedOver -> call(raft::close))
+        .transform(handedOver -> data.close())
         .onComplete(closed -> member = false);
   }
 
@@ -167,6 +160,11 @@ final class ClusterLayer implements RaftPeer, SimulatedDisk.User {
   @Override
   public boolean member() {
     return member;
+  }
+
+  @Override
+  public SeedSearch seedSearch() {
+    return process.seedSearch();
   }
 
   @Override

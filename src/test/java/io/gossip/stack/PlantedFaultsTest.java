@@ -63,7 +63,7 @@ class PlantedFaultsTest {
 
   @Test
   void tokensThatStartAgainAfterADataLoss() throws Exception {
-    plant("integration/cluster/Rosters", "return fenced.fence();", "return previous + 1;");
+    plant("integration/cluster/data/Rosters", "return fenced.fence();", "return previous + 1;");
     assertReports(
         Rule.TOKENS_RISE,
         99,

@@ -37,7 +37,7 @@ public final class LocalMember implements Shareable {
   private final AtomicReference<@Nullable MemberCalls> calls = new AtomicReference<>();
   private final AtomicReference<@Nullable MemberData> data = new AtomicReference<>();
   private volatile @Nullable MemberCalls fakeCalls;
-  private volatile boolean clustered;
+  private volatile boolean node;
 
   public LocalMember() {
     monitoring.sections().add(stats -> ServiceStats.addTo(stats, this));
@@ -153,13 +153,13 @@ public final class LocalMember implements Shareable {
 
   /**
    * Waits until the peer has joined its seeds, and holds the state that another member had after
-   * this call. Succeeds at once without a peer or seeds, or if the cluster manager has waited.
+   * this call. Succeeds at once without a peer or seeds, or if its start has waited.
    *
    * @return fails if no seed responds in time or the peer stops. May complete on any thread
    */
   public Future<Void> joined() {
     Peer current = peer.get();
-    return current == null || clustered
+    return current == null || node
         ? Future.succeededFuture()
         : current.joined.get().timeout(Arrival.CATCH_UP_MILLIS, TimeUnit.MILLISECONDS);
   }
@@ -193,13 +193,16 @@ public final class LocalMember implements Shareable {
     return current == null ? Future.succeededFuture() : current.ended.future();
   }
 
-  public void markClustered() {
-    clustered = true;
+  public void joinedAsNode(boolean joined) {
+    node = joined;
   }
 
-  /** Whether the cluster manager has joined, so that a node ID contains the peer's name. */
-  public boolean clustered() {
-    return clustered;
+  /**
+   * Whether the peer has joined for the cluster manager or for shared data, so that a node ID
+   * contains its name.
+   */
+  public boolean joinedAsNode() {
+    return node;
   }
 
   /** Runs the {@link Shutdown}, and fails only if its announcement does. */

@@ -84,6 +84,12 @@ public final class Monitoring {
     return sections;
   }
 
+  /** Adds one of the {@link #sections}, and returns an action that removes it. */
+  public Runnable addSection(Consumer<JsonObject> section) {
+    sections.add(section);
+    return () -> sections.remove(section);
+  }
+
   /** The shared problems as the peer's last check has published them. */
   public List<Problem> published() {
     return published;
@@ -153,7 +159,7 @@ public final class Monitoring {
     return vertx != null && Contexts.closing(vertx);
   }
 
-  /** The cluster manager's {@code expectNodes}; 1 without a manager. */
+  /** The option {@code expectNodes}; 1 for a member that does not use it. */
   public int expectedNodes() {
     return expectedNodes;
   }

@@ -5,6 +5,8 @@ import io.gossip.bus.internal.BusRequests;
 import io.gossip.bus.internal.ContextScheduler;
 import io.gossip.bus.internal.Drain;
 import io.gossip.bus.internal.LocalMember;
+import io.gossip.integration.cluster.data.DataNode;
+import io.gossip.integration.cluster.data.PeerData;
 import io.gossip.integration.cluster.eventbus.BusAddress;
 import io.gossip.integration.cluster.eventbus.BusMonitor;
 import io.gossip.integration.cluster.eventbus.BusProbe;
@@ -13,38 +15,37 @@ import io.gossip.integration.cluster.eventbus.ClusterNodes;
 import io.gossip.integration.cluster.eventbus.InnerPeer;
 import io.gossip.integration.cluster.eventbus.LocalConsumers;
 import io.gossip.integration.cluster.eventbus.OwnRegistrations;
+import io.gossip.integration.cluster.eventbus.PrivatePeer;
 import io.gossip.integration.cluster.eventbus.Routing;
 import io.gossip.integration.cluster.eventbus.SelectorUpdates;
 import io.gossip.integration.cluster.eventbus.SingletonMoves;
-import io.gossip.integration.cluster.replicated.DataDirectory;
-import io.gossip.integration.cluster.replicated.InnerRaftPeer;
-import io.gossip.integration.cluster.replicated.RaftHost;
-import io.gossip.keyed.MinorityWait;
 import io.gossip.member.Bytes;
+import io.gossip.node.NodeListener;
 import io.vertx.core.Completable;
 import io.vertx.core.Context;
 import io.vertx.core.Deployable;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
+import io.vertx.core.Vertx;
 import io.vertx.core.eventbus.DeliveryContext;
 import io.vertx.core.spi.cluster.NodeInfo;
 import io.vertx.core.spi.cluster.RegistrationInfo;
 import io.vertx.core.spi.cluster.RegistrationListener;
 import io.vertx.core.transport.Transport;
-import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** This Vert.x instance as a cluster node, from its join to its leave. Thread-safe. */
 final class ClusterNode {
+  private final PrivatePeer host;
   private final InnerPeer peer;
   private final ClusterNodes nodes;
   private final String id;
   private final String run;
   private final LocalConsumers consumers;
-  private final RaftHost raft;
+  private final PeerData data;
   private final Routing routing;
   private final BusMonitor monitor;
   private final SelectorUpdates updates;
@@ -53,9 +54,9 @@ final class ClusterNode {
   private volatile @Nullable NodeInfo info;
 
   private ClusterNode(
-      InnerPeer peer,
+      PrivatePeer host,
       ClusterNodes nodes,
-      RaftHost raft,
+      PeerData data,
       Routing routing,
       BusMonitor monitor,
       SelectorUpdates updates,
@@ -67,12 +68,12 @@ final class ClusterNode {
     this.callbacks = callbacks;
     this.routing = routing;
     this.monitor = monitor;
-    this.raft = raft;
-    this.peer = peer;
+    this.data = data;
+    this.host = host;
+    this.peer = host.peer();
     this.nodes = nodes;
-    peer.localMember().markClustered();
     this.run = peer.node().run();
-    this.id = VertxNode.id(peer.node().name(), run);
+    this.id = data.node().id();
     OwnRegistrations own = new OwnRegistrations(peer.vertx(), id, run, nodes, peer::write);
     this.consumers = new LocalConsumers(peer, id, nodes, own, moves);
   }
@@ -82,69 +83,49 @@ final class ClusterNode {
    * {@link Completable} of this class completes on the peer's event loop.
    *
    * @param before verticles to deploy in order, before the peer
+   * @param own the application's backend for shared data; {@code null} for Raft
    */
   static Future<ClusterNode> join(
       GossipClusterOptions options,
       List<Deployable> before,
       RegistrationListener selector,
       LocalMember member,
+      Vertx application,
+      @Nullable Agreement own,
       @Nullable Transport transport) {
     CallbackThread callbacks = new CallbackThread("gossip-event-bus-callbacks");
     SelectorUpdates updates = new SelectorUpdates(selector, callbacks);
     // A thread of its own, so that a listener may wait for a registration or for the relay.
     ClusterNodes nodes = new ClusterNodes(updates, new CallbackThread("gossip-node-listener"));
-    InnerRaftPeer raftPeer = new InnerRaftPeer();
-    RaftHost raft =
-        new RaftHost(
-            raftPeer,
-            nodes,
-            options.toSettings(),
-            new MinorityWait(options.getTakeoverDelayMillis(), member.monitoring()::seedSearch));
+    PeerData data = new PeerData(options, nodes, member, application, own);
     Routing routing = new Routing(nodes, options.getMaxAvoidedPercent());
     BusAddress address = new BusAddress();
     BusMonitor monitor = new BusMonitor(nodes, member.monitoring());
     SingletonMoves moves = new SingletonMoves(nodes, new ContextScheduler(), callbacks);
-    InnerPeer peer =
-        new InnerPeer(
-            options, List.of(routing, monitor, nodes, moves, raftPeer, raft, address), transport);
-    raftPeer.use(peer);
+    List<NodeListener> listeners = new ArrayList<>(List.of(routing, monitor, nodes, moves));
+    listeners.addAll(data.listeners());
+    listeners.add(address);
+    PrivatePeer host = new PrivatePeer(options, listeners, transport);
+    InnerPeer peer = host.peer();
     member.registerIn(peer.vertx(), peer.addresses().prefix());
     Future<ClusterNode> joined =
-        openDirectory(peer, raft)
-            .compose(opened -> peer.start(before))
-            .compose(
+        data.start(peer, () -> host.start(before))
+            .map(
                 started ->
-                    peer.call(
-                        () -> {
-                          ClusterNode node =
-                              new ClusterNode(
-                                  peer, nodes, raft, routing, monitor, updates, callbacks, address,
-                                  moves);
-                          nodes.joined(peer.node().name(), node.id);
-                          return raft.joined(node.id).map(node);
-                        }))
-            .recover(problem -> leave(peer, raft).transform(left -> Future.failedFuture(problem)));
+                    new ClusterNode(
+                        host, nodes, data, routing, monitor, updates, callbacks, address, moves))
+            .recover(problem -> leave(host, data).transform(left -> Future.failedFuture(problem)));
     return callbacks.after(joined);
-  }
-
-  private static Future<?> openDirectory(InnerPeer peer, RaftHost raft) {
-    String path = peer.options().getDataDirectory();
-    return path == null
-        ? Future.succeededFuture()
-        : peer.call(
-            () ->
-                DataDirectory.open(Path.of(path), peer.vertx().getOrCreateContext())
-                    .onSuccess(raft::use));
   }
 
   /** Releases the data directory, and stops the peer. */
   Future<Void> leave() {
     consumers.closed();
-    return callbacks.after(leave(peer, raft));
+    return callbacks.after(leave(host, data));
   }
 
-  private static Future<Void> leave(InnerPeer peer, RaftHost raft) {
-    return peer.call(raft::close).transform(closed -> peer.leave());
+  private static Future<Void> leave(PrivatePeer host, PeerData data) {
+    return data.close().transform(closed -> host.leave());
   }
 
   String id() {
@@ -155,8 +136,8 @@ final class ClusterNode {
     return peer;
   }
 
-  RaftHost raft() {
-    return raft;
+  DataNode data() {
+    return data.node();
   }
 
   ClusterNodes nodes() {
@@ -200,7 +181,7 @@ final class ClusterNode {
               info = told;
               Bytes value = new VertxNode(run, told.host(), told.port(), told.metadata()).toBytes();
               nodes.own(id, told);
-              return peer.write(Map.of(VertxNode.KEY, BusProbe.addTo(raft.describe(value))));
+              return data().announce(BusProbe.addTo(value));
             })
         .onComplete(callbacks.to(done));
   }

@@ -6,7 +6,6 @@ import io.gossip.bus.internal.Monitoring;
 import io.gossip.bus.internal.Shutdown.PeerSteps;
 import io.gossip.bus.internal.Shutdown.Reason;
 import io.gossip.composition.Composition;
-import io.gossip.integration.cluster.calls.ObservedCalls;
 import io.gossip.integration.cluster.config.ClusterVariables;
 import io.gossip.integration.cluster.config.ConfigFile;
 import io.gossip.integration.cluster.config.Configuration;
@@ -15,10 +14,6 @@ import io.gossip.integration.cluster.eventbus.BusTls;
 import io.gossip.integration.cluster.eventbus.ContextualNodeListener;
 import io.gossip.integration.cluster.eventbus.InnerPeer;
 import io.gossip.integration.cluster.eventbus.NodeLookup;
-import io.gossip.integration.cluster.replicated.EngineVersion;
-import io.gossip.integration.cluster.replicated.ProblemReporter;
-import io.gossip.integration.cluster.replicated.RaftAgreement;
-import io.gossip.integration.cluster.replicated.RaftHost;
 import io.gossip.isolation.Workers;
 import io.gossip.node.GossipNode;
 import io.gossip.node.process.ProcessWatch;
@@ -45,8 +40,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.concurrent.TimeUnit;
-import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -73,14 +66,10 @@ import org.slf4j.LoggerFactory;
 public final class GossipClusterManager implements ClusterManager {
   private static final Logger LOG = LoggerFactory.getLogger(GossipClusterManager.class);
 
-  /** The limit for a custom agreement to leave, and the margin on top of {@code handoverMillis}. */
-  private static final long HAND_OVER_MILLIS = 3_000;
-
   private final Supplier<Configuration> configuration;
   private final List<Deployable> before = new ArrayList<>();
   private final LocalMember member = new LocalMember();
   private final Monitoring monitoring = member.monitoring();
-  private final ObservedCalls calls = new ObservedCalls(monitoring.calls(), System::nanoTime);
   private volatile @Nullable Agreement agreement;
   private volatile @Nullable Transport peerTransport;
   private @Nullable Vertx application;
@@ -190,7 +179,7 @@ public final class GossipClusterManager implements ClusterManager {
   }
 
   private GossipRelay newRelay() {
-    return new GossipRelay(node().peer(), node().callbacks(), () -> agreement);
+    return new GossipRelay(node().peer(), node().callbacks(), node().data());
   }
 
   /**
@@ -228,11 +217,7 @@ public final class GossipClusterManager implements ClusterManager {
     }
     // A node that is cut off must not ask for a copy of the data either.
     return onCallersContext(node().monitor().ready())
-        .compose(
-            reached ->
-                reached && agreement instanceof RaftAgreement raft
-                    ? raft.ready()
-                    : Future.succeededFuture(reached));
+        .compose(reached -> reached ? node().data().ready() : Future.succeededFuture(false));
   }
 
   private boolean seeking() {
@@ -260,7 +245,8 @@ public final class GossipClusterManager implements ClusterManager {
    * <p>Only a node with a data directory needs this call. It keeps its seat when it merely closes.
    */
   public Future<Void> decommission() {
-    return agreement instanceof RaftAgreement raft ? raft.decommission() : Future.succeededFuture();
+    ClusterNode joined = node;
+    return joined == null ? Future.succeededFuture() : joined.data().decommission();
   }
 
   /** Installs this manager only if it is configured and no other manager is set. */
@@ -323,13 +309,9 @@ public final class GossipClusterManager implements ClusterManager {
                   Objects.requireNonNull(application, "init"),
                   monitoring,
                   joined.peer().node().name());
-              joined
-                  .peer()
-                  .sharedDataHandler(filter -> SharedDataStatus.of(joined, agreement, filter));
-              joined.peer().sharedDataAdmin(RaftAdmin.of(joined, agreement));
+              monitoring.sections().add(joined.monitor()::addTo);
               return joined;
             })
-        .compose(joined -> joined.peer().call(() -> reportProblems(joined)).map(joined))
         .compose(joined -> joined.peer().call(() -> readCertificates(joined)))
         .onComplete(done);
   }
@@ -340,14 +322,8 @@ public final class GossipClusterManager implements ClusterManager {
     LOG.info(configuration.source().summary(configuration.options().getGossip()));
     member.registerIn(vertx, configuration.address());
     configuration.registerForManager(vertx);
-    monitoring.expectedNodes(configuration.options().getExpectNodes());
-    return ClusterNode.join(configuration.options(), before, updated, member, peerTransport);
-  }
-
-  private Future<Void> reportProblems(ClusterNode joined) {
-    new ProblemReporter(joined.raft(), calls).start(monitoring);
-    monitoring.sections().add(joined.monitor()::addTo);
-    return Future.succeededFuture();
+    return ClusterNode.join(
+        configuration.options(), before, updated, member, vertx, agreement, peerTransport);
   }
 
   private Future<Void> readCertificates(ClusterNode joined) {
@@ -366,13 +342,9 @@ public final class GossipClusterManager implements ClusterManager {
   }
 
   private void agree(ClusterNode joined) {
-    Vertx vertx = Objects.requireNonNull(application, "init");
-    Agreement own = agreement;
-    if (own != null) {
-      own.joined(vertx, this);
-    } else if (RaftHost.ENGINE) {
-      agreement =
-          new RaftAgreement(vertx, joined.raft(), joined.peer().options().getHandoverMillis());
+    Agreement used = joined.data().agreement();
+    if (used != null) {
+      used.joined(Objects.requireNonNull(application, "init"), this);
     }
   }
 
@@ -393,15 +365,9 @@ public final class GossipClusterManager implements ClusterManager {
   }
 
   private Future<Void> handOver(ClusterNode joined) {
-    Agreement used = agreement;
     ManagedRelay running = relay;
     Future<Void> stopped = running == null ? Future.succeededFuture() : running.close();
-    long raftMillis =
-        used instanceof RaftAgreement ? joined.peer().options().getHandoverMillis() : 0;
-    // A custom agreement may throw here, especially if it was never started.
-    return stopped
-        .transform(now -> used == null ? Future.succeededFuture() : used.leave())
-        .timeout(HAND_OVER_MILLIS + raftMillis, TimeUnit.MILLISECONDS);
+    return joined.data().handOver(stopped, joined.peer().options().getHandoverMillis());
   }
 
   @Override
@@ -504,55 +470,17 @@ public final class GossipClusterManager implements ClusterManager {
 
   @Override
   public <K, V> void getAsyncMap(String name, Completable<AsyncMap<K, V>> done) {
-    agreed(
-        agreement -> calls.map(agreement.<K, V>map(name)), "map " + name, "getLocalAsyncMap", done);
+    node().data().<K, V>map(name).onComplete(done);
   }
 
   @Override
   public void getLockWithTimeout(String name, long timeout, Completable<Lock> done) {
-    agreed(
-        agreement ->
-            afterCurrentTask().compose(due -> calls.lock(() -> agreement.lock(name, timeout))),
-        "lock " + name,
-        "getLocalLock",
-        done);
-  }
-
-  /**
-   * As with a local lock, a short wait must not expire before the calling handler has had the
-   * chance to release the lock, however long its thread is delayed.
-   */
-  private static Future<Void> afterCurrentTask() {
-    Context caller = Vertx.currentContext();
-    return caller == null
-        ? Future.succeededFuture()
-        : Future.future(due -> caller.runOnContext(due::complete));
+    node().data().lock(name, timeout).onComplete(done);
   }
 
   @Override
   public void getCounter(String name, Completable<Counter> done) {
-    agreed(
-        agreement -> calls.counter(agreement.counter(name)),
-        "counter " + name,
-        "getLocalCounter",
-        done);
-  }
-
-  private <T> void agreed(
-      Function<Agreement, Future<T>> get, String what, String local, Completable<T> done) {
-    Agreement used = agreement;
-    if (used == null) {
-      done.fail(
-          new UnsupportedOperationException(
-              "Cannot get cluster-wide "
-                  + what
-                  + ": "
-                  + EngineVersion.remedy()
-                  + " on all nodes, or configure an Agreement. For data local to this node, use SharedData."
-                  + local));
-    } else {
-      get.apply(used).onComplete(done);
-    }
+    node().data().counter(name).onComplete(done);
   }
 
   /** Not supported. Only Vert.x high availability uses this method. */

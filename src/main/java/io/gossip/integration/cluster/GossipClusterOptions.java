@@ -3,8 +3,6 @@ package io.gossip.integration.cluster;
 import io.gossip.bus.JsonText;
 import io.gossip.bus.OptionRule;
 import io.gossip.node.GossipOptions;
-import io.gossip.raft.model.Limits;
-import io.gossip.raft.model.Settings;
 import io.gossip.storage.StorageOptions;
 import io.gossip.web.WebOptions;
 import io.vertx.codegen.annotations.DataObject;
@@ -408,29 +406,5 @@ public final class GossipClusterOptions {
       throw OptionRule.broken(field, "be 0 or more", value);
     }
     return value;
-  }
-
-  Settings toSettings() {
-    if (dataDirectory != null && restartMillis != 0) {
-      throw OptionRule.broken("restartMillis", "be 0 if dataDirectory is set", restartMillis);
-    }
-    if (dataDirectory != null && client) {
-      throw OptionRule.broken("client", "be false if dataDirectory is set", client);
-    }
-    long heap = Runtime.getRuntime().maxMemory();
-    Limits limits =
-        new Limits(
-            maxValueBytes,
-            maxDataBytes == 0 ? heap / 2 : maxDataBytes,
-            maxQueuedCalls,
-            maxQueuedBytes == 0 ? heap / 4 : maxQueuedBytes);
-    return new Settings(
-        getExpectNodes(),
-        voters,
-        replaceMillis,
-        restartMillis == 0 ? Long.MAX_VALUE : restartMillis,
-        limits,
-        client,
-        dataId);
   }
 }

@@ -5,9 +5,10 @@ import io.gossip.bus.FailureCode;
 import io.gossip.bus.LocalBus;
 import io.gossip.bus.Why;
 import io.gossip.bus.WhyRequest;
-import io.gossip.bus.internal.KeyedRosters;
 import io.gossip.bus.internal.LocalMember;
 import io.gossip.bus.internal.Operation;
+import io.gossip.integration.cluster.data.DataNode;
+import io.gossip.integration.cluster.data.DataRequests;
 import io.gossip.integration.cluster.eventbus.CallbackThread;
 import io.gossip.integration.cluster.eventbus.InnerPeer;
 import io.gossip.isolation.UserJson;
@@ -22,7 +23,6 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -35,7 +35,7 @@ final class GossipRelay extends VerticleBase {
 
   private final InnerPeer peer;
   private final CallbackThread callbacks;
-  private final Supplier<@Nullable Agreement> agreement;
+  private final DataNode data;
 
   private final List<MessageConsumer<?>> consumers = new ArrayList<>();
   private Runnable end = () -> {};
@@ -45,12 +45,12 @@ final class GossipRelay extends VerticleBase {
    *
    * @param callbacks sends everything from the peer, in order, because sending runs the
    *     application's interceptors
-   * @param agreement provides the locks for leader elections
+   * @param data provides the locks for leader elections
    */
-  GossipRelay(InnerPeer peer, CallbackThread callbacks, Supplier<@Nullable Agreement> agreement) {
+  GossipRelay(InnerPeer peer, CallbackThread callbacks, DataNode data) {
     this.peer = peer;
     this.callbacks = callbacks;
-    this.agreement = agreement;
+    this.data = data;
   }
 
   /** The request addresses of the peer and its store. */
@@ -77,12 +77,8 @@ final class GossipRelay extends VerticleBase {
     Addresses addresses = peer.addresses();
     LocalBus here = new LocalBus(vertx);
     LocalBus there = new LocalBus(peer.vertx());
-    Mandates mandates = new Mandates(vertx, agreement);
-    // Registered first: a client that finds the member list but not this address concludes that
-    // there is no consensus.
-    consumers.add(here.serve(addresses.lead(), mandates::serve));
-    consumers.add(
-        here.serve(KeyedRosters.address(addresses.prefix()), new Rosters(agreement)::serve));
+    DataRequests agreed = new DataRequests(vertx, data);
+    consumers.addAll(agreed.serve(here, addresses, Future.succeededFuture()));
     for (String address : requests(addresses)) {
       consumers.add(
           here.serve(
@@ -103,7 +99,7 @@ final class GossipRelay extends VerticleBase {
     end =
         () -> {
           member.withdrawFrom(vertx, addresses.prefix());
-          mandates.close();
+          agreed.close();
           peer.vertx().eventBus().removeOutboundInterceptor(queries);
         };
     return callbacks.after(

@@ -85,14 +85,6 @@ class GossipClusterOptionsTest {
   }
 
   @Test
-  void aClientHasNoDataDirectory() {
-    GossipClusterOptions options = new GossipClusterOptions().setClient(true).setDataDirectory("d");
-    assertEquals(
-        "client must be false if dataDirectory is set, was true",
-        assertThrows(IllegalArgumentException.class, options::toSettings).getMessage());
-  }
-
-  @Test
   void anInvalidValueIsReportedWithItsRule() {
     Map.of(
             "{\"joinMillis\":0}",

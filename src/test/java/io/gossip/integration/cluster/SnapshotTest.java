@@ -19,7 +19,6 @@ import io.gossip.integration.cluster.replicated.SnapshotTransfers;
 import io.gossip.integration.cluster.replicated.SqliteDisk;
 import io.gossip.member.Bytes;
 import io.gossip.node.GossipVerticle;
-import io.gossip.node.SharedDataAdmin;
 import io.gossip.node.Waiting;
 import io.gossip.raft.BackupTest;
 import io.gossip.raft.data.Backup;
@@ -34,8 +33,6 @@ import io.vertx.core.VertxOptions;
 import io.vertx.core.eventbus.ReplyException;
 import io.vertx.core.json.JsonObject;
 import io.vertx.core.shareddata.AsyncMap;
-import io.vertx.pgclient.PgBuilder;
-import io.vertx.sqlclient.Pool;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -468,19 +465,6 @@ class SnapshotTest {
             .compose(first -> vertx.timer(2).map(first.getString("id")))
             .compose(id -> transfers.serve(new SnapshotRequest(id, false), () -> backup));
     assertEquals(404, assertThrows(ReplyException.class, () -> within(60, second)).failureCode());
-  }
-
-  @Test
-  void otherBackendsAreRefused() {
-    Vertx vertx = Vertx.vertx();
-    started.add(vertx);
-    // The pool is never used, so it opens no connection.
-    Pool pool = PgBuilder.pool().connectingTo("postgresql://127.0.0.1:1/none").using(vertx).build();
-    SharedDataAdmin admin = RaftAdmin.of(null, new PostgresAgreement(pool));
-    assertTrue(admin.decommission().cause().getMessage().contains("stored in PostgreSQL"));
-    Throwable refusal = admin.snapshot(new SnapshotRequest("", false)).cause();
-    assertEquals(409, ((ReplyException) refusal).failureCode());
-    assertTrue(refusal.getMessage().contains("pg_dump"), refusal.getMessage());
   }
 
   private static int failureCode(Vertx node, JsonObject body) {

@@ -5,9 +5,7 @@ import io.gossip.bus.RecoverRequest;
 import io.gossip.bus.Recovery;
 import io.gossip.bus.VertxNode;
 import io.gossip.bus.internal.LocalMember;
-import io.gossip.composition.Composition;
 import io.gossip.integration.cluster.GossipClusterOptions;
-import io.gossip.isolation.PrivateVertx;
 import io.gossip.member.Bytes;
 import io.gossip.member.Member;
 import io.gossip.member.MemberState;
@@ -17,41 +15,27 @@ import io.gossip.node.GossipOptions;
 import io.gossip.node.GossipVerticle;
 import io.gossip.node.NodeListener;
 import io.gossip.node.SharedDataAdmin;
-import io.gossip.storage.StorageVerticle;
 import io.vertx.core.Context;
-import io.vertx.core.Deployable;
-import io.vertx.core.DeploymentOptions;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
-import io.vertx.core.ThreadingModel;
 import io.vertx.core.Vertx;
-import io.vertx.core.VertxOptions;
 import io.vertx.core.json.JsonObject;
-import io.vertx.core.transport.Transport;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * A node's peer, which runs in its own small Vert.x instance. The application's instance closes its
- * sockets before the cluster manager can leave, and its event loops may be blocked.
- */
+/** A node's peer, together with the context on which the node keeps its state. */
 public final class InnerPeer {
   private static final Logger LOG =
       LoggerFactory.getLogger("io.gossip.integration.cluster.GossipClusterManager");
   private static final String STARTING_ALONE =
       "Starting as a single-node cluster and retrying the seeds in the background";
-
-  /** For the store's queries and for host name lookups. */
-  private static final int WORKERS = 2;
 
   private static final long NAME_POLL_MILLIS = 100;
 
@@ -59,20 +43,17 @@ public final class InnerPeer {
   private final Vertx vertx;
   private final Context context;
   private final GossipVerticle peer;
-  private final Executor peerCallbacks = new CallbackThread("gossip-peer-callbacks");
-  private @Nullable Future<Void> left;
   private volatile boolean member;
 
-  public InnerPeer(
-      GossipClusterOptions options, List<NodeListener> listeners, @Nullable Transport transport) {
+  /**
+   * Creates a peer, whose {@link #verticle} the caller deploys.
+   *
+   * @param context must have the event loop of that verticle
+   */
+  public InnerPeer(GossipClusterOptions options, List<NodeListener> listeners, Context context) {
     this.options = options;
-    VertxOptions pools =
-        new VertxOptions()
-            .setEventLoopPoolSize(1)
-            .setWorkerPoolSize(WORKERS)
-            .setInternalBlockingPoolSize(WORKERS);
-    this.vertx = PrivateVertx.create("peer", pools, transport);
-    this.context = vertx.getOrCreateContext();
+    this.vertx = context.owner();
+    this.context = context;
     GossipOptions gossip = new GossipOptions(options.getGossip());
     if (gossip.getRejoinMinMillis() == null) {
       gossip.setRejoinMinMillis(VertxNode.REJOIN_MIN_MILLIS);
@@ -80,29 +61,13 @@ public final class InnerPeer {
     this.peer = new GossipVerticle(gossip, listeners);
   }
 
-  /** Starts the peer and waits until it has caught up with the cluster. */
-  public Future<Void> start(List<Deployable> before) {
-    Composition parts =
-        new Composition(vertx, addresses().prefix()).store(options.getStorage()).peer(peer);
-    before.forEach(each -> parts.beforePeer(each, deployment(each, before)));
-    return parts
-        .start()
-        .compose(done -> joined())
-        .onSuccess(
-            done -> {
-              peer.node().callbackExecutor(peerCallbacks);
-              member = true;
-            });
+  public GossipVerticle verticle() {
+    return peer;
   }
 
-  /** The application's verticles run on workers of their own, because they might block. */
-  private static DeploymentOptions deployment(Deployable verticle, List<Deployable> all) {
-    return verticle instanceof StorageVerticle
-        ? new DeploymentOptions()
-        : new DeploymentOptions()
-            .setThreadingModel(ThreadingModel.WORKER)
-            .setWorkerPoolName("gossip-before")
-            .setWorkerPoolSize(all.size());
+  /** Waits until the deployed peer has caught up with the cluster, or may start alone. */
+  public Future<Void> awaitJoin() {
+    return joined().onSuccess(done -> member = true);
   }
 
   private Future<Void> joined() {
@@ -220,15 +185,9 @@ public final class InnerPeer {
         .mapEmpty();
   }
 
-  /** Announces the leave, keeps responding briefly, and then closes the peer's Vert.x instance. */
-  public synchronized Future<Void> leave() {
+  /** Notes that the peer is about to leave. */
+  public void leaving() {
     member = false;
-    if (left == null) {
-      GossipNode node = peer.node();
-      Future<Void> said = node == null ? Future.succeededFuture() : call(node::leave);
-      left = said.transform(done -> vertx.close());
-    }
-    return left;
   }
 
   /** Whether the peer has started and has not begun to leave. */

@@ -2,8 +2,10 @@ package io.gossip.integration.cluster.replicated;
 
 import io.gossip.bus.RecoverRequest;
 import io.gossip.bus.Recovery;
+import io.gossip.bus.internal.Monitoring;
 import io.gossip.integration.cluster.eventbus.InnerPeer;
 import io.gossip.isolation.Workers;
+import io.gossip.keyed.SeedSearch;
 import io.gossip.member.Bytes;
 import io.gossip.member.MemberEvent;
 import io.gossip.node.NodeLinks;
@@ -26,7 +28,12 @@ import org.jspecify.annotations.Nullable;
 public final class InnerRaftPeer implements RaftPeer, NodeListener {
   private final NodeLinks links = new NodeLinks();
   private final Random random = new Random();
+  private final Monitoring monitoring;
   private volatile @Nullable InnerPeer peer;
+
+  public InnerRaftPeer(Monitoring monitoring) {
+    this.monitoring = monitoring;
+  }
 
   /** Sets the peer before it starts. It is created after its listeners, of which this is one. */
   public void use(InnerPeer created) {
@@ -53,8 +60,18 @@ public final class InnerRaftPeer implements RaftPeer, NodeListener {
   }
 
   @Override
+  public SeedSearch seedSearch() {
+    return monitoring.seedSearch();
+  }
+
+  @Override
   public long now() {
-    return System.nanoTime() / 1_000_000;
+    return nanos() / 1_000_000;
+  }
+
+  @Override
+  public long nanos() {
+    return System.nanoTime();
   }
 
   @Override

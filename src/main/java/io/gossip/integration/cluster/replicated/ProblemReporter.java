@@ -46,17 +46,20 @@ public final class ProblemReporter {
     published = peer.report(DataReport.KEY, FIGURES_MILLIS);
   }
 
-  /** The timers end with the peer. */
-  public void start(Monitoring monitoring) {
-    monitoring.sections().add(stats -> RaftStats.addTo(calls.addTo(stats), host));
-    monitoring.report(
-        Scope.DATA,
-        () -> report.problems().stream().filter(this::lasts).map(this::withCause).toList());
-    monitoring.report(Scope.LOCAL, host::storageProblems);
+  /** The timers end with the peer. Returns an action that withdraws the reports. */
+  public Runnable start(Monitoring monitoring) {
+    List<Runnable> withdrawals =
+        List.of(
+            monitoring.addSection(stats -> RaftStats.addTo(calls.addTo(stats), host)),
+            monitoring.report(
+                Scope.DATA,
+                () -> report.problems().stream().filter(this::lasts).map(this::withCause).toList()),
+            monitoring.report(Scope.LOCAL, host::storageProblems));
     peer.every(CHECK_MILLIS, CHECK_MILLIS, this::check);
     if (host.directory() != null) {
       peer.every(1, DISK_MILLIS, this::measureDisk);
     }
+    return () -> withdrawals.forEach(Runnable::run);
   }
 
   /** A hanging disk occupies one worker at most. */

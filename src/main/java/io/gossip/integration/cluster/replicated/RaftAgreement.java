@@ -13,8 +13,6 @@ import io.gossip.raft.model.Operation.Kind;
 import io.gossip.raft.model.Outcome;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
-import io.vertx.core.Vertx;
-import io.vertx.core.internal.VertxInternal;
 import io.vertx.core.shareddata.AsyncMap;
 import io.vertx.core.shareddata.Counter;
 import io.vertx.core.shareddata.Lock;
@@ -44,10 +42,6 @@ public final class RaftAgreement implements Agreement {
   private final RaftHost host;
   private final long handoverMillis;
   private boolean ready;
-
-  public RaftAgreement(Vertx vertx, RaftHost host, long handoverMillis) {
-    this(((VertxInternal) vertx)::promise, host, handoverMillis);
-  }
 
   public RaftAgreement(Promises promises, RaftHost host, long handoverMillis) {
     this.promises = promises;
@@ -194,6 +188,11 @@ public final class RaftAgreement implements Agreement {
 
   @Override
   public Future<Void> leave() {
-    return peer.call(() -> Future.fromCompletionStage(host.leave(handoverMillis)));
+    return leave(handoverMillis);
+  }
+
+  /** Like {@link #leave()}, with another limit than {@code handoverMillis}. */
+  public Future<Void> leave(long limitMillis) {
+    return peer.call(() -> Future.fromCompletionStage(host.leave(limitMillis)));
   }
 }

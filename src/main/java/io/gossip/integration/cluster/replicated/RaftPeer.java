@@ -3,6 +3,7 @@ package io.gossip.integration.cluster.replicated;
 import io.gossip.bus.RecoverRequest;
 import io.gossip.bus.Recovery;
 import io.gossip.bus.internal.PublishedReport;
+import io.gossip.keyed.SeedSearch;
 import io.gossip.member.Bytes;
 import io.gossip.raft.model.ByteWriter;
 import io.vertx.core.Future;
@@ -26,8 +27,16 @@ public interface RaftPeer {
   /** Whether the peer has joined and has not begun to leave. */
   boolean member();
 
+  /** The peer's search for its cluster, on the clock of {@link #now}. */
+  SeedSearch seedSearch();
+
   /** Monotonic time in milliseconds. */
   long now();
+
+  /** The time of {@link #now} in nanoseconds. */
+  default long nanos() {
+    return now() * 1_000_000;
+  }
 
   /** The wall clock, in epoch milliseconds. */
   long time();

@@ -1,9 +1,11 @@
-package io.gossip.integration.cluster;
+package io.gossip.integration.cluster.data;
 
 import static io.gossip.bus.ClusterStatus.list;
 import static io.gossip.bus.ClusterStatus.named;
 
 import io.gossip.bus.VertxNode;
+import io.gossip.integration.cluster.Agreement;
+import io.gossip.integration.cluster.PostgresAgreement;
 import io.gossip.integration.cluster.replicated.RaftAgreement;
 import io.gossip.integration.cluster.replicated.RaftHost;
 import io.gossip.raft.Consensus;
@@ -27,7 +29,8 @@ final class SharedDataStatus {
   private SharedDataStatus() {}
 
   /** Must be called on the peer's event loop. */
-  static JsonObject of(ClusterNode node, @Nullable Agreement agreement, String filter) {
+  static JsonObject of(DataNode node, String filter) {
+    Agreement agreement = node.agreement();
     String self = VertxNode.member(node.id());
     JsonObject status = new JsonObject().put("backend", backend(agreement)).put("reportedBy", self);
     Consensus consensus = agreement instanceof RaftAgreement ? node.raft().inUse() : null;

@@ -1,7 +1,9 @@
-package io.gossip.integration.cluster;
+package io.gossip.integration.cluster.data;
 
 import io.gossip.bus.FailureCode;
 import io.gossip.bus.SnapshotRequest;
+import io.gossip.integration.cluster.Agreement;
+import io.gossip.integration.cluster.PostgresAgreement;
 import io.gossip.integration.cluster.eventbus.InnerPeer;
 import io.gossip.integration.cluster.replicated.EngineVersion;
 import io.gossip.integration.cluster.replicated.RaftAgreement;
@@ -30,17 +32,17 @@ final class RaftAdmin implements SharedDataAdmin {
   private final RaftAgreement agreement;
   private final SnapshotTransfers transfers;
 
-  private RaftAdmin(ClusterNode node, RaftAgreement agreement) {
-    this.peer = node.peer();
-    this.host = node.raft();
+  private RaftAdmin(InnerPeer peer, RaftHost host, RaftAgreement agreement) {
+    this.peer = peer;
+    this.host = host;
     this.agreement = agreement;
     this.transfers = new SnapshotTransfers(peer.vertx(), SnapshotTransfers.IDLE_MILLIS);
   }
 
   /** With a backend other than Raft, the result refuses all requests. */
-  static SharedDataAdmin of(ClusterNode node, @Nullable Agreement agreement) {
+  static SharedDataAdmin of(InnerPeer peer, RaftHost host, @Nullable Agreement agreement) {
     if (agreement instanceof RaftAgreement raft) {
-      return new RaftAdmin(node, raft);
+      return new RaftAdmin(peer, host, raft);
     }
     if (agreement == null) {
       return SharedDataAdmin.refusing("this node has no shared data; " + EngineVersion.remedy());

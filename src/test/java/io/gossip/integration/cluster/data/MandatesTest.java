@@ -1,8 +1,10 @@
-package io.gossip.integration.cluster;
+package io.gossip.integration.cluster.data;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.gossip.bus.LeadRequest;
+import io.gossip.integration.cluster.Agreement;
+import io.gossip.integration.cluster.FencedLock;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
@@ -24,7 +26,8 @@ class MandatesTest {
   private final Vertx vertx = Vertx.vertx();
   private final Promise<Lock> granted = Promise.promise();
   private final Promise<Boolean> held = Promise.promise();
-  private final Mandates mandates = new Mandates(vertx, () -> new OneLock(granted.future()));
+  private final Mandates mandates =
+      new Mandates(new Mandates.Timers(vertx), () -> new OneLock(granted.future()));
   private int released;
 
   private final class Task implements FencedLock {

@@ -1,21 +1,21 @@
-package io.gossip.integration.cluster;
+package io.gossip.integration.cluster.data;
 
 import io.gossip.bus.FailureCode;
 import io.gossip.bus.internal.KeyedRosters;
+import io.gossip.integration.cluster.Agreement;
+import io.gossip.integration.cluster.FencedLock;
 import io.gossip.integration.cluster.replicated.RaftAgreement;
 import io.gossip.isolation.JsonFormat;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonObject;
 import io.vertx.core.shareddata.AsyncMap;
 import java.util.function.Supplier;
-import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Keeps the rosters of exclusive keyed services in a cluster-wide map. Their tokens are those of a
  * lock, because these keep rising when the map is lost in a recovery or a full restart.
  */
-@NullMarked
 final class Rosters {
   private static final String MAP = "gossip.keyed";
   private static final long LOCK_MILLIS = 2_000;

@@ -1,7 +1,9 @@
-package io.gossip.integration.cluster;
+package io.gossip.integration.cluster.data;
 
 import io.gossip.bus.FailureCode;
 import io.gossip.bus.LeadRequest;
+import io.gossip.integration.cluster.Agreement;
+import io.gossip.integration.cluster.FencedLock;
 import io.gossip.integration.cluster.replicated.RaftAgreement;
 import io.gossip.keyed.Scheduler;
 import io.gossip.singleton.Answer;
@@ -37,7 +39,7 @@ final class Mandates {
     }
   }
 
-  private record Timers(Vertx vertx) implements Scheduler {
+  record Timers(Vertx vertx) implements Scheduler {
     @Override
     public long now() {
       return TimeUnit.NANOSECONDS.toMillis(System.nanoTime());
@@ -48,10 +50,6 @@ final class Mandates {
       long timer = vertx.setTimer(millis, due -> action.run());
       return () -> vertx.cancelTimer(timer);
     }
-  }
-
-  Mandates(Vertx vertx, Supplier<@Nullable Agreement> agreement) {
-    this(new Timers(vertx), agreement);
   }
 
   Mandates(Scheduler scheduler, Supplier<@Nullable Agreement> agreement) {

@@ -1,0 +1,187 @@
+package io.gossip.integration.cluster.data;
+
+import io.gossip.bus.VertxNode;
+import io.gossip.bus.internal.Monitoring;
+import io.gossip.integration.cluster.Agreement;
+import io.gossip.integration.cluster.GossipClusterOptions;
+import io.gossip.integration.cluster.calls.ObservedCalls;
+import io.gossip.integration.cluster.eventbus.ClusterNodes;
+import io.gossip.integration.cluster.replicated.EngineVersion;
+import io.gossip.integration.cluster.replicated.ProblemReporter;
+import io.gossip.integration.cluster.replicated.RaftAgreement;
+import io.gossip.integration.cluster.replicated.RaftHost;
+import io.gossip.integration.cluster.replicated.RaftPeer;
+import io.gossip.keyed.MinorityWait;
+import io.gossip.member.Bytes;
+import io.vertx.core.Context;
+import io.vertx.core.Future;
+import io.vertx.core.Promise;
+import io.vertx.core.Vertx;
+import io.vertx.core.shareddata.AsyncMap;
+import io.vertx.core.shareddata.Counter;
+import io.vertx.core.shareddata.Lock;
+import java.util.concurrent.TimeoutException;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A member's maps, locks and counters, from its join to its leave. It reaches the network and the
+ * clock only through a {@link RaftPeer}, so that the simulation runs it too. Thread-safe unless a
+ * method says otherwise.
+ */
+public final class DataNode {
+  /** The limit for a custom agreement to leave, and the margin on top of Raft's own limit. */
+  static final long LEAVE_MILLIS = 3_000;
+
+  private final RaftPeer peer;
+  private final ClusterNodes nodes;
+  private final Monitoring monitoring;
+  private final ObservedCalls calls;
+  private final RaftHost raft;
+  private final @Nullable Agreement agreement;
+  private volatile String id = "";
+  private volatile Runnable withdrawReports = () -> {};
+
+  /**
+   * Creates a node. Add {@code nodes} and then {@link #raft} to the listeners of the peer.
+   *
+   * @param own the application's backend; {@code null} for Raft
+   * @throws IllegalArgumentException if the options contradict each other
+   */
+  public DataNode(
+      GossipClusterOptions options,
+      RaftPeer peer,
+      ClusterNodes nodes,
+      Monitoring monitoring,
+      RaftAgreement.Promises promises,
+      @Nullable Agreement own) {
+    this.peer = peer;
+    this.nodes = nodes;
+    this.monitoring = monitoring;
+    this.calls = new ObservedCalls(monitoring.calls(), peer::nanos);
+    MinorityWait wait = new MinorityWait(options.getTakeoverDelayMillis(), peer::seedSearch);
+    this.raft = new RaftHost(peer, nodes, DataOptions.settings(options), wait);
+    this.agreement =
+        own == null && RaftHost.ENGINE
+            ? new RaftAgreement(promises, raft, options.getHandoverMillis())
+            : own;
+  }
+
+  /**
+   * Starts the node and its reports. Call it on the peer's event loop once the peer has joined.
+   *
+   * @return fails if another running node uses a copy of the data directory
+   */
+  public Future<Void> join(String run) {
+    id = VertxNode.id(peer.name(), run);
+    nodes.joined(peer.name(), id);
+    return raft.joined(id)
+        .onSuccess(started -> withdrawReports = new ProblemReporter(raft, calls).start(monitoring));
+  }
+
+  /**
+   * Publishes the node, which the others count from then on. Call it on the peer's event loop.
+   *
+   * @param description an encoded {@link VertxNode}
+   */
+  public Future<Void> announce(Bytes description) {
+    return peer.setEverywhere(VertxNode.KEY, raft.describe(description)).mapEmpty();
+  }
+
+  /** See {@code GossipClusterManager#ready}. */
+  public Future<Boolean> ready() {
+    return agreement instanceof RaftAgreement own ? own.ready() : Future.succeededFuture(true);
+  }
+
+  /** See {@code GossipClusterManager#decommission}. */
+  public Future<Void> decommission() {
+    return agreement instanceof RaftAgreement own ? own.decommission() : Future.succeededFuture();
+  }
+
+  /**
+   * Passes this node's part of the data to the others.
+   *
+   * @param usersStopped is awaited first, within the same limit
+   * @param raftMillis the limit if the backend is Raft
+   */
+  public Future<Void> handOver(Future<?> usersStopped, long raftMillis) {
+    Promise<Void> done = Promise.promise();
+    long limit = LEAVE_MILLIS + (agreement instanceof RaftAgreement ? raftMillis : 0);
+    TimeoutException late = new TimeoutException("The handover took more than " + limit + " ms");
+    peer.run(() -> peer.after(limit, () -> done.tryFail(late)), done::tryFail);
+    // A custom agreement may throw here, especially if it was never started.
+    usersStopped.transform(now -> leave(raftMillis)).onComplete(done::tryComplete, done::tryFail);
+    return done.future();
+  }
+
+  private Future<Void> leave(long raftMillis) {
+    if (agreement instanceof RaftAgreement own) {
+      return own.leave(raftMillis);
+    }
+    return agreement == null ? Future.succeededFuture() : agreement.leave();
+  }
+
+  /** Stops the replica, and releases the data directory. May be called again. */
+  public Future<Void> close() {
+    return peer.call(raft::close);
+  }
+
+  /** Removes this node's problems and statistics from its member, which may outlast it. */
+  void withdrawReports() {
+    withdrawReports.run();
+  }
+
+  public <K, V> Future<AsyncMap<K, V>> map(String name) {
+    return agreed(used -> calls.map(used.<K, V>map(name)), "map " + name, "getLocalAsyncMap");
+  }
+
+  public Future<Lock> lock(String name, long timeoutMillis) {
+    return agreed(
+        used -> afterCurrentTask().compose(due -> calls.lock(() -> used.lock(name, timeoutMillis))),
+        "lock " + name,
+        "getLocalLock");
+  }
+
+  public Future<Counter> counter(String name) {
+    return agreed(used -> calls.counter(used.counter(name)), "counter " + name, "getLocalCounter");
+  }
+
+  /**
+   * As with a local lock, a short wait must not expire before the calling handler has had the
+   * chance to release the lock, however long its thread is delayed.
+   */
+  private static Future<Void> afterCurrentTask() {
+    Context caller = Vertx.currentContext();
+    return caller == null
+        ? Future.succeededFuture()
+        : Future.future(due -> caller.runOnContext(due::complete));
+  }
+
+  private <T> Future<T> agreed(Function<Agreement, Future<T>> get, String what, String local) {
+    return agreement != null
+        ? get.apply(agreement)
+        : Future.failedFuture(
+            new UnsupportedOperationException(
+                "Cannot get cluster-wide "
+                    + what
+                    + ": "
+                    + EngineVersion.remedy()
+                    + " on all nodes, or configure an Agreement. For data local to this node, use SharedData."
+                    + local));
+  }
+
+  /** The node ID; empty before the join. */
+  public String id() {
+    return id;
+  }
+
+  /** Use it only on the peer's event loop. */
+  public RaftHost raft() {
+    return raft;
+  }
+
+  /** The backend; {@code null} with neither MicroRaft nor an agreement of the application. */
+  public @Nullable Agreement agreement() {
+    return agreement;
+  }
+}

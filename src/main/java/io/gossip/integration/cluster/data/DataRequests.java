@@ -1,0 +1,56 @@
+package io.gossip.integration.cluster.data;
+
+import io.gossip.bus.Addresses;
+import io.gossip.bus.LocalBus;
+import io.gossip.bus.internal.KeyedRosters;
+import io.gossip.keyed.Scheduler;
+import io.vertx.core.Future;
+import io.vertx.core.Vertx;
+import io.vertx.core.eventbus.MessageConsumer;
+import io.vertx.core.json.JsonObject;
+import java.util.List;
+
+/**
+ * Serves the requests with which leaders, singletons and exclusive keyed services use shared data.
+ * Used on one event loop.
+ */
+public final class DataRequests {
+  private final Mandates mandates;
+  private final Rosters rosters;
+
+  public DataRequests(Vertx vertx, DataNode data) {
+    this(new Mandates.Timers(vertx), data);
+  }
+
+  public DataRequests(Scheduler scheduler, DataNode data) {
+    mandates = new Mandates(scheduler, data::agreement);
+    rosters = new Rosters(data::agreement);
+  }
+
+  /**
+   * Registers the handlers. Call it before the member list is served: a candidate that finds the
+   * list but not these addresses concludes that there is no consensus.
+   *
+   * @param started holds the requests back until it completes
+   */
+  public List<MessageConsumer<?>> serve(LocalBus bus, Addresses addresses, Future<?> started) {
+    return List.of(
+        bus.serve(addresses.lead(), body -> started.compose(running -> lead(body))),
+        bus.serve(
+            KeyedRosters.address(addresses.prefix()),
+            body -> started.compose(running -> roster(body))));
+  }
+
+  public Future<JsonObject> lead(Object request) {
+    return mandates.serve(request);
+  }
+
+  public Future<JsonObject> roster(Object request) {
+    return rosters.serve(request);
+  }
+
+  /** Releases the locks of all leaders. */
+  public void close() {
+    mandates.close();
+  }
+}
