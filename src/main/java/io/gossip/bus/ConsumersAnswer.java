@@ -36,6 +36,7 @@ public final class ConsumersAnswer {
                 state.stream()
                     .filter(entry -> entry.peer().equals(member.name()))
                     .filter(entry -> entry.key().equals(VertxNode.KEY))
+                    .filter(entry -> read(entry, VertxNode::hasEventBus).orElse(false))
                     .flatMap(entry -> read(entry, VertxNode::of).stream())
                     .forEach(node -> nodes.put(member.name(), node)));
     Map<String, Integer> served = new HashMap<>();

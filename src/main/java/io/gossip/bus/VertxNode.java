@@ -1,5 +1,6 @@
 package io.gossip.bus;
 
+import io.gossip.member.MemberAddress;
 import io.gossip.isolation.UserJson;
 import io.gossip.member.Bytes;
 import io.vertx.core.json.JsonObject;
@@ -25,6 +26,8 @@ public record VertxNode(String run, String host, int port, @Nullable JsonObject 
   /** The default of {@code rejoinMinMillis} on clustered nodes, which often start together. */
   public static final long REJOIN_MIN_MILLIS = 100;
 
+  private static final String EVENT_BUS = "eventBus";
+
   public VertxNode {
     if (port < 1 || port > 65_535) {
       throw new IllegalArgumentException("port must be between 1 and 65535, was " + port);
@@ -46,6 +49,24 @@ public record VertxNode(String run, String host, int port, @Nullable JsonObject 
   public Bytes toBytes() {
     JsonObject json = new JsonObject().put("run", run).put("host", host).put("port", port);
     return StateJson.bytes(metadata == null ? json : json.put("metadata", metadata));
+  }
+
+  /**
+   * Encodes the value for a node that only takes part in shared data. Releases up to 0.7.0 require
+   * a host and a port, but connect only to nodes with consumers.
+   */
+  public static Bytes withoutEventBus(String run, MemberAddress peer) {
+    Bytes endpoint = new VertxNode(run, peer.host(), peer.port(), null).toBytes();
+    return StateJson.bytes(UserJson.object(endpoint.text()).put(EVENT_BUS, false));
+  }
+
+  /**
+   * Whether a value of the state key describes a node of the clustered event bus.
+   *
+   * @throws RuntimeException if the value is malformed
+   */
+  public static boolean hasEventBus(Bytes value) {
+    return UserJson.object(value.text()).getBoolean(EVENT_BUS, true);
   }
 
   /**

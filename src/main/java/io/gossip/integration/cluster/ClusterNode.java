@@ -266,7 +266,7 @@ final class ClusterNode {
     @Override
     public Optional<Drain> drainNode() {
       monitor.stop(peer, id);
-      return drainMillis() > 0 && active() && nodes.ids().size() > 1
+      return drainMillis() > 0 && active() && nodes.busIds().size() > 1
           ? consumers.drain(requests, drainMillis())
           : Optional.empty();
     }

@@ -304,7 +304,7 @@ public final class GossipClusterManager implements ClusterManager {
             joined -> {
               node = joined;
               listen(joined);
-              agree(joined);
+              joined.data().startAgreement(Objects.requireNonNull(application, "init"), this);
               ProcessWatch.addEventLoops(
                   Objects.requireNonNull(application, "init"),
                   monitoring,
@@ -339,13 +339,6 @@ public final class GossipClusterManager implements ClusterManager {
             cause -> LOG.warn("Cannot check the event bus certificate: {}", cause.toString()))
         .<Void>mapEmpty()
         .otherwiseEmpty();
-  }
-
-  private void agree(ClusterNode joined) {
-    Agreement used = joined.data().agreement();
-    if (used != null) {
-      used.joined(Objects.requireNonNull(application, "init"), this);
-    }
   }
 
   /** Leaves the cluster and stops the peer. Vert.x also calls this after a failed join. */
@@ -395,7 +388,7 @@ public final class GossipClusterManager implements ClusterManager {
 
   @Override
   public List<String> getNodes() {
-    return node().nodes().ids();
+    return node().nodes().busIds();
   }
 
   @Override

@@ -1,5 +1,6 @@
 package io.gossip.integration.cluster.data;
 
+import io.vertx.core.spi.cluster.ClusteredNode;
 import io.gossip.bus.VertxNode;
 import io.gossip.bus.internal.Monitoring;
 import io.gossip.integration.cluster.Agreement;
@@ -77,6 +78,17 @@ public final class DataNode {
     nodes.joined(peer.name(), id);
     return raft.joined(id)
         .onSuccess(started -> withdrawReports = new ProblemReporter(raft, calls).start(monitoring));
+  }
+
+  /**
+   * Starts the backend after the {@link #join}. This runs the application's code.
+   *
+   * @param manager {@code null} without the cluster manager
+   */
+  public void startAgreement(Vertx application, @Nullable ClusteredNode manager) {
+    if (agreement != null) {
+      agreement.joined(application, new AgreementNode(id, nodes, manager));
+    }
   }
 
   /**

@@ -111,7 +111,7 @@ public final class BusMonitor implements NodeListener {
   public void stop(InnerPeer peer, String self) {
     stopped = true;
     firstProbe.tryComplete();
-    if (peer.member() && nodes.ids().size() > 1) {
+    if (peer.member() && nodes.busIds().size() > 1) {
       Bytes value = Bytes.ofText(JsonFormat.text(new JsonObject().put("node", self)));
       peer.call(() -> peer.write(Map.of(CLOSING_KEY, value)))
           .onFailure(cause -> LOG.debug("Cannot write the state key {}", CLOSING_KEY, cause));
@@ -178,7 +178,7 @@ public final class BusMonitor implements NodeListener {
 
   private SortedMap<String, BusHealth.Other> others(Started started) {
     SortedMap<String, BusHealth.Other> others = new TreeMap<>();
-    for (String node : nodes.ids()) {
+    for (String node : nodes.busIds()) {
       String member = VertxNode.member(node);
       if (!node.equals(started.self()) && !node.equals(closing.get(member))) {
         others.put(

@@ -32,7 +32,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * The cluster's nodes and their consumers, as their peers publish them. A node is listed while its
- * member is present and has advertised its event bus endpoint. Its consumers appear and disappear
+ * member is present and has published its description. Its consumers appear and disappear
  * with it, in the same turn of the event loop. No cleanup or repair is needed: a node that returns
  * after a partition still has its own registrations.
  *
@@ -47,6 +47,7 @@ public final class ClusterNodes implements io.gossip.node.NodeListener {
     final Map<String, Registrations> registrations = new HashMap<>();
     int featureLevel;
     boolean present;
+    boolean eventBus;
     @Nullable VertxNode node;
 
     /** Its node if that is listed, otherwise {@code null}. */
@@ -81,7 +82,7 @@ public final class ClusterNodes implements io.gossip.node.NodeListener {
 
   private final Map<String, NodeInfo> infos = new ConcurrentHashMap<>();
 
-  /** The members that are present, each with the id of its last node that is gone, or else "". */
+  /** The members that are present, each with the id that has no endpoint, or else "". */
   private final Map<String, String> present = new ConcurrentHashMap<>();
 
   private final Set<String> localOnly = ConcurrentHashMap.newKeySet();
@@ -92,6 +93,7 @@ public final class ClusterNodes implements io.gossip.node.NodeListener {
   private volatile boolean lost;
   private volatile @Nullable NodeListener listener;
   private volatile List<String> ids = List.of();
+  private volatile List<String> busIds = List.of();
   private volatile Avoidance avoidance = Avoidance.NONE;
 
   /** The node listener is called through {@code notifications}, which must keep the order. */
@@ -107,6 +109,11 @@ public final class ClusterNodes implements io.gossip.node.NodeListener {
   /** The ids of all listed nodes, including this one. */
   public List<String> ids() {
     return ids;
+  }
+
+  /** Like {@link #ids}, without the other nodes that only take part in shared data. */
+  public List<String> busIds() {
+    return busIds;
   }
 
   /** Whether a node can never return: it has left, or has restarted under another id. */
@@ -214,7 +221,7 @@ public final class ClusterNodes implements io.gossip.node.NodeListener {
   /** Lists this node. Its own state entries are ignored from now on. */
   public void joined(String member, String id) {
     self = member;
-    appeared(id);
+    appeared(id, true);
   }
 
   /** Sets this node's event bus endpoint. */
@@ -282,6 +289,7 @@ public final class ClusterNodes implements io.gossip.node.NodeListener {
       if (entry.key().equals(VertxNode.KEY)) {
         VertxNode node = entry.gone() ? null : VertxNode.of(entry.value());
         int level = entry.gone() ? 0 : FeatureLevel.of(entry.value());
+        boolean eventBus = node != null && VertxNode.hasEventBus(entry.value());
         if (node != null && BusProbe.supportedBy(entry.value())) {
           probeable.put(VertxNode.id(entry.peer(), node.run()), true);
         }
@@ -289,6 +297,7 @@ public final class ClusterNodes implements io.gossip.node.NodeListener {
             entry.peer(),
             told -> {
               told.node = node;
+              told.eventBus = eventBus;
               told.featureLevel = level;
             });
       } else if (Registrations.isKey(entry.key())) {
@@ -331,15 +340,20 @@ public final class ClusterNodes implements io.gossip.node.NodeListener {
     if (before != null && !sameRun) {
       hide(VertxNode.id(member, before.run()), told, before.run());
     }
+    String withoutEndpoint = lastIds.getOrDefault(member, "");
     if (after != null) {
       String id = VertxNode.id(member, after.run());
-      infos.put(id, new NodeInfo(after.host(), after.port(), after.metadata()));
+      if (told.eventBus) {
+        infos.put(id, new NodeInfo(after.host(), after.port(), after.metadata()));
+      } else {
+        withoutEndpoint = id;
+      }
       if (!sameRun) {
         show(id, told, after.run());
       }
     }
     if (told.present) {
-      present.put(member, lastIds.getOrDefault(member, ""));
+      present.put(member, withoutEndpoint);
     } else {
       present.remove(member);
     }
@@ -360,7 +374,7 @@ public final class ClusterNodes implements io.gossip.node.NodeListener {
     left.remove(id);
     orderly.remove(id);
     silent.remove(id);
-    appeared(id);
+    appeared(id, told.eventBus);
     set(id, told, run, true).forEach(this::update);
   }
 
@@ -422,23 +436,32 @@ public final class ClusterNodes implements io.gossip.node.NodeListener {
     }
   }
 
-  private void appeared(String id) {
-    TreeSet<String> all = new TreeSet<>(ids);
-    all.add(id);
-    ids = List.copyOf(all);
-    NodeListener heard = listener;
-    if (heard != null) {
-      notifications.execute(() -> heard.nodeAdded(id));
+  private void appeared(String id, boolean eventBus) {
+    ids = changed(ids, all -> all.add(id));
+    if (eventBus) {
+      busIds = changed(busIds, all -> all.add(id));
+      notifyListener(heard -> heard.nodeAdded(id));
     }
   }
 
   private void disappeared(String id) {
-    TreeSet<String> all = new TreeSet<>(ids);
-    all.remove(id);
-    ids = List.copyOf(all);
+    ids = changed(ids, all -> all.remove(id));
+    if (busIds.contains(id)) {
+      busIds = changed(busIds, all -> all.remove(id));
+      notifyListener(heard -> heard.nodeLeft(id));
+    }
+  }
+
+  private static List<String> changed(List<String> sorted, Consumer<Set<String>> change) {
+    Set<String> all = new TreeSet<>(sorted);
+    change.accept(all);
+    return List.copyOf(all);
+  }
+
+  private void notifyListener(Consumer<NodeListener> call) {
     NodeListener heard = listener;
     if (heard != null) {
-      notifications.execute(() -> heard.nodeLeft(id));
+      notifications.execute(() -> call.accept(heard));
     }
   }
 }

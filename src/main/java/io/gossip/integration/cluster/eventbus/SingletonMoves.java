@@ -188,12 +188,12 @@ public final class SingletonMoves implements NodeListener {
   }
 
   private void advance(Move move) {
-    if (!nodes.ids().contains(move.node)) {
+    if (!nodes.busIds().contains(move.node)) {
       stopped(move);
     }
     if (move.stopped) {
       boolean successor =
-          nodes.ids().stream()
+          nodes.busIds().stream()
               .anyMatch(
                   id -> candidacies.contains(new Candidacy(move.singleton, VertxNode.member(id))));
       move.addresses.removeIf(address -> !successor || !nodes.consumerNodes(address).isEmpty());
