@@ -25,7 +25,7 @@ final class FakeConfiguration {
     }
     GossipClusterOptions options =
         new GossipClusterOptions().setGossip(new GossipOptions().setAddress(address));
-    return Optional.of(new Configuration(options, List.of(), WebOptions::new, false, SOURCE));
+    return Optional.of(new Configuration(options, List.of(), WebOptions::new, false, SOURCE, null));
   }
 
   /** Like {@link #at}, for the address in the JSON, or the default address if it names none. */

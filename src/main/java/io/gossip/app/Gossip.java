@@ -2,6 +2,7 @@ package io.gossip.app;
 
 import io.gossip.bus.internal.Contexts;
 import io.gossip.client.GossipClient;
+import io.gossip.integration.cluster.Agreement;
 import io.gossip.integration.cluster.GossipClusterOptions;
 import io.gossip.integration.cluster.config.Configuration;
 import io.gossip.node.GossipOptions;
@@ -13,10 +14,13 @@ import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonObject;
+import io.vertx.core.shareddata.SharedData;
 import io.vertx.ext.auth.User;
 import io.vertx.ext.web.Router;
+import java.util.Objects;
 import java.util.function.BiFunction;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -60,6 +64,8 @@ import org.jspecify.annotations.Nullable;
  *       GossipClient.singleton} runs a job on one member, however many verticle instances offer it.
  *   <li><b>Keyed services:</b> {@link GossipClient#keyed} keeps the state of each key, such as a
  *       user's counter, in one verticle instance of the cluster.
+ *   <li><b>Maps, locks and counters:</b> with the option {@code sharedData}, {@link #sharedData}
+ *       provides them, and singletons and keyed services can be exclusive.
  *   <li><b>Testing:</b> while a {@code FakeGossip} runs, {@code start} shares it, unless its
  *       arguments specify another event bus address. It then ignores the file, the variables and
  *       all other options, opens no port, and mounts a dashboard with default options. A fake with
@@ -87,8 +93,9 @@ public final class Gossip {
    * member.
    *
    * @return succeeds once the parts that it deploys run, which can be before the peer has joined
-   *     its seeds. Fails if the options are invalid or conflict with the running member's, or if a
-   *     part cannot start, in which case no part is left running
+   *     its seeds. With shared data, it also waits for the join, as {@code joinMillis} limits it.
+   *     Fails if the options are invalid or conflict with the running member's, or if a part cannot
+   *     start, in which case no part is left running
    */
   public static Future<Gossip> start(Vertx vertx) {
     return start(vertx, new JsonObject());
@@ -117,6 +124,31 @@ public final class Gossip {
     return share(vertx, (members, loader) -> members.accept(copy, loader));
   }
 
+  /**
+   * Like {@link #start(Vertx)}, for a member whose {@link #sharedData} is kept by another backend
+   * than Raft. It needs neither MicroRaft nor {@code expectNodes}, and the option {@code
+   * sharedData} must be unset:
+   *
+   * <pre>{@code
+   * Gossip.start(vertx, () ->
+   *     new PostgresAgreement(PgBuilder.pool().connectingTo(url).using(vertx).build()))
+   * }</pre>
+   *
+   * @param agreement is called once for each run of the member, on its event loop, and not at all
+   *     if the member already runs or is a fake. A pool that it creates with this Vert.x instance
+   *     closes after the member has released its locks
+   */
+  public static Future<Gossip> start(Vertx vertx, Supplier<Agreement> agreement) {
+    Objects.requireNonNull(agreement, "agreement");
+    return share(
+        vertx,
+        (members, loader) ->
+            members
+                .read(new JsonObject(), loader)
+                .map(
+                    read -> FakeConfiguration.isFake(read) ? read : read.withAgreement(agreement)));
+  }
+
   private static Future<Gossip> share(
       Vertx vertx,
       BiFunction<SharedMembers, @Nullable ClassLoader, Future<Configuration>> settings) {
@@ -135,6 +167,19 @@ public final class Gossip {
   /** Creates a client of the member. */
   public GossipClient client() {
     return GossipClient.create(vertx, address);
+  }
+
+  /**
+   * Returns the cluster's maps, locks and counters. They are linearizable, and each lock is a
+   * {@link io.gossip.integration.cluster.FencedLock} that belongs to the member, not to a verticle.
+   * Unless the cluster manager runs the member, {@code vertx.sharedData()} and the event bus stay
+   * local.
+   *
+   * @throws IllegalStateException if this share is closed, or if the member has neither the option
+   *     {@code sharedData}, nor an {@link Agreement}, nor the cluster manager
+   */
+  public SharedData sharedData() {
+    return share.sharedData();
   }
 
   /**

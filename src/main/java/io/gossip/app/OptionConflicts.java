@@ -16,7 +16,15 @@ final class OptionConflicts {
 
   /** Throws an {@link IllegalStateException} that names every difference, but no key. */
   static void check(Configuration running, Configuration wanted) {
-    List<String> conflicts = differences("", effective(running), effective(wanted)).toList();
+    if (wanted.agreement() != null && running.agreement() == null) {
+      throw new IllegalStateException(
+          "A member without an Agreement already runs at the event bus address %s. Pass the Agreement to every call of Gossip.start or, in a clustered Vert.x, to GossipClusterManager.agreement"
+              .formatted(running.address()));
+    }
+    List<String> conflicts =
+        wanted.given()
+            ? differences("", effective(running, running), effective(wanted, running)).toList()
+            : List.of();
     if (!conflicts.isEmpty()) {
       throw new IllegalStateException(
           "A member with other options already runs at the event bus address %s: %s. Pass the same options, or set gossip.address to start a second member"
@@ -24,11 +32,15 @@ final class OptionConflicts {
     }
   }
 
-  private static JsonObject effective(Configuration configuration) {
+  private static JsonObject effective(Configuration configuration, Configuration running) {
+    JsonObject json = configuration.options().toJson();
+    boolean raft = running.options().getSharedData() != null;
+    json.fieldNames()
+        .removeIf(
+            field -> raft ? !UnusedSettings.used(running, field) : !field.equals("sharedData"));
     StorageOptions storage = configuration.options().getStorage();
     WebOptions web = DashboardOptions.ownPort(configuration);
-    return new JsonObject()
-        .put(
+    return json.put(
             "storage",
             storage == null ? null : storage.toJson().put("address", configuration.address()))
         .put("gossip", configuration.options().getGossip().toJson())

@@ -5,6 +5,7 @@ import io.gossip.integration.cluster.config.Configuration;
 import io.gossip.web.GossipDashboard;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
+import io.vertx.core.shareddata.SharedData;
 import java.util.Objects;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -17,8 +18,8 @@ final class Share {
   private @Nullable Future<Void> closed;
   private volatile Runnable removeHook = () -> {};
 
-  /** Used only on the context of {@link #members}. */
-  private @Nullable SharedMember member;
+  /** Written only on the context of {@link #members}. */
+  private volatile @Nullable SharedMember member;
 
   Share(SharedMembers members) {
     this.members = members;
@@ -41,6 +42,11 @@ final class Share {
           requireOpen();
           return Objects.requireNonNull(member).dashboard();
         });
+  }
+
+  SharedData sharedData() {
+    requireOpen();
+    return Objects.requireNonNull(member).sharedData();
   }
 
   synchronized Future<Void> close() {

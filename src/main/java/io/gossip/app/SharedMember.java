@@ -5,6 +5,7 @@ import io.gossip.bus.internal.LocalMember;
 import io.gossip.composition.Composition;
 import io.gossip.integration.cluster.GossipClusterOptions;
 import io.gossip.integration.cluster.config.Configuration;
+import io.gossip.integration.cluster.data.DataVerticle;
 import io.gossip.node.GossipVerticle;
 import io.gossip.web.GossipDashboard;
 import io.gossip.web.WebOptions;
@@ -12,6 +13,7 @@ import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
+import io.vertx.core.shareddata.SharedData;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -35,6 +37,7 @@ final class SharedMember {
   private Future<Void> started = Future.succeededFuture();
   private @Nullable Future<GossipDashboard> mounted;
   private @Nullable Future<Void> ended;
+  private volatile @Nullable SharedData sharedData;
   private int users;
 
   SharedMember(Context context, Configuration configuration) {
@@ -45,11 +48,15 @@ final class SharedMember {
   }
 
   void startAfter(Future<Void> predecessor) {
-    started = Contexts.after(context, predecessor).compose(free -> start());
+    started =
+        Contexts.after(context, predecessor)
+            .compose(free -> start())
+            .andThen(running -> findSharedData());
   }
 
   /** Deploys nothing, because the cluster manager runs the verticles. */
   void useManager() {
+    sharedData = vertx.sharedData();
     WebOptions web = configuration.options().getWeb();
     if (web != null && !web.actionsChosen()) {
       LOG.warn(
@@ -82,9 +89,7 @@ final class SharedMember {
   }
 
   SharedMember addUser(Configuration wanted) {
-    if (wanted.given()) {
-      OptionConflicts.check(configuration, wanted);
-    }
+    OptionConflicts.check(configuration, wanted);
     users++;
     return this;
   }
@@ -137,22 +142,41 @@ final class SharedMember {
               + configuration.address()
               + "; use either Gossip.start or your own deployment, or set another address");
     }
-    if (!configuration.managerOnly().isEmpty()) {
-      LOG.warn(
-          "Ignoring settings that only the cluster manager uses: {}",
-          String.join(", ", configuration.managerOnly()));
-    }
+    UnusedSettings.warning(configuration).ifPresent(LOG::warn);
     GossipClusterOptions options = configuration.options();
     LOG.info(configuration.source().summary(options.getGossip()));
     if (options.getStorage() == null && options.getGossip().isStorage()) {
       LOG.info(
           "No store is configured; set storage.file or GOSSIP_DB to keep members and their history");
     }
+    if (configuration.sharesData()) {
+      DataVerticle peer = new DataVerticle(options, configuration.agreement());
+      // This peer waits for its data and its join, and the liveness check must pass meanwhile.
+      parts.peer(peer, peer.extraStopMillis()).dashboardFirst();
+    } else {
+      parts.peer(new GossipVerticle(options.getGossip()));
+    }
     return parts
         .store(options.getStorage())
-        .peer(new GossipVerticle(options.getGossip()))
         .dashboard(DashboardOptions.ownPort(configuration))
         .start();
+  }
+
+  private void findSharedData() {
+    LocalMember.of(vertx, configuration.address())
+        .data()
+        .ifPresent(data -> sharedData = new MemberSharedData(vertx, data));
+  }
+
+  /** May be called on any thread once the member has started. */
+  SharedData sharedData() {
+    SharedData own = sharedData;
+    if (own == null) {
+      throw new IllegalStateException(
+          "This member has no shared data. Set the options sharedData (disk or memory) and"
+              + " expectNodes, or pass an Agreement to Gossip.start");
+    }
+    return own;
   }
 
   private Future<Void> closeDashboard() {

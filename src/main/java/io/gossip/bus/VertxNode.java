@@ -1,8 +1,8 @@
 package io.gossip.bus;
 
-import io.gossip.member.MemberAddress;
 import io.gossip.isolation.UserJson;
 import io.gossip.member.Bytes;
+import io.gossip.member.MemberAddress;
 import io.vertx.core.json.JsonObject;
 import org.jspecify.annotations.Nullable;
 

@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Composition {
   /** One verticle that never stops must not prevent the leave or the store's last write. */
-  private static final long MAX_WAIT_SECONDS = 10;
+  private static final long MAX_WAIT_MILLIS = 10_000;
 
   private final Vertx vertx;
   private final String address;
@@ -35,7 +35,8 @@ public final class Composition {
   private final List<Context> contexts = new CopyOnWriteArrayList<>();
   private final Promise<Void> partStopping = Promise.promise();
   private @Nullable StorageVerticle store;
-  private @Nullable GossipVerticle peer;
+  private @Nullable Deployable peer;
+  private long extraPeerMillis;
   private @Nullable WebVerticle dashboard;
   private boolean dashboardFirst;
   private Supplier<Future<?>> users = Future::succeededFuture;
@@ -62,7 +63,13 @@ public final class Composition {
   }
 
   public Composition peer(GossipVerticle verticle) {
+    return peer(verticle, 0);
+  }
+
+  /** Sets a verticle that runs the peer, and that takes up to this much longer to stop. */
+  public Composition peer(Deployable verticle, long extraStopMillis) {
     peer = verticle;
+    extraPeerMillis = extraStopMillis;
     return this;
   }
 
@@ -178,7 +185,7 @@ public final class Composition {
       List<Future<Void>> later =
           contexts.stream().skip(contexts.indexOf(context) + 1L).map(Contexts::undeployed).toList();
       return Contexts.after(context, Future.join(later))
-          .timeout(MAX_WAIT_SECONDS, TimeUnit.SECONDS);
+          .timeout(MAX_WAIT_MILLIS + extraPeerMillis, TimeUnit.MILLISECONDS);
     }
 
     private Future<?> stopVerticle(Context context) {

@@ -11,7 +11,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/** The {@code GOSSIP_*} variables, each of which is also a top-level field of the agent's file. */
+/** The {@code GOSSIP_*} variables. Those of the agent are also top-level fields of its file. */
 public enum Variable {
   NAME("name", Kind.TEXT),
   PROFILE("profile", Kind.TEXT),
@@ -30,7 +30,8 @@ public enum Variable {
   WEB_ACTIONS("webActions", Kind.TEXT),
   WEB_USERS("webUsers", Kind.TEXT),
   WEB_OPTIONS("webOptions", Kind.OBJECT),
-  ON_QUERY("onQuery", Kind.COMMANDS);
+  ON_QUERY("onQuery", Kind.COMMANDS),
+  SHARED_DATA("sharedData", Kind.SWITCH);
 
   /** The fields of {@link #WEB_OPTIONS}. The other web options have variables of their own. */
   static final List<String> WEB_FIELDS =

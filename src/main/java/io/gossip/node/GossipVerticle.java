@@ -179,7 +179,7 @@ public final class GossipVerticle extends VerticleBase {
   @Override
   public Future<?> stop() {
     return member.stop(
-        vertx, Reason.UNDEPLOY, new PeerSteps(Future::succeededFuture, node::leave, this::release));
+        vertx, Reason.UNDEPLOY, new PeerSteps(member::handOverData, node::leave, this::release));
   }
 
   /**

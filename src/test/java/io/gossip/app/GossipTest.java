@@ -210,7 +210,9 @@ class GossipTest {
     String log =
         Logged.during(() -> vertx.deployVerticle("io.gossip.app.MemberVerticle", four).await());
 
-    assertThat(log).containsOnlyOnce("only the cluster manager uses: voters, expectNodes");
+    assertThat(log)
+        .containsOnlyOnce(
+            "only the option sharedData or the cluster manager uses: voters, expectNodes");
     assertThat(vertx.deploymentIDs()).as("the verticle and one peer").hasSize(2);
   }
 

@@ -76,6 +76,13 @@ public final class Contexts {
     return done.future();
   }
 
+  /** Returns a future with the same result that completes on the caller's context. */
+  public static <T> Future<T> onCurrent(Vertx vertx, Future<T> result) {
+    Promise<T> done = ((VertxInternal) vertx).promise();
+    result.onComplete(done);
+    return done.future();
+  }
+
   /** Returns the context of which this one is a duplicate, or else this one. */
   public static Context root(Context context) {
     return ((ContextInternal) context).unwrap();

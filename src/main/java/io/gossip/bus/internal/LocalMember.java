@@ -117,6 +117,12 @@ public final class LocalMember implements Shareable {
     return () -> data.compareAndSet(offered, null);
   }
 
+  /** See {@link MemberData#handOver}. */
+  public Future<?> handOverData() {
+    MemberData current = data.get();
+    return current == null ? Future.succeededFuture() : current.handOver();
+  }
+
   /** Like {@link #useCalls}, for a {@code FakeGossip}. */
   public Runnable useFake(MemberCalls offered) {
     fakeCalls = offered;

@@ -15,6 +15,7 @@ import io.gossip.storage.StorageOptions;
 import io.gossip.web.WebOptions;
 import io.vertx.core.json.JsonObject;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.EnumMap;
 import java.util.HashMap;
@@ -120,9 +121,14 @@ public final class SettingLayers {
     }
   }
 
-  /** Returns a warning for each misnamed variable that the file does not refer to. */
+  /** Returns a warning for each variable that has no effect on the agent. */
   List<String> misnamed(Map<String, String> environment) {
-    return MisnamedVariables.warnings(environment, written, List.of());
+    List<String> warnings =
+        new ArrayList<>(MisnamedVariables.warnings(environment, written, List.of()));
+    if (Variable.SHARED_DATA.isSet(environment)) {
+      warnings.add("ignoring GOSSIP_SHARED_DATA, which only an application supports");
+    }
+    return warnings;
   }
 
   void warnIfKeyIsEmpty(GossipOptions result) {
@@ -131,8 +137,8 @@ public final class SettingLayers {
 
   private void read(Path file, Map<String, String> environment) {
     Map<String, Class<?>> types = new HashMap<>();
-    for (Variable setting : Variable.values()) {
-      types.put(setting.key(), setting.type());
+    for (AgentSetting setting : AgentSetting.values()) {
+      types.put(setting.key(), setting.shared().type());
     }
     types.put(AgentSetting.GOSSIP.key(), GossipOptions.class);
     types.put(AgentSetting.STORAGE.key(), StorageOptions.class);

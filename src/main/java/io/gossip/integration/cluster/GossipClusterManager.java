@@ -9,6 +9,7 @@ import io.gossip.composition.Composition;
 import io.gossip.integration.cluster.config.ClusterVariables;
 import io.gossip.integration.cluster.config.ConfigFile;
 import io.gossip.integration.cluster.config.Configuration;
+import io.gossip.integration.cluster.data.DataOptions;
 import io.gossip.integration.cluster.eventbus.BusProbe;
 import io.gossip.integration.cluster.eventbus.BusTls;
 import io.gossip.integration.cluster.eventbus.ContextualNodeListener;
@@ -21,7 +22,6 @@ import io.vertx.core.Completable;
 import io.vertx.core.Context;
 import io.vertx.core.Deployable;
 import io.vertx.core.Future;
-import io.vertx.core.Promise;
 import io.vertx.core.VerticleBase;
 import io.vertx.core.Vertx;
 import io.vertx.core.VertxOptions;
@@ -228,12 +228,9 @@ public final class GossipClusterManager implements ClusterManager {
   }
 
   private <T> Future<T> onCallersContext(Future<T> result) {
-    if (result.isComplete()) {
-      return result;
-    }
-    Promise<T> done = ((VertxInternal) Objects.requireNonNull(application, "init")).promise();
-    result.onComplete(done);
-    return done.future();
+    return result.isComplete()
+        ? result
+        : Contexts.onCurrent(Objects.requireNonNull(application, "init"), result);
   }
 
   /**
@@ -321,9 +318,11 @@ public final class GossipClusterManager implements ClusterManager {
     configuration.source().warnOfUnreadFiles();
     LOG.info(configuration.source().summary(configuration.options().getGossip()));
     member.registerIn(vertx, configuration.address());
-    configuration.registerForManager(vertx);
+    Agreement own = agreement;
+    DataOptions.check(configuration.options(), own != null);
+    configuration.withAgreement(own == null ? null : () -> own).registerForManager(vertx);
     return ClusterNode.join(
-        configuration.options(), before, updated, member, vertx, agreement, peerTransport);
+        configuration.options(), before, updated, member, vertx, own, peerTransport);
   }
 
   private Future<Void> readCertificates(ClusterNode joined) {

@@ -13,8 +13,8 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Options of the {@link GossipClusterManager}. Setters throw an {@link IllegalArgumentException}
- * for invalid values.
+ * Options of the {@link GossipClusterManager}, and the fields of the file that {@code Gossip.start}
+ * reads. Setters throw an {@link IllegalArgumentException} for invalid values.
  */
 @DataObject
 @JsonGen(publicConverter = false)
@@ -44,6 +44,7 @@ public final class GossipClusterOptions {
   private long maxQueuedBytes = DEFAULT_MAX_QUEUED_BYTES;
   private @Nullable StorageOptions storage;
   private @Nullable WebOptions web;
+  private @Nullable String sharedData;
   private @Nullable String dataDirectory;
   private boolean client;
   private long dataId;
@@ -71,6 +72,7 @@ public final class GossipClusterOptions {
     maxQueuedBytes = other.maxQueuedBytes;
     setStorage(other.storage);
     setWeb(other.web);
+    sharedData = other.sharedData;
     dataDirectory = other.dataDirectory;
     client = other.client;
     dataId = other.dataId;
@@ -102,9 +104,15 @@ public final class GossipClusterOptions {
         OptionRule.typed(json, GossipClusterOptions.class), this);
   }
 
+  /**
+   * Omits {@code expectNodes} unless it is set, because {@code sharedData} has no default for it.
+   */
   public JsonObject toJson() {
     JsonObject json = new JsonObject();
     GossipClusterOptionsConverter.toJson(this, json);
+    if (expectNodes == null) {
+      json.remove("expectNodes");
+    }
     return json;
   }
 
@@ -215,6 +223,22 @@ public final class GossipClusterOptions {
   }
 
   /**
+   * Gives a member that {@code Gossip.start} runs maps, locks and counters, which it keeps on
+   * {@code disk} or only in {@code memory}. It requires MicroRaft and {@code expectNodes}, and
+   * {@code disk} requires {@code dataDirectory}. The cluster manager has shared data without this
+   * option, but checks the same requirements if it is set.
+   */
+  public GossipClusterOptions setSharedData(@Nullable String value) {
+    sharedData =
+        value == null ? null : OptionRule.oneOf("sharedData", value, List.of("disk", "memory"));
+    return this;
+  }
+
+  public @Nullable String getSharedData() {
+    return sharedData;
+  }
+
+  /**
    * The directory in which this node stores maps, locks and counters, so that they survive a
    * restart of the whole cluster. It is created if necessary, and each node needs its own. If any
    * node has one, only such nodes become voters. By default, the data is kept in memory only.
@@ -258,9 +282,9 @@ public final class GossipClusterOptions {
 
   /**
    * The number of nodes required to bootstrap the Raft group for maps, locks and counters, and for
-   * a node to become ready before that, 1 to 1,000. Clients do not count. Set it to more than half
-   * of the planned nodes to prevent a split brain when the cluster starts during a network
-   * partition.
+   * a node to become ready before that, 1 to 1,000. Clients do not count. Set it to the smallest
+   * usual number of replicas. With a mere majority, in-memory nodes that restart while another is
+   * cut off create a second group, and repeat counter values.
    */
   public GossipClusterOptions setExpectNodes(int value) {
     expectNodes = OptionRule.range("expectNodes", value, 1, 1_000);
@@ -338,7 +362,8 @@ public final class GossipClusterOptions {
   /**
    * How long closing a node waits for other nodes to take over its copy of the maps, locks and
    * counters, 100 to 3,600,000 ms. Keep it below the grace period of the process, which is 30 s by
-   * default on Kubernetes.
+   * default on Kubernetes. With {@code Gossip.start}, it counts from the moment when Vert.x begins
+   * to close.
    */
   public GossipClusterOptions setHandoverMillis(int value) {
     handoverMillis = OptionRule.range("handoverMillis", value, 100, 3_600_000);

@@ -49,6 +49,7 @@ class ClusterVariablesTest {
     WEB_USERS users
     WEB_OPTIONS {"maxStreams": 7}
     ON_QUERY {"load": "uptime"}
+    SHARED_DATA memory
     """
         .lines()
         .map(line -> line.split(" ", 2))
@@ -63,6 +64,7 @@ class ClusterVariablesTest {
                         "advertiseHost": "10.0.0.1", "advertisePort": 7001, "watchers": 1,
                         "seeds": ["b", "c:1"], "tags": {"zone": "eu", "role": "web"}},
              "storage": {"file": "a.db", "historyDays": 2},
+             "sharedData": "memory",
              "web": {"host": "127.0.0.1", "port": 81, "actions": "on", "users": "users",
                      "maxStreams": 7}}
             """);

@@ -77,7 +77,7 @@ public final class ConfigFile {
     }
     GossipClusterOptions options = ClusterVariables.apply(fromFile, environment);
     MissingKey.warnIfEmpty(json, environment, options.getGossip());
-    List<String> managerOnly =
+    List<String> nodeFields =
         json.fieldNames().stream()
             .filter(
                 field -> !Configuration.SECTIONS.contains(field) && json.getValue(field) != null)
@@ -89,10 +89,11 @@ public final class ConfigFile {
             new UnreadFiles(file, written, options).warnings());
     return new Configuration(
         options,
-        managerOnly,
+        nodeFields,
         () -> ClusterVariables.access(fromFile, environment),
         !file.equals(NO_FILE) || !variables.isEmpty(),
-        source);
+        source,
+        null);
   }
 
   static List<URL> resources() {

@@ -1,5 +1,6 @@
 package io.gossip.integration.cluster.config;
 
+import io.gossip.integration.cluster.Agreement;
 import io.gossip.integration.cluster.GossipClusterOptions;
 import io.gossip.web.WebOptions;
 import io.vertx.core.Vertx;
@@ -9,21 +10,24 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The settings of a member, from a file and variables or from code.
  *
- * @param managerOnly the fields of the file that only the cluster manager uses
+ * @param nodeFields the fields of the file that configure none of the three verticles
  * @param access the dashboard's options, even if it has no port. They are read on demand, because a
  *     wrong variable must not stop a member that has no dashboard
  * @param given false if there were no options, no file and no variables
+ * @param agreement creates the application's backend for shared data; {@code null} if it has none
  */
 public record Configuration(
     GossipClusterOptions options,
-    List<String> managerOnly,
+    List<String> nodeFields,
     Supplier<WebOptions> access,
     boolean given,
-    OptionSource source)
+    OptionSource source,
+    @Nullable Supplier<Agreement> agreement)
     implements Shareable {
   /** The fields of the file that configure the three verticles. */
   static final List<String> SECTIONS = List.of("storage", "gossip", "web");
@@ -44,7 +48,17 @@ public record Configuration(
         List.of(),
         () -> Objects.requireNonNullElseGet(options.getWeb(), WebOptions::new),
         true,
-        source);
+        source,
+        null);
+  }
+
+  public Configuration withAgreement(@Nullable Supplier<Agreement> own) {
+    return new Configuration(options, nodeFields, access, given, source, own);
+  }
+
+  /** Whether {@code Gossip.start} gives the member maps, locks and counters. */
+  public boolean sharesData() {
+    return options.getSharedData() != null || agreement != null;
   }
 
   /** Returns the settings of the cluster manager, if this library clusters the instance. */

@@ -1,6 +1,5 @@
 package io.gossip.integration.cluster.data;
 
-import io.vertx.core.spi.cluster.ClusteredNode;
 import io.gossip.bus.VertxNode;
 import io.gossip.bus.internal.Monitoring;
 import io.gossip.integration.cluster.Agreement;
@@ -21,6 +20,7 @@ import io.vertx.core.Vertx;
 import io.vertx.core.shareddata.AsyncMap;
 import io.vertx.core.shareddata.Counter;
 import io.vertx.core.shareddata.Lock;
+import io.vertx.core.spi.cluster.ClusteredNode;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;

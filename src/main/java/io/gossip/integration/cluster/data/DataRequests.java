@@ -1,6 +1,7 @@
 package io.gossip.integration.cluster.data;
 
 import io.gossip.bus.Addresses;
+import io.gossip.bus.FailureCode;
 import io.gossip.bus.LocalBus;
 import io.gossip.bus.internal.KeyedRosters;
 import io.gossip.keyed.Scheduler;
@@ -17,6 +18,7 @@ import java.util.List;
 public final class DataRequests {
   private final Mandates mandates;
   private final Rosters rosters;
+  private boolean closed;
 
   public DataRequests(Vertx vertx, DataNode data) {
     this(new Mandates.Timers(vertx), data);
@@ -42,15 +44,19 @@ public final class DataRequests {
   }
 
   public Future<JsonObject> lead(Object request) {
-    return mandates.serve(request);
+    // A candidate that found no handler instead would elect itself without consensus.
+    return closed
+        ? Future.failedFuture(FailureCode.NO_ANSWER.failure("this member is leaving"))
+        : mandates.serve(request);
   }
 
   public Future<JsonObject> roster(Object request) {
     return rosters.serve(request);
   }
 
-  /** Releases the locks of all leaders. */
+  /** Releases the locks of all leaders, and grants no more. */
   public void close() {
+    closed = true;
     mandates.close();
   }
 }

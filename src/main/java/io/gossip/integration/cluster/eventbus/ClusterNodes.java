@@ -32,9 +32,9 @@ import org.slf4j.LoggerFactory;
 
 /**
  * The cluster's nodes and their consumers, as their peers publish them. A node is listed while its
- * member is present and has published its description. Its consumers appear and disappear
- * with it, in the same turn of the event loop. No cleanup or repair is needed: a node that returns
- * after a partition still has its own registrations.
+ * member is present and has published its description. Its consumers appear and disappear with it,
+ * in the same turn of the event loop. No cleanup or repair is needed: a node that returns after a
+ * partition still has its own registrations.
  *
  * <p>Modified only on the peer's context; readable from any thread.
  */

@@ -212,12 +212,20 @@ public final class RaftHost implements Host, NodeListener {
   }
 
   /** See {@code GossipClusterManager#ready}. */
-  boolean ready() {
+  public boolean ready() {
     if (!started || leaving || storageProblem() != null) {
       return false;
     }
     Consensus used = inUse();
     return used == null ? settings.enoughToCreate(this) : used.ready();
+  }
+
+  /** Whether this node knows of a group, or uses only the data that {@code dataId} names. */
+  public boolean expectsData() {
+    Consensus used = inUse();
+    return settings.dataId() != 0
+        || storageProblem() != null
+        || (used != null && used.status().group() != null);
   }
 
   /** How much longer this node may wait for its seeds. */
