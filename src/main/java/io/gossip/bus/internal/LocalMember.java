@@ -21,9 +21,9 @@ import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Where the layers of one member meet: its peer, calls, services and monitoring. It outlasts
- * redeployments of the peer. Look it up for each use, because a relay can connect a Vert.x instance
- * to another member. Thread-safe.
+ * Where the layers of one member meet: its peer, calls, services, shared data and monitoring. It
+ * outlasts redeployments of the peer. Look it up for each use, because a relay can connect a Vert.x
+ * instance to another member. Thread-safe.
  */
 @NullMarked
 public final class LocalMember implements Shareable {
@@ -31,6 +31,7 @@ public final class LocalMember implements Shareable {
       Supplier<Future<Void>> joined, Supplier<Future<PeerStatus>> status, Promise<Void> ended) {}
 
   private final Monitoring monitoring = new Monitoring();
+  private final KeyChanges keyChanges = new KeyChanges();
   private final Map<Vertx, LocalServices> services = new ConcurrentHashMap<>();
   private final Map<Vertx, Supplier<JsonObject>> stores = new ConcurrentHashMap<>();
   private final AtomicReference<@Nullable Peer> peer = new AtomicReference<>();
@@ -79,6 +80,7 @@ public final class LocalMember implements Shareable {
   public void withdrawFrom(Vertx vertx, String prefix) {
     if (equals(registry(vertx).get(prefix))) {
       new LocalMember().registerIn(vertx, prefix);
+      keyChanges.abandon(vertx);
     }
   }
 
@@ -88,6 +90,10 @@ public final class LocalMember implements Shareable {
 
   public Monitoring monitoring() {
     return monitoring;
+  }
+
+  public KeyChanges keyChanges() {
+    return keyChanges;
   }
 
   /** Returns a live view of the services in all Vert.x instances. */
