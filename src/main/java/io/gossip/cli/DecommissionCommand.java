@@ -14,11 +14,11 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
-/** {@code gossip decommission}: removes a clustered Vert.x node from the Raft group. */
+/** {@code gossip decommission}: removes a node from the Raft group. */
 @Command(
     name = "decommission",
     description = {
-      "Remove a clustered Vert.x node from the Raft group before shutting it down permanently.",
+      "Remove a node from the Raft group before shutting it down permanently.",
       "Acts on the node at --web. Other nodes take over its copy of the maps, locks and counters, and the copy in its data directory is deleted.",
       "The node keeps running, and can become a voter again after a restart.",
       "With NAME, removes that voter instead, which must have stopped. This needs a quorum. Without a spare node, three voters become one, and five become three."

@@ -96,10 +96,10 @@ public interface GossipClient {
 
   /**
    * Enters the leader election for a task, for example {@code client.leader("cron").onChange(...)}.
-   * In a clustered Vert.x instance with MicroRaft or another shared data backend, the leader is
-   * elected by consensus ({@link Mandate.Agreed}). Otherwise, every candidate on the member with
-   * the lowest name leads ({@link Mandate.Likely}), so each of its verticle instances does. The
-   * candidacy ends with the calling verticle.
+   * If the member has shared data, through the option {@code sharedData} or the cluster manager,
+   * the leader is elected by consensus ({@link Mandate.Agreed}). Otherwise, every candidate on the
+   * member with the lowest name leads ({@link Mandate.Likely}), so each of its verticle instances
+   * does. The candidacy ends with the calling verticle.
    *
    * @param task the task name, 1 to 240 bytes
    */
@@ -140,9 +140,9 @@ public interface GossipClient {
 
   /**
    * Like {@link #singleton(String, Supplier, SingletonOptions)}, but deploys the verticle only by
-   * consensus, which requires the cluster manager's shared data. Without it, this member logs an
-   * error and deploys nothing. An instance that is paused or cut off can still overlap with its
-   * successor, so the store must check the fencing token.
+   * consensus, which requires shared data. Without it, this member logs an error and deploys
+   * nothing. An instance that is paused or cut off can still overlap with its successor, so the
+   * store must check the fencing token.
    *
    * @param verticle creates a verticle from its fencing token, which is greater than that of every
    *     earlier instance

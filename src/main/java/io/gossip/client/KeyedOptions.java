@@ -33,9 +33,9 @@ public final class KeyedOptions {
   }
 
   /**
-   * Sets whether a member serves only while the cluster manager's shared data confirms it, and
-   * gives each instance a {@linkplain ActiveKey#token fencing token}. An instance can still overlap
-   * with its successor, so the store must check the token. The default is false.
+   * Sets whether a member serves only while shared data confirms it, and gives each instance a
+   * {@linkplain ActiveKey#token fencing token}. An instance can still overlap with its successor,
+   * so the store must check the token. The default is false.
    */
   public KeyedOptions setExclusive(boolean value) {
     exclusive = value;

@@ -65,7 +65,7 @@ public interface KeyedService {
    * @return succeeds once this member serves, which silent seeds {@linkplain
    *     KeyedOptions#setTakeoverDelayMillis delay}. Fails with NOT_STARTED if no peer is running,
    *     and with CONFLICT if the service is already served here with other options, or is exclusive
-   *     without the cluster manager's shared data
+   *     without shared data
    */
   <S> Future<Registration> serve(
       KeyedOptions options,

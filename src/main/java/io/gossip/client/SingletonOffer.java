@@ -64,8 +64,8 @@ final class SingletonOffer implements SingletonDeployment, Deployable, Shutdown.
       return agreed.fence();
     }
     throw new IllegalStateException(
-        "an exclusive singleton requires a clustered Vert.x instance with GossipClusterManager,"
-            + " and MicroRaft or another Agreement");
+        "an exclusive singleton requires shared data. Set the option sharedData, or use"
+            + " GossipClusterManager with MicroRaft or another Agreement");
   }
 
   Future<SingletonDeployment> open() {

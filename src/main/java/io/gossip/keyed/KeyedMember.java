@@ -674,9 +674,12 @@ public final class KeyedMember implements Departure.Service {
       if (suspended() || activeWorkers.isEmpty()) {
         return;
       }
-      String rule = "exclusive requires the shared data of GossipClusterManager";
+      String rule = "exclusive requires shared data";
       if (failure.code() == Failure.UNAVAILABLE) {
-        failStart(rule, new Failure(Failure.CONFLICT, "it does not manage this Vert.x instance"));
+        failStart(
+            rule,
+            new Failure(
+                Failure.CONFLICT, "set the option sharedData, or use GossipClusterManager"));
       } else if (failure.code() == Failure.CONFLICT) {
         failStart(rule, failure);
       } else {

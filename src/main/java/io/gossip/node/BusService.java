@@ -77,7 +77,8 @@ final class BusService {
   private final List<MessageConsumer<?>> served = new ArrayList<>();
   private volatile SharedDataAdmin admin =
       SharedDataAdmin.refusing(
-          "this peer is not a clustered Vert.x node. Send the request to such a node");
+          "this peer is not a clustered Vert.x node, and lacks the option sharedData. Send the"
+              + " request to a member that has shared data");
 
   /** Connects a node that has not started yet. */
   BusService(Context context, Addresses addresses, GossipNode node, LocalMember member) {

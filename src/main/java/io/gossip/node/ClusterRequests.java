@@ -23,8 +23,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Serves {@code gossip.cluster}. Only the Raft leader knows the lag and the latest data, so other
- * nodes ask the leader, and members without a cluster manager ask a node. Used on the node's
- * context only.
+ * nodes ask the leader, and members without shared data ask a node. Used on the node's context
+ * only.
  */
 final class ClusterRequests extends MessageRequests {
   private static final long DIRECT_MILLIS = 1_000;
@@ -84,7 +84,7 @@ final class ClusterRequests extends MessageRequests {
             .sorted(Comparator.comparing(name -> !announcers.contains(name)))
             .limit(NODES_TO_TRY)
             .toList();
-    Future<JsonObject> result = Future.failedFuture("no Vert.x node is reachable");
+    Future<JsonObject> result = Future.failedFuture("no member with shared data is reachable");
     for (String candidate : candidates) {
       result = result.recover(cause -> ask(candidate, filter, true));
     }
@@ -95,7 +95,7 @@ final class ClusterRequests extends MessageRequests {
     Function<String, Future<JsonObject>> local = handler;
     Promise<JsonObject> done = Promise.promise();
     if (local == null) {
-      done.fail("this member is not a Vert.x node");
+      done.fail("this member has no shared data");
     } else {
       local.apply(filter).onComplete(result -> context.runOnContext(now -> done.handle(result)));
     }

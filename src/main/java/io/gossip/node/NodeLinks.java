@@ -15,8 +15,8 @@ import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Internal. Persistent connections between the cluster managers of Vert.x nodes. It must receive
- * all member events of its peer, and may only be used on that peer's event loop.
+ * Internal. Persistent connections between members with shared data. It must receive all member
+ * events of its peer, and may only be used on that peer's event loop.
  */
 @NullMarked
 public final class NodeLinks implements NodeListener {

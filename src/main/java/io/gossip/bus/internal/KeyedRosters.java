@@ -8,8 +8,8 @@ import java.util.List;
 import org.jspecify.annotations.NullMarked;
 
 /**
- * The local requests with which an exclusive keyed service reads and changes its roster. The
- * cluster manager and the fake peer answer both with the roster that is then stored.
+ * The local requests with which an exclusive keyed service reads and changes its roster. A member
+ * with shared data and the fake peer answer both with the roster that is then stored.
  */
 @NullMarked
 public final class KeyedRosters {

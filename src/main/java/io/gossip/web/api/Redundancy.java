@@ -12,7 +12,7 @@ final class Redundancy {
   static String problem(JsonObject cluster) {
     JsonObject sharedData = cluster.getJsonObject("sharedData");
     if (sharedData == null) {
-      return "no clustered Vert.x node has responded";
+      return "no member with shared data has responded";
     }
     JsonObject raft = sharedData.getJsonObject("raft");
     if (raft == null) {

@@ -257,7 +257,7 @@ class DataDirectoryTest {
     execute(file, "PRAGMA user_version = 2");
     assertRefusedAndKept(file, "has format 2, but this version reads format 1");
     execute(file, "PRAGMA application_id = 0");
-    assertRefusedAndKept(file, "was not created by the cluster manager");
+    assertRefusedAndKept(file, "was not created by vertx-gossip");
   }
 
   private static void execute(Path file, String sql) throws Exception {

@@ -40,7 +40,7 @@ class RedundancyTest {
 
   @Test
   void aMissingStatusForbidsAStopButAClusterWithoutAGroupAllowsIt() {
-    assertEquals("no clustered Vert.x node has responded", Redundancy.problem(new JsonObject()));
+    assertEquals("no member with shared data has responded", Redundancy.problem(new JsonObject()));
     assertEquals(
         "", Redundancy.problem(JsonObject.of("sharedData", JsonObject.of("backend", "raft"))));
   }

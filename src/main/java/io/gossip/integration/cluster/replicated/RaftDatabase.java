@@ -159,7 +159,7 @@ final class RaftDatabase implements AutoCloseable {
 
   void verifyFormat() throws IOException, SQLException {
     if (!query("PRAGMA application_id").equals(Integer.toString(APPLICATION_ID))) {
-      throw new IOException(file + " was not created by the cluster manager");
+      throw new IOException(file + " was not created by vertx-gossip");
     }
     String format = query("PRAGMA user_version");
     if (!format.equals(Integer.toString(FORMAT))) {
