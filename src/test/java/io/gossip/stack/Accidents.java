@@ -371,7 +371,7 @@ final class Accidents {
       cluster.journal.note("decommission " + machine.process);
       cluster.copies.decommissioned(
           (int) cluster.machines.stream().filter(Machine::usesDisk).count() - 1);
-      var done = machine.process.manager.decommission();
+      var done = machine.process.node.decommission();
       cluster.await(PATIENCE_MILLIS, done);
       if (!done.succeeded()) {
         cluster.journal.note("it fails: " + done.cause());

@@ -39,8 +39,8 @@ final class AppProcess implements Scheduler, Shutdown.Services {
   final Monitoring monitoring = new Monitoring(this::monotonicTime);
   final MemberReport report;
 
-  /** Null without a cluster manager. */
-  final ClusterLayer manager;
+  /** Null without shared data. */
+  final ClusterLayer node;
 
   /** Null until the application has started. */
   KeyedLayer keyed;
@@ -73,7 +73,7 @@ final class AppProcess implements Scheduler, Shutdown.Services {
     this.gossip = new GossipLayer(this);
     this.report =
         new MemberReport(monitoring, gossip::now, gossip::setOrDelete, recovery -> {}, event -> {});
-    this.manager = cluster.setup.clustered() ? new ClusterLayer(this) : null;
+    this.node = cluster.setup.clustered() ? new ClusterLayer(this) : null;
     gossip.listen(
         new NodeListener() {
           @Override
@@ -95,7 +95,7 @@ final class AppProcess implements Scheduler, Shutdown.Services {
     report.watchSilence(() -> gossip.peer().silentMillis(gossip.now()));
     monitoring.report(Scope.LOCAL, () -> gossip.peer().currentProblems(gossip.now()));
     after(MemberReport.CHECK_MILLIS, this::check);
-    started = manager == null ? Future.succeededFuture() : manager.join();
+    started = node == null ? Future.succeededFuture() : node.join();
     return started.onSuccess(joined -> startApplication());
   }
 
@@ -111,7 +111,7 @@ final class AppProcess implements Scheduler, Shutdown.Services {
     if (machine.server) {
       singleton = new SingletonLayer(this);
     }
-    if (manager != null) {
+    if (node != null) {
       cluster.writers.start(this);
     }
     (machine.server ? keyed.serve() : Future.succeededFuture()).onSuccess(serving -> probe());
@@ -119,7 +119,7 @@ final class AppProcess implements Scheduler, Shutdown.Services {
 
   /** The process gets its users' requests once its readiness probe succeeds. */
   private void probe() {
-    (manager == null ? Future.succeededFuture(true) : manager.ready())
+    (node == null ? Future.succeededFuture(true) : node.ready())
         .onSuccess(
             result -> {
               ready = result;
@@ -133,7 +133,7 @@ final class AppProcess implements Scheduler, Shutdown.Services {
 
   /** Returns whether the peer has joined in time. A cluster manager has already waited. */
   Future<Boolean> catchUp() {
-    return manager == null ? gossip.joined(Arrival.CATCH_UP_MILLIS) : timer(0).map(true);
+    return node == null ? gossip.joined(Arrival.CATCH_UP_MILLIS) : timer(0).map(true);
   }
 
   SeedSearch seedSearch() {
@@ -147,7 +147,7 @@ final class AppProcess implements Scheduler, Shutdown.Services {
         .compose(running -> timer(0))
         .compose(
             signaled ->
-                manager == null && cluster.noise.nextInt(4) == 0
+                node == null && cluster.noise.nextInt(4) == 0
                     ? Future.succeededFuture()
                     : closeVertx())
         .compose(closed -> shutDown(Reason.UNDEPLOY));
@@ -156,13 +156,13 @@ final class AppProcess implements Scheduler, Shutdown.Services {
   private Future<?> closeVertx() {
     return shutDown(Reason.CLOSE)
         .compose(drained -> machine.server ? keyed.undeploy() : Future.succeededFuture())
-        .onSuccess(undeployed -> busClosed = manager != null);
+        .onSuccess(undeployed -> busClosed = node != null);
   }
 
   private Future<Void> shutDown(Reason reason) {
     PeerSteps peer =
         new PeerSteps(
-            manager == null ? Future::succeededFuture : manager::leave,
+            node == null ? Future::succeededFuture : node::leave,
             gossip::leave,
             Future::succeededFuture);
     return new Shutdown(reason, this, peer, this::run, this).run();
@@ -180,9 +180,9 @@ final class AppProcess implements Scheduler, Shutdown.Services {
 
   @Override
   public List<BusConsumer> divertSenders() {
-    return manager == null || !ready
+    return node == null || !ready
         ? List.of()
-        : List.of(new BusConsumer(this, manager.options.getDrainMillis()));
+        : List.of(new BusConsumer(this, node.options.getDrainMillis()));
   }
 
   void end() {

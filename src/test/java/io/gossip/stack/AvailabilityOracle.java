@@ -31,7 +31,7 @@ final class AvailabilityOracle {
       cluster.journal.coverage.add(Rule.FAULT_TOLERATED, this::excused);
       cluster.journal.coverage.add(
           Rule.HANDOVER_ENDS,
-          process -> hindered(cluster, process.manager.options.getHandoverMillis()));
+          process -> hindered(cluster, process.node.options.getHandoverMillis()));
     }
   }
 
@@ -90,7 +90,7 @@ final class AvailabilityOracle {
   /** Call it when the cluster manager of a process has left. */
   static void checkHandover(AppProcess process, long start) {
     Cluster cluster = process.cluster;
-    if (process.now() - start >= process.manager.options.getHandoverMillis()
+    if (process.now() - start >= process.node.options.getHandoverMillis()
         && !hindered(cluster, process.now() - start)) {
       cluster.journal.broken(Rule.HANDOVER_ENDS, process + " has given up its handover");
     }

@@ -244,7 +244,7 @@ final class ClusterLayer implements RaftPeer, SimulatedDisk.User {
   public boolean sendOnLink(String to, ByteWriter message) {
     Bytes bytes = message.done();
     return !gossip.peer().leaving()
-        && network.send(process, to, other -> other.manager.receiver.accept(name(), bytes));
+        && network.send(process, to, other -> other.node.receiver.accept(name(), bytes));
   }
 
   @Override

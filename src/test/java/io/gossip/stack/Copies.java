@@ -109,7 +109,7 @@ final class Copies {
   }
 
   private boolean inMemory(AppProcess process) {
-    return process.manager.disk == null;
+    return process.node.disk == null;
   }
 
   private void check() {

@@ -12,7 +12,7 @@ final class Counts {
 
   void number(AppProcess process, Write write) {
     process
-        .manager
+        .node
         .agreement
         .counter("order-numbers")
         .compose(Counter::incrementAndGet)
@@ -31,7 +31,7 @@ final class Counts {
    */
   private static void repeated(AppProcess process, long value, String first, String second) {
     process
-        .manager
+        .node
         .agreement
         .map(Writers.MAP)
         .compose(map -> Future.all(map.get(first), map.get(second)))

@@ -67,9 +67,9 @@ final class DataAccidents {
   }
 
   private static boolean leads(Machine machine) {
-    Consensus consensus = machine.up() ? machine.process.manager.raft.inUse() : null;
+    Consensus consensus = machine.up() ? machine.process.node.raft.inUse() : null;
     return consensus != null
-        && consensus.status().leader().equals(machine.process.manager.raft.self());
+        && consensus.status().leader().equals(machine.process.node.raft.self());
   }
 
   private void stop(Machine machine, boolean killed, long millis) {
@@ -110,7 +110,7 @@ final class DataAccidents {
   private void fill(AppProcess process, int bytes, long until) {
     if (bytes > 0 && process.now() < until) {
       process
-          .manager
+          .node
           .agreement
           .map("filler")
           .compose(map -> map.put(bytes, new byte[bytes], until - process.now()))

@@ -44,7 +44,7 @@ class EarlyCallsTest {
   }
 
   private static Future<Lock> lock(AppProcess process, long timeoutMillis) {
-    return process.manager.agreement.lock("migration", timeoutMillis);
+    return process.node.agreement.lock("migration", timeoutMillis);
   }
 
   @ParameterizedTest
@@ -124,7 +124,7 @@ class EarlyCallsTest {
   @Test
   void aCandidateIsAnsweredDuringTheSearch() {
     AppProcess process = startFirst(Backend.MEMORY, false);
-    var answer = process.manager.relay.lead(new LeadRequest("task", "id", false).toJson());
+    var answer = process.node.relay.lead(new LeadRequest("task", "id", false).toJson());
     assertFalse(cluster.await(6_000, answer).getBoolean("leads"));
   }
 

@@ -120,7 +120,7 @@ final class Groups {
 
   /** Whether a process has no data directory with contents, and may not have met the others. */
   private boolean newcomer(AppProcess process) {
-    return process.manager.startedEmpty && process.startedAt >= settledAt;
+    return process.node.startedEmpty && process.startedAt >= settledAt;
   }
 
   private void checkNewcomers() {
@@ -179,7 +179,7 @@ final class Groups {
 
   /** Null if the process uses none. */
   private static Group group(AppProcess process) {
-    Consensus consensus = process.manager.raft.inUse();
+    Consensus consensus = process.node.raft.inUse();
     GroupView view = consensus == null ? null : consensus.status().group();
     return view == null ? null : view.group();
   }

@@ -173,9 +173,9 @@ final class Jobs {
     }
 
     private long drainMillis() {
-      return process.manager == null
+      return process.node == null
           ? SingletonOptions.DEFAULT_STOP_TIMEOUT_MILLIS / 2
-          : process.manager.options.getDrainMillis();
+          : process.node.options.getDrainMillis();
     }
 
     @Override

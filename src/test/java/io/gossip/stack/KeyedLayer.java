@@ -314,7 +314,7 @@ final class KeyedLayer implements KeyedHost, NodeListener {
 
   private Future<Roster> roster(JsonObject request, long timeoutMillis) {
     return process
-        .within(timeoutMillis, process.manager.relay.roster(request))
+        .within(timeoutMillis, process.node.relay.roster(request))
         .map(KeyedRosters::decode);
   }
 

@@ -122,7 +122,7 @@ final class LivenessOracle {
     List<AppProcess> eligible =
         majority.stream()
             .filter(each -> cluster.holdsData(each.machine))
-            .filter(each -> !cluster.setup.durable() || each.manager.disk != null)
+            .filter(each -> !cluster.setup.durable() || each.node.disk != null)
             .toList();
     int expected =
         Math.max(
@@ -130,7 +130,7 @@ final class LivenessOracle {
             Math.min(cluster.copies.durableVoters(), eligible.size()));
     for (AppProcess each : eligible) {
       // The leader's option applies, and a node from another cluster may have a lower one.
-      expected = Math.min(expected, each.manager.options.getVoters());
+      expected = Math.min(expected, each.node.options.getVoters());
     }
     JsonArray voters =
         cluster

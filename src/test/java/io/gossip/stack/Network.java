@@ -188,7 +188,7 @@ final class Network {
             () -> {
               if (listener(route.to, process.name()) == null) {
                 stalledSince.put(route, time.now() - STALL_MILLIS);
-                from.manager.linkLost(process.name());
+                from.node.linkLost(process.name());
               }
             });
       }

@@ -85,7 +85,7 @@ final class Operator {
   /** A node with the option refuses any other data, also that which the operator may choose. */
   private boolean removeDataId() {
     List<AppProcess> pinned =
-        cluster.running().stream().filter(each -> each.manager.options.getDataId() != 0).toList();
+        cluster.running().stream().filter(each -> each.node.options.getDataId() != 0).toList();
     for (AppProcess process : pinned) {
       cluster.close(process.machine);
       cluster.start(process.machine);
@@ -122,7 +122,7 @@ final class Operator {
             .max(Comparator.comparingInt(Set::size))
             .orElse(Set.of());
     List<AppProcess> durable =
-        cluster.running().stream().filter(each -> each.manager.disk != null).toList();
+        cluster.running().stream().filter(each -> each.node.disk != null).toList();
     Set<String> onDisk = new HashSet<>();
     durable.forEach(each -> onDisk.addAll(oracle.stored(each)));
     boolean done = run(target, Optional.of(choice.id()));
@@ -143,7 +143,7 @@ final class Operator {
   private boolean run(AppProcess target, Optional<String> keep) {
     cluster.journal.note(
         "gossip recover" + keep.map(" --keep "::concat).orElse("") + " on " + target);
-    Future<?> command = target.manager.recover(new RecoverRequest(keep));
+    Future<?> command = target.node.recover(new RecoverRequest(keep));
     cluster.await(COMMAND_MILLIS, command);
     cluster.journal.note("the command ends: " + (command.succeeded() ? "done" : command.cause()));
     return command.succeeded();

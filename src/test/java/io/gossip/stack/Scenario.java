@@ -176,7 +176,7 @@ enum Scenario {
       (accidents, cluster) -> {
         Machine added = cluster.add(true);
         cluster.start(added);
-        cluster.await(10_000, () -> added.process.manager.raft.inUse() != null);
+        cluster.await(10_000, () -> added.process.node.raft.inUse() != null);
       }),
   MISSED_SUSPICION(
       Rule.ONE_INSTANCE,

@@ -94,16 +94,16 @@ class ScenarioTest {
           1,
           () ->
               cluster.running().stream()
-                  .flatMap(process -> Stream.ofNullable(process.manager.raft.inUse()))
+                  .flatMap(process -> Stream.ofNullable(process.node.raft.inUse()))
                   .flatMap(consensus -> Stream.ofNullable(consensus.status().group()))
                   .forEach(view -> groups.add(view.group())));
       List<AppProcess> joining = new ArrayList<>(cluster.running());
       while (!joining.isEmpty()) {
         assertTrue(
-            cluster.await(5_000, () -> joining.stream().anyMatch(each -> each.manager.member())));
-        for (AppProcess joined : joining.stream().filter(each -> each.manager.member()).toList()) {
+            cluster.await(5_000, () -> joining.stream().anyMatch(each -> each.node.member())));
+        for (AppProcess joined : joining.stream().filter(each -> each.node.member()).toList()) {
           joining.remove(joined);
-          joined.manager.map("early").compose(AsyncMap::size);
+          joined.node.map("early").compose(AsyncMap::size);
         }
       }
       cluster.time.run(3_000);
@@ -123,8 +123,7 @@ class ScenarioTest {
 
     List<Long> groups =
         cluster.running().stream()
-            .map(
-                each -> cluster.await(1_000, each.manager.relay.roster(KeyedRosters.read("carts"))))
+            .map(each -> cluster.await(1_000, each.node.relay.roster(KeyedRosters.read("carts"))))
             .map(reply -> KeyedRosters.decode(reply).group())
             .toList();
     assertThat(groups.get(0)).isEqualTo(groups.get(1)).isNotEqualTo(groups.get(2));
@@ -256,7 +255,7 @@ class ScenarioTest {
     cluster.time.run(20_000);
     AppProcess caller = client.process;
     cluster.every(
-        1_000, () -> caller.manager.agreement.lock("report", 10_000).onSuccess(Lock::release));
+        1_000, () -> caller.node.agreement.lock("report", 10_000).onSuccess(Lock::release));
     new Accidents(cluster).blockTcpPort(cluster.machines.get(0), 30_000);
     cluster.time.run(10_000);
 

@@ -167,7 +167,7 @@ final class SingletonLayer implements Host, Shutdown.Singleton {
 
   @Override
   public void ask(String task, String id, long timeoutMillis, Consumer<Answer> done) {
-    if (process.manager == null) {
+    if (process.node == null) {
       later(() -> done.accept(Answer.NOT_SERVED));
       return;
     }
@@ -181,7 +181,7 @@ final class SingletonLayer implements Host, Shutdown.Singleton {
 
   @Override
   public void resign(String task, String id, long timeoutMillis, Runnable done) {
-    if (process.manager == null) {
+    if (process.node == null) {
       later(done);
     } else {
       lead(new LeadRequest(task, id, true), timeoutMillis).onComplete(any -> done.run());
@@ -189,7 +189,7 @@ final class SingletonLayer implements Host, Shutdown.Singleton {
   }
 
   private Future<JsonObject> lead(LeadRequest request, long timeoutMillis) {
-    return process.within(timeoutMillis, process.manager.relay.lead(request.toJson()));
+    return process.within(timeoutMillis, process.node.relay.lead(request.toJson()));
   }
 
   @Override

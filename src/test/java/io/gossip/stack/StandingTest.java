@@ -33,7 +33,7 @@ class StandingTest {
   }
 
   private static Future<Void> write(AppProcess process) {
-    return process.manager.map("early").compose(map -> map.put("key", "value"));
+    return process.node.map("early").compose(map -> map.put("key", "value"));
   }
 
   @Test
@@ -41,7 +41,7 @@ class StandingTest {
     Future<Void> write = write(startBehindACut(true, 25_000));
     cluster.time.run(22_000);
     assertTrue(write.succeeded());
-    ClusterLayer first = cluster.running().get(0).manager;
+    ClusterLayer first = cluster.running().get(0).node;
     assertEquals("value", cluster.await(1_000, first.map("early").compose(map -> map.get("key"))));
   }
 

@@ -204,8 +204,8 @@ final class StartRun {
       if (readyAt == NEVER) {
         process.stats().onSuccess(stats -> readyAt = stats.containsKey("notReady") ? NEVER : now);
       }
-      if (process.manager != null && managerReadyAt == NEVER) {
-        process.manager.ready().onSuccess(ready -> managerReadyAt = ready ? now : NEVER);
+      if (process.node != null && managerReadyAt == NEVER) {
+        process.node.ready().onSuccess(ready -> managerReadyAt = ready ? now : NEVER);
       }
       if (listed(member).anyMatch(each -> serves(each) && reaches(each))) {
         metAt = Math.min(metAt, now);

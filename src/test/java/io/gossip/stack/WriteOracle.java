@@ -42,7 +42,7 @@ final class WriteOracle {
   /** The keys in a node's own copy, which an operator can save without a quorum. */
   Set<String> stored(AppProcess process) {
     Set<String> keys = new HashSet<>();
-    Consensus consensus = process.manager.raft.inUse();
+    Consensus consensus = process.node.raft.inUse();
     Backup backup =
         consensus == null ? null : consensus.localBackup().exceptionally(none -> null).join();
     if (backup != null) {
@@ -61,9 +61,9 @@ final class WriteOracle {
   /** The keys in the directories that a node has set aside. */
   Set<String> setAside(AppProcess process) {
     Set<String> keys = new HashSet<>();
-    for (SimulatedDisk aside : process.manager.disk.replaced) {
+    for (SimulatedDisk aside : process.node.disk.replaced) {
       StoredReplica replica = Storage.read(aside).contents().takeReplica();
-      DataCopy copy = replica == null ? null : replica.finish(process.manager.raft);
+      DataCopy copy = replica == null ? null : replica.finish(process.node.raft);
       List<Bytes> entries =
           copy == null
               ? List.of()

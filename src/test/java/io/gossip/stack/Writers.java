@@ -75,7 +75,7 @@ final class Writers {
     waitingSince.putIfAbsent(process, call.start);
     unanswered.add(call);
     process
-        .manager
+        .node
         .map(MAP)
         .compose(map -> map.put(key, "v".repeat(largeValues ? 2_000 : 1)))
         .onComplete(
@@ -95,6 +95,6 @@ final class Writers {
   }
 
   Future<Set<String>> read(AppProcess process) {
-    return process.manager.map(MAP).compose(AsyncMap::keys);
+    return process.node.map(MAP).compose(AsyncMap::keys);
   }
 }
