@@ -298,7 +298,8 @@ public final class GossipClusterOptions {
   /**
    * How long a node that is cut off, or whose seeds are silent, waits before it creates the first
    * Raft group, up to 3,600,000. It is not ready while it waits for its seeds. 0 disables the wait,
-   * and is the default if {@code expectNodes} is set to 1.
+   * and is the default if {@code expectNodes} is set to 1 without {@code sharedData}, which
+   * requires a value.
    */
   public GossipClusterOptions setTakeoverDelayMillis(int value) {
     takeoverDelayMillis = OptionRule.range("takeoverDelayMillis", value, 0, 3_600_000);
@@ -308,7 +309,9 @@ public final class GossipClusterOptions {
   public int getTakeoverDelayMillis() {
     return Objects.requireNonNullElse(
         takeoverDelayMillis,
-        expectNodes == null || expectNodes > 1 ? DEFAULT_TAKEOVER_DELAY_MILLIS : 0);
+        expectNodes == null || expectNodes > 1 || sharedData != null
+            ? DEFAULT_TAKEOVER_DELAY_MILLIS
+            : 0);
   }
 
   /**
