@@ -325,7 +325,8 @@ final class RunningPeer {
     List<String> avoiding = avoided.names(now());
     List<String> overTcp = parts.fallback().overTcp();
     String unavailable = monitoring.stopping() ? STOPPING : unreachable();
-    JsonObject stats = PeerStats.of(peer, now(), unavailable, waiting());
+    JsonObject stats =
+        PeerStats.of(peer, now(), unavailable, monitoring.waiting(peer.startedAlone()));
     if (!parts.label().isEmpty()) {
       stats.put("label", parts.label());
     }
@@ -352,13 +353,6 @@ final class RunningPeer {
       problems.add(PeerProblems.of(PeerProblems.STOPPING, STOPPING));
     }
     return problems;
-  }
-
-  private String waiting() {
-    int expected = monitoring.expectedNodes();
-    return expected > 1 && peer.startedAlone()
-        ? "no other seed is running, and expectNodes is " + expected
-        : monitoring.seeking();
   }
 
   private String unreachable() {

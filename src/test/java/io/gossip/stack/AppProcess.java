@@ -131,7 +131,7 @@ final class AppProcess implements Scheduler, Shutdown.Services {
             });
   }
 
-  /** Returns whether the peer has joined in time. A cluster manager has already waited. */
+  /** Returns whether the peer has joined in time. A node has already waited. */
   Future<Boolean> catchUp() {
     return node == null ? gossip.joined(Arrival.CATCH_UP_MILLIS) : timer(0).map(true);
   }
@@ -147,16 +147,24 @@ final class AppProcess implements Scheduler, Shutdown.Services {
         .compose(running -> timer(0))
         .compose(
             signaled ->
-                node == null && cluster.noise.nextInt(4) == 0
+                !managed() && cluster.noise.nextInt(4) == 0
                     ? Future.succeededFuture()
                     : closeVertx())
         .compose(closed -> shutDown(Reason.UNDEPLOY));
   }
 
+  /** Whether the cluster manager runs the member. */
+  boolean managed() {
+    return node != null && node.managed();
+  }
+
   private Future<?> closeVertx() {
+    if (node != null) {
+      node.vertxCloses();
+    }
     return shutDown(Reason.CLOSE)
         .compose(drained -> machine.server ? keyed.undeploy() : Future.succeededFuture())
-        .onSuccess(undeployed -> busClosed = node != null);
+        .onSuccess(undeployed -> busClosed = managed());
   }
 
   private Future<Void> shutDown(Reason reason) {
@@ -180,7 +188,7 @@ final class AppProcess implements Scheduler, Shutdown.Services {
 
   @Override
   public List<BusConsumer> divertSenders() {
-    return node == null || !ready
+    return !managed() || !ready
         ? List.of()
         : List.of(new BusConsumer(this, node.options.getDrainMillis()));
   }
@@ -282,7 +290,9 @@ final class AppProcess implements Scheduler, Shutdown.Services {
 
   private JsonObject statsNow() {
     search.accept(gossip.peer().seeking());
-    JsonObject ofPeer = PeerStats.of(gossip.peer(), gossip.now(), "", monitoring.seeking());
+    JsonObject ofPeer =
+        PeerStats.of(
+            gossip.peer(), gossip.now(), "", monitoring.waiting(gossip.peer().startedAlone()));
     return report.stats(PeerStats.addGauges(ofPeer, gossip.peer()), List.of());
   }
 

@@ -87,11 +87,15 @@ final class AvailabilityOracle {
     };
   }
 
-  /** Call it when the cluster manager of a process has left. */
-  static void checkHandover(AppProcess process, long start) {
+  /**
+   * Call it when the node of a process has handed over.
+   *
+   * @param spentMillis the part of {@code handoverMillis} that the application's stop has used
+   */
+  static void checkHandover(AppProcess process, long start, long spentMillis) {
     Cluster cluster = process.cluster;
-    if (process.now() - start >= process.node.options.getHandoverMillis()
-        && !hindered(cluster, process.now() - start)) {
+    long limit = Math.max(PROMPT_MILLIS, process.node.options.getHandoverMillis() - spentMillis);
+    if (process.now() - start >= limit && !hindered(cluster, process.now() - start)) {
       cluster.journal.broken(Rule.HANDOVER_ENDS, process + " has given up its handover");
     }
   }

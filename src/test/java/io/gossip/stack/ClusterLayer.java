@@ -6,6 +6,7 @@ import io.gossip.bus.VertxNode;
 import io.gossip.integration.cluster.Agreement;
 import io.gossip.integration.cluster.GossipClusterOptions;
 import io.gossip.integration.cluster.data.DataNode;
+import io.gossip.integration.cluster.data.DataOnlyNode;
 import io.gossip.integration.cluster.data.DataRequests;
 import io.gossip.integration.cluster.eventbus.ClusterNodes;
 import io.gossip.integration.cluster.replicated.DataDirectory;
@@ -57,11 +58,18 @@ final class ClusterLayer implements RaftPeer, SimulatedDisk.User {
   private final ClusterNodes nodes = new ClusterNodes(new RegistrationListener() {}, Runnable::run);
   private final DataNode data;
   private final MinorityWait wait;
+
+  /** Null with the cluster manager. */
+  private final DataOnlyNode dataOnly;
+
   private BiConsumer<String, Bytes> receiver = (from, message) -> {};
   private Consumer<String> linkLost = member -> {};
   private Function<RecoverRequest, Future<Recovery>> recovery =
       request -> Future.failedFuture("the node has not started");
   private boolean member;
+
+  /** When the time for the handover began, if that was before the handover itself. */
+  private long closesAt = -1;
 
   ClusterLayer(AppProcess process) {
     this.process = process;
@@ -74,13 +82,17 @@ final class ClusterLayer implements RaftPeer, SimulatedDisk.User {
             .setMaxDataBytes(DataAccidents.MAX_DATA_BYTES)
             .setMaxQueuedBytes(MAX_BYTES);
     if (!machine.foreign) {
-      if (cluster.setup.expectNodes() != GossipClusterOptions.DEFAULT_EXPECT_NODES) {
+      if (cluster.setup.entry() != Setup.Entry.MANAGER
+          || cluster.setup.expectNodes() != GossipClusterOptions.DEFAULT_EXPECT_NODES) {
         options.setExpectNodes(cluster.setup.expectNodes());
       }
       options
           .setVoters(cluster.voters)
           .setClient(!cluster.holdsData(machine))
           .setDataId(cluster.dataId);
+    }
+    if (cluster.setup.entry() != Setup.Entry.MANAGER && cluster.setup.raft()) {
+      options.setSharedData(machine.usesDisk() ? "disk" : "memory");
     }
     wait = new MinorityWait(options.getTakeoverDelayMillis(), process::seedSearch);
     Agreement database = cluster.setup.raft() ? null : cluster.database.connect(process);
@@ -100,8 +112,22 @@ final class ClusterLayer implements RaftPeer, SimulatedDisk.User {
               Future::succeededFuture));
     }
     relay = new DataRequests(process, data);
+    boolean managed =
+        switch (cluster.setup.entry()) {
+          case MANAGER -> true;
+          case START -> false;
+          case MIXED -> cluster.noise.nextBoolean();
+        };
+    dataOnly = managed ? null : new DataOnlyNode(data, process.monitoring, options);
+    if (dataOnly != null) {
+      process.monitoring.addSection(dataOnly::addReadiness);
+    }
     gossip.listen(nodes);
     gossip.listen(raft);
+  }
+
+  boolean managed() {
+    return dataOnly == null;
   }
 
   /** Fails if the node refuses its data directory. */
@@ -115,10 +141,18 @@ final class ClusterLayer implements RaftPeer, SimulatedDisk.User {
               member = true;
               return data.join(process.run);
             })
-        .compose(started -> data.announce(description.toBytes()));
+        .compose(
+            started ->
+                managed()
+                    ? data.announce(description.toBytes())
+                    : dataOnly.announce(process.run, process.address()));
   }
 
+  /** The result of {@code GossipClusterManager.ready()}, or else of {@code /health/ready}. */
   Future<Boolean> ready() {
+    if (!managed()) {
+      return process.stats().map(stats -> !stats.containsKey("notReady"));
+    }
     if (wait.standing(now()) == Standing.SEEKING) {
       return Future.succeededFuture(false);
     }
@@ -138,11 +172,22 @@ final class ClusterLayer implements RaftPeer, SimulatedDisk.User {
     return data.decommission();
   }
 
+  void vertxCloses() {
+    if (!managed()) {
+      dataOnly.stopBegins();
+      closesAt = process.now();
+    }
+  }
+
   Future<?> leave() {
     relay.close();
     long start = process.now();
-    return data.handOver(Future.succeededFuture(), options.getHandoverMillis())
-        .andThen(ended -> AvailabilityOracle.checkHandover(process, start))
+    long spent = closesAt < 0 ? 0 : start - closesAt;
+    Future<?> resigned = Future.succeededFuture();
+    return (managed()
+            ? data.handOver(resigned, options.getHandoverMillis())
+            : dataOnly.handOver(resigned))
+        .andThen(ended -> AvailabilityOracle.checkHandover(process, start, spent))
         .transform(handedOver -> data.close())
         .onComplete(closed -> member = false);
   }

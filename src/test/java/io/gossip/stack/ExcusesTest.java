@@ -152,6 +152,7 @@ class ExcusesTest {
     play(
         new Setup(
             Backend.NONE,
+            Setup.Entry.MANAGER,
             2,
             0,
             3,

@@ -173,7 +173,7 @@ final class Jobs {
     }
 
     private long drainMillis() {
-      return process.node == null
+      return !process.managed()
           ? SingletonOptions.DEFAULT_STOP_TIMEOUT_MILLIS / 2
           : process.node.options.getDrainMillis();
     }

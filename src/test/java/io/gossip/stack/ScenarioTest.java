@@ -62,6 +62,7 @@ class ScenarioTest {
     Setup setup =
         new Setup(
             backend,
+            Setup.Entry.MANAGER,
             servers,
             0,
             3,

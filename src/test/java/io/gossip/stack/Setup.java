@@ -20,6 +20,7 @@ import java.util.Random;
  */
 record Setup(
     Backend backend,
+    Entry entry,
     int servers,
     int clients,
     int voters,
@@ -38,12 +39,21 @@ record Setup(
 
   /** Where maps and locks are kept. */
   enum Backend {
-    /** Verticles only, without a cluster manager. */
+    /** Nowhere: the members only call {@code Gossip.start}, without shared data. */
     NONE,
     MEMORY,
     DISK,
     /** Both sides of a partition reach it, as with PostgreSQL. */
     DATABASE
+  }
+
+  /** How a process with a backend starts its member. */
+  enum Entry {
+    MANAGER,
+    /** {@code Gossip.start}, with the option {@code sharedData} or an agreement. */
+    START,
+    /** Each run of a process draws one of the two, so data directories move between them. */
+    MIXED
   }
 
   static Setup draw(Random random) {
@@ -62,6 +72,7 @@ record Setup(
     boolean namesReturn = random.nextBoolean();
     return new Setup(
         backend,
+        Entry.MANAGER,
         servers,
         pick(random, List.of(0, 0, 1, 3)),
         production && servers >= 5 ? 5 : 3,
@@ -80,6 +91,7 @@ record Setup(
   static Setup of(Backend backend, int servers) {
     return new Setup(
         backend,
+        Entry.MANAGER,
         servers,
         0,
         servers >= 5 ? 5 : 3,
@@ -98,6 +110,7 @@ record Setup(
   static Setup ofDefaults(Backend backend, int servers, boolean oneSeed) {
     return new Setup(
         backend,
+        Entry.MANAGER,
         servers,
         0,
         3,
@@ -113,27 +126,37 @@ record Setup(
   }
 
   Setup withCarts(boolean exclusively, boolean savedOnRelease) {
-    return with(clients, namesReturn, lateMillis, exclusively, savedOnRelease);
+    return with(entry, clients, namesReturn, lateMillis, exclusively, savedOnRelease);
   }
 
   /** Names that never return, and changes that arrive up to this late. */
   Setup asPods(long late) {
-    return with(clients, false, late, exclusive, writeBehind);
+    return with(entry, clients, false, late, exclusive, writeBehind);
   }
 
   /** Changes arrive up to this late. */
   Setup late(long millis) {
-    return with(clients, namesReturn, millis, exclusive, writeBehind);
+    return with(entry, clients, namesReturn, millis, exclusive, writeBehind);
   }
 
   Setup withClients(int count) {
-    return with(count, namesReturn, lateMillis, exclusive, writeBehind);
+    return with(entry, count, namesReturn, lateMillis, exclusive, writeBehind);
+  }
+
+  Setup through(Entry way) {
+    return with(way, clients, namesReturn, lateMillis, exclusive, writeBehind);
   }
 
   private Setup with(
-      int senders, boolean names, long late, boolean exclusively, boolean savedOnRelease) {
+      Entry through,
+      int senders,
+      boolean names,
+      long late,
+      boolean exclusively,
+      boolean savedOnRelease) {
     return new Setup(
         backend,
+        through,
         servers,
         senders,
         voters,
@@ -160,7 +183,11 @@ record Setup(
     return backend == Backend.DISK;
   }
 
+  /** Managers keep a majority, as existing deployments do, or the default. */
   int expectNodes() {
+    if (entry != Entry.MANAGER) {
+      return servers;
+    }
     return production ? servers / 2 + 1 : 1;
   }
 

@@ -7,6 +7,8 @@ import java.util.List;
 import java.util.Random;
 import java.util.SplittableRandom;
 import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.stream.Stream;
 
 /** One run: a deployment starts, suffers accidents, recovers, is judged and stops. */
 final class StackRun {
@@ -42,11 +44,27 @@ final class StackRun {
    * platform has a random stream of its own, so that it does not change the accidents.
    */
   static StackRun of(long seed) {
+    return of(seed, Setup::draw);
+  }
+
+  /** Like {@link #of(long)}, with shared data in members that only call {@code Gossip.start}. */
+  static StackRun withoutManager(long seed) {
+    return of(
+        seed,
+        random ->
+            Stream.generate(() -> Setup.draw(random))
+                .filter(Setup::clustered)
+                .findFirst()
+                .orElseThrow()
+                .through(random.nextInt(3) == 0 ? Setup.Entry.MIXED : Setup.Entry.START));
+  }
+
+  private static StackRun of(long seed, Function<Random, Setup> draw) {
     Random random = random(seed);
     Random platformRandom = random(~seed);
     boolean selfHealing = seed % 2 == 0;
     return new StackRun(
-        Setup.draw(random),
+        draw.apply(random),
         random,
         Platform.draw(platformRandom),
         platformRandom,

@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.function.LongFunction;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -26,11 +27,21 @@ class StackTest {
   @Test
   @LongSimulation
   void theStackKeepsItsPromises() {
+    playSeeds(StackRun::of);
+  }
+
+  @Test
+  @LongSimulation
+  void theStackKeepsItsPromisesWithoutTheManager() {
+    playSeeds(StackRun::withoutManager);
+  }
+
+  private static void playSeeds(LongFunction<StackRun> draw) {
     long[] seeds = Seeds.stream(SEEDS).toArray();
     Summary summary = new Summary();
     List<String> failures = new ArrayList<>();
     for (long seed : seeds) {
-      StackRun run = StackRun.of(seed).play();
+      StackRun run = draw.apply(seed).play();
       summary.add(run.journal);
       for (String violation : run.journal.failures()) {
         String failure = "seed " + seed + ": " + violation;

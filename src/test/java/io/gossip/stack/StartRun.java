@@ -5,6 +5,7 @@ import io.gossip.member.Member;
 import io.gossip.member.MemberAddress;
 import io.gossip.sim.Conditions;
 import io.gossip.stack.Setup.Backend;
+import io.gossip.stack.Setup.Entry;
 import io.gossip.stack.Start.OtherSeeds;
 import io.gossip.stack.Start.PeerStore;
 import io.gossip.stack.Start.Role;
@@ -64,12 +65,15 @@ final class StartRun {
 
   private Machine member;
 
-  StartRun(Start start, Backend backend, long seed) {
+  StartRun(Start start, Backend backend, Entry entry, long seed) {
     this.start = start;
     Setup setup =
         start.store() == PeerStore.NONE
             ? Setup.ofDefaults(backend, 3, false)
             : Setup.of(backend, 3);
+    if (entry == Entry.START) {
+      setup = setup.through(entry).withCarts(true, false);
+    }
     cluster = new Cluster(setup, Platform.PLAIN, new Random(seed));
     cluster.carts.stopSending();
     cluster.writers.stop();
@@ -204,7 +208,7 @@ final class StartRun {
       if (readyAt == NEVER) {
         process.stats().onSuccess(stats -> readyAt = stats.containsKey("notReady") ? NEVER : now);
       }
-      if (process.node != null && managerReadyAt == NEVER) {
+      if (process.managed() && managerReadyAt == NEVER) {
         process.node.ready().onSuccess(ready -> managerReadyAt = ready ? now : NEVER);
       }
       if (listed(member).anyMatch(each -> serves(each) && reaches(each))) {

@@ -10,6 +10,7 @@ import io.gossip.health.Finding;
 import io.gossip.health.Health;
 import io.gossip.health.Severity;
 import io.gossip.stack.Setup.Backend;
+import io.gossip.stack.Setup.Entry;
 import io.gossip.stack.Start.OtherSeeds;
 import io.gossip.stack.Start.PeerStore;
 import io.gossip.stack.Start.Role;
@@ -18,6 +19,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -31,7 +33,7 @@ import org.junit.jupiter.api.Test;
 class StartTableTest {
   private static final Path FILE = Path.of("src/test/resources/starts.txt");
 
-  /** The rows follow the first line that begins with this. */
+  /** The rows of each table follow a line that begins with this, and end at an empty line. */
   private static final String RULER = "-----";
 
   private static final String COLUMNS = "%-14s%-14s%-18s%-11s| %-8s%-8s%-7s%s";
@@ -45,25 +47,46 @@ class StartTableTest {
   private static final long SEED = Long.getLong("starts.seed", 1);
 
   private static final List<StartRun> RUNS = new ArrayList<>();
+  private static final List<StartRun> IN_MEMORY = new ArrayList<>();
+  private static final List<StartRun> ON_DISK = new ArrayList<>();
 
   @BeforeAll
   static void runAll() {
-    Start.all().forEach(start -> RUNS.add(run(start, Backend.NONE)));
+    for (Start start : Start.all()) {
+      RUNS.add(run(start, Backend.NONE, Entry.MANAGER));
+      if (start.store() == PeerStore.EMPTY) {
+        IN_MEMORY.add(run(start, Backend.MEMORY, Entry.START));
+      }
+      // Otherwise, most voters would be absent for good, which is a recovery and not a start.
+      if (start.store() == PeerStore.REMEMBERS
+          && (start.seedsRun() || start.cluster() != Situation.REACHABLE)) {
+        ON_DISK.add(run(start, Backend.DISK, Entry.START));
+      }
+    }
   }
 
-  private static StartRun run(Start start, Backend backend) {
+  private static StartRun run(Start start, Backend backend, Entry entry) {
     List<StartRun> result = new ArrayList<>();
-    Logged.during(() -> result.add(new StartRun(start, backend, SEED)));
+    Logged.during(() -> result.add(new StartRun(start, backend, entry, SEED)));
     return result.get(0);
   }
 
   @Test
   void everyStartEndsAsTheTableSays() throws IOException {
-    List<String> file = Files.readAllLines(FILE);
-    List<String> actual =
-        new ArrayList<>(file.stream().takeWhile(line -> !line.startsWith(RULER)).toList());
-    actual.add(file.get(actual.size()));
-    RUNS.forEach(run -> actual.add(row(run)));
+    Iterator<List<StartRun>> tables = List.of(RUNS, IN_MEMORY, ON_DISK).iterator();
+    List<String> actual = new ArrayList<>();
+    boolean inTable = false;
+    for (String line : Files.readAllLines(FILE)) {
+      inTable &= !line.isEmpty();
+      if (!inTable) {
+        actual.add(line);
+      }
+      if (line.startsWith(RULER)) {
+        inTable = true;
+        tables.next().forEach(run -> actual.add(row(run)));
+      }
+    }
+    assertThat(tables).isExhausted();
     if (Boolean.getBoolean("starts.write")) {
       Files.writeString(FILE, String.join("\n", actual) + "\n");
     }
@@ -119,6 +142,13 @@ class StartTableTest {
   }
 
   @Test
+  void anExclusiveServiceWithSharedDataNeverServesApart() {
+    assertThat(Stream.concat(IN_MEMORY.stream(), ON_DISK.stream()))
+        .anyMatch(run -> run.servesAt != NEVER)
+        .allSatisfy(run -> assertThat(run.apartMillis).as("%s", run.start).isZero());
+  }
+
+  @Test
   void theManualAgreesWithTheTable() throws IOException {
     Map<String, List<Start>> situations =
         Map.of(
@@ -165,7 +195,7 @@ class StartTableTest {
 
   private static String manualRow(String situation, Start start) {
     StartRun plain = RUNS.stream().filter(run -> run.start.equals(start)).findAny().orElseThrow();
-    long manager = run(start, Backend.MEMORY).managerReadyAt;
+    long manager = run(start, Backend.MEMORY, Entry.MANAGER).managerReadyAt;
     return "|%s |%s |%s".formatted(situation, inWords(plain.readyAt), inWords(manager));
   }
 

@@ -146,6 +146,18 @@ public final class Monitoring {
   }
 
   /**
+   * What keeps this member from being ready, apart from its peer's own reasons; empty if nothing.
+   *
+   * @param startedAlone whether the peer has found no other seed running, and has met nobody since
+   */
+  public String waiting(boolean startedAlone) {
+    int expected = expectedNodes;
+    return expected > 1 && startedAlone
+        ? "no other seed is running, and expectNodes is " + expected
+        : seeking();
+  }
+
+  /**
    * Sets the Vert.x instance with which this member stops. The first call counts, because the peer
    * of a cluster manager runs in a private instance that closes after the application's.
    */
@@ -159,11 +171,7 @@ public final class Monitoring {
     return vertx != null && Contexts.closing(vertx);
   }
 
-  /** The option {@code expectNodes}; 1 for a member that does not use it. */
-  public int expectedNodes() {
-    return expectedNodes;
-  }
-
+  /** Sets the option {@code expectNodes}, which is 1 for a member that does not use it. */
   public void expectedNodes(int nodes) {
     expectedNodes = nodes;
   }

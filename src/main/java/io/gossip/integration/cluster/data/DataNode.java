@@ -66,6 +66,7 @@ public final class DataNode {
         own == null && RaftHost.ENGINE
             ? new RaftAgreement(promises, raft, options.getHandoverMillis())
             : own;
+    monitoring.expectedNodes(options.getExpectNodes());
   }
 
   /**
@@ -138,8 +139,9 @@ public final class DataNode {
     return peer.call(raft::close);
   }
 
-  /** Removes this node's problems and statistics from its member, which may outlast it. */
-  void withdrawReports() {
+  /** Removes this node's options and reports from its member, which may outlast it. */
+  void withdraw() {
+    monitoring.expectedNodes(GossipClusterOptions.DEFAULT_EXPECT_NODES);
     withdrawReports.run();
   }
 

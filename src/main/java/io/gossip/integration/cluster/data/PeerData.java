@@ -59,7 +59,6 @@ public final class PeerData {
    */
   public Future<Void> start(InnerPeer peer, Supplier<Future<?>> startPeer) {
     raftPeer.use(peer);
-    member.monitoring().expectedNodes(peer.options().getExpectNodes());
     opened = openDirectory(peer);
     return opened
         .compose(read -> startPeer.get().mapEmpty())
@@ -93,9 +92,8 @@ public final class PeerData {
 
   /** Restores the member, which outlasts its peer and may next run without shared data. */
   void withdraw() {
-    node.withdrawReports();
+    node.withdraw();
     member.joinedAsNode(false);
-    member.monitoring().expectedNodes(GossipClusterOptions.DEFAULT_EXPECT_NODES);
   }
 
   public DataNode node() {
