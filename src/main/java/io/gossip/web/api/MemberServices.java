@@ -10,7 +10,7 @@ final class MemberServices {
   private MemberServices() {}
 
   /** Whether the reply of {@code gossip.consumers} lists the member as a clustered node. */
-  static boolean isNode(String member, JsonObject consumers) {
+  private static boolean isNode(String member, JsonObject consumers) {
     return ServiceList.objects(consumers.getJsonArray("nodes")).stream()
         .anyMatch(node -> node.getString("name").equals(member));
   }
@@ -20,7 +20,11 @@ final class MemberServices {
     JsonObject json = list.ofMember(member);
     JsonObject data = cluster.getJsonObject("sharedData", new JsonObject()).getJsonObject("data");
     if (data != null) {
-      json.put("locks", locks(member, data.getJsonObject("locks")));
+      JsonObject locks = locks(member, data.getJsonObject("locks"));
+      // A member with the option sharedData holds locks without being an event bus node.
+      if (isNode(member, consumers) || !locks.getJsonArray("items").isEmpty()) {
+        json.put("locks", locks);
+      }
     }
     if (isNode(member, consumers)) {
       List<JsonObject> addresses =

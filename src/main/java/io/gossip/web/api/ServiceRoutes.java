@@ -90,13 +90,11 @@ public final class ServiceRoutes {
               if (!list.knows(name)) {
                 throw FailureCode.NOT_FOUND.failure("no member named " + name);
               }
-              Future<JsonObject> cluster =
-                  MemberServices.isNode(name, consumers.result())
-                      ? peer.forward(Operation.CLUSTER, new JsonObject())
-                      : Future.succeededFuture(new JsonObject());
-              return cluster.compose(
-                  status ->
-                      onWorker(() -> MemberServices.of(name, list, consumers.result(), status)));
+              return peer.forward(Operation.CLUSTER, new JsonObject())
+                  .compose(
+                      status ->
+                          onWorker(
+                              () -> MemberServices.of(name, list, consumers.result(), status)));
             });
   }
 

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
+import io.gossip.LocalHttp;
 import io.gossip.OnNewestVertx;
 import io.gossip.Slow;
 import io.gossip.app.Gossip;
@@ -13,12 +14,16 @@ import io.gossip.client.Leadership;
 import io.gossip.client.Mandate;
 import io.gossip.harness.Poll;
 import io.gossip.integration.cluster.DataMembers.Member;
+import io.gossip.interop.LoopbackPorts;
+import io.gossip.web.WebOptions;
 import io.vertx.core.Context;
 import io.vertx.core.DeploymentOptions;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.ThreadingModel;
 import io.vertx.core.Vertx;
+import io.vertx.core.buffer.Buffer;
+import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import io.vertx.core.shareddata.AsyncMap;
 import io.vertx.core.shareddata.Counter;
@@ -107,6 +112,19 @@ class MemberDataTest {
     within(30, deployed.future());
     POLL.untilEqual("a leader", true, () -> leader.mandate().isPresent());
     assertThat(leader.mandate()).containsInstanceOf(Mandate.Agreed.class);
+  }
+
+  @Test
+  void theDashboardListsTheLocksOfAMember() throws Exception {
+    int port = LoopbackPorts.next();
+    Member member = members.start(members.inMemory(1).setWeb(new WebOptions().setPort(port)));
+    within(30, member.data().getLock("report"));
+
+    Buffer services =
+        await(LocalHttp.body(member.vertx(), port, "/api/v1/members/node-1/services"));
+
+    JsonArray locks = services.toJsonObject().getJsonObject("locks").getJsonArray("items");
+    assertThat(locks.getJsonObject(0).getString("name")).isEqualTo("report");
   }
 
   @Test
