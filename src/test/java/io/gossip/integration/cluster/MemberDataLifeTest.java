@@ -1,5 +1,6 @@
 package io.gossip.integration.cluster;
 
+import io.gossip.NeedsLoopbackAddresses;
 import static io.gossip.Futures.await;
 import static io.gossip.Futures.within;
 import static java.util.function.Predicate.isEqual;
@@ -128,6 +129,22 @@ class MemberDataLifeTest {
     members.start(seed);
     within(60, started);
     POLL.untilEqual("readiness", 200, () -> await(http.ready(port)));
+  }
+
+  @Test
+  @NeedsLoopbackAddresses
+  void aGeneratedNameThatIsTakenIsReplacedBeforeTheMemberJoinsTheGroup() throws Exception {
+    GossipClusterOptions original = members.inMemory(2);
+    GossipClusterOptions clone = members.inMemory(2);
+    original.getGossip().setName(null);
+    clone.getGossip().setName(null).setHost("127.0.0.2").setPort(original.getGossip().getPort());
+    Member first = members.start(original);
+    String taken = await(first.gossip().client().self()).name();
+
+    Member second = members.start(clone);
+
+    assertThat(List.of(first.increment(), second.increment())).containsExactly(1L, 2L);
+    assertThat(await(second.gossip().client().self()).name()).isNotEqualTo(taken);
   }
 
   @Test
