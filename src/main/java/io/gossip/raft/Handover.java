@@ -96,7 +96,7 @@ final class Handover {
     } else if (action == Simple.PASS_COPY && !nodeTracker.allLeaving() && passCopy(view)) {
       finish(Optional.empty());
     } else if (elapsed >= limitMillis) {
-      giveUp("it did not finish within handoverMillis (" + limitMillis + ")");
+      giveUp("it did not finish within " + limitMillis + " ms (option handoverMillis)");
     } else {
       if (host.now() >= notifyAt) {
         notifyAt = host.now() + NOTIFY_MILLIS;
