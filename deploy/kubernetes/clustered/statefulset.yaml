@@ -18,7 +18,7 @@ metadata:
 data:
   # The dashboard needs vertx-web, and its /metrics needs micrometer-registry-prometheus. It listens on
   # IPv4 and IPv6. Only health checks and /metrics are public. The rest needs the owner token, a file in the pod.
-  # A new cluster is not ready until expectNodes pods run, so never create it with a single replica.
+  # A new cluster is not ready until expectNodes pods run. Keep it at the smallest usual number of replicas.
   cluster.json: |
     {
       "gossip": {
@@ -29,7 +29,7 @@ data:
       },
       "dataDirectory": "/var/lib/orders/raft",
       "maxDataBytes": 536870912,
-      "expectNodes": 2,
+      "expectNodes": 3,
       "web": {"host": "0.0.0.0", "port": 8081, "reading": "token", "actions": "token", "allowedHosts": ["localhost"]}
     }
 ---

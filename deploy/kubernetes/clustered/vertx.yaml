@@ -13,6 +13,7 @@ metadata:
 data:
   # The dashboard needs vertx-web, and its /metrics needs micrometer-registry-prometheus. It listens on
   # IPv4 and IPv6. Only health checks and /metrics are public. The rest needs the owner token, a file in the pod.
+  # A new cluster is not ready until expectNodes pods run. Keep it at the smallest usual number of replicas.
   # With gossip.jar in the image, this command recovers from the loss of two pods:
   # kubectl exec deployment/shop -- java -jar gossip.jar recover --web 127.0.0.1:8081
   cluster.json: |
@@ -24,7 +25,7 @@ data:
         "storage": false
       },
       "maxDataBytes": 536870912,
-      "expectNodes": 2,
+      "expectNodes": 3,
       "web": {"host": "0.0.0.0", "port": 8081, "reading": "token", "actions": "token", "allowedHosts": ["localhost"]}
     }
 ---
