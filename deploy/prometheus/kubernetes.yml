@@ -25,7 +25,7 @@ scrape_configs:
     dns_sd_configs:
       - {names: [orders-metrics], type: A, port: 8081, refresh_interval: 15s}
       - {names: [orders-metrics], type: AAAA, port: 8081, refresh_interval: 15s}
-  # member/storefront.yaml
+  # member/storefront.yaml or shared-data/storefront.yaml
   - job_name: gossip-storefront
     metrics_path: /metrics
     dns_sd_configs:

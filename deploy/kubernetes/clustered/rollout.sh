@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Replaces the outdated pods of the StatefulSet in statefulset.yaml, in kubectl's current namespace.
+# Replaces the outdated pods of a StatefulSet with durable shared data, in kubectl's current namespace.
 # It evicts them, so the disruption budget makes it wait whenever a stop would cost the quorum.
 # It ends when all pods are current and ready, and can be interrupted and run again.
 set -euo pipefail

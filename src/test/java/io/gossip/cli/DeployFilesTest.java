@@ -132,7 +132,8 @@ class DeployFilesTest {
         "kubernetes/gossip.yaml",
         "kubernetes/clustered/vertx.yaml",
         "kubernetes/clustered/statefulset.yaml",
-        "kubernetes/member/storefront.yaml"
+        "kubernetes/member/storefront.yaml",
+        "kubernetes/shared-data/storefront.yaml"
       })
   void theClusterItselfMergesTheManifests(String file) throws IOException {
     List<String> commands =

@@ -33,6 +33,7 @@ final class ControlPlane implements AutoCloseable {
           "deployment-controller",
           "replicaset-controller",
           "disruption-controller",
+          "garbage-collector-controller",
           "endpointslice-controller");
 
   private final Path folder;

@@ -16,6 +16,7 @@ import org.junit.jupiter.params.provider.ValueSource;
       "gossip.yaml",
       "clustered/vertx.yaml",
       "clustered/statefulset.yaml",
-      "member/storefront.yaml"
+      "member/storefront.yaml",
+      "shared-data/storefront.yaml"
     })
 @interface ForEachManifest {}

@@ -43,6 +43,7 @@ class KubernetesIT {
   private static final String CLUSTERED = "deploy/kubernetes/clustered/vertx.yaml";
   private static final String DURABLE = "deploy/kubernetes/clustered/statefulset.yaml";
   private static final String MEMBER = "deploy/kubernetes/member/storefront.yaml";
+  private static final String SHARED_DATA = "deploy/kubernetes/shared-data/storefront.yaml";
 
   private static final Set<String> ORDERS = Set.of("orders-0", "orders-1", "orders-2");
 
@@ -124,6 +125,55 @@ class KubernetesIT {
     assertEquals(Set.of(reference.getString("name")), names("storefront", "secrets"));
     assertEquals(
         32, Base64.getDecoder().decode(secret.getString(reference.getString("key"))).length);
+  }
+
+  /** No pod becomes ready here, as after a full restart. */
+  @Test
+  void theMemberWithSharedDataStartsTheExpectedPodsWithRoomForTheData() throws Exception {
+    kubectl("create namespace data");
+    kubectl("label namespace data pod-security.kubernetes.io/enforce=restricted");
+    apply("data", SHARED_DATA);
+    await(4, () -> names("data", "pods").size());
+    String replicas = "get pod storefront-0 -o 'jsonpath={..env[?(@.name==\"REPLICAS\")].value}'";
+    assertEquals(
+        names("data", "persistentvolumeclaims").size(), Integer.parseInt(kubectl(replicas)));
+
+    long data =
+        YamlFile.documents(Path.of("conf/shared-data/vertx-gossip.yaml"))
+            .get(0)
+            .getLong("maxDataBytes");
+    JsonObject set = items("data", "statefulsets").findFirst().orElseThrow();
+    assertTrue(set.encode().contains("-XX:MaxRAMPercentage=50"));
+    assertTrue(
+        4 * data <= gibibytes(set, "/spec/template/spec/containers/0/resources/limits/memory"));
+    assertTrue(
+        3 * data < gibibytes(set, "/spec/volumeClaimTemplates/0/spec/resources/requests/storage"));
+  }
+
+  /** The test plays the kubelet, for a guard that is ready once a pod has shared data. */
+  @Test
+  void theManifestWithSharedDataReplacesThatOfAMember() throws Exception {
+    kubectl("create namespace enable");
+    apply("enable", MEMBER);
+    await(3, () -> names("enable", "pods").size());
+    setReady(true, "storefront-0", "storefront-1", "storefront-2");
+    List<String> steps =
+        Files.readAllLines(Path.of(SHARED_DATA)).stream()
+            .filter(line -> line.startsWith("# kubectl "))
+            .map(line -> line.substring(2))
+            .toList();
+    String apply = commands(SHARED_DATA).get(1);
+
+    assertEquals(1, cluster.shell(apply).exitCode(), "the deletion is needed");
+    run(steps.get(0));
+    run(apply);
+    run(steps.get(1));
+    Path log = folder.resolve("enable.log");
+    rollOutWithReadyPods("deploy/kubernetes/clustered/rollout.sh storefront", log);
+
+    assertEquals("3 3 3", kubectl("get pods -o 'jsonpath={..env[?(@.name==\"REPLICAS\")].value}'"));
+    assertEquals(
+        2, Files.readAllLines(log).stream().filter(line -> line.startsWith("Evicted")).count());
   }
 
   /** The test plays the scheduler. */
@@ -269,8 +319,16 @@ class KubernetesIT {
     kubectl(
         "run other --image=other -l app.kubernetes.io/name=orders,controller-revision-hash=other");
     String other = kubectl("get pod other -o 'jsonpath={.metadata.uid}'");
-    Path log = folder.resolve("upgrade.log");
-    Process rollout = cluster.start("exec " + steps.get(2), log);
+    rollOutWithReadyPods(steps.get(2), folder.resolve("upgrade.log"));
+    String withEventBus = "'jsonpath={..ports[?(@.name==\"eventbus\")].containerPort}'";
+    assertEquals(
+        "15701 15701 15701", kubectl("get pods orders-0 orders-1 orders-2 -o " + withEventBus));
+    assertEquals(other, kubectl("get pod other -o 'jsonpath={.metadata.uid}'"));
+    assertTrue(run(steps.get(2)).startsWith("No pod of orders was replaced"));
+  }
+
+  private static void rollOutWithReadyPods(String command, Path log) throws Exception {
+    Process rollout = cluster.start("exec " + command, log);
     try {
       await(
           false,
@@ -283,11 +341,6 @@ class KubernetesIT {
     } finally {
       rollout.destroyForcibly();
     }
-    String withEventBus = "'jsonpath={..ports[?(@.name==\"eventbus\")].containerPort}'";
-    assertEquals(
-        "15701 15701 15701", kubectl("get pods orders-0 orders-1 orders-2 -o " + withEventBus));
-    assertEquals(other, kubectl("get pod other -o 'jsonpath={.metadata.uid}'"));
-    assertTrue(run(steps.get(2)).startsWith("No pod of orders was replaced"));
   }
 
   private static void applyRelease(String namespace, String release, String files)
@@ -417,10 +470,13 @@ class KubernetesIT {
             DURABLE,
             "orders-cluster",
             MEMBER,
+            "storefront-cluster",
+            SHARED_DATA,
             "storefront-cluster");
-    for (String files : List.of(GROUP, CLUSTERED, DURABLE, MEMBER)) {
+    List<String> manifests = List.of(GROUP, CLUSTERED, DURABLE, MEMBER, SHARED_DATA);
+    for (String files : manifests) {
       String service = services.get(files);
-      String namespace = "later-" + service;
+      String namespace = "later-" + manifests.indexOf(files);
       kubectl("create namespace " + namespace);
       apply(namespace, files);
       Path changed = Files.createDirectory(folder.resolve(namespace));
@@ -434,7 +490,7 @@ class KubernetesIT {
           new JsonObject(kubectl("-n " + namespace + " get service " + service + " -o json"));
       JsonArray ports = after.getJsonObject("spec").getJsonArray("ports");
       assertEquals(
-          files.equals(GROUP) || files.equals(MEMBER)
+          !files.contains("clustered")
               ? Set.of("TCP 7950", "UDP 7950")
               : Set.of("TCP 7950", "UDP 7950", "TCP 15701"),
           ports(ports),

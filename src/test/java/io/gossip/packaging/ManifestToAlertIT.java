@@ -37,7 +37,11 @@ class ManifestToAlertIT {
     Map<String, Process> pods = new HashMap<>();
     try {
       for (String manifest :
-          List.of("clustered/vertx.yaml", "clustered/statefulset.yaml", "member/storefront.yaml")) {
+          List.of(
+              "clustered/vertx.yaml",
+              "clustered/statefulset.yaml",
+              "member/storefront.yaml",
+              "shared-data/storefront.yaml")) {
         pods.put(manifest, start(manifest));
       }
       for (Map.Entry<String, Process> pod : pods.entrySet()) {

@@ -63,8 +63,12 @@ final class MonitoredPod {
   private final JsonObject workload;
   private final Path folder;
 
+  /** The directory in {@code conf} that has the same name as the manifest's. */
+  private final Path configuration;
+
   private MonitoredPod(Path manifest, Path folder) throws IOException {
     this.folder = folder;
+    configuration = Path.of("conf").resolve(manifest.getName(manifest.getNameCount() - 2));
     objects = YamlFile.documents(manifest);
     workload = ofKind("Deployment|StatefulSet").get(0);
   }
@@ -128,12 +132,13 @@ final class MonitoredPod {
         Map.of(
             "metadata.name", "storefront-0",
             "metadata.namespace", "default",
+            "spec.nodeName", "host",
             "status.podIP", IPV4,
             "metadata.labels['topology.kubernetes.io/zone']", "");
     ProcessBuilder builder =
         ChildJvm.process(
                 "-cp",
-                ChildJvm.classPath() + File.pathSeparator + "conf/member",
+                ChildJvm.classPath() + File.pathSeparator + configuration,
                 "io.vertx.launcher.application.VertxApplication",
                 Storefront.class.getName(),
                 "-instances",
@@ -173,6 +178,10 @@ final class MonitoredPod {
     }
     awaitOk(containerPort("http"), "/members");
     assertTrue(Files.exists(folder.resolve("gossip/keyring")), "the keyring is on the volume");
+    assertEquals(
+        configuration.endsWith("shared-data"),
+        Files.isDirectory(folder.resolve("gossip/raft")),
+        "the data directory is on the volume");
   }
 
   /** A port forward arrives on loopback, and a Service's request at the pod's address. */

@@ -55,6 +55,7 @@ class ShippedAccessTest {
   @ValueSource(
       strings = {
         "conf/member/vertx-gossip.yaml",
+        "conf/shared-data/vertx-gossip.yaml",
         "conf/production/vertx-gossip.yaml",
         "conf/kubernetes.json",
         "deploy/kubernetes/gossip.yaml",
