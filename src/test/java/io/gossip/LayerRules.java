@@ -147,11 +147,19 @@ abstract class LayerRules {
     } else if (user.startsWith("raft.rules.")) { // Its decisions are a function of values.
       return used.matches("(raft\\.(rules|message|data|model)|member)\\..*");
     } else if (!layerOf(used).equals(layer)) {
-      return MAY_USE.get(layer).contains(layerOf(used)) || isReturnedByApi(user, used);
+      return MAY_USE.get(layer).contains(layerOf(used))
+          || isReturnedByApi(user, used)
+          || isImplementedByFake(user, used);
     } else if (layer.equals("integration")) {
       return partOf(user).equals(partOf(used));
     }
     return !PARTS.containsKey(layer) || parts.indexOf(partOf(user)) <= parts.indexOf(partOf(used));
+  }
+
+  /** The fake is a backend of shared data, and needs only the types that all backends share. */
+  private static boolean isImplementedByFake(String user, String used) {
+    return user.matches("testing\\.Fake(Data|Locks|Map)\\b.*")
+        && used.matches("integration\\.cluster\\.(FencedLock|encoding\\..*)");
   }
 
   /** Commands receive these types of the core from public methods of node and sim. */

@@ -37,6 +37,9 @@ import java.util.function.Function;
  * <p>Until the fake is closed, {@code Gossip.start} shares it and reads no configuration.
  * Undeploying the application does not close it.
  *
+ * <p>{@code Gossip.sharedData()} returns maps, counters and fenced locks that belong to this fake.
+ * They encode keys and values as the real ones do, but have no size limits.
+ *
  * <p>The fake accepts 1,346 bytes in a message to all members or a channel, whereas the real limit
  * is lower with long names or encryption.
  *
@@ -137,7 +140,8 @@ public final class FakeGossip {
 
   /**
    * Simulates a restart of this peer without a store. Other members must {@link #join} again, the
-   * application's shared state is lost, and event sequence numbers restart.
+   * application's shared state and locks are lost, and event sequence numbers restart. Maps and
+   * counters are kept.
    */
   public void restart() {
     peer.locked(
@@ -145,6 +149,7 @@ public final class FakeGossip {
           peer.members().restart();
           peer.state().restart(SELF);
           peer.keyed().removeServers();
+          peer.data().endRun();
           return SELF;
         });
   }
@@ -159,7 +164,7 @@ public final class FakeGossip {
   }
 
   /**
-   * Simulates elections by consensus, as under the cluster manager, so that exclusive singletons
+   * Simulates elections by consensus, as on a member with shared data, so that exclusive singletons
    * and keyed services run and leaders get fencing tokens. Call it before deploying the
    * application.
    */
@@ -191,18 +196,25 @@ public final class FakeGossip {
   }
 
   /**
-   * Reports a lost Raft quorum in the statistics until the application or the test recovers. Vert.x
-   * shared data is not affected, but {@linkplain #enableConsensus mandates} end.
+   * Reports a lost Raft quorum in the statistics until the application or the test recovers.
+   * Meanwhile, {@linkplain #enableConsensus mandates} end, and calls of {@code Gossip.sharedData()}
+   * fail at once with a {@code TimeoutException} and have no effect. The data and the held locks
+   * outlast the loss. {@code vertx.sharedData()} is not affected.
    *
    * @param missing the unreachable voters, at least one
    */
   public QuorumLoss loseQuorum(String... missing) {
-    return peer.locked(() -> peer.raft().loseQuorum(List.of(missing)));
+    return peer.locked(
+        () -> {
+          QuorumLoss loss = peer.raft().loseQuorum(List.of(missing));
+          peer.data().quorumLost();
+          return loss;
+        });
   }
 
   /**
    * Reports conflicting shared data in the statistics until the application chooses one of the IDs
-   * with {@code GossipClient.recover(String)}. Vert.x shared data is not affected.
+   * with {@code GossipClient.recover(String)}. Maps, locks and counters keep working.
    *
    * @param dataIds at least two different IDs
    */

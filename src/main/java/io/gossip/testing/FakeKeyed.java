@@ -75,7 +75,7 @@ final class FakeKeyed implements MemberCalls {
 
   JsonObject roster(JsonObject request) {
     if (!raft.hasQuorum()) {
-      throw FailureCode.NO_ANSWER.failure("no majority of the voters is reachable");
+      throw FailureCode.NO_ANSWER.failure(FakeRaft.NO_MAJORITY);
     }
     String service = KeyedRosters.service(request);
     JsonObject roster = rosters.getOrDefault(service, KeyedRosters.empty());

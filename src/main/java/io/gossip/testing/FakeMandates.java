@@ -14,7 +14,6 @@ final class FakeMandates {
   private final FakeMembers members;
   private final FakeState state;
   private final FakeRaft raft;
-  private long fence;
 
   FakeMandates(FakeMembers members, FakeState state, FakeRaft raft) {
     this.members = members;
@@ -28,7 +27,7 @@ final class FakeMandates {
     if (!raft.hasQuorum() || runsElsewhere(task)) {
       holders.remove(task);
     } else if (!request.ends()) {
-      holders.computeIfAbsent(task, any -> new Holder(request.id(), ++fence));
+      holders.computeIfAbsent(task, any -> new Holder(request.id(), raft.nextToken()));
     }
     Holder holder = holders.get(task);
     if (holder != null && holder.id().equals(request.id())) {

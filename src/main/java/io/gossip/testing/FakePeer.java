@@ -104,7 +104,9 @@ final class FakePeer {
   private final FakeState state;
   private final FakeRaft raft;
   private final FakeKeyed keyed;
+  private final FakeData data;
   private final Runnable withdrawCalls;
+  private final Runnable withdrawData;
   private final List<MessageConsumer<?>> served = new ArrayList<>();
   private final List<FakeGossip.SentMessage> sent = new ArrayList<>();
 
@@ -125,6 +127,8 @@ final class FakePeer {
     this.raft = new FakeRaft(self, bus, addresses);
     this.keyed = new FakeKeyed(this, vertx, members, state, raft);
     this.withdrawCalls = member().useFake(keyed);
+    this.data = new FakeData(this, vertx, members, raft);
+    this.withdrawData = member().useData(data);
     for (Operation operation : Operation.values()) {
       Function<Object, Future<JsonObject>> handler = handler(operation);
       if (handler != null) {
@@ -193,7 +197,7 @@ final class FakePeer {
 
   private static JsonObject withoutRaft(String operation) {
     throw FailureCode.CONFLICT.failure(
-        "Cannot " + operation + ": this peer is not a clustered Vert.x node");
+        "Cannot " + operation + ": a fake cluster has no Raft group");
   }
 
   private static JsonObject cluster(Object body) {
@@ -258,6 +262,10 @@ final class FakePeer {
     return keyed;
   }
 
+  FakeData data() {
+    return data;
+  }
+
   FakeState state() {
     return state;
   }
@@ -312,6 +320,8 @@ final class FakePeer {
 
   synchronized Future<Void> close() {
     withdrawCalls.run();
+    withdrawData.run();
+    data.close();
     keyed.removeServers();
     return Future.join(served.stream().map(MessageConsumer::unregister).toList()).mapEmpty();
   }
@@ -348,6 +358,7 @@ final class FakePeer {
             self, MemberEventType.UPDATE, MemberState.LEAVING, "announced a graceful leave");
       }
       members.state(self, MemberEventType.LEAVE, MemberState.LEFT, "left");
+      data.endRun();
     }
     return new JsonObject();
   }

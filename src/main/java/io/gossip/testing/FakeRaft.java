@@ -13,10 +13,14 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.UUID;
+import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
 /** Simulated quorum losses, data conflicts and recoveries. Guarded by the fake peer's lock. */
 final class FakeRaft {
+  static final String NO_MAJORITY = "no majority of the voters is reachable";
+
+  private final AtomicLong lastToken = new AtomicLong();
   private final String self;
   private final LocalBus bus;
   private final Addresses addresses;
@@ -35,8 +39,13 @@ final class FakeRaft {
     }
     List<String> voters = new ArrayList<>(missing);
     voters.add(self);
-    loss = new QuorumLoss(self, voters, missing, "no majority of the voters is reachable");
+    loss = new QuorumLoss(self, voters, missing, NO_MAJORITY);
     return loss;
+  }
+
+  /** Returns the fencing token for the next lock or mandate. Needs no lock. */
+  long nextToken() {
+    return lastToken.incrementAndGet();
   }
 
   boolean hasQuorum() {

@@ -1,0 +1,132 @@
+package io.gossip.testing;
+
+import io.gossip.bus.internal.Contexts;
+import io.gossip.bus.internal.MemberData;
+import io.gossip.integration.cluster.encoding.SummedCounter;
+import io.vertx.core.Context;
+import io.vertx.core.Future;
+import io.vertx.core.Vertx;
+import io.vertx.core.buffer.Buffer;
+import io.vertx.core.shareddata.AsyncMap;
+import io.vertx.core.shareddata.Counter;
+import io.vertx.core.shareddata.Lock;
+import java.util.UUID;
+import java.util.concurrent.TimeoutException;
+import java.util.function.Supplier;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The shared data of a fake cluster. Maps and counters are local ones of Vert.x, under names that
+ * neither the application nor another fake uses. Guarded by the fake peer's lock.
+ */
+@NullMarked
+final class FakeData implements MemberData {
+  private static final String CLOSED = "This node has left its cluster";
+
+  private final String prefix = "io.gossip.testing/" + UUID.randomUUID() + "/";
+  private final Object peerLock;
+  private final Vertx vertx;
+  private final FakeMembers members;
+  private final FakeRaft raft;
+  private final FakeLocks locks;
+
+  /** Belongs to no verticle, because an undeployment would cancel the timers of TTLs and locks. */
+  private final Context context;
+
+  private boolean closed;
+
+  FakeData(Object peerLock, Vertx vertx, FakeMembers members, FakeRaft raft) {
+    this.peerLock = peerLock;
+    this.vertx = vertx;
+    this.members = members;
+    this.raft = raft;
+    this.context = Contexts.detached(vertx);
+    this.locks = new FakeLocks(this, vertx, raft::nextToken);
+  }
+
+  @Override
+  public <K, V> Future<AsyncMap<K, V>> map(String name) {
+    return vertx
+        .sharedData()
+        .<Buffer, Buffer>getLocalAsyncMap(prefix + name)
+        .map(entries -> new FakeMap<>(this, entries));
+  }
+
+  @Override
+  public Future<Counter> counter(String name) {
+    return vertx
+        .sharedData()
+        .getLocalCounter(prefix + name)
+        .map(counter -> new FakeCounter(this, counter));
+  }
+
+  @Override
+  public Future<Lock> lock(String name, long timeoutMillis) {
+    return call(() -> locks.acquire(name, timeoutMillis));
+  }
+
+  /**
+   * Runs an operation on the data's context, and completes on the caller's. Without a quorum, it
+   * fails at once, so that a test does not wait for the real timeout.
+   */
+  <T> Future<T> call(Supplier<Future<T>> operation) {
+    Future<T> result;
+    synchronized (peerLock) {
+      Exception refusal = refusal();
+      result =
+          refusal != null
+              ? Future.failedFuture(refusal)
+              : Contexts.after(context, Future.succeededFuture()).compose(turn -> operation.get());
+    }
+    return Contexts.after(vertx.getOrCreateContext(), result).compose(arrived -> result);
+  }
+
+  /** Runs an action on the data's context, after all earlier calls. */
+  void run(Runnable action) {
+    if (!Contexts.closing(vertx)) {
+      context.runOnContext(turn -> action.run());
+    }
+  }
+
+  private @Nullable Exception refusal() {
+    if (closed || !members.self().state().present()) {
+      return new IllegalStateException(CLOSED);
+    }
+    return raft.hasQuorum()
+        ? null
+        : new TimeoutException("Shared data call timed out: " + FakeRaft.NO_MAJORITY);
+  }
+
+  /** No lock can be granted without a quorum, but the holders keep theirs for the recovery. */
+  void quorumLost() {
+    run(locks::timeOutWaiters);
+  }
+
+  /** Locks belong to one run of a member. The other members keep the maps and counters. */
+  void endRun() {
+    run(() -> locks.releaseAll(new IllegalStateException(CLOSED)));
+  }
+
+  void close() {
+    closed = true;
+    endRun();
+  }
+
+  private record FakeCounter(FakeData data, Counter counter) implements SummedCounter {
+    @Override
+    public Future<Long> get() {
+      return data.call(counter::get);
+    }
+
+    @Override
+    public Future<Long> addAndGet(long value) {
+      return data.call(() -> counter.addAndGet(value));
+    }
+
+    @Override
+    public Future<Boolean> compareAndSet(long expected, long value) {
+      return data.call(() -> counter.compareAndSet(expected, value));
+    }
+  }
+}
