@@ -1,4 +1,4 @@
-// The Shared data page: the Raft group, shared data and event bus addresses of a clustered Vert.x.
+// The Shared data page: the Raft group, the shared data, and the addresses of a clustered event bus.
 import { h, ref } from "./lib/vue.js";
 import { members } from "./cluster.js";
 import { count, Figures, number, percent, raftCondition, size } from "./figures.js";
@@ -100,7 +100,7 @@ function BackendNotice(sharedData) {
     default:
       return [
         loss ? QuorumLost(loss.missing) : null,
-        Notice("stale", "Shared data status unknown", "The Vert.x nodes did not respond or run an older version."),
+        Notice("stale", "Shared data status unknown", "The nodes did not respond or run an older version."),
       ];
   }
 }
@@ -164,14 +164,17 @@ const Nodes = (nodes) => Part("nodes", "Vert.x nodes", nodes, [
 /** @param {Api.Cluster} status */
 function Status({ nodes, addresses, sharedData }) {
   if (!nodes.total && !sharedData) {
-    return h("p", { class: "empty" }, ["No reachable member is a clustered Vert.x node. This page shows the Raft group, maps, locks, counters and event bus addresses of applications that use the ",
+    return h("p", { class: "empty" }, ["No reachable member has shared data or a clustered event bus. This page shows the ",
+      h("a", { href: "docs/shared-data.html" }, "maps, locks and counters"), " of applications, and the event bus addresses of those that use the ",
       h("a", { href: "docs/clustering.html" }, "cluster manager"), "."]);
   }
   const { raft, data } = sharedData ?? {};
+  // Members of Gossip.start share data, but no event bus.
+  const clustered = nodes.total > 0;
   return [
     signals.dataConflict ? DataConflict(signals.dataConflict) : null,
     raft ? [RaftNotices(raft, data), Figures(raft, data)] : BackendNotice(sharedData),
-    h("div", { class: "cluster-parts" }, [raft ? Replicas(raft) : null, Nodes(nodes), data ? Data(data) : null, Addresses(addresses)]),
+    h("div", { class: "cluster-parts" }, [raft ? Replicas(raft) : null, clustered ? Nodes(nodes) : null, data ? Data(data) : null, clustered ? Addresses(addresses) : null]),
   ];
 }
 

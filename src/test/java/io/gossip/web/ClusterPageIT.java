@@ -7,6 +7,7 @@ import static io.gossip.web.BusyCluster.figure;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import com.microsoft.playwright.assertions.LocatorAssertions.HasTextOptions;
+import io.gossip.app.Gossip;
 import io.gossip.integration.cluster.GossipClusterManager;
 import io.gossip.integration.cluster.GossipClusterOptions;
 import io.gossip.integration.cluster.Managers;
@@ -14,6 +15,7 @@ import io.gossip.web.BusyCluster.Node;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpVersion;
+import io.vertx.core.json.JsonObject;
 import io.vertx.core.shareddata.Counter;
 import java.nio.file.Path;
 import java.util.List;
@@ -180,12 +182,36 @@ class ClusterPageIT extends InTheBrowser {
   }
 
   @Test
+  void showsNoEventBusForAMemberThatOnlySharesData() throws Exception {
+    JsonObject config =
+        new JsonObject()
+            .put("gossip", JsonObject.of("host", "127.0.0.1", "port", 0))
+            .put("sharedData", "memory")
+            .put("expectNodes", 1);
+    Vertx member = Vertx.vertx();
+    try {
+      Gossip gossip = within(60, Gossip.start(member, config));
+      within(60, gossip.sharedData().getLock("billing"));
+      try (Dashboard dashboard =
+          new Dashboard(chromium, Site.on(member, "gossip").verticle.url())) {
+        dashboard.at("?page=cluster");
+        assertThat(dashboard.find(".is-locks tbody tr", "billing")).isVisible();
+        assertThat(dashboard.find(".is-replicas tbody tr")).hasCount(1);
+        assertThat(dashboard.find(".is-nodes, .is-addresses")).hasCount(0);
+        dashboard.isAccessible();
+      }
+    } finally {
+      within(60, member.close());
+    }
+  }
+
+  @Test
   void explainsWhyThereIsNoRaftGroup() throws Exception {
     cluster.startAgent();
     try (Dashboard dashboard = new Dashboard(chromium, Site.on(cluster.agent, "gossip"))) {
       dashboard.at("?page=cluster");
       assertThat(dashboard.find(".cluster-page"))
-          .containsText("No reachable member is a clustered");
+          .containsText("No reachable member has shared data");
       cluster.startNode(manager -> {});
       assertThat(dashboard.find(".cluster-page .notice")).containsText("Shared data is not in use");
       assertThat(dashboard.find(".is-nodes tbody th")).hasText("node-2");
