@@ -2,9 +2,7 @@ package examples;
 
 import io.gossip.integration.cluster.FencedLock;
 import io.vertx.core.Future;
-import io.vertx.core.Vertx;
 import io.vertx.core.shareddata.AsyncMap;
-import io.vertx.core.shareddata.Counter;
 import io.vertx.core.shareddata.SharedData;
 import io.vertx.sqlclient.SqlClient;
 import io.vertx.sqlclient.Tuple;
@@ -14,26 +12,9 @@ import java.util.concurrent.TimeoutException;
 final class Bookings {
   private Bookings() {}
 
-  // tag::order[]
-  static Future<Long> placeOrder(Vertx vertx, String customer) {
-    SharedData shared = vertx.sharedData();
-    return shared
-        .getCounter("order-numbers")
-        .compose(Counter::incrementAndGet)
-        .compose(
-            number ->
-                shared
-                    .<Long, String>getAsyncMap("orders")
-                    .compose(orders -> orders.put(number, customer))
-                    .map(number));
-  }
-
-  // end::order[]
-
   // tag::lock[]
-  static Future<Void> publishReport(Vertx vertx, SqlClient sqlClient, String text) {
-    return vertx
-        .sharedData()
+  static Future<Void> publishReport(SharedData shared, SqlClient sqlClient, String text) {
+    return shared
         .getLock("report")
         .compose(
             lock ->

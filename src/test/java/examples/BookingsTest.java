@@ -18,7 +18,6 @@ import io.vertx.sqlclient.PoolOptions;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Proxy;
 import java.nio.file.Path;
-import java.util.Map;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
@@ -44,15 +43,6 @@ class BookingsTest {
   }
 
   @Test
-  void ordersAreNumberedAndStored() {
-    assertEquals(1, Bookings.placeOrder(vertx, "ada").await());
-    assertEquals(2, Bookings.placeOrder(vertx, "bob").await());
-    assertEquals(
-        Map.of(1L, "ada", 2L, "bob"),
-        vertx.sharedData().getAsyncMap("orders").compose(AsyncMap::entries).await());
-  }
-
-  @Test
   void theDatabaseRejectsAnEarlierHolderOfTheLock(@TempDir Path folder) {
     var file = new JDBCConnectOptions().setJdbcUrl("jdbc:sqlite:" + folder.resolve("reports.db"));
     Pool database = JDBCPool.pool(vertx, file, new PoolOptions().setMaxSize(1));
@@ -61,8 +51,8 @@ class BookingsTest {
     FencedLock earlier = (FencedLock) vertx.sharedData().getLock("report").await();
     earlier.release();
 
-    Bookings.publishReport(vertx, database, "first").await();
-    Bookings.publishReport(vertx, database, "second").await();
+    Bookings.publishReport(vertx.sharedData(), database, "first").await();
+    Bookings.publishReport(vertx.sharedData(), database, "second").await();
     Throwable stale = failure(Bookings.writeReport(database, "stale", earlier.fence()));
 
     assertEquals("A later holder of the lock has written", stale.getMessage());

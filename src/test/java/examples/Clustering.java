@@ -1,5 +1,6 @@
 package examples;
 
+import io.gossip.app.Gossip;
 import io.gossip.client.GossipClient;
 import io.gossip.client.Leadership;
 import io.gossip.client.Mandate;
@@ -14,8 +15,10 @@ import io.vertx.core.VertxOptions;
 import io.vertx.core.eventbus.EventBusOptions;
 import io.vertx.core.net.PemKeyCertOptions;
 import io.vertx.core.net.PemTrustOptions;
+import io.vertx.core.shareddata.SharedData;
 import io.vertx.pgclient.PgBuilder;
 import io.vertx.pgclient.PgConnectOptions;
+import io.vertx.sqlclient.ClientBuilder;
 import io.vertx.sqlclient.Pool;
 import java.util.function.LongConsumer;
 
@@ -59,6 +62,13 @@ final class Clustering {
         new GossipClusterManager(clusterOptions).agreement(new PostgresAgreement(pool));
     return Vertx.builder().with(vertxOptions).withClusterManager(manager).buildClustered();
     // end::postgres[]
+  }
+
+  static Future<SharedData> memberWithPostgres(Vertx vertx, PgConnectOptions database) {
+    // tag::member-postgres[]
+    ClientBuilder<Pool> pool = PgBuilder.pool().connectingTo(database).using(vertx);
+    return Gossip.start(vertx, () -> new PostgresAgreement(pool.build())).map(Gossip::sharedData);
+    // end::member-postgres[]
   }
 
   static VertxOptions encrypted(String key, String certificate, String authority) {

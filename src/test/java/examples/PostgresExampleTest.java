@@ -12,17 +12,24 @@ import io.vertx.core.Vertx;
 import io.vertx.core.VertxOptions;
 import io.vertx.core.eventbus.EventBusOptions;
 import io.vertx.core.shareddata.Counter;
+import io.vertx.core.shareddata.SharedData;
 import io.vertx.pgclient.PgBuilder;
 import io.vertx.sqlclient.Pool;
+import java.io.File;
+import java.nio.file.Files;
 import java.util.concurrent.TimeUnit;
 import org.junit.ClassRule;
+import org.junit.Rule;
 import org.junit.Test;
 import org.junit.experimental.categories.Category;
+import org.junit.rules.TemporaryFolder;
 
 /** Data in PostgreSQL survives a restart of all nodes. */
 @Category(Slow.class)
 public class PostgresExampleTest {
   @ClassRule public static final PostgresServer POSTGRES = new PostgresServer();
+
+  @Rule public final TemporaryFolder folder = new TemporaryFolder();
 
   @Test
   public void aCounterContinuesAfterARestart() throws Exception {
@@ -41,6 +48,30 @@ public class PostgresExampleTest {
       } finally {
         vertx.close().await(20, TimeUnit.SECONDS);
       }
+    }
+  }
+
+  @Test
+  public void aMemberReleasesItsLockBeforeItsPoolCloses() throws Exception {
+    File file = folder.newFile("vertx-gossip.yaml");
+    Files.writeString(file.toPath(), "gossip: {host: 127.0.0.1, port: 0}");
+    System.setProperty("vertx.gossip.config", file.getPath());
+    try {
+      for (long run = 1; run <= 2; run++) {
+        Vertx vertx = Vertx.vertx();
+        try {
+          SharedData shared =
+              Clustering.memberWithPostgres(vertx, POSTGRES.database()).await(20, TimeUnit.SECONDS);
+          Counter counter = shared.getCounter("member").await(10, TimeUnit.SECONDS);
+          assertEquals(run, (long) counter.incrementAndGet().await(10, TimeUnit.SECONDS));
+          // Less than the lease, which would free a lock that the first run had not released.
+          shared.getLockWithTimeout("member", 3_000).await(10, TimeUnit.SECONDS);
+        } finally {
+          vertx.close().await(30, TimeUnit.SECONDS);
+        }
+      }
+    } finally {
+      System.clearProperty("vertx.gossip.config");
     }
   }
 

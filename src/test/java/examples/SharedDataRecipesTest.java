@@ -7,6 +7,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.gossip.Slow;
 import io.gossip.harness.Poll;
 import io.vertx.core.Future;
+import io.vertx.core.eventbus.DeliveryOptions;
+import io.vertx.core.eventbus.Message;
 import io.vertx.jdbcclient.JDBCConnectOptions;
 import io.vertx.jdbcclient.JDBCPool;
 import io.vertx.sqlclient.Pool;
@@ -69,7 +71,18 @@ class SharedDataRecipesTest {
 
   @Test
   void everyOrderHasItsOwnNumber() throws Exception {
-    assertThat(members.run((vertx, client) -> Bookings.placeOrder(vertx, "ada")))
+    assertThat(
+            members.run(
+                (vertx, client) ->
+                    vertx
+                        .deployVerticle(new Orders())
+                        .compose(
+                            id ->
+                                vertx
+                                    .eventBus()
+                                    .<Long>request(
+                                        "orders", "ada", new DeliveryOptions().setLocalOnly(true)))
+                        .map(Message::body)))
         .doesNotHaveDuplicates()
         .contains(12L);
   }
@@ -103,7 +116,7 @@ class SharedDataRecipesTest {
       await(database.query(sql).execute());
     }
 
-    members.run((vertx, client) -> Bookings.publishReport(vertx, database, "text"));
+    members.run((vertx, client) -> Bookings.publishReport(vertx.sharedData(), database, "text"));
 
     assertThat(await(database.query("SELECT DISTINCT fence FROM writes").execute()))
         .hasSize(ALL_INSTANCES);
