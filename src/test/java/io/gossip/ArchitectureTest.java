@@ -61,7 +61,7 @@ class ArchitectureTest {
           "PortPair uses VertxInternal",
           // A public Promise cannot be bound to the caller's context.
           "PostgresThread uses ContextInternal",
-          "RaftAgreement uses VertxInternal",
+          "PeerData uses VertxInternal",
           // VertxBuilder always loads service providers.
           "PrivateVertx uses VertxBootstrap",
           // The return type of VertxThreadFactory.

@@ -1,6 +1,5 @@
 package io.gossip.integration.cluster;
 
-import io.gossip.NeedsLoopbackAddresses;
 import static io.gossip.Futures.await;
 import static io.gossip.Futures.within;
 import static java.util.function.Predicate.isEqual;
@@ -8,6 +7,7 @@ import static java.util.function.Predicate.not;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.gossip.NeedsLoopbackAddresses;
 import io.gossip.OnNewestVertx;
 import io.gossip.Slow;
 import io.gossip.app.Gossip;
