@@ -29,6 +29,8 @@ final class SharedMember {
   /** The member must leave before the process is killed, usually 30 s after SIGTERM. */
   private static final long MAX_USERS_WAIT_SECONDS = 10;
 
+  private static final String UNDEPLOYED = "The member was undeployed; call Gossip.start again";
+
   private final Context context;
   private final Vertx vertx;
   private final Configuration configuration;
@@ -37,7 +39,7 @@ final class SharedMember {
   private Future<Void> started = Future.succeededFuture();
   private @Nullable Future<GossipDashboard> mounted;
   private @Nullable Future<Void> ended;
-  private volatile @Nullable SharedData sharedData;
+  private volatile boolean managed;
   private int users;
 
   SharedMember(Context context, Configuration configuration) {
@@ -48,15 +50,12 @@ final class SharedMember {
   }
 
   void startAfter(Future<Void> predecessor) {
-    started =
-        Contexts.after(context, predecessor)
-            .compose(free -> start())
-            .andThen(running -> findSharedData());
+    started = Contexts.after(context, predecessor).compose(free -> start());
   }
 
   /** Deploys nothing, because the cluster manager runs the verticles. */
   void useManager() {
-    sharedData = vertx.sharedData();
+    managed = true;
     WebOptions web = configuration.options().getWeb();
     if (web != null && !web.actionsChosen()) {
       LOG.warn(
@@ -119,7 +118,7 @@ final class SharedMember {
 
   Future<GossipDashboard> dashboard() {
     if (!available()) {
-      throw new IllegalStateException("The member was undeployed; call Gossip.start again");
+      throw new IllegalStateException(UNDEPLOYED);
     }
     if (mounted == null
         || mounted.failed()
@@ -162,21 +161,20 @@ final class SharedMember {
         .start();
   }
 
-  private void findSharedData() {
-    LocalMember.of(vertx, configuration.address())
-        .data()
-        .ifPresent(data -> sharedData = new MemberSharedData(vertx, data));
-  }
-
   /** May be called on any thread once the member has started. */
   SharedData sharedData() {
-    SharedData own = sharedData;
-    if (own == null) {
-      throw new IllegalStateException(
-          "This member has no shared data. Set the options sharedData (disk or memory) and"
-              + " expectNodes, or pass an Agreement to Gossip.start");
+    if (managed) {
+      return vertx.sharedData();
     }
-    return own;
+    String problem =
+        partStopping().isComplete()
+            ? UNDEPLOYED
+            : "This member has no shared data. Set the options sharedData (disk or memory) and"
+                + " expectNodes, or pass an Agreement to Gossip.start";
+    return LocalMember.of(vertx, configuration.address())
+        .data()
+        .map(data -> new MemberSharedData(vertx, data))
+        .orElseThrow(() -> new IllegalStateException(problem));
   }
 
   private Future<Void> closeDashboard() {
