@@ -136,6 +136,9 @@ public final class DataVerticle implements Deployable {
 
     @Override
     public Future<?> handOver() {
+      if (data.node().id().isEmpty()) {
+        return data.close(); // The join has failed, so the agreement has not started.
+      }
       Future<Void> resigned =
           peer.call(
               () -> {
