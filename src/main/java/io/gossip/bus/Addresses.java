@@ -84,7 +84,7 @@ public record Addresses(String prefix) {
     return Operation.CONSUMERS.address(prefix);
   }
 
-  /** Request: the Raft group, shared data and event bus addresses of a clustered Vert.x. */
+  /** Request: the Raft group, the shared data and the addresses of the clustered event bus. */
   public String cluster() {
     return Operation.CLUSTER.address(prefix);
   }

@@ -6,7 +6,7 @@ import io.vertx.core.json.JsonObject;
 import java.util.List;
 
 /**
- * A clustered node's report that its Raft group cannot commit.
+ * A node's report that its Raft group cannot commit.
  *
  * @param reportedBy the member name of that node
  * @param voters the member names of all voters

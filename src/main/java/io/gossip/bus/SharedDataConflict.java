@@ -10,8 +10,8 @@ import java.util.Locale;
 import java.util.stream.Collectors;
 
 /**
- * A clustered node's report that the cluster contains different sets of maps, locks and counters,
- * of which only an operator may choose one.
+ * A node's report that the cluster contains different sets of maps, locks and counters, of which
+ * only an operator may choose one.
  *
  * @param reportedBy the member name of that node
  * @param data at least two, sorted by ID

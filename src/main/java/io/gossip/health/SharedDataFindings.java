@@ -16,7 +16,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** The rules for the maps, locks and counters of clustered Vert.x nodes. */
+/** The rules for the cluster's maps, locks and counters. */
 final class SharedDataFindings {
   private static final String KEEP_RUNNING =
       "Keep the remaining nodes running, because they may hold the last copy.";

@@ -1,6 +1,6 @@
 package io.gossip.member;
 
-/** What a member knows about the Raft quorum of the clustered Vert.x nodes. */
+/** What a member knows about the Raft quorum of the nodes with shared data. */
 public enum QuorumStatus {
   /** No reachable node is known to use Raft. */
   UNKNOWN,

@@ -10,7 +10,7 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /**
- * What one clustered node tells all members about its maps, locks and counters.
+ * What one node tells all members about its maps, locks and counters.
  *
  * @param calling whether its application has used them recently
  */

@@ -8,17 +8,16 @@ import io.vertx.core.shareddata.Lock;
 import io.vertx.core.spi.cluster.ClusteredNode;
 
 /**
- * The backend for the cluster-wide maps, locks and counters of {@code SharedData}. By default,
- * {@link GossipClusterManager} replicates them in memory with Raft. Use {@link
- * GossipClusterManager#agreement} to set another backend, such as a database. All methods may be
- * called from any thread.
+ * The backend for the cluster-wide maps, locks and counters of {@code SharedData}. By default, they
+ * are replicated with Raft. Pass another backend, such as a database, to {@code Gossip.start} or
+ * {@link GossipClusterManager#agreement}. All methods may be called from any thread.
  */
 public interface Agreement {
   /**
    * Called when the node has joined, before any other method.
    *
-   * @param vertx the clustered Vert.x, which is still starting
-   * @param node provides the IDs of this node and of all reachable nodes
+   * @param vertx the application's Vert.x instance; a clustered one is still starting
+   * @param node provides the IDs of this node and of all reachable nodes with shared data
    */
   default void joined(Vertx vertx, ClusteredNode node) {}
 

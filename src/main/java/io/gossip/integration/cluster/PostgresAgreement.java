@@ -47,7 +47,9 @@ public final class PostgresAgreement implements Agreement {
    * Uses a pool that the application owns and closes.
    *
    * @param pool a vertx-pg-client pool, built without a Vert.x instance or with one other than the
-   *     clustered instance, which closes its own pools before its locks are released
+   *     clustered instance, which closes its own pools before its locks are released. A pool that
+   *     the supplier of {@code Gossip.start} builds with the application's instance closes with the
+   *     member
    */
   public PostgresAgreement(Pool pool) {
     this.pool = Objects.requireNonNull(pool, "pool");

@@ -34,8 +34,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Follows what clustered nodes report about their Raft quorum and data, so that members without a
- * cluster manager know it too. Used on the node's context only.
+ * Follows what nodes report about their Raft quorum and data, so that members without a cluster
+ * manager know it too. Used on the node's context only.
  */
 public final class QuorumReports {
   private static final Logger LOG = LoggerFactory.getLogger("io.gossip.node.GossipNode");
@@ -274,7 +274,7 @@ public final class QuorumReports {
       stats.getJsonObject("gauges").put("voting.quorum", 1).put(SharedDataConflict.GAUGE, 0);
     }
     conflict().ifPresent(conflict -> conflict.addTo(stats));
-    // The section of a clustered node has its own loss before that is published.
+    // The section of a node has its own loss before that is published.
     List<QuorumLoss> reported = losses((JsonObject) stats.remove(QuorumLoss.FIELD));
     reported.stream()
         .filter(loss -> !contradicted(loss))

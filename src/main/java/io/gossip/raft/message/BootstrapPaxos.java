@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Single-decree Paxos among the present nodes, which chooses the first voters of a Raft group. A
  * majority must accept, and at least {@code expectNodes}. If that is more than half of all nodes,
- * two groups cannot be created.
+ * two groups cannot be created unless nodes restart and forget their votes.
  */
 public final class BootstrapPaxos {
   /**
