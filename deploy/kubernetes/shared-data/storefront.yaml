@@ -149,7 +149,7 @@ spec:
             - {name: gossip-udp, containerPort: 7946, protocol: UDP}
             - {name: http, containerPort: 8080, protocol: TCP}
             - {name: metrics, containerPort: 8081, protocol: TCP}
-          # The port opens last, after the application's server, the store and the peer, which loads the data and joins.
+          # The port opens after the application's server, and answers while the member loads the data and joins.
           startupProbe:
             httpGet: {path: /health/live, port: metrics}
             periodSeconds: 2
