@@ -97,6 +97,32 @@ class MemberDataLifeTest {
   }
 
   @Test
+  void theRolloutThatEnablesTheOptionAgainDoesNotStall() throws Exception {
+    members.start(members.managers.options()); // The seed, which stays.
+    List<GossipClusterOptions> options = List.of(onDisk(3, "a"), onDisk(3, "b"), onDisk(3, "c"));
+    List<Member> running = new ArrayList<>();
+    for (GossipClusterOptions each : options) {
+      running.add(members.start(each));
+    }
+    long count = running.get(0).increment();
+    Member last = running.get(2);
+    POLL.untilEqual(
+        "voters", 3, () -> last.stats().getJsonObject("voting").getJsonArray("voters").size());
+    for (int i = 0; i < 3; i++) {
+      running.get(i).close();
+      running.set(i, members.start(options.get(i).setSharedData(null)));
+    }
+
+    for (int i = 2; i >= 0; i--) {
+      running.get(i).close();
+      running.set(i, members.start(options.get(i).setSharedData("disk")));
+      awaitReady(running.get(i));
+    }
+
+    assertThat(running.get(0).increment()).isEqualTo(count + 1);
+  }
+
+  @Test
   void onlyANewMemberIsNotReadyWhileTheGroupLacksItsQuorum() throws Exception {
     Member first = members.start(onDisk(3, "a"));
     List<Member> others = List.of(members.start(onDisk(3, "b")), members.start(onDisk(3, "c")));

@@ -59,10 +59,12 @@ public final class DataOnlyNode {
       return STARTING;
     }
     // The first members of the rollout that enables shared data cannot meet expectNodes, and would
-    // stall it by waiting for a group.
+    // stall it by waiting for a group. After a rollback they know a group, but its quorum needs
+    // the members that the rollout has not reached.
     return data.agreement() instanceof RaftAgreement
             && data.raft().expectsData()
             && !data.raft().ready()
+            && !data.raft().votersLackOption()
         ? NO_COPY
         : "";
   }

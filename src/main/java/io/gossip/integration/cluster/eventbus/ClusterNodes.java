@@ -116,6 +116,12 @@ public final class ClusterNodes implements io.gossip.node.NodeListener {
     return busIds;
   }
 
+  /** Whether another member is present, but is not a node; on the peer's context only. */
+  public boolean runsWithoutNode(String member) {
+    Told told = members.get(member);
+    return told != null && told.present && told.node == null;
+  }
+
   /** Whether a node can never return: it has left, or has restarted under another id. */
   public boolean ended(String id) {
     String member = VertxNode.member(id);

@@ -19,6 +19,7 @@ import io.gossip.raft.Consensus;
 import io.gossip.raft.message.Fragments;
 import io.gossip.raft.model.ByteWriter;
 import io.gossip.raft.model.Group;
+import io.gossip.raft.model.GroupView;
 import io.gossip.raft.model.Host;
 import io.gossip.raft.model.Place;
 import io.gossip.raft.model.Settings;
@@ -226,6 +227,18 @@ public final class RaftHost implements Host, NodeListener {
     return settings.dataId() != 0
         || storageProblem() != null
         || (used != null && used.status().group() != null);
+  }
+
+  /** Whether so many voters run without shared data that the others are not a majority. */
+  public boolean votersLackOption() {
+    Consensus used = inUse();
+    GroupView view = used == null || storageProblem() != null ? null : used.status().group();
+    if (view == null) {
+      return false;
+    }
+    long without =
+        view.voterNodes().stream().map(VertxNode::member).filter(nodes::runsWithoutNode).count();
+    return 2 * without >= view.voters().size();
   }
 
   /** How much longer this node may wait for its seeds. */
