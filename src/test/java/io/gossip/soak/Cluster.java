@@ -83,6 +83,12 @@ final class Cluster extends ProcessCluster<NodeProcess> implements AutoCloseable
       return new Template(classPath, heapMiB, graceSeconds, options, true);
     }
 
+    /** Runs durable members without a clustered Vert.x. */
+    Template withoutManager() {
+      return withDataDirectory()
+          .with(JsonObject.of(SoakMember.OPTION, "disk", "expectNodes", SIZE));
+    }
+
     /** Keeps the peer store on a volume that survives restarts, as in the production checklist. */
     Template withPeerStore() {
       return with(JsonObject.of("storage", new JsonObject()));
@@ -190,7 +196,7 @@ final class Cluster extends ProcessCluster<NodeProcess> implements AutoCloseable
             template.heapMiB(),
             template.classPath(),
             "-Dvertx.disableFileCPResolving=true",
-            SoakNode.class.getName(),
+            (options.containsKey(SoakMember.OPTION) ? SoakMember.class : SoakNode.class).getName(),
             options.encode());
     NodeProcess node = add(new NodeProcess(name, address, logs.resolve(process + ".log")));
     if (template.durable()) {

@@ -31,9 +31,9 @@ final class MapModel {
   synchronized void observed(int key, long version) {
     if (version != current[key] && !unacknowledged.remove(new Write(key, version))) {
       String found =
-          version == SoakNode.MISSING
+          version == DataCommands.MISSING
               ? "no value"
-              : version == SoakNode.CORRUPT ? "a corrupt value" : "version " + version;
+              : version == DataCommands.CORRUPT ? "a corrupt value" : "version " + version;
       throw new AssertionError(
           "Acknowledged write lost: key "
               + key

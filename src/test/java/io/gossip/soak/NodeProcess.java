@@ -9,7 +9,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.IntStream;
 
-/** The commands of one {@link SoakNode}. */
+/** The commands of one {@link SoakNode} or {@link SoakMember}. */
 final class NodeProcess extends ChildProcess {
   /** For the nodes whose template enables the HTTP API. */
   static final int WEB_PORT = 8080;

@@ -7,23 +7,23 @@ import java.util.Set;
  * Checks counter values or fencing tokens: each is unique, and higher than all that were returned
  * before its call began. Concurrent calls may return in any order. Thread-safe.
  */
-final class SequenceModel {
+public final class SequenceModel {
   private final String name;
   private final Set<Long> seen = new HashSet<>();
   private long highest;
   private long calls;
 
-  SequenceModel(String name) {
+  public SequenceModel(String name) {
     this.name = name;
   }
 
   /** Returns the value that the result of this call must exceed. */
-  synchronized long beginCall() {
+  public synchronized long beginCall() {
     calls++;
     return highest;
   }
 
-  synchronized void returned(long floor, long value) {
+  public synchronized void returned(long floor, long value) {
     if (value < floor) {
       throw new AssertionError(name + " decreased from " + floor + " to " + value);
     }

@@ -76,6 +76,18 @@ class SoakIT {
     soak("partition", Step.PARTITION);
   }
 
+  /** With few keys, a stale read is likely to hit one that another member has just written. */
+  @Test
+  void membersWithoutTheManagerStayLinearizable() throws Exception {
+    String problem = Network.problem();
+    assumeTrue(problem.isEmpty(), problem);
+    Cluster.Template members = SMALL.withoutManager().withPeerStore();
+    List<Step> steps = List.of(Step.KILL, Step.PARTITION, Step.KILL_ALL, Step.RESTART);
+    Soak.run(
+        new Soak.Plan(Seeds.first(), Duration.ZERO, 2, 20, steps, members, members),
+        LOGS.resolve("members"));
+  }
+
   @Test
   void concurrentPutsAllSucceed() throws Exception {
     try (Cluster cluster = new Cluster(LOGS.resolve("burst"), false)) {

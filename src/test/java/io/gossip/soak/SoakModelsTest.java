@@ -13,7 +13,8 @@ class SoakModelsTest {
   @Test
   void rejectsStaleMissingCorruptAndMisplacedValues() {
     map.observed(0, map.beginWrite(0));
-    for (long version : List.of(0L, SoakNode.MISSING, SoakNode.CORRUPT, map.beginWrite(1))) {
+    for (long version :
+        List.of(0L, DataCommands.MISSING, DataCommands.CORRUPT, map.beginWrite(1))) {
       assertThrows(AssertionError.class, () -> map.observed(0, version));
     }
   }
