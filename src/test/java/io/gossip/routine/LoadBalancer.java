@@ -51,8 +51,7 @@ final class LoadBalancer implements AutoCloseable {
     site.addresses()
         .forEach(
             (host, ip) ->
-                config.append(
-                    "  server " + host + " " + ip + ":" + Member.APPLICATION_PORT + "\n"));
+                config.append("  server " + host + " " + ip + ":" + example.trafficPort() + "\n"));
     Path file = Files.writeString(site.folder().resolve("haproxy.cfg"), config);
     process =
         Processes.start(

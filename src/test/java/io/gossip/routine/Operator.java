@@ -5,13 +5,16 @@ import static io.gossip.routine.Observer.Allowed.FAILED_REQUESTS_AND_WARNINGS;
 import static io.gossip.routine.Observer.Allowed.NOTHING;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.Random;
 
 /** Does the routine work as the manual describes it. Each step ends with three members. */
@@ -62,10 +65,20 @@ final class Operator {
   void upgrade(String release) throws IOException, InterruptedException {
     rollOut(release);
     finish("the upgrade", FAILED_REQUESTS_AND_WARNINGS);
+    Optional<Path> later = example.laterResources();
+    if (later.isPresent()) {
+      String reconfigured = release + File.pathSeparator + later.get().toAbsolutePath();
+      rollOut(reconfigured);
+      example.afterSecondRollout(site);
+      finish("the second rollout", NOTHING);
+      rollOut(reconfigured);
+      finish("a rolling update", NOTHING);
+    }
   }
 
   /** Keeps the stores, so that no value is lost. */
   void rollBack(String release) throws IOException, InterruptedException {
+    example.beforeRollback();
     rollOut(release);
     observer.awaitValues();
     observer.review("the rollback", FAILED_REQUESTS_AND_WARNINGS);

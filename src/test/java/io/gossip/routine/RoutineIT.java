@@ -29,7 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
 @NoRetry
 @Timeout(900)
 class RoutineIT {
-  private static final String PREVIOUS_RELEASE = System.getProperty("routine.from", "85e30e99");
+  private static final String PREVIOUS_RELEASE = System.getProperty("routine.from", "cc3945b7");
 
   private enum Step {
     ROLLBACK,
@@ -77,6 +77,11 @@ class RoutineIT {
   @Test
   void theManagersExampleSurvivesRoutineWork() throws Exception {
     live(new ShopExample());
+  }
+
+  @Test
+  void theProductionExampleWithSharedDataSurvivesRoutineWork() throws Exception {
+    live(new SharedDataExample());
   }
 
   /** The previous release creates the cluster, so that the upgrade finds the data that it wrote. */

@@ -74,8 +74,12 @@ final class ShopExample implements Example {
 
   @Override
   public Http.Response request(String server) throws IOException {
+    return order(server, "");
+  }
+
+  Http.Response order(String server, String query) throws IOException {
     long highest = acknowledged.last();
-    Http.Response response = Http.send("POST", server, "/orders", "", "");
+    Http.Response response = Http.send("POST", server, "/orders" + query, "", "");
     if (response.status() == 200) {
       Matcher order = ORDER.matcher(response.body());
       if (!order.matches()) {
