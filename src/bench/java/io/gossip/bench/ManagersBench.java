@@ -27,6 +27,15 @@ abstract class ManagersBench extends Comparison {
     }
   }
 
+  @Command(
+      name = "unclustered",
+      description = "Compares puts without a clustered Vert.x with the manager and Hazelcast.")
+  static final class Unclustered extends ManagersBench {
+    Unclustered() {
+      super(EnumSet.of(Row.THROUGHPUT), 0, UnclusteredMember.NAME, "gossip", "hazelcast");
+    }
+  }
+
   @Command(name = "durable", description = "Compares writes to disk with etcd.")
   static final class Durable extends ManagersBench {
     Durable() {

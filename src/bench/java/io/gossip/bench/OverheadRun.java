@@ -87,7 +87,7 @@ public final class OverheadRun {
 
   private static void addPuts(ClusterLoad load, String name, Vertx caller, ClusterPlan plan)
       throws TimeoutException {
-    ClusterLoad.Store store = ClusterNodes.store(caller);
+    ClusterLoad.Store store = ClusterNodes.store(caller.sharedData());
     load.add(name + "Put10", 1, caller.getOrCreateContext(), ClusterLoad.puts(store, "put", 10));
     load.add(
         name + "Puts",
@@ -104,7 +104,7 @@ public final class OverheadRun {
       for (int number = 0; number < ports.size(); number++) {
         nodes.add(ClusterNodes.start(ClusterKind.named(kind).manager(number, ports)).await());
       }
-      ClusterNodes.store(nodes.get(0)).put("first", "").await();
+      ClusterNodes.store(nodes.get(0).sharedData()).put("first", "").await();
       if (!ClusterNodes.leads(nodes.get(0), ports)) {
         return nodes;
       }

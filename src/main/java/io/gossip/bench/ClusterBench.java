@@ -57,8 +57,8 @@ public final class ClusterBench {
   }
 
   /**
-   * A benchmark of the rows of a plan. The managers may include {@code etcd}, and {@code NAME@JAR}
-   * runs a manager from another build.
+   * A benchmark of the rows of a plan. The managers may include {@code etcd} and {@code
+   * gossip-unclustered}, and {@code NAME@JAR} runs a manager from another build.
    *
    * @throws IllegalArgumentException if one of the managers is not available
    */
@@ -68,7 +68,9 @@ public final class ClusterBench {
         EtcdCluster.program();
       } else {
         String[] kindAndJar = manager.split("@", 2);
-        ClusterKind.named(kindAndJar[0]);
+        if (!kindAndJar[0].equals(UnclusteredMember.NAME)) {
+          ClusterKind.named(kindAndJar[0]);
+        }
         if (kindAndJar.length > 1 && !Files.isRegularFile(Path.of(kindAndJar[1]))) {
           throw new IllegalArgumentException(
               "--managers must name an existing jar after @, was \"" + manager + "\"");
@@ -152,7 +154,11 @@ public final class ClusterBench {
 
   private List<String> command(String manager) throws IOException {
     String[] kindAndJar = manager.split("@", 2);
-    List<String> command = ClusterRun.command(kindAndJar[0], 0, freePorts(NODES), inNewDirectory());
+    ClusterPlan own = inNewDirectory();
+    if (kindAndJar[0].equals(UnclusteredMember.NAME)) {
+      own = own.within(UnclusteredMember.ROWS);
+    }
+    List<String> command = ClusterRun.command(kindAndJar[0], 0, freePorts(NODES), own);
     if (kindAndJar.length > 1) {
       command.set(command.indexOf("-cp") + 1, kindAndJar[1]);
     }

@@ -9,6 +9,7 @@ import io.vertx.core.VertxOptions;
 import io.vertx.core.eventbus.EventBus;
 import io.vertx.core.json.JsonObject;
 import io.vertx.core.shareddata.AsyncMap;
+import io.vertx.core.shareddata.SharedData;
 import io.vertx.core.spi.cluster.ClusterManager;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -21,6 +22,7 @@ import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 
 /** Starts and replaces the nodes of a benchmark cluster, each in its own process. */
 @NullMarked
@@ -39,6 +41,7 @@ final class ClusterNodes {
   private final List<ChildProcess> others = new ArrayList<>();
 
   private ClusterPlan plan;
+  private @Nullable SharedData unclustered;
 
   ClusterNodes(String kind, List<Integer> ports, ClusterPlan plan) {
     this.kind = kind;
@@ -47,6 +50,12 @@ final class ClusterNodes {
   }
 
   Vertx start(int number, JsonObject figures) throws Exception {
+    return kind.equals(UnclusteredMember.NAME)
+        ? startUnclustered(number, figures)
+        : startClustered(number, figures);
+  }
+
+  private Vertx startClustered(int number, JsonObject figures) throws Exception {
     ClusterKind named = ClusterKind.named(kind);
     // Some managers do part of their work in their constructors.
     long begun = System.nanoTime();
@@ -57,12 +66,29 @@ final class ClusterNodes {
     return vertx;
   }
 
+  private Vertx startUnclustered(int number, JsonObject figures) throws Exception {
+    long begun = System.nanoTime();
+    Vertx vertx = Vertx.vertx(vertxOptions());
+    unclustered = UnclusteredMember.start(vertx, number, ports).await(120, TimeUnit.SECONDS);
+    figures.put("startMillis", millisSince(begun));
+    return vertx;
+  }
+
   static Future<Vertx> start(ClusterManager manager) {
+    return Vertx.builder().with(vertxOptions()).withClusterManager(manager).buildClustered();
+  }
+
+  private static VertxOptions vertxOptions() {
     // With several event loops, whether a connection shares one with its callers depends on how
     // many contexts the manager has created. That affects the results more than the manager does.
     VertxOptions options = new VertxOptions().setEventLoopPoolSize(1);
     options.getEventBusOptions().setHost("127.0.0.1");
-    return Vertx.builder().with(options).withClusterManager(manager).buildClustered();
+    return options;
+  }
+
+  /** The cluster's maps, locks and counters, through a node in this process. */
+  SharedData sharedData(Vertx vertx) {
+    return unclustered == null ? vertx.sharedData() : unclustered;
   }
 
   JsonObject startOther(int number) throws IOException {
@@ -93,7 +119,7 @@ final class ClusterNodes {
       System.out.println(JsonFormat.text(figures));
       String command = commands.readLine();
       while (PUT.equals(command)) {
-        firstPut(store(vertx));
+        firstPut(store(sharedData(vertx)));
         System.out.println("{}");
         command = commands.readLine();
       }
@@ -129,7 +155,7 @@ final class ClusterNodes {
     lastNode().answer(Duration.ofMinutes(5));
     survivor.send("");
     survivor.answer(Duration.ofMinutes(5));
-    firstPut(store(vertx));
+    firstPut(store(sharedData(vertx)));
     long begun = System.nanoTime();
     while (raft() && voting(vertx).getJsonArray("voters").size() < ports.size()) {
       if (millisSince(begun) > MAX_PROMOTION_MILLIS) {
@@ -174,9 +200,9 @@ final class ClusterNodes {
     return stats.getJsonObject("voting");
   }
 
-  static ClusterLoad.Store store(Vertx vertx) throws TimeoutException {
+  static ClusterLoad.Store store(SharedData shared) throws TimeoutException {
     AsyncMap<String, String> map =
-        vertx.sharedData().<String, String>getAsyncMap("load").await(30, TimeUnit.SECONDS);
+        shared.<String, String>getAsyncMap("load").await(30, TimeUnit.SECONDS);
     return new ClusterLoad.Store() {
       @Override
       public Future<?> put(String key, String value) {

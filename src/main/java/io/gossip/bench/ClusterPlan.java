@@ -84,6 +84,13 @@ public record ClusterPlan(
     return rows.contains(row);
   }
 
+  /** Leaves out the rows that a system does not support. */
+  ClusterPlan within(Set<Row> supported) {
+    Set<Row> kept = rows.stream().filter(supported::contains).collect(Collectors.toSet());
+    return new ClusterPlan(
+        kept, valueBytes, throughputBytes, inFlight, rate, warmUpMillis, durationMillis, directory);
+  }
+
   ClusterPlan in(Path other) {
     return new ClusterPlan(
         rows, valueBytes, throughputBytes, inFlight, rate, warmUpMillis, durationMillis, other);

@@ -79,7 +79,7 @@ public final class ClusterRun {
     for (int number = 1; number < ports.size(); number++) {
       figures.put("thirdStart", nodes.startOther(number).getDouble("startMillis"));
     }
-    ClusterLoad.Store store = ClusterNodes.store(vertx);
+    ClusterLoad.Store store = ClusterNodes.store(nodes.sharedData(vertx));
     ClusterNodes.firstPut(store);
     if (nodes.raft() && ClusterNodes.leads(vertx, ports)) {
       return figures; // without asking for a turn, so the command starts a new cluster
@@ -92,7 +92,7 @@ public final class ClusterRun {
     }
     if (plan.has(Row.CALLS)) {
       progress("blocking calls");
-      agreement(vertx, figures);
+      agreement(nodes.sharedData(vertx), figures);
     }
     turns.await();
     ClusterLoad load = load(vertx, store);
@@ -133,7 +133,7 @@ public final class ClusterRun {
     if (plan.has(Row.CLIENTS)) {
       // Prints the figures so far, because this many nodes can overload a small machine.
       System.out.println(Turns.FIGURES + JsonFormat.text(figures));
-      clients(load(vertx, ClusterNodes.store(vertx)), figures);
+      clients(load(vertx, ClusterNodes.store(nodes.sharedData(vertx))), figures);
     }
     // Last, because the addresses would slow down every later step.
     if (plan.has(Row.REGISTER)) {
@@ -169,7 +169,7 @@ public final class ClusterRun {
         new ClusterLoad(plan, vertx.getOrCreateContext(), pids, ClusterNodes::progress);
     load.addMapRows(store);
     if (plan.has(Row.LOCK)) {
-      SharedData shared = vertx.sharedData();
+      SharedData shared = nodes.sharedData(vertx);
       load.add("lock", 1, n -> shared.getLock("load " + n % LOCKS).onSuccess(Lock::release));
     }
     if (plan.has(Row.BUS) || plan.has(Row.REQUESTS)) {
@@ -190,7 +190,7 @@ public final class ClusterRun {
         }
         Vertx client = ClusterNodes.start(manager.get()).await(120, TimeUnit.SECONDS);
         clients.add(client);
-        ClusterLoad.Store store = ClusterNodes.store(client);
+        ClusterLoad.Store store = ClusterNodes.store(client.sharedData());
         ClusterNodes.firstPut(store);
         callers.add(
             new ClusterLoad.Caller(
@@ -251,8 +251,7 @@ public final class ClusterRun {
   }
 
   /** Measures sequential calls to shared data, as one request of an application makes them. */
-  private static void agreement(Vertx vertx, JsonObject figures) throws Exception {
-    SharedData shared = vertx.sharedData();
+  private static void agreement(SharedData shared, JsonObject figures) throws Exception {
     AsyncMap<String, String> map =
         shared.<String, String>getAsyncMap("bench").await(30, TimeUnit.SECONDS);
     Counter counter = shared.getCounter("bench").await(30, TimeUnit.SECONDS);

@@ -41,7 +41,7 @@ record GossipVariant(String name, boolean encrypted, boolean durable) implements
     return "node-" + (ports.size() - number);
   }
 
-  private GossipClusterOptions options(int number, List<Integer> ports) {
+  GossipClusterOptions options(int number, List<Integer> ports) {
     return options(member(number, ports), ports.get(number), ports.get(0));
   }
 

@@ -41,7 +41,9 @@ final class BenchClusterCommand implements Callable<Integer> {
       defaultValue = "gossip",
       description = {
         "Comma-separated cluster managers to measure (default: ${DEFAULT-VALUE}). The variants"
-            + " gossip-encrypted and gossip-durable use a cluster key and a data directory. A build"
+            + " gossip-encrypted and gossip-durable use a cluster key and a data directory. The"
+            + " variant gossip-unclustered has no manager, and measures only the calls, put, get,"
+            + " lock and throughput rows. A build"
             + " with src/bench also supports hazelcast and infinispan. The name etcd"
             + " measures the put, get and throughput rows with the etcd program that is on the"
             + " PATH or named by ETCD. NAME@JAR runs a variant from another gossip.jar, which must"
