@@ -61,7 +61,7 @@ final class ShopExample implements Example {
     return "/ready";
   }
 
-  /** The file sets {@code expectNodes} to 2. */
+  /** The file sets {@code expectNodes} to 3. */
   @Override
   public boolean runsAlone() {
     return false;
