@@ -35,9 +35,9 @@ public final class PostgresServer extends ExternalResource implements AutoClosea
 
   private final boolean root = System.getProperty("user.name").equals("root");
   private final int port = LoopbackPorts.next();
-  private final Vertx vertx = Vertx.vertx();
   private final String host;
   private final UnaryOperator<ProcessBuilder> onHost;
+  private Vertx vertx;
   private Path programs;
   private Path folder;
   private Pool pool;
@@ -61,11 +61,12 @@ public final class PostgresServer extends ExternalResource implements AutoClosea
     open();
   }
 
-  /** Creates the database and starts the server. */
+  /** Creates a database and starts the server. A test class that inherits it opens it again. */
   public void open() throws Exception {
     Optional<Path> newest = newest();
     assumeTrue("PostgreSQL is not installed", newest.isPresent());
     programs = newest.orElseThrow();
+    vertx = Vertx.vertx();
     folder = Files.createTempDirectory("postgres");
     if (root) {
       Files.setOwner(
@@ -158,7 +159,9 @@ public final class PostgresServer extends ExternalResource implements AutoClosea
         pool.close().await(10, TimeUnit.SECONDS);
         stop();
       }
-      vertx.close().await(10, TimeUnit.SECONDS);
+      if (vertx != null) {
+        vertx.close().await(10, TimeUnit.SECONDS);
+      }
       if (folder != null) {
         try (Stream<Path> files = Files.walk(folder)) {
           for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
