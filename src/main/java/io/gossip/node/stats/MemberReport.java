@@ -104,7 +104,7 @@ public final class MemberReport {
     this.clock = clock;
     this.published = new PublishedReport(value -> writer.apply(KEY, value), WORDING_MILLIS);
     this.catchUp = new CatchUpRule(monitoring, present, this::reportsCatchUp);
-    this.quorum = new QuorumReports(clock, present, catchUp, recovered, dataEvents);
+    this.quorum = new QuorumReports(clock, present, catchUp, monitoring, recovered, dataEvents);
   }
 
   /** Sets the source of the time for which the peer has received nothing. */

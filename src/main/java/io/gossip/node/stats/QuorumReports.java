@@ -7,6 +7,9 @@ import io.gossip.bus.SharedDataEvent;
 import io.gossip.bus.VertxNode;
 import io.gossip.bus.internal.DataProblems;
 import io.gossip.bus.internal.DataReport;
+import io.gossip.bus.internal.Monitoring;
+import io.gossip.calls.CallKind;
+import io.gossip.calls.CallSeries;
 import io.gossip.isolation.JsonFormat;
 import io.gossip.member.Newest;
 import io.gossip.member.Printable;
@@ -47,6 +50,7 @@ public final class QuorumReports {
   private final Consumer<SharedDataEvent> dataEvents;
   private final PresentMembers present;
   private final CatchUpRule catchUp;
+  private final Monitoring monitoring;
   private final Set<String> nodes = new HashSet<>();
   private final Set<String> announcers = new HashSet<>();
   private final Map<String, QuorumLoss> losses = new TreeMap<>();
@@ -66,10 +70,12 @@ public final class QuorumReports {
       LongSupplier clock,
       PresentMembers present,
       CatchUpRule catchUp,
+      Monitoring monitoring,
       Consumer<Recovery> recovered,
       Consumer<SharedDataEvent> dataEvents) {
     this.present = present;
     this.catchUp = catchUp;
+    this.monitoring = monitoring;
     this.clock = clock;
     this.startedAt = clock.getAsLong();
     this.recovered = recovered;
@@ -189,10 +195,12 @@ public final class QuorumReports {
         loss.voters().isEmpty()
             ? announcers.stream().filter(present::contains).toList()
             : loss.voters();
-    // A member that does not respond cannot withdraw its report when the voters work again.
+    // A member that is cut off cannot withdraw its report when the voters work again. Until it is
+    // suspected, only a successful write shows that they do.
     String reporter = loss.reportedBy();
-    List<String> idle =
-        reporter.equals(present.self()) || catchUp.responds(reporter) ? loss.idle() : List.of();
+    boolean current =
+        reporter.equals(present.self()) || (catchUp.responds(reporter) && !writesSucceed());
+    List<String> idle = current ? loss.idle() : List.of();
     long working =
         voters.stream()
             .distinct()
@@ -202,6 +210,14 @@ public final class QuorumReports {
             .count();
     // In a conflict, the same members may serve other data.
     return 2 * working > voters.size() && conflict().isEmpty();
+  }
+
+  private boolean writesSucceed() {
+    return monitoring
+        .calls()
+        .find(CallKind.WRITE, "")
+        .filter(writes -> monitoring.now() - writes.succeededAt() < CallSeries.FAILING_MILLIS)
+        .isPresent();
   }
 
   private static Problem ofOneNode(QuorumLoss loss) {

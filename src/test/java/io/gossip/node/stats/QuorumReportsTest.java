@@ -36,6 +36,7 @@ class QuorumReportsTest {
           () -> STARTED_AT,
           present,
           new CatchUpRule(new Monitoring(), present, member -> false),
+          new Monitoring(),
           events::add,
           event -> dataEvents.add(event.type() + " " + event.id()));
 

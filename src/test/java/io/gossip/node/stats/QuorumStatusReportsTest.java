@@ -6,6 +6,7 @@ import io.gossip.bus.QuorumLoss;
 import io.gossip.bus.VertxNode;
 import io.gossip.bus.internal.DataProblems;
 import io.gossip.bus.internal.Monitoring;
+import io.gossip.calls.CallKind;
 import io.gossip.member.Bytes;
 import io.gossip.member.Dialect;
 import io.gossip.member.Member;
@@ -23,13 +24,16 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 
 class QuorumStatusReportsTest {
   private final PresentMembers present = new PresentMembers();
-  private final CatchUpRule catchUp = new CatchUpRule(new Monitoring(), present, member -> false);
+  private final AtomicLong now = new AtomicLong();
+  private final Monitoring monitoring = new Monitoring(now::get);
+  private final CatchUpRule catchUp = new CatchUpRule(monitoring, present, member -> false);
   private final QuorumReports reports =
-      new QuorumReports(() -> 1_000, present, catchUp, recovery -> {}, event -> {});
+      new QuorumReports(() -> 1_000, present, catchUp, monitoring, recovery -> {}, event -> {});
 
   @Test
   void theQuorumIsAvailableWhileAPresentMemberAnnouncesVoters() {
@@ -95,6 +99,33 @@ class QuorumStatusReportsTest {
 
   @Test
   void votersContradictASuspectMemberThatReportedThemAsIdle() {
+    List<String> voters = reportTheOtherVotersAsIdle();
+    assertEquals(QuorumStatus.LOST, reports.status());
+
+    see("b", MemberState.SUSPECT, false);
+    assertEquals(QuorumStatus.AVAILABLE, reports.status());
+
+    write("c", QuorumLoss.KEY, new QuorumLoss("c", voters, List.of(), "lost").toJson().encode());
+    assertEquals(QuorumStatus.LOST, reports.status());
+  }
+
+  @Test
+  void aRecentWriteOfThisMemberContradictsAReportOfIdleVoters() {
+    List<String> voters = reportTheOtherVotersAsIdle();
+    monitoring.calls().series(CallKind.WRITE, "").succeeded(0, 0);
+    now.set(2_999);
+    assertEquals(QuorumStatus.AVAILABLE, reports.status());
+
+    now.set(3_000);
+    assertEquals(QuorumStatus.LOST, reports.status());
+
+    monitoring.calls().series(CallKind.WRITE, "").succeeded(3_000, 3_000);
+    write("c", QuorumLoss.KEY, new QuorumLoss("c", voters, List.of(), "lost").toJson().encode());
+    assertEquals(QuorumStatus.LOST, reports.status());
+  }
+
+  /** Returns the voters, of which b reports. */
+  private List<String> reportTheOtherVotersAsIdle() {
     List<String> voters = List.of("b", "c", "d");
     for (String voter : voters) {
       see(voter, MemberState.ALIVE, false);
@@ -103,13 +134,7 @@ class QuorumStatusReportsTest {
     write("c", VertxNode.VOTERS_KEY, "{}");
     QuorumLoss loss = new QuorumLoss("b", voters, List.of(), "lost", List.of("c", "d"), true);
     write("b", QuorumLoss.KEY, loss.toJson().encode());
-    assertEquals(QuorumStatus.LOST, reports.status());
-
-    see("b", MemberState.SUSPECT, false);
-    assertEquals(QuorumStatus.AVAILABLE, reports.status());
-
-    write("c", QuorumLoss.KEY, new QuorumLoss("c", voters, List.of(), "lost").toJson().encode());
-    assertEquals(QuorumStatus.LOST, reports.status());
+    return voters;
   }
 
   private JsonObject stats() {
