@@ -11,6 +11,7 @@ import io.gossip.NeedsLoopbackAddresses;
 import io.gossip.OnNewestVertx;
 import io.gossip.Slow;
 import io.gossip.app.Gossip;
+import io.gossip.bus.VertxNode;
 import io.gossip.bus.internal.LocalMember;
 import io.gossip.client.Leadership;
 import io.gossip.client.Mandate;
@@ -18,6 +19,14 @@ import io.gossip.config.Logged;
 import io.gossip.harness.Poll;
 import io.gossip.integration.cluster.DataMembers.Member;
 import io.gossip.interop.LoopbackPorts;
+import io.gossip.member.Bytes;
+import io.gossip.node.GossipVerticle;
+import io.gossip.node.NodeState;
+import io.gossip.raft.model.ByteReader;
+import io.gossip.raft.model.ByteWriter;
+import io.gossip.raft.model.Endpoint;
+import io.gossip.raft.model.Group;
+import io.gossip.raft.model.GroupView;
 import io.gossip.web.WebOptions;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
@@ -33,6 +42,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** How a member with the option {@code sharedData} starts, becomes ready and stops. */
 @Timeout(120)
@@ -96,21 +107,32 @@ class MemberDataLifeTest {
     }
   }
 
-  @Test
-  void theRolloutThatEnablesTheOptionAgainDoesNotStall() throws Exception {
-    members.start(members.managers.options()); // The seed, which stays.
-    List<GossipClusterOptions> options = List.of(onDisk(3, "a"), onDisk(3, "b"), onDisk(3, "c"));
-    List<Member> running = new ArrayList<>();
-    for (GossipClusterOptions each : options) {
-      running.add(members.start(each));
-    }
+  /** The keys of a crashed member outlast a rollback, including the voters that it announced. */
+  @ParameterizedTest(name = "outdated announcement: {0}")
+  @ValueSource(booleans = {false, true})
+  void theRolloutThatEnablesTheOptionAgainDoesNotStall(boolean outdated) throws Exception {
+    GossipVerticle seed = new GossipVerticle(members.managers.options().getGossip());
+    await(members.vertx().deployVerticle(seed));
+    NodeState state = seed.node().state();
+    List<GossipClusterOptions> options = List.of(onDisk(1, "a"), onDisk(3, "b"), onDisk(3, "c"));
+    List<Member> running = new ArrayList<>(List.of(members.start(options.get(0))));
     long count = running.get(0).increment();
+    running.add(members.start(options.get(1)));
+    running.add(members.start(options.get(2)));
     Member last = running.get(2);
     POLL.untilEqual(
         "voters", 3, () -> last.stats().getJsonObject("voting").getJsonArray("voters").size());
+    for (Member each : running) {
+      awaitReady(each);
+    }
+    Bytes announcement = outdatedAnnouncement(state, options.get(0).getGossip().getName());
     for (int i = 0; i < 3; i++) {
       running.get(i).close();
       running.set(i, members.start(options.get(i).setSharedData(null)));
+    }
+    POLL.untilEqual("announcements of the previous runs", 0L, () -> announcements(state));
+    if (outdated) {
+      await(state.set(VertxNode.VOTERS_KEY, announcement, 0, ""));
     }
 
     for (int i = 2; i >= 0; i--) {
@@ -120,6 +142,22 @@ class MemberDataLifeTest {
     }
 
     assertThat(running.get(0).increment()).isEqualTo(count + 1);
+  }
+
+  private static long announcements(NodeState state) throws Exception {
+    return await(state.list()).entries().stream()
+        .filter(entry -> entry.key().equals(VertxNode.VOTERS_KEY))
+        .count();
+  }
+
+  /** An announcement from before the first change of voters, whose only voter has gone. */
+  private static Bytes outdatedAnnouncement(NodeState state, String member) throws Exception {
+    Bytes current = await(state.get(member, VertxNode.VOTERS_KEY)).orElseThrow().value();
+    Group group = GroupView.read(new ByteReader(current)).group();
+    ByteWriter out = new ByteWriter();
+    List<Endpoint> voters = List.of(new Endpoint("gone@1", 0));
+    new GroupView(group, 1, 0, "gone@1", voters, group.voters()).write(out);
+    return out.done();
   }
 
   @Test

@@ -232,7 +232,9 @@ public final class RaftHost implements Host, NodeListener {
   /** Whether so many voters run without shared data that the others are not a majority. */
   public boolean votersLackOption() {
     Consensus used = inUse();
-    GroupView view = used == null || storageProblem() != null ? null : used.status().group();
+    // Without a leader, the announced voters may be those of a member that crashed long ago.
+    GroupView view =
+        used == null || storageProblem() != null ? null : used.status().effectiveView();
     if (view == null) {
       return false;
     }
