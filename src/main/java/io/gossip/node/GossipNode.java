@@ -618,6 +618,9 @@ public final class GossipNode {
     if (parts != null) {
       parts.close();
     }
+    if (peer != null) {
+      peer.reportUnsent();
+    }
     commands.close();
     return start == null ? Future.succeededFuture() : start.close();
   }

@@ -40,7 +40,8 @@ public final class NodeCommands {
 
   private final GossipNode node;
 
-  // Both are used on the node's context only.
+  // These are used on the node's context only.
+  private final Set<Promise<UserEvent>> pendingEvents = new HashSet<>();
   private final Set<Promise<KeysAnswer>> pendingKeyOperations = new HashSet<>();
   private final Sparing oversizedResponseLog = new Sparing(LOG_PAUSE_MILLIS);
 
@@ -48,14 +49,21 @@ public final class NodeCommands {
     this.node = node;
   }
 
-  /** Sends a user event and returns it as members receive it. */
+  /**
+   * Sends a user event and returns it as members receive it. In a burst, the result waits until it
+   * is the event's turn.
+   */
   public Future<EventHeard> event(String name, Bytes payload, boolean coalesce) {
-    return node.get(
+    return node.call(
         running -> {
           SerfCommands serf = serf(running);
           requireRoom(running, Lane.EVENT, "user events");
-          return toEventHeard(
-              serf.event(running.now(), name, payload, coalesce, running.effects()));
+          Promise<UserEvent> sent = Promise.promise();
+          serf.event(running.now(), name, payload, coalesce, sent::tryComplete, running.effects());
+          pendingEvents.add(sent);
+          return sent.future()
+              .andThen(done -> pendingEvents.remove(sent))
+              .map(NodeCommands::toEventHeard);
         });
   }
 
@@ -212,8 +220,12 @@ public final class NodeCommands {
         });
   }
 
-  /** Fails the pending key operations. Must be called on the node's context. */
+  /** Fails the pending events and key operations. Must be called on the node's context. */
   void close() {
+    NotDeliveredException unsent =
+        new NotDeliveredException(
+            FailureCode.NOT_STARTED, "the peer has stopped before it could send the event");
+    List.copyOf(pendingEvents).forEach(pending -> pending.tryFail(unsent));
     IllegalStateException stopped = new IllegalStateException("the peer has stopped");
     List.copyOf(pendingKeyOperations).forEach(pending -> pending.tryFail(stopped));
   }

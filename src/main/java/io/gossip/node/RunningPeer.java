@@ -66,6 +66,7 @@ final class RunningPeer {
   private final AvoidedMembers avoided;
   private final Monitoring monitoring;
   private boolean rejoined;
+  private boolean reportedUnsent;
 
   RunningPeer(
       PeerConfig config,
@@ -276,6 +277,16 @@ final class RunningPeer {
               deleteTransientKeys();
               peer.leave(now(), effects);
             });
+  }
+
+  /** Logs, once, the broadcasts that end with this run. */
+  void reportUnsent() {
+    if (!reportedUnsent && peer.unsent() > 0) {
+      LOG.warn(
+          "This peer stops with {} unsent user events and broadcast messages. A graceful stop sends them for up to leaveTimeoutMillis, if the peer has joined its cluster",
+          peer.unsent());
+    }
+    reportedUnsent = true;
   }
 
   void deleteTransientKeys() {

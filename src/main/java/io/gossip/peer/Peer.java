@@ -206,6 +206,9 @@ public final class Peer {
         door -> {
           standing.start(now);
           swim.startAmong(now, identity(), group, door);
+          if (serf != null) {
+            serf.layer().startAmong(now);
+          }
           state.start(now, config.rememberedState(), door);
           canary.start(door);
         });
@@ -512,7 +515,8 @@ public final class Peer {
 
   /** Whether another broadcast in this lane would displace one that has never been sent. */
   public boolean full(Lane lane) {
-    return swim.door().full(lane);
+    return swim.door().full(lane)
+        || (lane == Lane.EVENT && serf != null && serf.layer().eventsFull());
   }
 
   /** Returns the address of a member, or {@code null} if it is not a live member. */
@@ -630,7 +634,12 @@ public final class Peer {
 
   /** How many user events of the group this peer has never heard, at least. */
   public long missedEvents() {
-    return serf == null ? 0 : serf.missedEvents();
+    return serf == null ? 0 : serf.layer().missedEvents();
+  }
+
+  /** The number of accepted user events and broadcast messages that have not been sent yet. */
+  public int unsent() {
+    return swim.door().unsentMessages() + (serf == null ? 0 : serf.layer().unsentEvents());
   }
 
   /** The shared state of the group. */

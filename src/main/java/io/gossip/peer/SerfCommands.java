@@ -9,6 +9,7 @@ import io.gossip.serf.Question;
 import io.gossip.serf.Serf;
 import java.util.List;
 import java.util.OptionalDouble;
+import java.util.function.Consumer;
 
 /** What a user can ask of a peer in Serf's dialect. */
 public final class SerfCommands {
@@ -20,8 +21,8 @@ public final class SerfCommands {
     this.inputs = inputs;
   }
 
-  long missedEvents() {
-    return serf.missedEvents();
+  Serf layer() {
+    return serf;
   }
 
   /**
@@ -30,7 +31,18 @@ public final class SerfCommands {
    * @throws io.gossip.member.LimitExceeded if name and payload exceed the limit of user events
    */
   public UserEvent event(long now, String name, Bytes payload, boolean coalesce, PeerEffects out) {
-    return inputs.call(now, out, door -> serf.event(name, payload, coalesce, door));
+    return event(now, name, payload, coalesce, heard -> {}, out);
+  }
+
+  /** The same, and passes the event to {@code heard} when its turn has come. */
+  public UserEvent event(
+      long now,
+      String name,
+      Bytes payload,
+      boolean coalesce,
+      Consumer<UserEvent> heard,
+      PeerEffects out) {
+    return inputs.call(now, out, door -> serf.event(now, name, payload, coalesce, heard, door));
   }
 
   /**

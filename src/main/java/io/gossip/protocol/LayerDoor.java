@@ -88,6 +88,37 @@ public final class LayerDoor {
     }
   }
 
+  /**
+   * Gossips one of this peer's user events, unless it has to wait for {@link #eventDelay}. One that
+   * fits no packet is accepted, and spreads through push/pulls.
+   */
+  public boolean offerEvent(Bytes payload) {
+    Encoded message = core.encoder().encode(new UserMessage(payload));
+    if (message.size() > Packer.room(core.config())) {
+      return true;
+    }
+    if (core.config().spreading().atOnce() && !rules.eagerPush().admit(core.now(), message)) {
+      return false;
+    }
+    core.broadcast(Lane.EVENT, message);
+    return true;
+  }
+
+  /** The time after which a refused event should be offered again, in milliseconds. */
+  public long eventDelay() {
+    return rules.eagerPush().eventDelay(core.now());
+  }
+
+  /** The number of the application's broadcast messages that have not been sent yet. */
+  public int unsentMessages() {
+    return rules.eagerPush().enqueued();
+  }
+
+  /** Sets the time of an input that the protocol itself does not see. */
+  public void at(long now) {
+    core.now(now);
+  }
+
   /** Sends the latest broadcasts now if none were sent just before, because a caller is waiting. */
   public void sendIfIdle(long now, Effects out) {
     core.now(now);
@@ -117,6 +148,9 @@ public final class LayerDoor {
 
   /** Whether another message in this lane would displace one that has never been sent. */
   public boolean full(Lane lane) {
+    if (lane == Lane.EVENT && core.config().spreading().atOnce()) {
+      return false; // the layer paces its events, and the lane also holds those of other members
+    }
     return core.lanes().full(lane)
         || (lane == Lane.NOTICE && rules.eagerPush().enqueued() >= Lanes.MAX_DEPTH);
   }

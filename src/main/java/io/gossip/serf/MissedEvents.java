@@ -1,121 +1,97 @@
 package io.gossip.serf;
 
-import java.util.HashSet;
-import java.util.Set;
-import java.util.function.LongPredicate;
+import io.gossip.serf.EventBuffer.Key;
+import java.util.NavigableSet;
+import java.util.TreeSet;
+import java.util.function.LongSupplier;
 
 /**
- * Counts the user events that the application never received: the Lamport times that left the
- * deduplication window without an event, and the events that arrived after that. Events from before
- * the join do not count. Several events may share a time, so the count is a lower bound.
+ * Counts the user events that the application never received: the Lamport times that fell below the
+ * floor of the {@link EventBuffer} without an event, and the events that arrived after that.
+ * Several events may share a time, so the count is a lower bound.
  */
 final class MissedEvents {
-  /** Late events are counted up to this many Lamport times before the window. */
-  private static final int LATE = 2 * UserEvents.SLOTS;
+  private static final int REMEMBERED = 4_096;
 
-  private static final int REMEMBERED = 4 * UserEvents.SLOTS;
+  /** A loss is reported for this long. Nothing repairs it, so the report must end by itself. */
+  private static final long REPORT_MILLIS = 600_000;
 
-  /** No cluster sends this many events, so a larger step of the clock is an error, not a loss. */
-  private static final long TOO_MANY = 1L << 40;
+  private final LongSupplier now;
 
-  private final LamportClock clock;
-  private final LongPredicate heard;
+  /** The latest events below the floor, so that a late duplicate is not counted. */
+  private final NavigableSet<Key> forgotten = new TreeSet<>();
 
-  /**
-   * The events that have left the window, and the times already counted. Two generations bound its
-   * size.
-   */
-  private Set<Long> gone = new HashSet<>();
+  /** From this time on, {@link #forgotten} is complete and a loss concerns this peer. */
+  private long beginning = 1;
 
-  private Set<Long> goneBefore = Set.of();
+  /** The first time that has not been checked for a gap. */
+  private long unchecked = 1;
 
-  /** The first time that has not left the window yet. */
-  private long passed = 1;
+  private long total;
+  private long recent;
+  private long lastAt;
 
-  /** The Lamport time at the last call. */
-  private long before = 1;
-
-  private long beginning;
-  private long missed;
-
-  /**
-   * Starts at zero.
-   *
-   * @param heard whether an event with this Lamport time is in the window
-   */
-  MissedEvents(LamportClock clock, LongPredicate heard) {
-    this.clock = clock;
-    this.heard = heard;
+  MissedEvents(LongSupplier now) {
+    this.now = now;
   }
 
   /** Ignores the events before this Lamport time. */
   void beginAt(long time) {
-    passed = Math.max(passed, time);
     beginning = Math.max(beginning, time);
+    unchecked = Math.max(unchecked, time);
   }
 
-  /**
-   * Counts the times that leave the window. Call it whenever the clock may have advanced, before
-   * their slots are reused.
-   *
-   * @param joining whether a large step only brings the clock up to the cluster's
-   */
-  void pass(boolean joining) {
-    long oldest = clock.time() - UserEvents.SLOTS;
-    if (clock.time() - before > TOO_MANY) {
-      beginAt(clock.time());
-    } else if (joining && clock.time() - before > UserEvents.SLOTS) {
-      beginAt(oldest);
-    }
-    for (; passed < Math.min(oldest, before); passed++) {
-      if (!heard.test(passed)) {
-        missed++;
-        left(time(passed));
-      }
-    }
-    if (passed < oldest) { // the clock has skipped these times
-      missed += oldest - passed;
-      for (passed = Math.max(passed, oldest - LATE); passed < oldest; passed++) {
-        left(time(passed));
-      }
-    }
-    before = clock.time();
+  /** Records an event that falls below the floor. Events must be passed in order. */
+  void forgotten(Key event) {
+    passed(event.time());
+    unchecked = Math.max(unchecked, event.time() + 1);
+    remember(event);
   }
 
-  /** Remembers an event that leaves the window, so that a late duplicate is not counted. */
-  void left(long event) {
-    if (gone.size() >= REMEMBERED) {
-      goneBefore = gone;
-      gone = new HashSet<>();
-    }
-    gone.add(event);
-  }
-
-  /**
-   * Counts an event that arrived after its time had left the window.
-   *
-   * @param event the same hash as for {@link #left}
-   */
-  void late(long lamport, long event) {
-    boolean recent = lamport >= Math.max(beginning, clock.time() - UserEvents.SLOTS - LATE);
-    if (recent && !known(event)) {
-      left(event);
-      missed += known(time(lamport)) ? 0 : 1;
+  /** Counts the gaps below the floor. */
+  void passed(long floor) {
+    if (floor > unchecked) {
+      add(floor - unchecked);
+      unchecked = floor;
     }
   }
 
-  private boolean known(long key) {
-    return gone.contains(key) || goneBefore.contains(key);
+  /** Counts an event that arrives below the floor, unless its time was counted as a gap. */
+  void late(Key event) {
+    if (event.time() < beginning || forgotten.contains(event)) {
+      return;
+    }
+    if (!forgotten.subSet(Key.firstOf(event.time()), Key.firstOf(event.time() + 1)).isEmpty()) {
+      add(1);
+    }
+    remember(event);
   }
 
-  /**
-   * The key of a time in the set of event hashes, which are unlikely to be small negative numbers.
-   */
-  private static long time(long lamport) {
-    return -lamport;
+  private void remember(Key event) {
+    forgotten.add(event);
+    if (forgotten.size() > REMEMBERED) {
+      Key oldest = forgotten.first();
+      forgotten.remove(oldest);
+      beginning = Math.max(beginning, oldest.time() + 1);
+    }
   }
 
-  long count() {
-    return missed;
+  private void add(long count) {
+    recent = recent(now.getAsLong()) + count;
+    total += count;
+    lastAt = now.getAsLong();
+  }
+
+  long total() {
+    return total;
+  }
+
+  /** The count of the loss that is being reported, or 0. */
+  long recent(long at) {
+    return at - lastAt < REPORT_MILLIS ? recent : 0;
+  }
+
+  void clockSet(long by) {
+    lastAt += by;
   }
 }

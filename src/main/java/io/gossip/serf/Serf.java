@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.OptionalDouble;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 
 /**
@@ -110,6 +111,9 @@ public final class Serf implements Layer, DialectRules {
     MemberChange shown = change;
     switch (change.type()) {
       case JOIN, ALIVE -> {
+        if (change.type() == MemberEventType.JOIN && !intents.lost(name)) {
+          events.met(now);
+        }
         // A refuted suspicion is no return: the intents of the member still hold.
         if (change.type() == MemberEventType.JOIN || intents.lost(name)) {
           intents.appeared(name, out);
@@ -183,6 +187,11 @@ public final class Serf implements Layer, DialectRules {
       asker.askAnyway(now, late.token(), out);
     } else if (wakeup instanceof SerfWakeup.EventsDue) {
       eventRepair.due(now, out);
+    } else if (wakeup instanceof SerfWakeup.OutboxDue) {
+      ground.door().at(now);
+      events.outbox().release(out);
+    } else if (wakeup instanceof SerfWakeup.HistoryDue) {
+      events.historyDue(now, out);
     } else if (wakeup instanceof SerfWakeup.EventHeld held) {
       events.release(now, held.event(), out);
     }
@@ -213,7 +222,39 @@ public final class Serf implements Layer, DialectRules {
    * @throws io.gossip.member.LimitExceeded if name and payload are too long
    */
   public UserEvent event(String name, Bytes payload, boolean coalesce, SerfEffects out) {
-    return events.send(name, payload, coalesce, out);
+    return event(ground.door().now(), name, payload, coalesce, heard -> {}, out);
+  }
+
+  /** The same, and passes the event to {@code heard} when its turn has come. */
+  public UserEvent event(
+      long now,
+      String name,
+      Bytes payload,
+      boolean coalesce,
+      Consumer<UserEvent> heard,
+      SerfEffects out) {
+    ground.door().at(now);
+    return events.send(name, payload, coalesce, heard, out);
+  }
+
+  /** Whether further events should be refused, because too many wait for their turn. */
+  public boolean eventsFull() {
+    return events.outbox().full();
+  }
+
+  /** The number of this peer's events that wait for a seed or for their turn. */
+  public int unsentEvents() {
+    return events.unsent();
+  }
+
+  @Override
+  public boolean sending() {
+    return events.outbox().size() > 0;
+  }
+
+  /** This peer starts as a member of a formed cluster, without a join. */
+  public void startAmong(long now) {
+    events.startAmong(now);
   }
 
   /**
@@ -300,7 +341,12 @@ public final class Serf implements Layer, DialectRules {
 
   /** How many user events of the group we have never heard, at least. */
   public long missedEvents() {
-    return events.missed();
+    return events.missed().total();
+  }
+
+  /** The number of missed events that is still reported as a problem, or 0. */
+  public long recentlyMissedEvents(long now) {
+    return events.missed().recent(now);
   }
 
   Intents intents() {

@@ -3,6 +3,7 @@ package io.gossip.serf;
 import io.gossip.member.Bytes;
 import io.gossip.member.MemberAddress;
 import io.gossip.message.serf.ConflictResponse;
+import io.gossip.message.serf.EventSummary;
 import io.gossip.message.serf.JoinIntent;
 import io.gossip.message.serf.KeyRequest;
 import io.gossip.message.serf.KeyResponse;
@@ -92,6 +93,11 @@ final class SerfDelivery implements SerfMessage.Receiver {
   @Override
   public void onSerfPushPull(SerfPushPull state) {
     serf.exchange().mergeEvents(now, state, out);
+  }
+
+  @Override
+  public void onEventSummary(EventSummary summary) {
+    serf.events().compare(now, summary, out);
   }
 
   @Override

@@ -17,6 +17,12 @@ sealed interface SerfWakeup extends Wakeup.OfLayer {
   /** Time to look whether others hold other events. */
   record EventsDue() implements SerfWakeup {}
 
+  /** The next of this peer's queued events can be sent. */
+  record OutboxDue() implements SerfWakeup {}
+
+  /** The history of events is due to be compared with another peer's. */
+  record HistoryDue() implements SerfWakeup {}
+
   /** A leaving member that is to be pruned has had time to leave. */
   record PruneDue(String name) implements SerfWakeup {}
 

@@ -74,7 +74,7 @@ final class StateExchange {
             left,
             clocks.events().time(),
             clocks.queries().time(),
-            UserEvents.SLOTS,
+            EventBuffer.WINDOW,
             events.held());
     return ground.codec().encode(state);
   }
@@ -96,9 +96,12 @@ final class StateExchange {
         intents.joined(now, new JoinIntent(status.time(), status.name()), out);
       }
     }
-    events.joining(now, eventTime, Math.min(state.eventTime(), clocks.events().time()));
+    events.joining(now, eventTime, Math.min(state.eventTime(), clocks.events().time()), out);
+    if (state.events().isEmpty() && clocks.events().time() > eventTime) {
+      events.clockRestored();
+    }
     learn(now, state, out);
-    events.joined(now);
+    events.joined(out);
   }
 
   /** Takes over the events of a member that holds others than we do. */
@@ -126,7 +129,7 @@ final class StateExchange {
   Bytes eventsAlone() {
     SerfPushPull state =
         new SerfPushPull(
-            0, List.of(), List.of(), clocks.events().time(), 0, UserEvents.SLOTS, events.held());
+            0, List.of(), List.of(), clocks.events().time(), 0, EventBuffer.WINDOW, events.held());
     return ground.codec().encode(state);
   }
 }

@@ -2,16 +2,22 @@ package io.gossip.serf;
 
 import io.gossip.member.Bytes;
 import io.gossip.member.LimitExceeded;
+import io.gossip.member.MemberState;
+import io.gossip.message.serf.EventSummary;
 import io.gossip.message.serf.SerfPushPull.Event;
 import io.gossip.message.serf.SerfPushPull.Slot;
 import io.gossip.message.serf.UserEvent;
-import io.gossip.protocol.Hash64;
 import io.gossip.protocol.Lane;
+import io.gossip.serf.EventBuffer.Entry;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.function.Consumer;
 
 /**
  * What applications tell everybody, each event delivered once to each member (serf §7).
@@ -23,14 +29,6 @@ import java.util.Set;
  * newcomers may meet before they meet the group.
  */
 final class UserEvents {
-  static final int SLOTS = 512;
-
-  /** Different events of one Lamport time; one time of an honest pool holds a handful. */
-  private static final int MAX_PER_SLOT = 256;
-
-  /** What all remembered events take; an honest pool stays far below. */
-  private static final int MAX_HELD_BYTES = 8 << 20;
-
   /** Events of ours that wait for a group. */
   private static final int MAX_WAITING = 512;
 
@@ -48,105 +46,95 @@ final class UserEvents {
 
   private static final long HOLD_MILLIS = 100;
 
+  /** No cluster sends this many events, so a larger step of the clock is an error, not a loss. */
+  private static final long TOO_MANY = 1L << 40;
+
   private final Ground ground;
   private final LamportClock clock;
-  private final Held[] slots = new Held[SLOTS];
   private final List<UserEvent> waiting = new ArrayList<>();
   private final Set<UserEvent> onHold = new HashSet<>();
   private final MissedEvents missed;
+  private final EventBuffer buffer;
+  private final EventOutbox outbox;
+  private final HistoryRepair repair;
   private long joinedAt = -1;
+
+  /** When this peer last learned of a member that it had never listed. */
+  private long metAt;
 
   /** What agents tell of before this time is old news to us. */
   private long minTime;
 
-  private int heldBytes;
-  private long digest;
-  private long digestedAt = -1;
-
-  /** All events of one Lamport time. */
-  private static final class Held {
-    final long time;
-    final List<Heard> events = new ArrayList<>();
-    long hash;
-
-    Held(long time) {
-      this.time = time;
-    }
-
-    Heard find(String name, Bytes payload) {
-      for (Heard heard : events) {
-        if (heard.name.equals(name) && heard.payload.equals(payload)) {
-          return heard;
-        }
-      }
-      return null;
-    }
-  }
-
-  private static final class Heard {
-    final String name;
-    final Bytes payload;
-
-    /** When it was sent, as far as we know; {@link Event#UNKNOWN_AGE} if it is only old. */
-    long sentAt;
-
-    boolean delivered;
-
-    /** Whether an agent held it when we joined: it may still be gossiped for a moment. */
-    boolean beforeUs;
-
-    Heard(String name, Bytes payload) {
-      this.name = name;
-      this.payload = payload;
-    }
-
-    int size() {
-      return name.length() + payload.length() + 64;
-    }
-  }
-
   UserEvents(Ground ground, LamportClock clock) {
     this.ground = ground;
     this.clock = clock;
-    this.missed = new MissedEvents(clock, this::holds);
+    this.missed = new MissedEvents(ground.door()::now);
+    this.buffer = new EventBuffer(missed);
+    this.outbox = new EventOutbox(ground, clock, this::congested);
+    this.repair = new HistoryRepair(ground, buffer);
   }
 
-  /** How many events this peer has missed at least since it joined. */
-  long missed() {
-    return missed.count();
+  private boolean congested() {
+    return ground.door().present() > 1 && buffer.congested(ground.door().now());
   }
 
-  private boolean holds(long lamport) {
-    Held slot = slots[(int) (lamport % SLOTS)];
-    return slot != null && slot.time == lamport;
+  MissedEvents missed() {
+    return missed;
+  }
+
+  EventOutbox outbox() {
+    return outbox;
+  }
+
+  /** The number of this peer's events that wait for a seed or for their turn. */
+  int unsent() {
+    return waiting.size() + outbox.size();
   }
 
   /**
    * Tells everybody, ourselves included, and returns what they are told. While no group has
    * answered, only we hear it; the others do as soon as there are any.
    *
+   * @param heard is given the event when this peer receives it, which is later if it has to wait
+   *     for its turn; only then is its time final
    * @throws LimitExceeded if it is too long to be sent, or too many wait for a group
    */
-  UserEvent send(String name, Bytes payload, boolean coalesce, SerfEffects out) {
+  UserEvent send(
+      String name, Bytes payload, boolean coalesce, Consumer<UserEvent> heard, SerfEffects out) {
     int limit = ground.config().eventBytes();
     int size = name.getBytes(StandardCharsets.UTF_8).length + payload.length();
     if (size > limit) {
       throw new LimitExceeded("event name and payload", size, limit);
     }
+    UserEvent event = new UserEvent(clock.time(), name, payload, coalesce);
     if (ground.door().seeking()) {
       if (waiting.size() >= MAX_WAITING) {
         throw new LimitExceeded(
             "events queued until a seed responds", waiting.size() + 1, MAX_WAITING, "events");
       }
-      UserEvent early = new UserEvent(clock.time(), name, payload, coalesce);
-      waiting.add(early);
-      out.event(early);
-      return early;
+      waiting.add(event);
+      out.event(event);
+      heard.accept(event);
+      return event;
     }
-    UserEvent event = new UserEvent(clock.next(), name, payload, coalesce);
-    received(ground.door().now(), event, out);
-    ground.door().broadcast(Lane.EVENT, ground.codec().encode(event));
+    outbox.add(
+        event,
+        (sent, effects) -> {
+          keepOwn(sent, effects);
+          effects.event(sent);
+          heard.accept(sent);
+        },
+        out);
     return event;
+  }
+
+  private void keepOwn(UserEvent event, SerfEffects out) {
+    long now = ground.door().now();
+    Entry entry = keep(now, event.time(), event.name(), event.payload(), out);
+    if (entry != null) {
+      entry.sentAt = now;
+      entry.delivered = true;
+    }
   }
 
   /**
@@ -155,42 +143,47 @@ final class UserEvents {
    * @param ourTime next time of our clock before that
    * @param groupTime next time of its clock
    */
-  void joining(long now, long ourTime, long groupTime) {
+  void joining(long now, long ourTime, long groupTime, SerfEffects out) {
     // In the group that we know an exchange may overtake some events that are being gossiped.
     boolean known = joinedAt >= 0 && ourTime > 1 && groupTime - ourTime <= MOST_OVERTAKEN;
+    advance(now, out);
     if (joinedAt < 0) {
       joinedAt = now;
+      metAt = now;
     }
     if (now - joinedAt < NEWCOMER_MILLIS && !known) {
       minTime = Math.max(minTime, groupTime);
-      missed.beginAt(minTime);
     }
   }
 
+  /** This peer starts as a member of a cluster that has sent no events. */
+  void startAmong(long now) {
+    joinedAt = now;
+  }
+
+  /** This peer has learned of a member that it had never listed. */
+  void met(long now) {
+    metAt = now;
+  }
+
+  /** An agent has brought a later clock from its snapshot, without any events to be missed. */
+  void clockRestored() {
+    missed.beginAt(clock.time());
+  }
+
   /** We know where the clock of our group stands: what waited can be sent. */
-  void joined(long now) {
-    for (UserEvent early : waiting) {
-      // An agent passes over what is older than its own join: the time is given now.
-      UserEvent event =
-          new UserEvent(clock.next(), early.name(), early.payload(), early.coalesce());
-      Heard heard = remember(event.time(), event.name(), event.payload());
-      if (heard != null) {
-        heard.sentAt = now;
-        heard.delivered = true;
-      }
-      ground.door().broadcast(Lane.EVENT, ground.codec().encode(event));
-    }
+  void joined(SerfEffects out) {
+    // An agent passes over what is older than its own join: the time is given when they are sent.
+    waiting.forEach(early -> outbox.add(early, this::keepOwn, out));
     waiting.clear();
   }
 
   /** The clock was set forward by so much: no event is older for that, nor are we. */
   void clockSet(long by) {
     joinedAt += joinedAt < 0 ? 0 : by;
-    for (Held slot : slots) {
-      for (Heard heard : slot == null ? List.<Heard>of() : slot.events) {
-        heard.sentAt += heard.sentAt == Event.UNKNOWN_AGE ? 0 : by;
-      }
-    }
+    metAt += by;
+    buffer.clockSet(by);
+    missed.clockSet(by);
   }
 
   /** We come back after a leave: what was said meanwhile was not for us. */
@@ -231,7 +224,11 @@ final class UserEvents {
 
   /** Delivers an event if it is news, and returns whether it was. */
   private boolean received(long now, UserEvent event, SerfEffects out) {
-    Heard heard = keep(event.time(), event.name(), event.payload());
+    // Gossip has no ages, and agents repeat a burst for minutes. Repair brings those that are new.
+    if (event.time() < minTime - EventBuffer.WINDOW) {
+      return false;
+    }
+    Entry heard = keep(now, event.time(), event.name(), event.payload(), out);
     // Until a group has told us its events we cannot tell old from new; news are gossiped again.
     if (heard == null || heard.delivered || old(heard) || ground.door().seeking()) {
       return false;
@@ -243,21 +240,21 @@ final class UserEvents {
   }
 
   /** Rumours are offered for a while, also to those who have only come since. */
-  private boolean old(Heard heard) {
+  private boolean old(Entry heard) {
     boolean sentBefore = heard.sentAt != Event.UNKNOWN_AGE && heard.sentAt < joinedAt;
-    return (heard.beforeUs || sentBefore) && !ground.config().replayEvents();
+    return (heard.beforeJoin || sentBefore) && !ground.config().replayEvents();
   }
 
   /** An event of an exchange of state; true if it was news, and perhaps is to others. */
   boolean learnt(long now, long lamport, Event event, SerfEffects out) {
-    Heard heard = keep(lamport, event.name(), event.payload());
+    Entry heard = keep(now, lamport, event.name(), event.payload(), out);
     if (heard == null || heard.delivered) {
       return false;
     }
     boolean aged = event.ageMillis() != Event.UNKNOWN_AGE;
     long tenure = joinedAt < 0 ? 0 : now - joinedAt;
     boolean since = aged ? event.ageMillis() < tenure : joinedAt >= 0 && lamport >= minTime;
-    heard.beforeUs = !aged && !since;
+    heard.beforeJoin = !aged && !since;
     if (aged || since) {
       heard.sentAt = now - Math.max(0, event.ageMillis());
     }
@@ -265,59 +262,45 @@ final class UserEvents {
       heard.delivered = true;
       out.event(new UserEvent(lamport, event.name(), event.payload(), false));
     }
-    return since;
+    return since && lamport >= buffer.windowStart();
   }
 
   /** What is held of an event now; {@code null} if it is too old, or one too many. */
-  private Heard keep(long lamport, String name, Bytes payload) {
+  private Entry keep(long now, long lamport, String name, Bytes payload, SerfEffects out) {
     if (!clock.witness(lamport)) {
       return null;
     }
-    if (tooOld(lamport)) {
-      Held slot = slots[(int) (lamport % SLOTS)];
-      boolean held = slot != null && slot.time == lamport && slot.find(name, payload) != null;
-      if (!held && joinedAt >= 0 && !ground.door().seeking()) {
-        missed.late(lamport, hash(lamport, name, payload));
-      }
-      return null;
-    }
-    return remember(lamport, name, payload);
+    advance(now, out);
+    return buffer.add(lamport, name, payload);
   }
 
-  private Heard remember(long lamport, String name, Bytes payload) {
-    missed.pass(joinedAt < 0 || ground.door().now() - joinedAt < MEETING_MILLIS);
-    int index = (int) (lamport % SLOTS);
-    Held slot = slots[index];
-    if (slot != null && slot.time == lamport) {
-      Heard known = slot.find(name, payload);
-      if (known != null || slot.events.size() >= MAX_PER_SLOT) {
-        return known;
-      }
-    } else if (slot != null) {
-      for (Heard old : slot.events) {
-        heldBytes -= old.size();
-        missed.left(hash(slot.time, old.name, old.payload));
-      }
-      slots[index] = null;
-      digestedAt = -1;
+  /** Lets the buffer follow the clock, and expires its history. */
+  private void advance(long now, SerfEffects out) {
+    boolean member = joinedAt >= 0 && ground.door().state(ground.self()) != MemberState.LEFT;
+    // A new peer may first meet other new peers, and only then the cluster with its earlier events.
+    boolean meeting = now - joinedAt < NEWCOMER_MILLIS && now - metAt < MEETING_MILLIS;
+    if (!member || meeting || clock.time() - buffer.windowStart() > TOO_MANY) {
+      missed.beginAt(clock.time());
     }
-    Heard heard = new Heard(name, payload);
-    heard.sentAt = Event.UNKNOWN_AGE;
-    if (heldBytes + heard.size() > MAX_HELD_BYTES) {
-      return null;
+    buffer.advance(now, clock.time());
+    if (!member) {
+      buffer.forgetHistory();
     }
-    if (slots[index] == null) {
-      slots[index] = new Held(lamport);
-    }
-    heldBytes += heard.size();
-    slots[index].events.add(heard);
-    slots[index].hash += hash(lamport, name, payload);
-    digestedAt = -1;
-    return heard;
+    repair.schedule(out);
   }
 
-  private static long hash(long lamport, String name, Bytes payload) {
-    return new Hash64().add(lamport).add(name).add(payload).value();
+  void historyDue(long now, SerfEffects out) {
+    advance(now, out);
+    repair.due(now, out);
+  }
+
+  /** Handles another peer's summary, which also shows the events that this peer has yet to get. */
+  void compare(long now, EventSummary summary, SerfEffects out) {
+    if (joinedAt >= 0 && ground.door().present(summary.member())) {
+      clock.follow(summary.until());
+      advance(now, out);
+      repair.respond(now, summary, out);
+    }
   }
 
   /**
@@ -325,38 +308,20 @@ final class UserEvents {
    * both sides of a partition may have sent equally many.
    */
   long digest() {
-    if (digestedAt != clock.time()) {
-      digest = 0;
-      for (Held slot : slots) {
-        digest += slot == null || tooOld(slot.time) ? 0 : slot.hash;
-      }
-      digestedAt = clock.time();
-    }
-    return digest;
+    return buffer.digest();
   }
 
   /** All that is held, by index. */
   List<Slot> held() {
     long now = ground.door().now();
-    List<Slot> held = new ArrayList<>();
-    for (int index = 0; index < SLOTS; index++) {
-      Held slot = slots[index];
-      if (slot != null) {
-        List<Event> events = new ArrayList<>(slot.events.size());
-        for (Heard heard : slot.events) {
-          events.add(new Event(heard.name, heard.payload, age(now, heard)));
-        }
-        held.add(new Slot(index, slot.time, events));
-      }
+    Map<Long, List<Event>> byTime = new HashMap<>();
+    for (Entry entry : buffer.window()) {
+      byTime.computeIfAbsent(entry.key.time(), time -> new ArrayList<>()).add(entry.withAge(now));
     }
+    List<Slot> held = new ArrayList<>();
+    byTime.forEach(
+        (time, events) -> held.add(new Slot((int) (time % EventBuffer.WINDOW), time, events)));
+    held.sort(Comparator.comparingInt(Slot::index));
     return held;
-  }
-
-  private static long age(long now, Heard heard) {
-    return heard.sentAt == Event.UNKNOWN_AGE ? Event.UNKNOWN_AGE : Math.max(0, now - heard.sentAt);
-  }
-
-  private boolean tooOld(long lamport) {
-    return clock.time() > SLOTS && lamport < clock.time() - SLOTS;
   }
 }

@@ -1,6 +1,7 @@
 package io.gossip.wire;
 
 import io.gossip.member.Bytes;
+import io.gossip.message.serf.SerfMessage;
 import io.gossip.message.serf.SerfPushPull;
 import io.gossip.message.serf.SerfPushPull.Event;
 import io.gossip.message.serf.SerfPushPull.Slot;
@@ -24,7 +25,7 @@ final class SerfStateReader {
     this.in = in;
   }
 
-  SerfPushPull read() throws DecodeException {
+  SerfMessage read() throws DecodeException {
     for (int keys = in.mapHeader(); keys > 0; keys--) {
       switch (in.key()) {
         case "LTime" -> memberTime = in.unsigned64();
@@ -33,6 +34,9 @@ final class SerfStateReader {
         case "StatusLTimes" -> statusTimes();
         case "LeftMembers" -> left();
         case "Events" -> slots();
+        case EventSummaryCodec.KEY -> {
+          return EventSummaryCodec.read(in);
+        }
         default -> in.skip();
       }
     }

@@ -6,6 +6,7 @@ import io.gossip.message.Signature;
 import io.gossip.message.Versions;
 import io.gossip.message.serf.ConflictResponse;
 import io.gossip.message.serf.Coordinate;
+import io.gossip.message.serf.EventSummary;
 import io.gossip.message.serf.JoinIntent;
 import io.gossip.message.serf.KeyRequest;
 import io.gossip.message.serf.KeyResponse;
@@ -192,6 +193,11 @@ final class SerfWriter implements SerfMessage.Receiver {
     for (StatusTime status : state.statusTimes()) {
       out.text(status.name()).unsigned(status.time());
     }
+  }
+
+  @Override
+  public void onEventSummary(EventSummary summary) {
+    EventSummaryCodec.write(summary, out);
   }
 
   private void nils(int count) {

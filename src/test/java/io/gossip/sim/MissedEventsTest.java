@@ -36,6 +36,7 @@ class MissedEventsTest {
     assertEquals(100, away.heard().size());
     sim.partition(List.of("away"));
     send(sender, 2_000);
+    sim.runFor(35_000); // the sender keeps only its window
     sim.heal();
     sim.runFor(120_000);
     send(sender, 600); // times that are still in the window are not counted yet
@@ -47,12 +48,12 @@ class MissedEventsTest {
 
   /** Other events have the same Lamport time, so no gap reveals it. */
   @Test
-  void anEventThatArrivesAfterTheWindowIsCountedOnce() {
+  void anEventThatArrivesAfterTheHistoryIsCountedOnce() {
     SimPeer sender = sim.start("sender");
     SimPeer other = sim.start("other", sender.address().toString());
     sim.runFor(20_000);
     send(sender, 700);
-    sim.runFor(10_000);
+    sim.runFor(25_000);
     Bytes late = new SerfCodec().encode(new UserEvent(100, "late", Bytes.EMPTY, false));
     Bytes known = new SerfCodec().encode(new UserEvent(100, "burst", Bytes.ofText("99"), false));
     for (int i = 0; i < 3; i++) {
@@ -67,6 +68,55 @@ class MissedEventsTest {
   }
 
   @Test
+  void aShortAbsenceIsRepairedFromTheHistory() {
+    SimPeer sender = sim.start("sender");
+    SimPeer away = sim.start("away", sender.address().toString());
+    sim.runFor(90_000);
+    sim.partition(List.of("away"));
+    send(sender, 2_000);
+    sim.heal();
+    sim.runFor(60_000);
+    assertEquals(2_000, away.heard().size());
+    assertEquals(0, away.peer().missedEvents());
+  }
+
+  @Test
+  void eventsSentBetweenALeaveAndARejoinAreNotCounted() {
+    SimPeer sender = sim.start("sender");
+    SimPeer other = sim.start("other", sender.address().toString());
+    sim.runFor(90_000);
+    sim.leave("other");
+    sim.runFor(5_000);
+    send(sender, 3_000);
+    sim.runFor(30_000);
+    sim.rejoin("other");
+    send(sender, 3_000);
+    sim.runFor(90_000);
+    assertEquals(0, other.peer().missedEvents());
+  }
+
+  /** As when the seed's name resolves late, and new instances first find each other. */
+  @Test
+  void newPeersThatMeetEachOtherFirstDoNotCountTheClustersEarlierEvents() {
+    SimPeer sender = sim.start("sender");
+    sim.start("other", sender.address().toString());
+    sim.runFor(5_000);
+    send(sender, 3_000);
+    sim.runFor(1_000);
+    SimPeer first = sim.start("first", "seed.example:7946");
+    SimPeer second = sim.start("second", first.address().toString());
+    sim.runFor(30_000);
+    first.input(() -> first.peer().join(sim.now(), sender.address(), first.effects()));
+    sim.runFor(5_000);
+    send(sender, 600);
+    sim.runFor(60_000);
+    for (SimPeer peer : List.of(first, second)) {
+      assertEquals(600, peer.heard().size());
+      assertEquals(0, peer.peer().missedEvents());
+    }
+  }
+
+  @Test
   void eventsFromBeforeAJoinAreNotCounted() {
     SimPeer sender = sim.start("sender");
     sim.start("other", sender.address().toString());
@@ -75,7 +125,7 @@ class MissedEventsTest {
     SimPeer newcomer = sim.start("newcomer", sender.address().toString());
     sim.runFor(5_000);
     send(sender, 600);
-    sim.runFor(10_000);
+    sim.runFor(60_000);
     assertEquals(600, newcomer.heard().size());
     assertEquals(0, newcomer.peer().missedEvents());
   }

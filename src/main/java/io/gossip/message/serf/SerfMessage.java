@@ -5,6 +5,7 @@ public sealed interface SerfMessage
     permits LeaveIntent,
         JoinIntent,
         SerfPushPull,
+        EventSummary,
         UserEvent,
         Query,
         QueryResponse,
@@ -23,6 +24,9 @@ public sealed interface SerfMessage
     void onJoinIntent(JoinIntent intent);
 
     void onSerfPushPull(SerfPushPull state);
+
+    /** Ignores it by default, as releases before 0.8.0 do. */
+    default void onEventSummary(EventSummary summary) {}
 
     void onUserEvent(UserEvent event);
 

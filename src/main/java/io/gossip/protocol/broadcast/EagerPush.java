@@ -19,6 +19,7 @@ import io.gossip.protocol.table.RumourId;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -26,6 +27,9 @@ import org.jspecify.annotations.Nullable;
  * Sends new updates immediately. vertx-gossip peers receive them as a {@link Wave}, which each
  * recipient forwards to a range of names, so that the ranges form a {@link Tree}. Some of the other
  * members receive them as standard packets. Members that are missed catch up through gossip.
+ *
+ * <p>Updates that exceed the packet budget are left to that repair, except for user events: a burst
+ * is too large for it. They take a narrower tree instead, and leave a reserve for other updates.
  */
 public final class EagerPush {
   /** Updates that arrive within this time share their packets. */
@@ -38,17 +42,31 @@ public final class EagerPush {
   private final Streams streams;
   private final WavePacker packer;
   private final Backlog backlog;
+  private final EventPace eventPace;
   private final List<Held> held = new ArrayList<>();
   private long flushedAt = Long.MIN_VALUE;
   private boolean scheduled;
 
-  private record Held(List<Encoded> updates, String until, MemberAddress from) {}
+  private record Update(Encoded encoded, boolean event) {}
+
+  private record Held(List<Update> updates, String until, MemberAddress from) {}
 
   public EagerPush(SwimContext context, Streams streams, Contacts contacts) {
     this.context = context;
     this.streams = streams;
     this.packer = new WavePacker(context, contacts);
     this.backlog = new Backlog(context, packer);
+    this.eventPace = new EventPace(context, packer);
+  }
+
+  /** Reserves room for one of this peer's user events, and returns false if it has to wait. */
+  public boolean admit(long now, Encoded event) {
+    return context.others() == 0 || eventPace.admit(now, event);
+  }
+
+  /** The time after which {@link #admit} should be tried again, in milliseconds. */
+  public long eventDelay(long now) {
+    return eventPace.delay(now);
   }
 
   /** Sends a message of the application after its earlier ones, within the packet budget. */
@@ -90,11 +108,13 @@ public final class EagerPush {
     scheduled = false;
     flushedAt = now;
     backlog.release(now);
+    eventPace.sent();
     List<Heard> fresh = context.rumours().takeFresh();
     if (context.others() == 0) {
       return;
     }
-    List<Encoded> updates = fresh.stream().map(heard -> heard.rumour).toList();
+    List<Update> updates =
+        fresh.stream().map(heard -> new Update(heard.rumour, heard.event())).toList();
     if (context.config().spreading().tree()) {
       sendToRange(now, updates, context.self().name, null, out);
     }
@@ -122,15 +142,18 @@ public final class EagerPush {
    */
   public void received(
       long now, Wave wave, MemberAddress from, Consumer<GossipMessage> apply, Effects out) {
-    List<Encoded> fresh = new ArrayList<>();
-    List<Encoded> onward = new ArrayList<>();
+    List<Update> fresh = new ArrayList<>();
+    List<Update> onward = new ArrayList<>();
     for (Encoded update : wave.rumours()) {
       context.noteDuplicate(update.message());
-      if (context.rumours().pass(now, update, () -> apply.accept(update.message()))) {
-        fresh.add(update);
+      boolean news = context.rumours().pass(now, update, () -> apply.accept(update.message()));
+      Heard heard = context.rumours().get(RumourId.of(update.message()));
+      Update received = new Update(update, heard != null && heard.event());
+      if (news) {
+        fresh.add(received);
       }
-      if (wave.until() != null && claimForwarding(update.message())) {
-        onward.add(update);
+      if (wave.until() != null && heard != null && claimForwarding(heard, update.message())) {
+        onward.add(received);
       }
     }
     if (wave.until() != null && !onward.isEmpty()) {
@@ -150,9 +173,8 @@ public final class EagerPush {
    * range would then wait for gossip. A notice is forwarded with every wave, because those of a
    * burst are displaced before the range can request them.
    */
-  private boolean claimForwarding(GossipMessage message) {
-    Heard heard = context.rumours().get(RumourId.of(message));
-    return heard != null && (heard.markForwarded() || message instanceof Notice);
+  private static boolean claimForwarding(Heard heard, GossipMessage message) {
+    return heard.markForwarded() || message instanceof Notice;
   }
 
   /** Whether the member list is still on its way. Without it, no range can be served. */
@@ -168,7 +190,7 @@ public final class EagerPush {
 
   /** Sends to the peers from this one's name up to {@code until}, except the wave's sender. */
   private void sendToRange(
-      long now, List<Encoded> updates, String until, @Nullable MemberAddress from, Effects out) {
+      long now, List<Update> updates, String until, @Nullable MemberAddress from, Effects out) {
     List<Entry> range = new ArrayList<>();
     for (Entry entry : context.members().between(context.self().name, until)) {
       boolean sender = from != null && entry.address().samePlace(from);
@@ -177,8 +199,35 @@ public final class EagerPush {
       }
     }
     List<Tree.Branch> branches = Tree.branches(range, context.fanOut(), until);
+    sendAlong(now, packer.packets(select(updates, false)), branches, range, out);
+    List<List<Encoded>> events = packer.packets(select(updates, true));
+    int outside = context.members().strangers() ? context.fanOut() : 0;
+    if (context.budget().spare(now) >= events.size() * (branches.size() + 1 + outside)) {
+      sendAlong(now, events, branches, range, out);
+      return;
+    }
+    List<Tree.Branch> narrow = Tree.narrow(range, until);
+    for (List<Encoded> packet : events) {
+      narrow.forEach(branch -> packer.send(packet, branch.until(), branch.to(), out));
+    }
+    context.budget().spendSpare(now, events.size() * narrow.size());
+  }
+
+  private static List<Encoded> select(List<Update> updates, boolean events) {
+    return updates.stream()
+        .filter(update -> update.event() == events)
+        .map(Update::encoded)
+        .toList();
+  }
+
+  private void sendAlong(
+      long now,
+      List<List<Encoded>> packets,
+      List<Tree.Branch> branches,
+      List<Entry> range,
+      Effects out) {
     boolean leavesOnly = branches.stream().allMatch(branch -> branch.until() == null);
-    for (List<Encoded> packet : packer.packets(updates)) {
+    for (List<Encoded> packet : packets) {
       for (Tree.Branch branch : branches) {
         if (context.budget().take(now)) {
           packer.send(packet, branch.until(), branch.to(), out);
@@ -192,7 +241,7 @@ public final class EagerPush {
   }
 
   /** Sends to some of the members that the tree does not reach, and returns their number. */
-  private int sendOutsideTree(long now, List<Encoded> updates, Effects out) {
+  private int sendOutsideTree(long now, List<Update> updates, Effects out) {
     List<Entry> outside = outsideTree();
     if (outside.isEmpty()) {
       return 0;
@@ -202,7 +251,10 @@ public final class EagerPush {
     int share = (context.fanOut() * outside.size() + inside - 1) / inside;
     List<Entry> targets = removeRandom(outside, Math.min(context.fanOut(), share));
     for (Entry to : targets) {
-      sendStandardPackets(now, updates, to, out);
+      sendStandardPackets(select(updates, false), to, () -> context.budget().take(now), out);
+    }
+    for (Entry to : targets) {
+      sendStandardPackets(select(updates, true), to, () -> context.budget().takeSpare(now), out);
     }
     return targets.size();
   }
@@ -230,11 +282,12 @@ public final class EagerPush {
     return drawn;
   }
 
-  private void sendStandardPackets(long now, List<Encoded> updates, Entry to, Effects out) {
+  private void sendStandardPackets(
+      List<Encoded> updates, Entry to, BooleanSupplier budget, Effects out) {
     List<Encoded> suitable =
         to.announced() ? updates : updates.stream().filter(EagerPush::suitsAnyMember).toList();
     for (List<Encoded> packet : WavePacker.split(suitable, Packer.room(context.config()))) {
-      if (context.budget().take(now)) {
+      if (budget.getAsBoolean()) {
         out.sendPacket(to.address(), packet, to.takesChecksum());
       }
     }

@@ -34,16 +34,28 @@ final class Tree {
    */
   static List<Branch> branches(List<Entry> range, int fanOut, String until) {
     Tree tree = new Tree(fanOut, until);
+    if (range.size() <= DIRECT * fanOut) {
+      range.forEach(entry -> tree.branches.add(new Branch(entry, null)));
+    } else {
+      tree.split(range);
+    }
+    return tree.branches;
+  }
+
+  /** Reaches the same range with the fewest packets that keep the tree's depth logarithmic. */
+  static List<Branch> narrow(List<Entry> range, String until) {
+    Tree tree = new Tree(narrowFanOut(range.size()), until);
     tree.split(range);
     return tree.branches;
   }
 
+  /** The number of branches of {@link #narrow} for a range of this size. */
+  static int narrowFanOut(int size) {
+    return size <= 2 ? 1 : 2;
+  }
+
   private void split(List<Entry> range) {
     int n = range.size();
-    if (n <= DIRECT * fanOut) {
-      range.forEach(entry -> branches.add(new Branch(entry, null)));
-      return;
-    }
     for (int i = 0; i < fanOut; i++) {
       int end = (int) ((long) n * (i + 1) / fanOut);
       String chunkEnd =

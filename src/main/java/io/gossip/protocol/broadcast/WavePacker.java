@@ -34,7 +34,16 @@ final class WavePacker {
 
   /** Cuts rumours into so many for each packet that they fit; the order stays. */
   List<List<Encoded>> packets(List<Encoded> rumours) {
-    return split(rumours, Packer.room(core.config()) - HEADER_BYTES - CARRIED_BYTES);
+    return split(rumours, room());
+  }
+
+  /** Whether {@link #packets} adds an update to a packet that has so many, of so many bytes. */
+  boolean fits(Encoded update, int parts, int bytes) {
+    return parts < MAX_PARTS && bytes + update.size() + (parts + 1) * PART_BYTES <= room();
+  }
+
+  private int room() {
+    return Packer.room(core.config()) - HEADER_BYTES - CARRIED_BYTES;
   }
 
   /** Splits updates into packets of at most {@code room} bytes, keeping their order. */

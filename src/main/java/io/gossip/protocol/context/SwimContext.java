@@ -172,7 +172,11 @@ public final class SwimContext {
   /** Queues a message of the upper layer. */
   public void broadcast(Lane lane, Encoded message) {
     String key = lanes.add(lane, message);
-    rumours.tell(now, lanes.queue(lane), key, message);
+    if (lane == Lane.EVENT) {
+      rumours.tellEvent(now, lanes.queue(lane), key, message);
+    } else {
+      rumours.tell(now, lanes.queue(lane), key, message);
+    }
   }
 
   /** Queues a shared state update, replacing an older one of the same name. */

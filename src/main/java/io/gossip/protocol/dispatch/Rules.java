@@ -125,7 +125,13 @@ public final class Rules {
     rejoiner =
         new Rejoiner(core, streams, pushPulls, nameGuard, reconnector, previous, outcomes, seeds);
     seedWaits = new SeedWaits(core, contacts, deadRule);
-    leaver = new Leaver(core, deadRule, streams, packer);
+    leaver =
+        new Leaver(
+            core,
+            deadRule,
+            streams,
+            packer,
+            () -> core.layer().sending() || eagerPush.enqueued() > 0);
     server = new StreamServer(core, pushPulls, nameGuard, viewRepair, watches, contacts);
     client =
         new StreamClient(

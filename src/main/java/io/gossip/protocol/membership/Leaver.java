@@ -18,6 +18,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 
 /**
  * Leaves with a word (memberlist §14): others then know that nothing is wrong. Beyond memberlist
@@ -28,6 +29,10 @@ public final class Leaver {
   private final DeadRule deadRule;
   private final Streams streams;
   private final Packer packer;
+
+  /** Whether accepted events or messages are still queued. They would end with the process. */
+  private final BooleanSupplier sending;
+
   private final Map<Long, String> asked = new HashMap<>();
   private final Set<String> heard = new HashSet<>();
   private boolean waiting;
@@ -35,11 +40,17 @@ public final class Leaver {
   /** Of this run's leaves; the time of an earlier one may still run. */
   private long number;
 
-  public Leaver(SwimContext core, DeadRule deadRule, Streams streams, Packer packer) {
+  public Leaver(
+      SwimContext core,
+      DeadRule deadRule,
+      Streams streams,
+      Packer packer,
+      BooleanSupplier sending) {
     this.core = core;
     this.deadRule = deadRule;
     this.streams = streams;
     this.packer = packer;
+    this.sending = sending;
   }
 
   public void start(long now, Effects out) {
@@ -110,7 +121,7 @@ public final class Leaver {
     }
     boolean said = !core.queue().holds(core.self().name);
     int wanted = Math.min(core.config().operations().leaveAcks(), core.others());
-    if ((said && heard.size() >= wanted) || !accompanied()) {
+    if ((said && heard.size() >= wanted && !sending.getAsBoolean()) || !accompanied()) {
       end(out);
     }
   }

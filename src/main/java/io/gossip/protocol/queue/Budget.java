@@ -4,6 +4,9 @@ package io.gossip.protocol.queue;
 public final class Budget {
   private static final int BURSTS_PER_SECOND = 5;
 
+  /** The share of a burst that user events leave for membership updates. */
+  private static final double RESERVE = 0.2;
+
   private final int perSecond;
   private double left;
   private long filledAt = Long.MIN_VALUE;
@@ -23,6 +26,29 @@ public final class Budget {
     return true;
   }
 
+  /** Takes packets that are sent in any case, or all that are left. */
+  public void spend(long now, int packets) {
+    fill(now);
+    left = Math.max(0, left - packets);
+  }
+
+  /** The number of packets that may be sent now without touching the reserve. */
+  public int spare(long now) {
+    fill(now);
+    return (int) Math.max(0, left - reserve());
+  }
+
+  /** Takes one packet; false if only the reserve is left. */
+  public boolean takeSpare(long now) {
+    return spare(now) > 0 && take(now);
+  }
+
+  /** Takes packets that are sent in any case, but leaves the reserve. */
+  public void spendSpare(long now, int packets) {
+    fill(now);
+    left = Math.max(Math.min(left, reserve()), left - packets);
+  }
+
   /** The number of packets that may be sent now. */
   public int available(long now) {
     fill(now);
@@ -34,6 +60,10 @@ public final class Budget {
     fill(now);
     double missing = Math.min(packets, burst()) - left;
     return missing <= 0 ? 0 : (long) Math.ceil(missing * 1_000 / perSecond);
+  }
+
+  private double reserve() {
+    return Math.floor(RESERVE * burst());
   }
 
   private double burst() {

@@ -33,6 +33,9 @@ public final class Heard {
   /** Times that others told it us, once we had it. */
   int echoes;
 
+  /** Whether it is a user event. */
+  boolean event;
+
   private boolean forwarded;
 
   Heard(int id, Encoded rumour, long at, BroadcastQueue queue, String key) {
@@ -63,6 +66,10 @@ public final class Heard {
     boolean first = !forwarded && !outdated;
     forwarded = true;
     return first;
+  }
+
+  public boolean event() {
+    return event;
   }
 
   public boolean missed() {

@@ -8,14 +8,19 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Predicate;
 
 /** The rumours that were heard lately, and those among them that nobody has been told yet. */
 public final class Rumours {
   /** Rumours that are kept for others; in a storm the oldest give way. */
   private static final int MAX_HEARD = 1_024;
+
+  /** A burst of user events displaces older events, and leaves the other places alone. */
+  private static final int MAX_EVENTS = 768;
 
   /** Each stands there twice at most, and room for those that gave way since it was last looked. */
   private static final int MAX_TELLING = 4 * MAX_HEARD;
@@ -28,6 +33,7 @@ public final class Rumours {
 
   private final boolean enabled;
   private final Map<Integer, Heard> heard = new LinkedHashMap<>();
+  private final Set<Heard> events = new LinkedHashSet<>();
 
   /** Those that may still be worth telling; what is no longer leaves when it comes to the front. */
   private ArrayDeque<Heard> telling = new ArrayDeque<>();
@@ -64,13 +70,27 @@ public final class Rumours {
     }
   }
 
+  /** A user event was queued under this key. */
+  public void tellEvent(long now, BroadcastQueue queue, String key, Encoded event) {
+    if (events.size() >= MAX_EVENTS) {
+      Heard oldest = events.iterator().next();
+      events.remove(oldest);
+      heard.remove(oldest.id);
+    }
+    Heard item = tell(now, queue, key, event);
+    if (item != null) {
+      item.event = true;
+      events.add(item);
+    }
+  }
+
   /** A rumour was queued under this key; {@code null} if it is not followed. */
   public Heard tell(long now, BroadcastQueue queue, String key, Encoded rumour) {
     if (!enabled) {
       return null;
     }
     Heard item = new Heard(RumourId.of(rumour.message()), rumour, now, queue, key);
-    heard.remove(item.id);
+    events.remove(heard.remove(item.id));
     heard.put(item.id, item);
     if (heard.size() > MAX_HEARD) {
       dropFirst();
@@ -233,6 +253,7 @@ public final class Rumours {
     Iterator<Heard> oldest = heard.values().iterator();
     Heard item = oldest.next();
     oldest.remove();
+    events.remove(item);
     if (item.place != null) {
       latest.remove(item.place, item);
     }
