@@ -1,5 +1,6 @@
 package io.gossip.bus;
 
+import io.gossip.bus.internal.TransientKeys;
 import io.gossip.member.Bytes;
 import io.gossip.member.StateEntry;
 import io.vertx.core.json.EncodeException;
@@ -20,14 +21,34 @@ public final class StateRequests {
 
   private StateRequests() {}
 
-  /** {@code {"key","value","ttlMillis"?,"channel"?}}; the value is any JSON, null included. */
+  /**
+   * {@code {"key","value","ttlMillis"?,"channel"?,"transient"?}}; the value is any JSON, null
+   * included, but that of a transient key is an object.
+   */
   public static StateSetRequest set(Object body) {
-    Fields fields = Fields.ofRequest(body, "key", "value", "ttlMillis", "channel");
-    return new StateSetRequest(
-        ownKey(fields),
-        value((JsonObject) body),
-        fields.number("ttlMillis", 0, 1, MAX_TTL_MILLIS),
-        fields.has("channel") ? text(fields, "channel") : "");
+    Fields fields = Fields.ofRequest(body, "key", "value", "ttlMillis", "channel", "transient");
+    StateSetRequest request =
+        new StateSetRequest(
+            ownKey(fields),
+            value((JsonObject) body),
+            fields.number("ttlMillis", 0, 1, MAX_TTL_MILLIS),
+            fields.has("channel") ? text(fields, "channel") : "",
+            fields.flag("transient", false));
+    if (request.isTransient()) {
+      checkTransient(StateJson.value(request.value()));
+    }
+    return request;
+  }
+
+  private static void checkTransient(Object value) {
+    if (!(value instanceof JsonObject json)) {
+      throw Fields.wrong("value", "an object if the key is transient", value);
+    }
+    Object mark = json.getValue(TransientKeys.FIELD, true);
+    if (!Boolean.TRUE.equals(mark)) {
+      throw Fields.wrong(
+          "value." + TransientKeys.FIELD, "true or absent if the key is transient", mark);
+    }
   }
 
   /** {@code {"key"}}. */

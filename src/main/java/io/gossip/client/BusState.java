@@ -39,6 +39,13 @@ final class BusState implements StateClient {
   }
 
   @Override
+  public Future<StateEntry> setTransient(String key, JsonObject value) {
+    JsonObject body =
+        JsonObject.of("key", given("key", key), "value", given("value", value), "transient", true);
+    return bus.request(addresses.stateSet(), body).map(StateJson::decode);
+  }
+
+  @Override
   public Future<Void> delete(String key) {
     return bus.request(addresses.stateDelete(), new JsonObject().put("key", given("key", key)))
         .mapEmpty();

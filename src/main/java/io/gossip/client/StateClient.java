@@ -4,6 +4,7 @@ import io.gossip.bus.StateList;
 import io.gossip.member.StateEntry;
 import io.vertx.core.Future;
 import io.vertx.core.Handler;
+import io.vertx.core.json.JsonObject;
 import java.util.Map;
 
 /**
@@ -29,6 +30,23 @@ public interface StateClient {
    * @param channel the channel whose members can see the entry; empty for all members
    */
   Future<StateEntry> set(String key, Object value, long ttlMillis, String channel);
+
+  /**
+   * Sets a key that describes this run of the peer, such as an open connection. The peer deletes it
+   * when it leaves or restarts, even with a store, but not when the calling verticle is undeployed.
+   *
+   * <p>The peer adds the fields {@code gossip.transient} and {@code gossip.run} to a copy of the
+   * value. They count towards the limits of {@link #set(String, Object, long, String)} with 56
+   * bytes. A later {@code set} of a value without them makes the key permanent.
+   *
+   * @return fails like {@code set}, and with BAD_REQUEST if the value has a field {@code
+   *     gossip.transient} that is not {@code true}
+   * @since 0.8.0
+   */
+  default Future<StateEntry> setTransient(String key, JsonObject value) {
+    return Future.failedFuture(
+        new UnsupportedOperationException("This client does not support transient keys"));
+  }
 
   /** Deletes a key of this peer. Fails with NOT_FOUND if the key does not exist. */
   Future<Void> delete(String key);

@@ -304,7 +304,7 @@ final class BusService {
   private Future<JsonObject> setState(Object body) {
     StateSetRequest request = StateRequests.set(body);
     return node.state()
-        .set(request.key(), request.value(), request.ttlMillis(), request.channel())
+        .set(request)
         .map(StateJson::encode)
         .compose(entry -> onceStored(persist(entry), entry));
   }

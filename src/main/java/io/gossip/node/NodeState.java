@@ -1,6 +1,8 @@
 package io.gossip.node;
 
 import io.gossip.bus.StateList;
+import io.gossip.bus.StateSetRequest;
+import io.gossip.bus.internal.TransientKeys;
 import io.gossip.member.Bytes;
 import io.gossip.member.StateEntry;
 import io.gossip.member.StateVersion;
@@ -34,6 +36,24 @@ public final class NodeState {
     return write(
         running ->
             state(running).set(running.now(), key, value, ttlMillis, channel, running.effects()));
+  }
+
+  Future<StateEntry> set(StateSetRequest request) {
+    return write(
+        running -> {
+          Bytes value =
+              request.isTransient()
+                  ? TransientKeys.mark(request.value(), running.run())
+                  : request.value();
+          return state(running)
+              .set(
+                  running.now(),
+                  request.key(),
+                  value,
+                  request.ttlMillis(),
+                  request.channel(),
+                  running.effects());
+        });
   }
 
   /**

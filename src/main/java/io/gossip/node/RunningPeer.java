@@ -120,6 +120,10 @@ final class RunningPeer {
     return parts;
   }
 
+  String run() {
+    return run;
+  }
+
   String name() {
     return name;
   }

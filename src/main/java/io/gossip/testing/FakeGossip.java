@@ -117,13 +117,14 @@ public final class FakeGossip {
                     "declared failed by " + SELF + ": no response"));
   }
 
-  /** Makes a member leave gracefully. */
+  /** Makes a member leave gracefully, which deletes its transient keys. */
   public Member leave(String name) {
     return peer.locked(
         () -> {
           peer.members()
               .state(
                   name, MemberEventType.UPDATE, MemberState.LEAVING, "announced a graceful leave");
+          peer.state().deleteTransientKeys(name);
           return peer.members().state(name, MemberEventType.LEAVE, MemberState.LEFT, "left");
         });
   }
@@ -155,12 +156,17 @@ public final class FakeGossip {
   }
 
   /**
-   * Restarts another member, which keeps its tags, state and responses. The event is {@code
-   * restarted}: {@code member-join} after a leave, {@code member-alive} after a suspicion or
-   * failure, and otherwise {@code member-update}.
+   * Restarts another member, which keeps its tags, responses and all but its transient keys. The
+   * event is {@code restarted}: {@code member-join} after a leave, {@code member-alive} after a
+   * suspicion or failure, and otherwise {@code member-update}.
    */
   public Member restart(String name) {
-    return peer.locked(() -> peer.members().restart(name));
+    return peer.locked(
+        () -> {
+          Member restarted = peer.members().restart(name);
+          peer.state().deleteTransientKeys(name);
+          return restarted;
+        });
   }
 
   /**

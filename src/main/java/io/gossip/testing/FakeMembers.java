@@ -151,6 +151,10 @@ final class FakeMembers {
     change(MemberEventType.JOIN, member(self, old.tags(), old.incarnation() + 1), "started");
   }
 
+  String run() {
+    return run;
+  }
+
   Member restart(String name) {
     Member old = get(name);
     if (old.self()) {

@@ -358,6 +358,7 @@ final class FakePeer {
             self, MemberEventType.UPDATE, MemberState.LEAVING, "announced a graceful leave");
       }
       members.state(self, MemberEventType.LEAVE, MemberState.LEFT, "left");
+      state.deleteTransientKeys(self);
       data.endRun();
     }
     return new JsonObject();
@@ -673,9 +674,7 @@ final class FakePeer {
         () -> {
           checkChannel(request.channel());
           checkChannels(request);
-          StateEntry entry =
-              state.set(
-                  self, request.key(), request.value(), request.ttlMillis(), request.channel());
+          StateEntry entry = state.set(self, members.run(), request);
           if (request.ttlMillis() > 0) {
             vertx.setTimer(
                 request.ttlMillis(),

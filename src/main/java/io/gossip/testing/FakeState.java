@@ -2,10 +2,15 @@ package io.gossip.testing;
 
 import io.gossip.bus.StateJson;
 import io.gossip.bus.StateList;
+import io.gossip.bus.StateSetRequest;
+import io.gossip.bus.internal.KeyedAnnouncement;
+import io.gossip.bus.internal.SingletonMarker;
+import io.gossip.bus.internal.TransientKeys;
 import io.gossip.member.Bytes;
 import io.gossip.member.LimitExceeded;
 import io.gossip.member.StateEntry;
 import io.gossip.member.StateVersion;
+import io.gossip.singleton.Election;
 import io.vertx.core.json.JsonObject;
 import java.util.ArrayList;
 import java.util.List;
@@ -56,6 +61,31 @@ final class FakeState {
     keys.put(key, entry);
     publish.accept(StateJson.encode(entry));
     return entry;
+  }
+
+  /** Writes a key as a run of its owner has requested. */
+  StateEntry set(String owner, String run, StateSetRequest request) {
+    Bytes value =
+        request.isTransient() ? TransientKeys.mark(request.value(), run) : request.value();
+    return set(owner, request.key(), value, request.ttlMillis(), request.channel());
+  }
+
+  /**
+   * Deletes the application's transient keys. Those of leaders, singletons and keyed services stay,
+   * because no code runs on a fake member that would write them again.
+   */
+  void deleteTransientKeys(String owner) {
+    List<StateEntry> entries =
+        owners.getOrDefault(owner, Map.of()).values().stream()
+            .filter(entry -> !ofLibrary(entry))
+            .toList();
+    TransientKeys.of(owner, entries).forEach(key -> delete(owner, key));
+  }
+
+  private static boolean ofLibrary(StateEntry entry) {
+    return entry.key().startsWith(Election.PREFIX)
+        || SingletonMarker.of(entry).isPresent()
+        || KeyedAnnouncement.of(entry).isPresent();
   }
 
   Optional<StateEntry> get(String owner, String key) {

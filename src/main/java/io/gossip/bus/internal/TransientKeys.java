@@ -1,12 +1,16 @@
 package io.gossip.bus.internal;
 
 import io.gossip.isolation.JsonFormat;
+import io.gossip.isolation.UserJson;
+import io.gossip.member.Bytes;
 import io.gossip.member.StateEntry;
 import io.gossip.singleton.Election;
 import io.vertx.core.json.DecodeException;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import org.jspecify.annotations.NullMarked;
@@ -23,7 +27,27 @@ public final class TransientKeys {
    */
   public static final String FIELD = "gossip.transient";
 
+  /**
+   * The field that names the run that wrote a value. Other members hear of a restart before they
+   * hear of the deletions, and recognize the keys of the previous run by this field.
+   */
+  private static final String RUN = "gossip.run";
+
   private TransientKeys() {}
+
+  /** Marks a JSON object as transient, and as written by a run. */
+  public static Bytes mark(Bytes object, String run) {
+    JsonObject json = (JsonObject) Objects.requireNonNull(UserJson.value(object));
+    return UserJson.bytes(json.put(FIELD, true).put(RUN, run));
+  }
+
+  /** Returns the run that an entry was {@linkplain #mark marked} with. */
+  public static Optional<String> run(StateEntry entry) {
+    JsonObject value = object(entry);
+    return Boolean.TRUE.equals(value.getValue(FIELD)) && value.getValue(RUN) instanceof String run
+        ? Optional.of(run)
+        : Optional.empty();
+  }
 
   /** The value of a candidacy. It lacks {@link #FIELD}, as do those that 0.3.0 has stored. */
   public static JsonObject candidacy() {
