@@ -67,10 +67,15 @@ public final class StateRequests {
     return peer(Fields.ofRequest(body, "peer"));
   }
 
-  /** {@code {"peer"?,"key"?}}: all keys of everybody, if none is named. */
+  /** {@code {"peer"?,"key"?,"live"?}}: all keys of everybody, if none is named. */
   public static StateListRequest listing(Object body) {
-    Fields fields = Fields.ofRequest(body, "peer", "key");
+    Fields fields = Fields.ofRequest(body, "peer", "key", "live");
     return new StateListRequest(peer(fields).orElse(""), fields.has("key") ? key(fields) : "");
+  }
+
+  /** Whether a {@link #listing} is limited to live members. */
+  public static boolean live(Object body) {
+    return Fields.ofRequest(body, "peer", "key", "live").flag("live", false);
   }
 
   /** {@code {"address"?}}: all event bus addresses, if none is named. */

@@ -10,6 +10,7 @@ import io.gossip.member.StateEntry;
 import io.vertx.core.Future;
 import io.vertx.core.Handler;
 import io.vertx.core.json.JsonObject;
+import java.util.List;
 import java.util.Map;
 
 /** State over the bus. */
@@ -68,6 +69,16 @@ final class BusState implements StateClient {
   @Override
   public Future<StateList> list() {
     return bus.request(addresses.stateList(), new JsonObject()).map(StateList::ofJson);
+  }
+
+  @Override
+  public Future<List<StateEntry>> listLive(String prefix) {
+    given("prefix", prefix);
+    return bus.request(addresses.stateList(), JsonObject.of("live", true))
+        .map(StateList::ofJson)
+        .map(
+            list ->
+                list.entries().stream().filter(entry -> entry.key().startsWith(prefix)).toList());
   }
 
   @Override

@@ -5,6 +5,7 @@ import io.gossip.member.StateEntry;
 import io.vertx.core.Future;
 import io.vertx.core.Handler;
 import io.vertx.core.json.JsonObject;
+import java.util.List;
 import java.util.Map;
 
 /**
@@ -60,8 +61,27 @@ public interface StateClient {
    */
   Future<StateEntry> get(String peer, String key);
 
-  /** Lists the entries of all peers that are visible to this peer. */
+  /**
+   * Lists the entries of all peers that are visible to this peer. This includes members that have
+   * left or failed; {@link #listLive} omits them.
+   */
   Future<StateList> list();
+
+  /**
+   * Lists the visible entries of the live members, ordered by owner and key. As in {@link
+   * GossipClient#group()}, these are the alive and suspect members, including this peer.
+   *
+   * <p>A {@linkplain #setTransient transient key} is omitted as soon as this peer knows that its
+   * owner has restarted, and while it is {@linkplain StateEntry#stale stale}.
+   *
+   * @param prefix the beginning of the keys; empty for all keys
+   * @since 0.8.0
+   */
+  default Future<List<StateEntry>> listLive(String prefix) {
+    return Future.failedFuture(
+        new UnsupportedOperationException(
+            "This client does not support listing the state of live members"));
+  }
 
   /** Returns a last-writer-wins register that any peer can write. */
   SharedRegister register(String name);

@@ -355,19 +355,23 @@ final class BusService {
 
   private Future<JsonObject> listState(Object body) {
     StateListRequest request = StateRequests.listing(body);
+    boolean live = StateRequests.live(body);
     return node.state()
-        .list()
-        .map(BusService::withoutClusterKeys)
-        .map(all -> all.of(request))
-        .compose(this::encodeState);
+        .snapshot()
+        .compose(
+            all -> {
+              StateList asked = withoutClusterKeys(all.state()).of(request);
+              StateSnapshot part = new StateSnapshot(asked, all.liveRuns());
+              return encodeState(asked.entries().size(), live ? part::live : part::state);
+            });
   }
 
-  private Future<JsonObject> encodeState(StateList list) {
-    if (list.entries().size() <= MAX_INLINE_ENTRIES) {
-      return Future.succeededFuture(list.toJson());
+  private Future<JsonObject> encodeState(int entries, Supplier<StateList> list) {
+    if (entries <= MAX_INLINE_ENTRIES) {
+      return Future.succeededFuture(list.get().toJson());
     }
     Promise<JsonObject> reply = Promise.promise();
-    bus.answerOnWorker(list::toJson, reply);
+    bus.answerOnWorker(() -> list.get().toJson(), reply);
     return reply.future();
   }
 

@@ -123,13 +123,17 @@ public final class NodeState {
 
   /** Lists all entries that are visible to this node. */
   public Future<StateList> list() {
-    return node.get(
-        running ->
-            new StateList(
-                state(running).owners(),
-                state(running).list(running.now()).stream()
-                    .map(running.parts().hostTimes()::of)
-                    .toList()));
+    return node.get(NodeState::list);
+  }
+
+  private static StateList list(RunningPeer running) {
+    return new StateList(
+        state(running).owners(),
+        state(running).list(running.now()).stream().map(running.parts().hostTimes()::of).toList());
+  }
+
+  Future<StateSnapshot> snapshot() {
+    return node.get(running -> new StateSnapshot(list(running), running.peer().liveRuns()));
   }
 
   /** Runs a write, which requires that the peer has not left. */

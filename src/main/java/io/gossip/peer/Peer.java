@@ -77,7 +77,7 @@ public final class Peer {
     this.swim =
         new Swim(
             config.name(), versions, config.protocol(), config.seeds(), random, codecs.encoder());
-    this.runId = new Hash64().add(run).value() >>> Integer.SIZE;
+    this.runId = runId(run);
     swim.runId(runId);
 
     int percent = config.protocol().operations().partitionPercent();
@@ -181,6 +181,16 @@ public final class Peer {
   public void resumeTrials(
       Map<String, Map<String, Long>> before, Consumer<Map<String, Map<String, Long>>> changed) {
     replacements.resume(before, changed);
+  }
+
+  /** Returns the {@link Run#id} under which a run is announced. */
+  public static long runId(String run) {
+    return new Hash64().add(run).value() >>> Integer.SIZE;
+  }
+
+  /** Returns the last known run of each alive or suspect member, including this one. */
+  public Map<String, Run> liveRuns() {
+    return swim.door().liveRuns();
   }
 
   /** What it says of itself at its start. */

@@ -11,6 +11,7 @@ import io.gossip.message.GossipMessage;
 import io.gossip.message.Notice;
 import io.gossip.message.Ping;
 import io.gossip.message.Repair;
+import io.gossip.message.Run;
 import io.gossip.message.Signature;
 import io.gossip.message.UserMessage;
 import io.gossip.protocol.context.Packer;
@@ -20,7 +21,9 @@ import io.gossip.protocol.dispatch.Rules;
 import io.gossip.protocol.queue.Lanes;
 import io.gossip.protocol.table.Entry;
 import io.gossip.protocol.table.RumourId;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
 
@@ -338,6 +341,20 @@ public final class LayerDoor {
         .filter(entry -> entry.shown() && entry.present())
         .map(entry -> entry.record(now))
         .toList();
+  }
+
+  /** Returns the last known run of each alive or suspect member, including this one. */
+  public Map<String, Run> liveRuns() {
+    Map<String, Run> runs = new HashMap<>();
+    for (Entry entry : core.members().ring()) {
+      MemberState state = state(entry.name());
+      if (state == MemberState.ALIVE || state == MemberState.SUSPECT) {
+        runs.put(
+            entry.name(),
+            entry == core.self().entry() ? core.self().run() : entry.identity().run());
+      }
+    }
+    return runs;
   }
 
   /** The state of a member that is shown; {@code null} if it is not. */

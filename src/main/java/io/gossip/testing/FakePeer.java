@@ -175,7 +175,7 @@ final class FakePeer {
       case STATE_SET -> atomic(this::set);
       case STATE_DELETE -> atomic(this::delete);
       case STATE_GET -> atomic(this::get);
-      case STATE_LIST -> atomic(body -> state.list().of(StateRequests.listing(body)).toJson());
+      case STATE_LIST -> atomic(body -> state.list(body, members.present()).toJson());
       case CONSUMERS ->
           atomic(body -> ConsumersAnswer.of(StateRequests.consumers(body), List.of(), List.of()));
       case CLUSTER -> atomic(FakePeer::cluster);

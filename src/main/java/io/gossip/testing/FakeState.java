@@ -2,12 +2,15 @@ package io.gossip.testing;
 
 import io.gossip.bus.StateJson;
 import io.gossip.bus.StateList;
+import io.gossip.bus.StateRequests;
 import io.gossip.bus.StateSetRequest;
 import io.gossip.bus.internal.KeyedAnnouncement;
 import io.gossip.bus.internal.SingletonMarker;
 import io.gossip.bus.internal.TransientKeys;
 import io.gossip.member.Bytes;
 import io.gossip.member.LimitExceeded;
+import io.gossip.member.Member;
+import io.gossip.member.MemberState;
 import io.gossip.member.StateEntry;
 import io.gossip.member.StateVersion;
 import io.gossip.singleton.Election;
@@ -17,8 +20,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 
 /** The shared state of a fake cluster by owner, with the limits of a real one. */
 final class FakeState {
@@ -126,6 +131,23 @@ final class FakeState {
     List<StateEntry> entries = new ArrayList<>();
     owners.values().forEach(keys -> entries.addAll(keys.values()));
     return new StateList(versions, entries);
+  }
+
+  /** Serves a request for a list. */
+  StateList list(Object body, List<Member> present) {
+    StateList asked = list().of(StateRequests.listing(body));
+    if (!StateRequests.live(body)) {
+      return asked;
+    }
+    Set<String> live =
+        present.stream()
+            .filter(member -> member.state() != MemberState.LEAVING)
+            .map(Member::name)
+            .collect(Collectors.toSet());
+    Map<String, StateVersion> liveOwners = new TreeMap<>(asked.peers());
+    liveOwners.keySet().retainAll(live);
+    return new StateList(
+        liveOwners, asked.entries().stream().filter(entry -> live.contains(entry.peer())).toList());
   }
 
   private StateVersion next(String owner) {
