@@ -1,5 +1,6 @@
 package io.gossip.node;
 
+import io.gossip.bus.internal.TransientKeys;
 import io.gossip.isolation.Workers;
 import io.gossip.member.Member;
 import io.gossip.member.StateEntry;
@@ -77,7 +78,7 @@ final class NameChange {
     return new StateEntry(
         name,
         entry.key(),
-        entry.value(),
+        TransientKeys.withoutRun(entry), // The run changes, but the application keeps running.
         entry.version(),
         entry.since(),
         entry.expiresAt(),

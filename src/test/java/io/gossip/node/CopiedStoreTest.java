@@ -16,12 +16,14 @@ import io.gossip.integration.cluster.GossipClusterOptions;
 import io.gossip.member.HostAndPort;
 import io.gossip.member.Member;
 import io.gossip.member.MemberState;
+import io.gossip.member.StateEntry;
 import io.gossip.storage.StorageOptions;
 import io.vertx.core.Deployable;
 import io.vertx.core.Future;
 import io.vertx.core.VerticleBase;
 import io.vertx.core.Vertx;
 import io.vertx.core.eventbus.ReplyException;
+import io.vertx.core.json.JsonObject;
 import io.vertx.core.shareddata.Counter;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -160,6 +162,33 @@ class CopiedStoreTest {
     assertEquals(Map.of("role", "web"), within(30, client.self()).tags());
     rig.until(() -> rig.peers.client("original").keyed("echo").request("k", "x"), "ok"::equals);
     rig.until(() -> Future.succeededFuture(job.member()), Optional.of(copy.name())::equals);
+  }
+
+  @Test
+  void transientKeysStayLiveUnderTheNewNameUntilARestart() throws Exception {
+    GossipOptions alone = StoredPeers.options("original").setName(null);
+    String name = rig.start(alone).name();
+    rig.stop("original");
+    Files.copy(rig.file("original"), rig.file("copy"));
+    seed = rig.start(alone);
+    GossipVerticle copy = rig.start(alone.setAddress("copy"));
+    StateClient state = rig.peers.client("copy").state();
+    within(30, state.setTransient("online", new JsonObject()));
+
+    assertEquals("", within(30, copy.node().join(new HostAndPort("127.0.0.1", seed.actualPort()))));
+
+    assertEquals(Set.of(name, copy.name()), aliveAtSeed(2));
+    StateClient other = rig.peers.client("original").state();
+    rig.until(() -> other.get(copy.name(), "online"), entry -> true);
+    for (StateClient reader : List.of(state, other)) {
+      assertEquals(
+          List.of(copy.name()),
+          within(30, reader.listLive("online")).stream().map(StateEntry::peer).toList());
+    }
+
+    rig.stop("copy");
+    rig.start(alone);
+    assertEquals(List.of(), within(30, state.listLive("online")));
   }
 
   @Test

@@ -49,6 +49,16 @@ public final class TransientKeys {
         : Optional.empty();
   }
 
+  /** Returns an entry's value without its {@linkplain #run run}. The key stays transient. */
+  public static Bytes withoutRun(StateEntry entry) {
+    if (run(entry).isEmpty()) {
+      return entry.value();
+    }
+    JsonObject json = (JsonObject) Objects.requireNonNull(UserJson.value(entry.value()));
+    json.remove(RUN);
+    return UserJson.bytes(json);
+  }
+
   /** The value of a candidacy. It lacks {@link #FIELD}, as do those that 0.3.0 has stored. */
   public static JsonObject candidacy() {
     return new JsonObject().put("stands", true);
