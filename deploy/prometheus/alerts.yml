@@ -72,6 +72,14 @@ groups:
         annotations:
           summary: "{{ $labels.job }}: {{ $labels.instance }} serves without its other seeds, which may serve the same keys. Check their names and the firewalls"
           runbook_url: http://127.0.0.1:8080/docs/operate.html#finding-serving-alone
+      - alert: GossipEventsMissed
+        # The finding ends ten minutes after the last loss.
+        expr: max without (code, severity) (gossip_cluster_findings{code="events-missed"})
+        for: 10s
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.job }}: {{ $labels.instance }} has missed user events. Reload what they keep up to date, such as a cache"
+          runbook_url: http://127.0.0.1:8080/docs/operate.html#finding-events-missed
       - alert: GossipViewsDiffer
         expr: gossip_agreement_differing > 0
         for: 5m
@@ -388,7 +396,7 @@ groups:
       - record: instance_code_severity:gossip_cluster_findings:other
         expr: |
           gossip_cluster_findings{
-            code!~"failed|serving-alone|agreement|udp-blocked|tcp-blocked|storage",
+            code!~"failed|serving-alone|events-missed|agreement|udp-blocked|tcp-blocked|storage",
             code!~"quorum|recovery|data-(conflict|kept|discarded)|maps-(nearly-)?full|calls",
             code!~"disk-(failed|hanging|slow|nearly-full|too-small)|tolerance|voters|zone-quorum|leader-link",
             code!~"event-bus-(unreachable|port|certificate)|requests",

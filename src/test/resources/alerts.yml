@@ -220,6 +220,19 @@ tests:
           - {labels: '{}', value: 1}
       - {expr: 'ALERTS', eval_time: 8m}
 
+  - name: missed user events
+    interval: 1m
+    input_series:
+      - {series: 'gossip_up{job="gossip", instance="a"}', values: "1x15"}
+      - {series: 'gossip_cluster_findings{job="gossip", instance="a", code="events-missed", severity="warning"}', values: "_ 1x9 stale"}
+    promql_expr_test:
+      - {expr: 'ALERTS', eval_time: 0m}
+      - expr: count by (alertname, instance) (ALERTS{alertstate="firing"})
+        eval_time: 5m
+        exp_samples:
+          - {labels: '{alertname="GossipEventsMissed", instance="a"}', value: 1}
+      - {expr: 'ALERTS', eval_time: 13m}
+
   - name: events that leave no finding
     interval: 1m
     input_series:

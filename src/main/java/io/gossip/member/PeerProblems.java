@@ -23,6 +23,7 @@ public final class PeerProblems {
   public static final String STOPPING = "stopping";
   public static final String SEEDS_MISSING = "seeds-missing";
   public static final String SERVING_ALONE = "serving-alone";
+  public static final String EVENTS_MISSED = "events-missed";
   public static final String RETIRED_KEY = "retired-key";
   public static final String VERTX_MODULES = "vertx-modules";
 
@@ -79,6 +80,11 @@ public final class PeerProblems {
               warning(
                   "This peer serves without its other seeds",
                   "If they are running, they serve the same keys: check their names and the firewalls. Otherwise start them, or remove them from the seeds.")),
+          entry(
+              EVENTS_MISSED,
+              warning(
+                  "This peer has missed user events",
+                  "They cannot be recovered: reload what they keep up to date, such as a cache. Look for a pause or a partition. This warning ends ten minutes after the last loss.")),
           entry(
               RETIRED_KEY,
               warning(

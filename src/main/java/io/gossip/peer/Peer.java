@@ -576,7 +576,11 @@ public final class Peer {
 
   /** The same problems as {@link #problems}, each with its code, and the notices. */
   public List<Problem> currentProblems(long now) {
-    return standing.problems(now, partitions);
+    List<Problem> problems = standing.problems(now, partitions);
+    if (serf != null) {
+      serf.missedEvents(now).ifPresent(problems::add);
+    }
+    return problems;
   }
 
   /** For how long nothing has arrived from any member; 0 while that is no longer than usual. */

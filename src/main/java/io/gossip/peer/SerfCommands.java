@@ -2,12 +2,15 @@ package io.gossip.peer;
 
 import io.gossip.member.Bytes;
 import io.gossip.member.MemberAddress;
+import io.gossip.member.PeerProblems;
+import io.gossip.member.Problem;
 import io.gossip.message.serf.UserEvent;
 import io.gossip.serf.KeyOperation;
 import io.gossip.serf.KeyResults;
 import io.gossip.serf.Question;
 import io.gossip.serf.Serf;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.function.Consumer;
 
@@ -23,6 +26,16 @@ public final class SerfCommands {
 
   Serf layer() {
     return serf;
+  }
+
+  /** The warning that this peer has recently missed user events, if it has. */
+  Optional<Problem> missedEvents(long now) {
+    long count = serf.recentlyMissedEvents(now);
+    String text =
+        "the application did not receive at least " + count + " of the cluster's user events";
+    return count == 0
+        ? Optional.empty()
+        : Optional.of(PeerProblems.of(PeerProblems.EVENTS_MISSED, text));
   }
 
   /**

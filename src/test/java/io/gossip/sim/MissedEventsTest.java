@@ -4,11 +4,14 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gossip.member.Bytes;
+import io.gossip.member.Problem;
 import io.gossip.message.serf.UserEvent;
 import io.gossip.protocol.ProtocolConfig;
 import io.gossip.wire.SerfCodec;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Exactly the events that a peer never received are counted as missed. */
 class MissedEventsTest {
@@ -78,6 +81,38 @@ class MissedEventsTest {
     sim.runFor(60_000);
     assertEquals(2_000, away.heard().size());
     assertEquals(0, away.peer().missedEvents());
+  }
+
+  @ParameterizedTest
+  @ValueSource(longs = {2_000, 90_000})
+  void aLossIsAWarningForTenMinutes(long millisSinceJoin) {
+    SimPeer sender = sim.start("sender");
+    sim.start("other", sender.address().toString());
+    SimPeer away = sim.start("away", sender.address().toString());
+    sim.runFor(millisSinceJoin);
+    sim.partition(List.of("away"));
+    send(sender, 2_000);
+    sim.runFor(35_000);
+    sim.heal();
+    sim.runFor(60_000);
+
+    assertEquals(WINDOW, away.heard().size());
+    assertEquals(
+        List.of("the application did not receive at least 1488 of the cluster's user events"),
+        losses(away));
+    assertEquals(List.of(), losses(sender));
+    sim.runFor(500_000);
+    assertEquals(1, losses(away).size());
+    sim.runFor(100_000);
+    assertEquals(List.of(), losses(away));
+    assertEquals(1_488, away.peer().missedEvents());
+  }
+
+  private List<String> losses(SimPeer peer) {
+    return peer.peer().currentProblems(sim.now()).stream()
+        .filter(problem -> problem.code().equals("events-missed"))
+        .map(Problem::text)
+        .toList();
   }
 
   @Test
