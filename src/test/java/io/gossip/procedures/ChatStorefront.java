@@ -38,7 +38,7 @@ public final class ChatStorefront extends Storefront {
                     .createHttpServer()
                     .webSocketHandler(socket -> connected(gossip.client(), socket))
                     .requestHandler(request -> respond(gossip.client(), request))
-                    .listen(config().getInteger("chatPort"), config().getString("host")));
+                    .listen(config().getInteger("testPort"), config().getString("host")));
   }
 
   private static Future<List<String>> observe(GossipClient client) {
