@@ -4,10 +4,8 @@ import io.gossip.integration.cluster.eventbus.InnerPeer;
 import io.gossip.node.RelayClaim;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
-import io.vertx.core.Handler;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
-import io.vertx.core.eventbus.DeliveryContext;
 import io.vertx.core.eventbus.EventBus;
 import java.util.HashSet;
 import java.util.Set;
@@ -74,17 +72,15 @@ final class ManagedRelay {
   private void holdRequestsUntilReady() {
     Set<String> served = new HashSet<>(GossipRelay.requests(peer.addresses()));
     served.add(peer.addresses().lead());
-    Handler<DeliveryContext<Object>> hold =
-        delivery -> {
-          if (served.contains(delivery.message().address())) {
-            ready().onComplete(started -> delivery.next());
-          } else {
-            delivery.next();
-          }
-        };
+    HeldRequests held = new HeldRequests(served);
     EventBus bus = context.owner().eventBus();
-    bus.addOutboundInterceptor(hold);
-    ready().onComplete(started -> bus.removeOutboundInterceptor(hold));
+    bus.addOutboundInterceptor(held);
+    ready()
+        .onComplete(
+            started -> {
+              held.release();
+              bus.removeOutboundInterceptor(held);
+            });
   }
 
   private Future<Void> onContext(Callable<Future<?>> action) {
