@@ -43,15 +43,24 @@ public record DirectRequest(String to, String name, Bytes payload, long timeoutM
   /** Parses and validates a request body. */
   public static DirectRequest of(Object body) {
     Fields fields = Fields.ofRequest(body, "to", "name", "payload", "timeoutMillis");
-    DirectRequest request =
-        new DirectRequest(
-            Requests.name("to", fields.text("to")),
-            Requests.name("name", fields.text("name")),
+    return new DirectRequest(
+            fields.text("to"),
+            fields.text("name"),
             fields.payload("payload"),
-            fields.number("timeoutMillis", DEFAULT_TIMEOUT_MILLIS, 1, MAX_TIMEOUT_MILLIS));
-    if (request.payload.length() > MAX_PAYLOAD_BYTES) {
-      throw new LimitExceeded("request", request.payload.length(), MAX_PAYLOAD_BYTES);
+            fields.has("timeoutMillis") ? fields.number("timeoutMillis") : DEFAULT_TIMEOUT_MILLIS)
+        .validated();
+  }
+
+  /** Returns this request, or throws if it exceeds a limit. */
+  DirectRequest validated() {
+    Requests.name("to", to);
+    Requests.name("name", name);
+    if (timeoutMillis < 1 || timeoutMillis > MAX_TIMEOUT_MILLIS) {
+      throw Fields.wrong("timeoutMillis", "between 1 and " + MAX_TIMEOUT_MILLIS, timeoutMillis);
     }
-    return request;
+    if (payload.length() > MAX_PAYLOAD_BYTES) {
+      throw new LimitExceeded("request", payload.length(), MAX_PAYLOAD_BYTES);
+    }
+    return this;
   }
 }

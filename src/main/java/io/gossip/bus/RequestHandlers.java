@@ -2,9 +2,13 @@ package io.gossip.bus;
 
 import io.gossip.member.Bytes;
 import io.gossip.member.LimitExceeded;
+import io.vertx.core.AsyncResult;
 import io.vertx.core.Future;
+import io.vertx.core.eventbus.MessageConsumer;
 import io.vertx.core.eventbus.ReplyException;
 import io.vertx.core.eventbus.ReplyFailure;
+import io.vertx.core.json.JsonObject;
+import java.util.function.Function;
 
 /** Passes direct requests to the application's handlers, for real and fake peers alike. */
 public final class RequestHandlers {
@@ -21,6 +25,15 @@ public final class RequestHandlers {
     }
   }
 
+  /** Checks a typed request as {@link #parse} checks a body. */
+  public static DirectRequest validate(DirectRequest request) {
+    try {
+      return request.validated();
+    } catch (RuntimeException e) {
+      throw notDelivered(e);
+    }
+  }
+
   /** Converts the reason why a request was not sent. */
   public static NotDeliveredException notDelivered(Throwable cause) {
     String message = String.valueOf(FailureCode.of(cause).getMessage());
@@ -29,14 +42,47 @@ public final class RequestHandlers {
         : new NotDeliveredException(FailureCode.of(cause).failureCode(), message);
   }
 
-  /** Calls the handler in this Vert.x instance and returns its response. */
+  /**
+   * Calls a handler in this Vert.x instance and returns its response. Only the event bus knows all
+   * consumers of an address and whose turn it is, so typed handlers are called through it too.
+   */
   public static Future<Bytes> call(LocalBus bus, Addresses addresses, QueryHeard request) {
-    return bus.request(addresses.queries(request.name()), request.toJson(), request.leftMillis())
-        .map(
-            reply ->
-                QueryHeard.answered(reply)
-                    .orElseThrow(() -> FailureCode.NO_ANSWER.failure("the handler returned null")))
-        .map(RequestHandlers::withinLimit);
+    JsonObject body = new DeferredJson<>(request, QueryHeard::toJson);
+    return bus.request(addresses.queries(request.name()), body, request.leftMillis())
+        .map(reply -> withinLimit(response(reply)));
+  }
+
+  private static Bytes response(JsonObject reply) {
+    Bytes typed = DeferredJson.valueOf(reply, Bytes.class);
+    return typed != null
+        ? typed
+        : QueryHeard.answered(reply)
+            .orElseThrow(() -> FailureCode.NO_ANSWER.failure("the handler returned null"));
+  }
+
+  /** Registers a typed handler for the requests and queries with this name. */
+  public static MessageConsumer<Object> serve(
+      LocalBus bus, Addresses addresses, String name, Function<QueryHeard, Future<Bytes>> handler) {
+    return bus.serve(
+        addresses.queries(name),
+        body ->
+            Future.succeededFuture(request(body))
+                .compose(handler)
+                .transform(RequestHandlers::reply));
+  }
+
+  private static QueryHeard request(Object body) {
+    QueryHeard typed = DeferredJson.valueOf(body, QueryHeard.class);
+    return typed != null ? typed : QueryHeard.ofJson((JsonObject) body);
+  }
+
+  private static Future<JsonObject> reply(AsyncResult<Bytes> response) {
+    if (response.failed()) {
+      return Future.failedFuture(handlerFailure(response.cause()));
+    }
+    Bytes payload = response.result();
+    return Future.succeededFuture(
+        payload == null ? new JsonObject() : new DeferredJson<>(payload, QueryHeard::answer));
   }
 
   /** Returns the response, or throws if it exceeds the size limit. */

@@ -59,12 +59,14 @@ final class BusGossipClient implements GossipClient {
   private final LocalBus bus;
   private final Addresses addresses;
   private final BusTalk talk;
+  private final RequestCaller requests;
 
   BusGossipClient(Vertx vertx, Addresses addresses) {
     this.vertx = vertx;
     this.bus = new LocalBus(vertx, () -> remedy(vertx, addresses));
     this.addresses = addresses;
     this.talk = new BusTalk(bus, addresses);
+    this.requests = new RequestCaller(vertx, bus, addresses);
   }
 
   /** A running member can also lack a handler, for example if it has no store. */
@@ -207,10 +209,7 @@ final class BusGossipClient implements GossipClient {
 
   @Override
   public Future<QueryAnswers.Response> request(DirectRequest request) {
-    // The peer enforces the request's own timeout.
-    long timeout = DirectRequest.MAX_TIMEOUT_MILLIS + SPARE_MILLIS;
-    return bus.request(addresses.request(), given("request", request).toJson(), timeout)
-        .map(QueryAnswers.Response::ofJson);
+    return requests.send(given("request", request));
   }
 
   @Override

@@ -64,17 +64,7 @@ final class BusTalk {
   }
 
   Registration onQuery(String name, Function<QueryHeard, Future<Bytes>> handler) {
-    MessageConsumer<Object> consumer =
-        bus.serve(
-            addresses.queries(name),
-            body ->
-                Future.succeededFuture(QueryHeard.ofJson((JsonObject) body))
-                    .compose(handler)
-                    .recover(cause -> Future.failedFuture(RequestHandlers.handlerFailure(cause)))
-                    .map(
-                        payload ->
-                            payload == null ? new JsonObject() : QueryHeard.answer(payload)));
-    return consumer::unregister;
+    return RequestHandlers.serve(bus, addresses, name, handler)::unregister;
   }
 
   /**

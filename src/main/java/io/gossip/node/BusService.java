@@ -67,6 +67,7 @@ final class BusService {
 
   final RecoveryRequests recovery;
   final ClusterRequests cluster;
+  private final Context context;
   private final Vertx vertx;
   private final LocalBus bus;
   private final Addresses addresses;
@@ -75,6 +76,7 @@ final class BusService {
   private final DirectRequests direct;
 
   private final List<MessageConsumer<?>> served = new ArrayList<>();
+  private Runnable disconnect = () -> {};
   private volatile SharedDataAdmin admin =
       SharedDataAdmin.refusing(
           "this peer is not a clustered Vert.x node, and lacks the option sharedData. Send the"
@@ -82,6 +84,7 @@ final class BusService {
 
   /** Connects a node that has not started yet. */
   BusService(Context context, Addresses addresses, GossipNode node, LocalMember member) {
+    this.context = context;
     this.vertx = context.owner();
     this.bus = new LocalBus(vertx);
     this.addresses = addresses;
@@ -90,7 +93,7 @@ final class BusService {
     this.recovery = new RecoveryRequests(context, addresses, node);
     this.cluster = new ClusterRequests(context, node);
     RequestMessages older = new RequestMessages(context, bus, addresses, node);
-    this.direct = new DirectRequests(bus, addresses, node, older, member.monitoring());
+    this.direct = new DirectRequests(bus, addresses, node, older, member);
     List.of(new BusListener(bus, addresses, node), recovery, cluster, older).forEach(node::listen);
   }
 
@@ -106,6 +109,10 @@ final class BusService {
                 body -> handler.apply(body).recover(BusService::notStarted)));
       }
     }
+    disconnect =
+        LocalMember.servicesIn(vertx, addresses.prefix())
+            .requestPort()
+            .connect(context, direct::send);
     return Future.all(served.stream().map(MessageConsumer::completion).toList()).mapEmpty();
   }
 
@@ -114,6 +121,7 @@ final class BusService {
   }
 
   Future<Void> close() {
+    disconnect.run();
     return Future.join(served.stream().map(MessageConsumer::unregister).toList()).mapEmpty();
   }
 

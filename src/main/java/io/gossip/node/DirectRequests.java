@@ -8,20 +8,24 @@ import io.gossip.bus.NotDeliveredException;
 import io.gossip.bus.QueryAnswers;
 import io.gossip.bus.QueryHeard;
 import io.gossip.bus.RequestHandlers;
+import io.gossip.bus.internal.LocalMember;
 import io.gossip.bus.internal.Monitoring;
 import io.gossip.calls.CallKind;
 import io.gossip.calls.CallSeries;
 import io.gossip.calls.Cause;
 import io.gossip.member.Bytes;
+import io.vertx.core.Context;
 import io.vertx.core.Future;
+import io.vertx.core.Promise;
 import io.vertx.core.eventbus.ReplyException;
 import io.vertx.core.json.JsonObject;
+import java.util.concurrent.RejectedExecutionException;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Handles {@code gossip.request} as a call on the member's request link. Nothing is sent twice, so
- * a handler runs at most once for each request. Used on the node's context only.
+ * Sends and receives direct requests as calls on the request links. Nothing is sent twice, so a
+ * handler runs at most once for each request. Used on the node's context only.
  */
 @NullMarked
 final class DirectRequests {
@@ -34,6 +38,7 @@ final class DirectRequests {
   private final Addresses addresses;
   private final GossipNode node;
   private final RequestMessages older;
+  private final LocalMember member;
   private final Monitoring monitoring;
   private int pending;
 
@@ -42,22 +47,33 @@ final class DirectRequests {
       Addresses addresses,
       GossipNode node,
       RequestMessages older,
-      Monitoring monitoring) {
+      LocalMember member) {
     this.bus = bus;
     this.addresses = addresses;
     this.node = node;
     this.older = older;
-    this.monitoring = monitoring;
+    this.member = member;
+    this.monitoring = member.monitoring();
     node.calls().serve(ENDPOINT, this::handle);
   }
 
+  /** Sends a typed request. */
+  Future<Bytes> send(String to, String name, Bytes payload, long timeoutMillis) {
+    return send(RequestHandlers.validate(new DirectRequest(to, name, payload, timeoutMillis)));
+  }
+
+  /** Adapts a message to {@code gossip.request}. */
   Future<JsonObject> serve(Object body) {
     DirectRequest request = RequestHandlers.parse(body);
+    return send(request).map(payload -> new QueryAnswers.Response(request.to(), payload).toJson());
+  }
+
+  private Future<Bytes> send(DirectRequest request) {
     long start = monitoring.now();
     return admit(request).andThen((response, failure) -> record(request, start, failure));
   }
 
-  private Future<JsonObject> admit(DirectRequest request) {
+  private Future<Bytes> admit(DirectRequest request) {
     if (pending >= MAX_PENDING) {
       return Future.failedFuture(
           RequestHandlers.failure(
@@ -69,7 +85,7 @@ final class DirectRequests {
     pending++;
     return node.execute(RunningPeer::needPresent)
         .recover(cause -> Future.failedFuture(RequestHandlers.notDelivered(cause)))
-        .compose(present -> send(request))
+        .compose(present -> call(request))
         .andThen(result -> pending--);
   }
 
@@ -90,11 +106,10 @@ final class DirectRequests {
     }
   }
 
-  private Future<JsonObject> send(DirectRequest request) {
+  private Future<Bytes> call(DirectRequest request) {
     Bytes body = new NamedPayload(request.name(), request.payload()).encode();
     return node.calls()
         .call(request.to(), ENDPOINT, body, request.timeoutMillis())
-        .map(response -> new QueryAnswers.Response(request.to(), response).toJson())
         .recover(
             cause ->
                 DirectMessages.unfitForLink(cause)
@@ -105,10 +120,29 @@ final class DirectRequests {
   private Future<Bytes> handle(String from, Bytes body, long timeoutMillis) {
     NamedPayload request = NamedPayload.decode(body);
     long timeout = Math.min(timeoutMillis, DirectRequest.MAX_TIMEOUT_MILLIS);
-    return RequestHandlers.call(
-        bus,
-        addresses,
+    QueryHeard heard =
         new QueryHeard(
-            request.name(), request.payload(), from, node.onHost(node.now() + timeout), timeout));
+            request.name(), request.payload(), from, node.onHost(node.now() + timeout), timeout);
+    Context application = member.application();
+    return application == null
+        ? RequestHandlers.call(bus, addresses, heard)
+        : handleIn(application, heard);
+  }
+
+  /** Sending runs the application's interceptors, which must stay off the manager's event loop. */
+  private Future<Bytes> handleIn(Context application, QueryHeard request) {
+    LocalBus there = new LocalBus(application.owner());
+    Promise<Bytes> response = Promise.promise();
+    try {
+      application.runOnContext(
+          now ->
+              Future.succeededFuture(request)
+                  .compose(heard -> RequestHandlers.call(there, addresses, heard))
+                  .onComplete(response));
+    } catch (RejectedExecutionException closed) {
+      response.fail(
+          new NotDeliveredException(FailureCode.NOT_STARTED, "the application has stopped"));
+    }
+    return response.future();
   }
 }

@@ -25,6 +25,6 @@ record NamedPayload(String name, Bytes payload) {
           "the body must have at least " + start + " bytes, had " + body.length());
     }
     return new NamedPayload(
-        body.slice(LENGTH, start - LENGTH).text(), body.slice(start, body.length() - start));
+        body.slice(LENGTH, start - LENGTH).text(), body.view(start, body.length() - start));
   }
 }

@@ -8,6 +8,7 @@ import io.gossip.bus.LocalBus;
 import io.gossip.bus.QueryAnswers;
 import io.gossip.bus.QueryHeard;
 import io.gossip.bus.RequestHandlers;
+import io.gossip.member.Bytes;
 import io.gossip.member.Printable;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
@@ -34,7 +35,7 @@ final class RequestMessages extends MessageRequests {
     this.addresses = addresses;
   }
 
-  Future<JsonObject> send(DirectRequest request) {
+  Future<Bytes> send(DirectRequest request) {
     JsonObject body = new JsonObject().put("request", request.toJson());
     return ask(request.to(), body, "id", request.timeoutMillis())
         .recover(
@@ -75,11 +76,11 @@ final class RequestMessages extends MessageRequests {
         .onFailure(cause -> LOG.debug("Cannot send a response to {}", Printable.of(from), cause));
   }
 
-  private static JsonObject decode(String from, JsonObject body) {
+  private static Bytes decode(String from, JsonObject body) {
     if (body.getValue("code") instanceof Integer code) {
       throw new ReplyException(ReplyFailure.RECIPIENT_FAILURE, code, body.getString("error"));
     }
-    return QueryAnswers.Response.ofJson(body.put("from", from)).toJson();
+    return QueryAnswers.Response.ofJson(body.put("from", from)).payload();
   }
 
   private static ReplyException noAnswer(Throwable cause) {

@@ -8,7 +8,7 @@ import io.gossip.bus.Addresses;
 import io.gossip.bus.DirectRequest;
 import io.gossip.bus.LocalBus;
 import io.gossip.bus.QueryHeard;
-import io.gossip.bus.internal.Monitoring;
+import io.gossip.bus.internal.LocalMember;
 import io.gossip.member.Bytes;
 import io.gossip.serf.IncomingQuery;
 import io.vertx.core.Future;
@@ -58,7 +58,7 @@ class RequestDeadlinesTest {
   @Test
   void aRequestOnALinkEndsAfterWhatRemainsOfItsTimeout() throws Exception {
     DirectRequests direct =
-        new DirectRequests(bus, Addresses.DEFAULT, node, older, new Monitoring());
+        new DirectRequests(bus, Addresses.DEFAULT, node, older, new LocalMember());
     await(node.call(running -> direct.serve(REQUEST.toJson())));
     assertThat(remainingMillis()).isBetween(1L, 20_000L);
   }

@@ -18,7 +18,6 @@ import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
-import io.vertx.core.json.JsonObject;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -58,9 +57,9 @@ class RequestMessagesTest {
   }
 
   @Test
-  void theResponseNamesItsSender() throws Exception {
+  void theResponseReachesTheCaller() throws Exception {
     peers.client("b").onQuery("job", query -> Future.succeededFuture(query.payload()));
-    assertEquals(JsonObject.of("from", "b", "payload", "aGk="), await(send("b", 15_000)));
+    assertEquals(Bytes.ofText("hi"), await(send("b", 15_000)));
   }
 
   @Test
@@ -83,7 +82,7 @@ class RequestMessagesTest {
     assertFails(504, "no response within 20 ms; the outcome is unknown", send("b", 20));
   }
 
-  private Future<JsonObject> send(String member, long timeoutMillis) {
+  private Future<Bytes> send(String member, long timeoutMillis) {
     return a.call(
         running ->
             messages.send(new DirectRequest(member, "job", Bytes.ofText("hi"), timeoutMillis)));

@@ -83,6 +83,16 @@ public final class Contexts {
     return done.future();
   }
 
+  /** Returns a promise whose listeners run on this context. */
+  public static <T> Promise<T> promise(Context context) {
+    return ((ContextInternal) context).promise();
+  }
+
+  /** Whether the Vert.x instance has a tracer. */
+  public static boolean traced(Vertx vertx) {
+    return ((VertxInternal) vertx).tracer() != null;
+  }
+
   /** Returns the context of which this one is a duplicate, or else this one. */
   public static Context root(Context context) {
     return ((ContextInternal) context).unwrap();

@@ -3,6 +3,7 @@ package io.gossip.bus.internal;
 import io.gossip.bus.internal.Shutdown.PeerSteps;
 import io.gossip.bus.internal.Shutdown.Reason;
 import io.gossip.keyed.Arrival;
+import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
@@ -37,6 +38,7 @@ public final class LocalMember implements Shareable {
   private final AtomicReference<@Nullable Peer> peer = new AtomicReference<>();
   private final AtomicReference<@Nullable MemberCalls> calls = new AtomicReference<>();
   private final AtomicReference<@Nullable MemberData> data = new AtomicReference<>();
+  private final AtomicReference<@Nullable Context> application = new AtomicReference<>();
   private volatile @Nullable MemberCalls fakeCalls;
   private volatile boolean node;
 
@@ -110,6 +112,20 @@ public final class LocalMember implements Shareable {
   public Runnable useCalls(MemberCalls offered) {
     calls.set(offered);
     return () -> calls.compareAndSet(offered, null);
+  }
+
+  /**
+   * Returns a context of the Vert.x instance whose handlers take this member's direct requests, or
+   * null if they go to the peer's own event bus.
+   */
+  public @Nullable Context application() {
+    return application.get();
+  }
+
+  /** Sets the {@link #application}, and returns an action that withdraws it. */
+  public Runnable useApplication(Context offered) {
+    application.set(offered);
+    return () -> application.compareAndSet(offered, null);
   }
 
   /** Returns the shared data of a member that no cluster manager runs; empty if it has none. */

@@ -39,6 +39,7 @@ public final class LocalServices {
   final Map<String, Candidate> candidates = new ConcurrentHashMap<>();
   private final Map<String, Integer> candidacies = new ConcurrentHashMap<>();
   private final AtomicReference<@Nullable Relay> relay = new AtomicReference<>();
+  private final RequestPort requestPort = new RequestPort();
   private final BusRequests requests;
 
   LocalServices(Vertx vertx) {
@@ -72,6 +73,10 @@ public final class LocalServices {
 
   public BusRequests requests() {
     return requests;
+  }
+
+  public RequestPort requestPort() {
+    return requestPort;
   }
 
   public AtomicReference<@Nullable Relay> relay() {

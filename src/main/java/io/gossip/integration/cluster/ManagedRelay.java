@@ -19,6 +19,7 @@ final class ManagedRelay {
   private final Context context;
   private final InnerPeer peer;
   private final GossipRelay relay;
+  private final RequestRelay requests;
   private final Promise<Void> ready = Promise.promise();
 
   /** Called on the context that starts the clustered event bus. */
@@ -26,6 +27,7 @@ final class ManagedRelay {
     this.context = application.getOrCreateContext();
     this.peer = peer;
     this.relay = relay;
+    this.requests = new RequestRelay(context, peer);
   }
 
   /**
@@ -45,6 +47,7 @@ final class ManagedRelay {
     onContext(
             () -> {
               startEventBus.run();
+              requests.connectHandlers();
               return relay.deploy(context);
             })
         .onComplete(ready::tryComplete, ready::tryFail);
@@ -57,7 +60,14 @@ final class ManagedRelay {
 
   /** May be called more than once. */
   Future<Void> stop() {
-    return ready().transform(started -> onContext(relay::stop));
+    return ready()
+        .transform(
+            started ->
+                onContext(
+                    () -> {
+                      requests.close();
+                      return relay.stop();
+                    }));
   }
 
   /**
@@ -80,6 +90,8 @@ final class ManagedRelay {
             started -> {
               held.release();
               bus.removeOutboundInterceptor(held);
+              // Any earlier, a typed request could overtake the held ones.
+              requests.connectCallers();
             });
   }
 
