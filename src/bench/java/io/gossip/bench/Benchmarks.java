@@ -22,6 +22,7 @@ import picocli.CommandLine.Parameters;
     subcommands = {
       MembersBench.class,
       CallsBench.class,
+      RequestsBench.class,
       FootprintBench.class,
       StartBench.class,
       DataStartBench.class,
