@@ -2,6 +2,7 @@ package io.gossip.node.transport;
 
 import io.gossip.bus.FailureCode;
 import io.gossip.bus.NotDeliveredException;
+import io.gossip.member.ByteSource;
 import io.gossip.member.Bytes;
 import io.gossip.wire.DecodeException;
 import io.gossip.wire.DropReason;
@@ -75,13 +76,23 @@ record CallMessage(Type type, long id, int number, String endpoint, Bytes body) 
         : new ReplyException(ReplyFailure.RECIPIENT_FAILURE, number, body.text());
   }
 
-  Bytes encode() {
+  /** The body is copied only once, into the frame. */
+  ByteSource encode() {
     Bytes name = Bytes.ofText(endpoint);
-    byte[] bytes = new byte[HEADER + name.length() + body.length()];
-    ByteBuffer.wrap(bytes).put(type.code).putLong(id).putInt(number).put((byte) name.length());
-    name.copyTo(bytes, HEADER);
-    body.copyTo(bytes, HEADER + name.length());
-    return Bytes.wrap(bytes);
+    return new ByteSource() {
+      @Override
+      public int length() {
+        return HEADER + name.length() + body.length();
+      }
+
+      @Override
+      public void copyTo(byte[] target, int offset) {
+        ByteBuffer header = ByteBuffer.wrap(target, offset, HEADER);
+        header.put(type.code).putLong(id).putInt(number).put((byte) name.length());
+        name.copyTo(target, offset + HEADER);
+        body.copyTo(target, offset + HEADER + name.length());
+      }
+    };
   }
 
   static CallMessage decode(Bytes message) throws DecodeException {

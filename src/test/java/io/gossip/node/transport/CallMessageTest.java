@@ -17,7 +17,9 @@ class CallMessageTest {
     CallMessage message =
         new CallMessage(CallMessage.Type.REQUEST, 258, 1_000, "ab", Bytes.ofText("c"));
     Bytes encoded = hex("00 0000000000000102 000003e8 02 6162 63");
-    assertEquals(encoded, message.encode());
+    byte[] frame = new byte[1 + message.encode().length()];
+    message.encode().copyTo(frame, 1);
+    assertEquals(encoded, Bytes.copyOf(frame, 1, frame.length - 1));
     assertEquals(message, CallMessage.decode(encoded));
   }
 

@@ -4,6 +4,7 @@ import static io.gossip.node.transport.AddressChoiceTest.ip;
 import static io.gossip.node.transport.FakeLoop.fake;
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 
+import io.gossip.member.ByteSource;
 import io.gossip.member.Bytes;
 import io.gossip.wire.LinkFrames;
 import io.gossip.wire.LinkHandshake;
@@ -58,7 +59,7 @@ final class FakeSocket {
     loop.runTasks();
   }
 
-  void sendFrame(Bytes... messages) {
+  void sendFrame(ByteSource... messages) {
     send(frames().encode(List.of(messages)));
   }
 

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.gossip.member.ByteSource;
 import io.gossip.member.Bytes;
 import io.gossip.member.MemberAddress;
 import io.gossip.node.stats.Counters;
@@ -21,7 +22,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class OutboundCallsTest {
   private static final MemberAddress TO = MemberAddress.parse("127.0.0.1:7947");
   private static final CallMessage PING = CallMessage.signal(CallMessage.Type.PING, 0);
-  private static final Bytes PONG = CallMessage.signal(CallMessage.Type.PONG, 0).encode();
+  private static final ByteSource PONG = CallMessage.signal(CallMessage.Type.PONG, 0).encode();
 
   private final FakeLoop loop = new FakeLoop();
   private final Counters counters = new Counters();
