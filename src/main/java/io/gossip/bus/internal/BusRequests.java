@@ -108,19 +108,24 @@ public final class BusRequests {
       manager.receiving(delivery);
     }
     Message<Object> message = delivery.message();
-    Context consumer = vertx.getOrCreateContext();
-    boolean clusterWide = manager != null && manager.consumes(message.address());
     if (message.replyAddress() != null) {
-      if (!admit(new Request(message, consumer, clusterWide, dropped))) {
+      Context consumer = vertx.getOrCreateContext();
+      if (!admit(new Request(message, consumer, clusterWide(message), dropped))) {
         message.reply(
             new ReplyException(
                 ReplyFailure.NO_HANDLERS, "No handlers for address " + message.address()));
         return;
       }
-    } else if (clusterWide) {
+    } else if (!drains.isEmpty() && clusterWide(message)) {
+      Context consumer = vertx.getOrCreateContext();
       drains.forEach(drain -> drain.messageArrived(delivery, consumer));
     }
     delivery.next();
+  }
+
+  private boolean clusterWide(Message<Object> message) {
+    Cluster manager = cluster;
+    return manager != null && manager.consumes(message.address());
   }
 
   private boolean admit(Request request) {

@@ -175,7 +175,13 @@ public final class ClusterNodes implements io.gossip.node.NodeListener {
 
   /** Whether an address has a consumer that other nodes can send to. */
   boolean clusterWide(String address) {
-    return consumers.nodes(address).size() > (localOnly.contains(address) ? 1 : 0);
+    int count = consumers.count(address);
+    return count > 1 || (count == 1 && !localOnly.contains(address));
+  }
+
+  /** Whether several nodes consume an address. */
+  boolean shared(String address) {
+    return consumers.count(address) > 1;
   }
 
   /** Records whether this node consumes an address, but only locally. */

@@ -113,6 +113,12 @@ final class Consumers {
     return nodes == null ? List.of() : Arrays.asList(nodes.ids);
   }
 
+  /** The size of {@link #nodes}, which every message needs. */
+  int count(String address) {
+    Nodes nodes = byAddress.get(address);
+    return nodes == null ? 0 : nodes.ids.length;
+  }
+
   /** Interns an address, so that all nodes that consume it share one string. */
   String one(String address) {
     Nodes nodes = byAddress.get(address);

@@ -61,10 +61,7 @@ public final class Routing implements NodeListener {
   public void sending(DeliveryContext<Object> delivery) {
     String address = delivery.message().address();
     Started running = started;
-    if (running != null
-        && delivery.send()
-        && nodes.consumerNodes(address).size() > 1
-        && !sentTo.contains(address)) {
+    if (running != null && delivery.send() && nodes.shared(address) && !sentTo.contains(address)) {
       sentTo.add(address);
       if (ticking.compareAndSet(false, true)) {
         running.peer().call(() -> tick(running));
