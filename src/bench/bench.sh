@@ -5,7 +5,7 @@
 #        src/bench/bench.sh publish BENCHMARK...    write them into the Benchmarks page
 #        src/bench/bench.sh classpath DIRECTORY     build into DIRECTORY, and print the class path
 # Benchmarks with options, which BENCHMARK --help lists:
-#   members calls requests agent start data-start cluster unclustered durable overhead network routing keyed scale
+#   members calls requests one-loop agent start data-start cluster unclustered durable overhead network routing keyed scale
 # Benchmarks that run tests, without options:
 #   zones platforms partition faults silent
 # If BENCH_CLASSPATH holds the output of "classpath", the benchmarks with options use that build.
@@ -124,7 +124,7 @@ measure() {
 
 benchmark=${1:-} options=() baseline='' measured=''
 case $benchmark in
-  members | calls | requests | agent | start | data-start | cluster | unclustered | durable | overhead | network | routing | keyed | scale | show | publish) ;;
+  members | calls | requests | one-loop | agent | start | data-start | cluster | unclustered | durable | overhead | network | routing | keyed | scale | show | publish) ;;
   zones | platforms | partition | faults | silent)
     [ $# = 1 ] || usage
     measured=$(cd "$root" && commit)

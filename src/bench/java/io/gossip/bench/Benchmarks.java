@@ -22,7 +22,8 @@ import picocli.CommandLine.Parameters;
     subcommands = {
       MembersBench.class,
       CallsBench.class,
-      RequestsBench.class,
+      RequestsBench.DefaultLoops.class,
+      RequestsBench.OneLoop.class,
       FootprintBench.class,
       StartBench.class,
       DataStartBench.class,

@@ -13,20 +13,33 @@ import picocli.CommandLine.Option;
 
 /** Collects the figures of {@link RequestsRun}, whose clusters take turns. */
 @NullMarked
-@Command(
-    name = "requests",
-    description = "Compares GossipClient.request with the clustered event bus of two managers.")
-final class RequestsBench extends Comparison {
+abstract class RequestsBench extends Comparison {
+  @Command(
+      name = "requests",
+      description = "Compares GossipClient.request with the clustered event bus of two managers.")
+  static final class DefaultLoops extends RequestsBench {
+    DefaultLoops() {
+      super(VertxOptions.DEFAULT_EVENT_LOOP_POOL_SIZE);
+    }
+  }
+
+  @Command(name = "one-loop", description = "Like requests, with one event loop on each node.")
+  static final class OneLoop extends RequestsBench {
+    OneLoop() {
+      super(1);
+    }
+  }
+
   @Option(
       names = "--warm-up",
       description = "Longest warm-up in seconds. It ends when the JIT compilers are idle.")
   private int warmUpSeconds = 80;
 
-  @Option(names = "--event-loops", description = "The event loops of each node.")
-  private int eventLoops = VertxOptions.DEFAULT_EVENT_LOOP_POOL_SIZE;
+  private final int eventLoops;
 
-  RequestsBench() {
+  private RequestsBench(int eventLoops) {
     super(3, "gossip", "hazelcast");
+    this.eventLoops = eventLoops;
   }
 
   @Override
