@@ -575,8 +575,17 @@ public final class GossipNode {
   /** Between two names, the peer is no member, and must not wait for a slow store. */
   private Future<Void> leaveHere() {
     return renaming.isComplete()
-        ? leaveGroup().compose(left -> linger()).transform(lingered -> close())
+        ? leaveGroup()
+            .compose(left -> linger())
+            .transform(lingered -> onContext(this::flushAndClose))
         : closeHere();
+  }
+
+  private Future<Void> flushAndClose() {
+    if (stage == Stage.RUNNING) {
+      peer.flush();
+    }
+    return closeHere();
   }
 
   private Future<Void> linger() {

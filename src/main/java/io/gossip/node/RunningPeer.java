@@ -283,6 +283,10 @@ final class RunningPeer {
             });
   }
 
+  void flush() {
+    peer.flush(now(), effects);
+  }
+
   /** Logs, once, the broadcasts that end with this run. */
   void reportUnsent() {
     if (!reportedUnsent && peer.unsent() > 0) {

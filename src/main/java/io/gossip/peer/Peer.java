@@ -651,6 +651,11 @@ public final class Peer {
     return serf == null ? 0 : serf.layer().missedEvents();
   }
 
+  /** Ends the batching of broadcasts before a stop. Their calls have already succeeded. */
+  public void flush(long now, PeerEffects out) {
+    inputs.run(now, out, door -> swim.door().flush(now, door));
+  }
+
   /** The number of accepted user events and broadcast messages that have not been sent yet. */
   public int unsent() {
     return swim.door().unsentMessages() + (serf == null ? 0 : serf.layer().unsentEvents());

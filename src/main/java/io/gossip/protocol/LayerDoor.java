@@ -128,6 +128,12 @@ public final class LayerDoor {
     rules.eagerPush().sendIfIdle(now, out);
   }
 
+  /** Sends the broadcasts that wait to share a packet with later ones. */
+  public void flush(long now, Effects out) {
+    core.now(now);
+    rules.eagerPush().due(now, out);
+  }
+
   /**
    * Gossips what keeps our peers equal to all announced members, in place of an older message of
    * the same name.

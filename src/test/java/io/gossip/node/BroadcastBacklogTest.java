@@ -21,6 +21,9 @@ import org.junit.jupiter.api.Timeout;
 @Slow
 @Timeout(90)
 class BroadcastBacklogTest {
+  /** The most events that leave the queue before the next timer. */
+  private static final int SENT_AT_ONCE = 512;
+
   private final LoopbackPeers peers = new LoopbackPeers();
 
   @AfterEach
@@ -60,7 +63,7 @@ class BroadcastBacklogTest {
     return node.call(
         running ->
             Future.join(
-                IntStream.rangeClosed(0, Lanes.MAX_DEPTH + 100)
+                IntStream.rangeClosed(0, Lanes.MAX_DEPTH + SENT_AT_ONCE)
                     .mapToObj(i -> send.apply(node.commands()))
                     .toList()));
   }
