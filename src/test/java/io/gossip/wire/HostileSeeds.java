@@ -91,7 +91,9 @@ final class HostileSeeds {
   }
 
   static List<byte[]> serf() {
-    return of("serf", "serf-messages", "serf-pushpull");
+    List<byte[]> seeds = of("serf", "serf-messages", "serf-pushpull");
+    seeds.add(new SerfCodec().encode(EventSummaryCodecTest.SUMMARY).toArray());
+    return seeds;
   }
 
   static List<byte[]> coordinates() {
