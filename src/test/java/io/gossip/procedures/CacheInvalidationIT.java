@@ -33,6 +33,9 @@ class CacheInvalidationIT {
   /** Longer than peers keep events for repair. */
   private static final long PAUSE_MILLIS = 35_000;
 
+  /** Long enough for every member to receive a summary of the history. */
+  private static final long SUMMARIES_MILLIS = 5_000;
+
   private final ProcessCluster<StorefrontProcess> cluster =
       new ProcessCluster<>(new Poll(Duration.ofMinutes(2), 50));
 
@@ -87,6 +90,34 @@ class CacheInvalidationIT {
     for (StorefrontProcess other : all.subList(0, 3)) {
       assertThat(findings(other)).as("%s", other).doesNotContain("events-missed");
       assertThat(other.log()).doesNotContain(MISSED);
+    }
+  }
+
+  @Test
+  void membersOfTheLastReleaseExchangeEventsWithThisOne() throws Exception {
+    List<StorefrontProcess> all = cluster.all();
+    List<StorefrontProcess> older = List.of(all.get(1), all.get(3));
+    cluster.stop(older, 30);
+    for (StorefrontProcess server : older) {
+      server.start(all, "cc3945b7");
+    }
+    awaitCluster();
+
+    // Together, these fit into the 512 times that an older member can repair.
+    for (StorefrontProcess sender : all) {
+      sender.get("/evict?100");
+    }
+    awaitKeys(all, 400, "events from both releases");
+
+    burst(all.subList(0, 1));
+    awaitKeys(List.of(all.get(0), all.get(2)), 400 + BURST, "a burst among older members");
+    Thread.sleep(SUMMARIES_MILLIS);
+    for (StorefrontProcess server : older) {
+      log("%s received %s", server, counts(server).getJsonArray("keys"));
+      assertThat(server.request("/metrics", 30).get().body())
+          .as("%s ignores the summaries of the history", server)
+          .contains("gossip_up")
+          .doesNotContainPattern("gossip_drops_total\\{reason=\"(?!buffer-full).*} [1-9]");
     }
   }
 

@@ -4,11 +4,13 @@ import examples.Storefront;
 import io.gossip.ChildJvm;
 import io.gossip.harness.ChildProcess;
 import io.gossip.interop.LoopbackPorts;
+import io.gossip.soak.Release;
 import io.vertx.core.json.JsonObject;
 import io.vertx.launcher.application.VertxApplication;
 import java.io.File;
 import java.io.IOException;
 import java.net.URI;
+import java.net.URISyntaxException;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
@@ -30,6 +32,7 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 final class StorefrontProcess extends ChildProcess {
   private static final String HOST = "127.0.0.1";
+  private static final Path RESOURCES = Path.of("conf/member");
   private static final HttpClient HTTP =
       HttpClient.newBuilder()
           .version(HttpClient.Version.HTTP_1_1)
@@ -50,11 +53,22 @@ final class StorefrontProcess extends ChildProcess {
   }
 
   void start(List<StorefrontProcess> seeds) throws IOException {
+    start(seeds, ChildJvm.classPath(), RESOURCES.toAbsolutePath());
+  }
+
+  /** Starts the library and the example of an earlier release. */
+  void start(List<StorefrontProcess> seeds, String release)
+      throws IOException, InterruptedException, URISyntaxException {
+    start(seeds, Release.classPath(release), Release.directory(release, RESOURCES));
+  }
+
+  private void start(List<StorefrontProcess> seeds, String classPath, Path resources)
+      throws IOException {
     Path logins = Files.writeString(home.resolve("logins.properties"), "user.admin=secret");
     ProcessBuilder command =
         java(
             96,
-            ChildJvm.classPath() + File.pathSeparator + Path.of("conf/member").toAbsolutePath(),
+            classPath + File.pathSeparator + resources,
             VertxApplication.class.getName(),
             verticle.getName(),
             "-instances",
