@@ -262,6 +262,9 @@ public interface GossipClient {
    * Sends a user event to all members, including this peer, and returns the event as they receive
    * it. Fails with TOO_LARGE if the name and payload exceed the size limit.
    *
+   * <p>In a burst, events wait in a queue, and the future completes when this one has been sent.
+   * The call fails with code 429 if the queue is full, and with 503 if the peer stops first.
+   *
    * @param coalesce whether events with the same name may be coalesced, so that only the latest is
    *     delivered
    */

@@ -300,8 +300,9 @@ public class ProtocolOptions<T extends ProtocolOptions<T>> extends OperationsOpt
   }
 
   /**
-   * Maximum duration of a graceful leave, 1 to 60,000 ms. A longer timeout notifies more members; a
-   * shorter one speeds up shutdown.
+   * Maximum duration of a graceful leave, 1 to 60,000 ms. A longer timeout notifies more members
+   * and sends more of the queued user events and broadcast messages; a shorter one speeds up
+   * shutdown.
    */
   public T setLeaveTimeoutMillis(Long value) {
     leaveTimeoutMillis = Rule.checked(Setting.LEAVE_TIMEOUT, value);

@@ -73,8 +73,9 @@ public class RumourOptions<T extends RumourOptions<T>> {
 
   /**
    * Maximum number of packets per second sent between gossip intervals, 1 to 1,000,000. Updates
-   * over the limit wait for the next interval. A higher limit keeps latency low during bursts of
-   * changes; a lower one caps their traffic.
+   * over the limit wait for the next interval, except user events: those are always forwarded, and
+   * a second budget of this size paces the ones that this peer sends. A higher limit keeps latency
+   * low during bursts; a lower one caps their traffic.
    */
   public T setGossipPacketsPerSecond(Integer value) {
     gossipPacketsPerSecond = Rule.checked(Setting.GOSSIP_PACKETS_PER_SECOND, value);

@@ -87,6 +87,21 @@ class EventBurstTest {
     senders.assertAllReceivedOnce(SEED);
   }
 
+  /** Limits states these rates. */
+  @ParameterizedTest(name = "{0} members, {1} senders, {2} bytes")
+  @CsvSource({"4,1,22,10000", "4,1,1000,500", "30,1,1000,500", "6,6,22,14000", "6,6,1000,2100"})
+  void fullQueuesDrainAtTheDocumentedRate(int members, int count, int bytes, int perSecond) {
+    Simulation sim = cluster(Seeds.first(), members);
+    EventSenders senders = new EventSenders(sim);
+    int offered = (bytes < 100 ? 24 : 12) / count;
+    senders.evenly(first(count), offered, bytes, 5_000);
+    int before = senders.sent();
+    senders.evenly(first(count), offered, bytes, 10_000);
+
+    int measured = (senders.sent() - before) / 10;
+    assertEquals(perSecond, measured, 0.05 * perSecond, SEED);
+  }
+
   @Test
   void sendersThatNeverStopAreRefusedAndLoseNothing() {
     Simulation sim = cluster(Seeds.first(), 6);
