@@ -1,6 +1,5 @@
 package io.gossip.serf;
 
-import io.gossip.serf.EventBuffer.Key;
 import java.util.NavigableSet;
 import java.util.TreeSet;
 import java.util.function.LongSupplier;
@@ -19,7 +18,7 @@ final class MissedEvents {
   private final LongSupplier now;
 
   /** The latest events below the floor, so that a late duplicate is not counted. */
-  private final NavigableSet<Key> forgotten = new TreeSet<>();
+  private final NavigableSet<EventBuffer.Key> forgotten = new TreeSet<>();
 
   /** From this time on, {@link #forgotten} is complete and a loss concerns this peer. */
   private long beginning = 1;
@@ -42,7 +41,7 @@ final class MissedEvents {
   }
 
   /** Records an event that falls below the floor. Events must be passed in order. */
-  void forgotten(Key event) {
+  void forgotten(EventBuffer.Key event) {
     passed(event.time());
     unchecked = Math.max(unchecked, event.time() + 1);
     remember(event);
@@ -57,20 +56,22 @@ final class MissedEvents {
   }
 
   /** Counts an event that arrives below the floor, unless its time was counted as a gap. */
-  void late(Key event) {
+  void late(EventBuffer.Key event) {
     if (event.time() < beginning || forgotten.contains(event)) {
       return;
     }
-    if (!forgotten.subSet(Key.firstOf(event.time()), Key.firstOf(event.time() + 1)).isEmpty()) {
+    if (!forgotten
+        .subSet(EventBuffer.Key.firstOf(event.time()), EventBuffer.Key.firstOf(event.time() + 1))
+        .isEmpty()) {
       add(1);
     }
     remember(event);
   }
 
-  private void remember(Key event) {
+  private void remember(EventBuffer.Key event) {
     forgotten.add(event);
     if (forgotten.size() > REMEMBERED) {
-      Key oldest = forgotten.first();
+      EventBuffer.Key oldest = forgotten.first();
       forgotten.remove(oldest);
       beginning = Math.max(beginning, oldest.time() + 1);
     }
