@@ -296,7 +296,9 @@ class RequestPathTest {
     "FAKE, WORKER"
   })
   void callersAndHandlersStayOnTheirContexts(Setup setup, ThreadingModel model) throws Exception {
-    assumeTrue(model != ThreadingModel.VIRTUAL_THREAD || Runtime.version().feature() >= 21);
+    assumeTrue(
+        model != ThreadingModel.VIRTUAL_THREAD || Runtime.version().feature() >= 21,
+        "virtual threads need Java 21");
     start(setup);
     List<Context> handled = new CopyOnWriteArrayList<>();
     Context handler = deploy(receiver, model);
