@@ -37,7 +37,8 @@ class LimitsTest {
     "Query including filters,serf.SerfConfig,QUERY_BYTES",
     "Query response,serf.SerfConfig,QUERY_BYTES",
     "User events queued before joining,serf.UserEvents,MAX_WAITING",
-    "User event backlog of a peer,serf.UserEvents,SLOTS",
+    "Unsent user events,serf.EventOutbox,MAX_EVENTS",
+    "User events kept for repair,serf.EventBuffer,WINDOW",
     "Message to one member,peer.Messages,MAX_BYTES",
     "'Request to one member, or its response',bus.DirectRequest,MAX_PAYLOAD_BYTES",
     "Request timeout,bus.DirectRequest,MAX_TIMEOUT_MILLIS",
@@ -46,8 +47,8 @@ class LimitsTest {
     "Unsent requests and messages,node.transport.OutboundCalls,MAX_QUEUED_BYTES_PER_MEMBER",
     "Requests in progress at a member,node.transport.Endpoints,MAX_IN_PROGRESS_BYTES",
     "Unsent responses,node.transport.InboundCalls,MAX_UNWRITTEN_BYTES",
-    "'Unsent events, queries or broadcast messages',protocol.queue.Lanes,MAX_DEPTH",
-    "Broadcasts kept for resending,protocol.queue.Rumours,MAX_HEARD",
+    "Unsent queries or broadcast messages,protocol.queue.Lanes,MAX_DEPTH",
+    "Broadcast messages kept for resending,protocol.queue.Rumours,MAX_HEARD",
     "'Concurrent loads, releases, or timers of one queue',keyed.Pace,MIN_CALLS",
     "'Concurrent loads, releases, or timers of one queue',keyed.Pace,MAX_CALLS",
     "Unanswered shared data calls per node,integration.cluster.GossipClusterOptions,DEFAULT_MAX_QUEUED_CALLS",
@@ -100,6 +101,9 @@ class LimitsTest {
   @ParameterizedTest
   @CsvSource({
     "UDP receive buffer,node.transport.PacketSocket,KERNEL_BUFFER,1024,KiB",
+    "Unsent user events,serf.EventOutbox,MAX_BYTES,1024,KiB",
+    "User events kept for repair,serf.EventBuffer,HISTORY_MILLIS,1000,s",
+    "User events kept for repair,serf.EventBuffer,MAX_BYTES,1048576,MiB",
     "Maintenance window (`away`),bus.Requests,MAX_AWAY_MILLIS,86400000,days",
     "Query timeout,bus.QueryRequest,MAX_TIMEOUT_MILLIS,3600000,hour",
     "Query timeout,bus.internal.HttpRoute,MAX_WAIT_MILLIS,1000,s",
@@ -166,7 +170,7 @@ class LimitsTest {
     long maxMembers = field(Setting.class, "max").getLong(Setting.MAX_MEMBERS);
     assertStated("`maxMembers`, up to %,d ", maxMembers);
     assertStated("queued after %d s", constant("node.tracking.Joins", "BATCH_MILLIS") / 1_000);
-    assertStated("more than %d events behind", constant("serf.UserEvents", "SLOTS"));
+    assertStated("repair only the latest %d events", constant("serf.EventBuffer", "WINDOW"));
   }
 
   @Test
