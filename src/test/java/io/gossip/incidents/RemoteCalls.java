@@ -118,7 +118,8 @@ final class RemoteCalls {
               GossipClient.why(String,long) GossipClient.rttMillis(String)
               GossipClient.rttMillis(String,String) LiveGroup.ready() GroupFeed.filled()
               StateClient.get(String) StateClient.get(String,String) StateClient.list()
-              StateClient.registers(String) SharedRegister.get() SharedSet.elements()
+              StateClient.listLive(String) StateClient.registers(String)
+              SharedRegister.get() SharedSet.elements()
               GossipClusterManager.getNodeInfo(String,Completable) GossipClusterManager.ready()
               GossipClusterManager.getRegistrations(String,Completable)
               """),
@@ -158,8 +159,8 @@ final class RemoteCalls {
               GossipClient.message(Buffer) GossipClient.message(Bytes)
               GossipClient.messageToChannel(Bytes,String) GossipClient.forceLeave(String,boolean)
               StateClient.set(String,Object) StateClient.set(String,Object,long,String)
-              StateClient.delete(String) SharedRegister.set(Object) SharedSet.add(String)
-              SharedSet.remove(String)
+              StateClient.setTransient(String,JsonObject) StateClient.delete(String)
+              SharedRegister.set(Object) SharedSet.add(String) SharedSet.remove(String)
               """),
           new Exempt(
               "Waits a bounded time for other peers, not for their applications, and then completes"
