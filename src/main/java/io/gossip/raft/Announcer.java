@@ -97,7 +97,7 @@ final class Announcer {
     tokenFloor = Math.max(tokenFloor, token);
   }
 
-  void decree(Verdict decided) {
+  void announceVerdict(Verdict decided) {
     verdict = decided;
     verdictUntil = host.now() + VERDICT_MILLIS;
   }

@@ -22,7 +22,7 @@ public final class BackupRestore {
   private BackupRestore() {}
 
   /**
-   * Writes the voter to an empty disk. The group has a lineage of its own, so that it never merges
+   * Writes the voter to an empty disk. The group has a data ID of its own, so that it never merges
    * with the group from which the backup was taken.
    *
    * @param id the Raft ID of the voter, which no node has used
@@ -52,7 +52,7 @@ public final class BackupRestore {
             error -> flushed.completeExceptionally(new IllegalStateException(error)));
     persistence.create(group, 0, RestoredLog.seeded(group, state.parts(), header.highestToken()));
     persistence.saveView(GroupView.of(group));
-    persistence.whenFlushed().execute(() -> flushed.complete(group.lineage()));
+    persistence.whenFlushed().execute(() -> flushed.complete(group.dataId()));
     return flushed;
   }
 }

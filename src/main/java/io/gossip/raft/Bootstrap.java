@@ -52,7 +52,7 @@ final class Bootstrap {
   private final NodeTracker nodeTracker;
   private final Quorum quorum;
   private final Announcer announcer;
-  private final Situation situation;
+  private final GroupObserver observer;
   private final Consumer<Group> created;
   private final BootstrapPaxos paxos;
   private final Map<String, DataCopy.Position> copies = new HashMap<>();
@@ -72,7 +72,7 @@ final class Bootstrap {
       NodeTracker nodeTracker,
       Quorum quorum,
       Announcer announcer,
-      Situation situation,
+      GroupObserver observer,
       Consumer<Group> created) {
     this.host = host;
     this.settings = settings;
@@ -83,7 +83,7 @@ final class Bootstrap {
     this.nodeTracker = nodeTracker;
     this.quorum = quorum;
     this.announcer = announcer;
-    this.situation = situation;
+    this.observer = observer;
     this.created = created;
     this.paxos = new BootstrapPaxos(host.self(), settings.expectNodes());
   }
@@ -117,7 +117,7 @@ final class Bootstrap {
   }
 
   void onWanted(String from) {
-    if (views.known() != null && !GroupRules.recoverable(situation.now())) {
+    if (views.known() != null && !GroupRules.recoverable(observer.facts())) {
       announcer.sendView(from);
     } else {
       wantedUntil = host.now() + PATIENCE_MILLIS;
@@ -132,7 +132,7 @@ final class Bootstrap {
             proposal,
             proposal.commanded() || (host.nodes().contains(from) && host.older(from)),
             lost != null && quorum.present(lost));
-    if (GroupRules.decide(situation.now(), event) == Simple.PROMISE) {
+    if (GroupRules.decide(observer.facts(), event) == Simple.PROMISE) {
       DataCopy copy = local.copy();
       BootstrapPaxos.Vote vote = paxos.asked(proposal.ballot(), proposal.group());
       persistence.saveVote(vote);
@@ -222,7 +222,7 @@ final class Bootstrap {
     List<String> nodes = nodeTracker.able();
     List<String> agreed = paxos.agreed(nodes, host.now());
     if (agreed == null
-        || GroupRules.decide(situation.now(), new Event.Tick(true)) != Simple.PROPOSE) {
+        || GroupRules.decide(observer.facts(), new Event.Tick(true)) != Simple.PROPOSE) {
       return;
     }
     Group group = paxos.proposal();
@@ -261,9 +261,9 @@ final class Bootstrap {
     }
     long highest = Math.max(position(best).index(), view == null ? 0 : base + view.index());
     long origin = useBase ? Group.originAt(host, highest + Group.FENCE_MARGIN) : host.time();
-    long lineage = empty || view == null ? origin : view.group().lineage();
+    long dataId = empty || view == null ? origin : view.group().dataId();
     return new Group(
-        paxos.ballot().succession(), agreed.size(), origin, host.self(), voters, lineage);
+        paxos.ballot().succession(), agreed.size(), origin, host.self(), voters, dataId);
   }
 
   /** Ends the current round, because a newer view has arrived. */

@@ -75,7 +75,7 @@ public final class Consensus {
   private final Availability availability;
   private final Announcer announcer;
   private final OlderMerge merge;
-  private final Situation situation;
+  private final GroupObserver observer;
   private final Bootstrap bootstrap;
   private final GroupControl control;
   private final RecoveryCommand recovery;
@@ -141,8 +141,9 @@ public final class Consensus {
             reports,
             availability);
     merge = new OlderMerge(host, local, announcer, outbox, this::created);
-    situation =
-        new Situation(host, settings, persistence, views, local, quorum, reports, merge::offering);
+    observer =
+        new GroupObserver(
+            host, settings, persistence, views, local, quorum, reports, merge::offering);
     bootstrap =
         new Bootstrap(
             host,
@@ -154,7 +155,7 @@ public final class Consensus {
             nodeTracker,
             quorum,
             announcer,
-            situation,
+            observer,
             this::created);
     control =
         new GroupControl(
@@ -165,7 +166,7 @@ public final class Consensus {
             nodeTracker,
             reports,
             announcer,
-            situation,
+            observer,
             router,
             bootstrap,
             merge,
@@ -181,13 +182,13 @@ public final class Consensus {
             local,
             nodeTracker,
             quorum,
-            situation,
+            observer,
             availability,
             disks,
             routes,
             bootstrap);
     recovery =
-        new RecoveryCommand(host, local, quorum, announcer, situation, bootstrap, status::problem);
+        new RecoveryCommand(host, local, quorum, announcer, observer, bootstrap, status::problem);
     departure =
         new Departure(
             host,
@@ -198,15 +199,7 @@ public final class Consensus {
             persistence,
             () ->
                 new Handover(
-                    host,
-                    settings,
-                    local,
-                    situation,
-                    merge,
-                    outbox,
-                    nodeTracker,
-                    quorum,
-                    transfer));
+                    host, settings, local, observer, merge, outbox, nodeTracker, quorum, transfer));
     dispatcher =
         new ControlDispatcher(
             host,
@@ -307,15 +300,15 @@ public final class Consensus {
     return locks.holds(lock, timeoutMillis);
   }
 
-  /** Like {@link #recover(String, long)}, if only one body of data exists. */
+  /** Like {@link #recover(String, long)}, if only one set of data exists. */
   public CompletableFuture<Group> recover(long timeoutMillis) {
     return recover(null, timeoutMillis);
   }
 
   /**
-   * Gives up all bodies of data except the one with the given ID. If that one has no quorum,
-   * declares the missing voters lost, and continues from the most advanced copy among the present
-   * nodes, or empty if they have none. Completes with the resulting group.
+   * Gives up all sets of data except the one with the given ID. If that one has no quorum, declares
+   * the missing voters lost, and continues from the most advanced copy among the present nodes, or
+   * empty if they have none. Completes with the resulting group.
    *
    * <p>Fails with an {@link IllegalArgumentException} for an unknown ID, an {@link
    * IllegalStateException} if there is nothing to do or a choice is missing, and a {@link

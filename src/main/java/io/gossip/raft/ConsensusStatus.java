@@ -19,9 +19,9 @@ import io.gossip.raft.model.GroupView;
 import io.gossip.raft.model.Host;
 import io.gossip.raft.model.RoleTimes;
 import io.gossip.raft.model.Settings;
-import io.gossip.raft.rules.Body;
+import io.gossip.raft.rules.DataSet;
+import io.gossip.raft.rules.GroupFacts;
 import io.gossip.raft.rules.GroupRules;
-import io.gossip.raft.rules.Knowledge;
 import io.gossip.raft.store.Persistence;
 import java.util.Comparator;
 import java.util.List;
@@ -50,7 +50,7 @@ public final class ConsensusStatus {
   private final LocalReplica local;
   private final NodeTracker nodeTracker;
   private final Quorum quorum;
-  private final Situation situation;
+  private final GroupObserver observer;
   private final Availability availability;
   private final Disks disks;
   private final Routes routes;
@@ -64,7 +64,7 @@ public final class ConsensusStatus {
       LocalReplica local,
       NodeTracker nodeTracker,
       Quorum quorum,
-      Situation situation,
+      GroupObserver observer,
       Availability availability,
       Disks disks,
       Routes routes,
@@ -80,7 +80,7 @@ public final class ConsensusStatus {
     this.local = local;
     this.nodeTracker = nodeTracker;
     this.quorum = quorum;
-    this.situation = situation;
+    this.observer = observer;
   }
 
   /** The members of the group as its leader announced them; {@code null} if there is none yet. */
@@ -112,7 +112,7 @@ public final class ConsensusStatus {
           "Start the nodes that hold it, or correct the option");
     }
     if (view != null && !quorum.present(view)) {
-      return quorum.describe(view, views.durable(), GroupRules.recoverable(situation.now()));
+      return quorum.describe(view, views.durable(), GroupRules.recoverable(observer.facts()));
     }
     return switch (availability.state()) {
       case WORKING, CUT_OFF -> List.of();
@@ -192,17 +192,17 @@ public final class ConsensusStatus {
     return disks.problem();
   }
 
-  /** The bodies of data between which an operator must choose; {@code null} if there are none. */
+  /** The sets of data between which an operator must choose; {@code null} if there are none. */
   public @Nullable DataConflict conflict() {
-    List<Body> all = situation.conflict();
+    List<DataSet> all = observer.conflict();
     if (all.isEmpty()) {
       return null;
     }
-    Stream<DataConflict.Body> expected =
+    Stream<DataConflict.DataSetStatus> expected =
         views.known() != null
             ? Stream.empty()
             : Stream.of(
-                new DataConflict.Body(
+                new DataConflict.DataSetStatus(
                     Long.toString(settings.dataId()),
                     true,
                     false,
@@ -212,30 +212,30 @@ public final class ConsensusStatus {
                     0,
                     List.of(host.self())));
     return new DataConflict(
-        Stream.concat(expected, all.stream().map(body -> describe(body, all)))
-            .sorted(Comparator.comparing(DataConflict.Body::id))
+        Stream.concat(expected, all.stream().map(dataSet -> describe(dataSet, all)))
+            .sorted(Comparator.comparing(DataConflict.DataSetStatus::id))
             .toList());
   }
 
-  private DataConflict.Body describe(Body body, List<Body> all) {
-    DataSummary data = body.data();
+  private DataConflict.DataSetStatus describe(DataSet dataSet, List<DataSet> all) {
+    DataSummary data = dataSet.data();
     // A voter that is present but has no copy of this data now follows another group.
     Stream<String> voters =
-        body.view().voterNodes().stream()
+        dataSet.view().voterNodes().stream()
             .filter(
                 node ->
-                    body.service() != Service.DOWN
-                        || body.unreported()
+                    dataSet.service() != Service.DOWN
+                        || dataSet.unreported()
                         || !host.nodes().contains(node));
-    return new DataConflict.Body(
-        Situation.id(body, all),
-        views.follows(body.group()),
-        body.durable(),
-        body.service() != Service.DOWN,
+    return new DataConflict.DataSetStatus(
+        GroupObserver.id(dataSet, all),
+        views.follows(dataSet.group()),
+        dataSet.durable(),
+        dataSet.service() != Service.DOWN,
         data == null ? -1 : data.size(),
         data == null ? 0 : data.bytes(),
         data == null ? 0 : data.lastWriteAt(),
-        Stream.concat(voters, body.holders().stream()).distinct().sorted().toList());
+        Stream.concat(voters, dataSet.holders().stream()).distinct().sorted().toList());
   }
 
   /** Whether every voter has a disk, so that acknowledged writes survive a full restart. */
@@ -256,7 +256,7 @@ public final class ConsensusStatus {
     if (persistence.stalled()
         || !host.nodes().contains(view.leader())
         || !quorum.present(view)
-        || situation.undecided()) {
+        || observer.undecided()) {
       return false;
     }
     if (!wantsCopy()) {
@@ -271,7 +271,7 @@ public final class ConsensusStatus {
     boolean holdsCopy = view.memberNodes().size() == 1 || view.memberNodes().contains(host.self());
     return voters >= Membership.odd(Math.min(maxVoters(view), staying.size()))
         && (holdsCopy
-            ? local.running() == Knowledge.Running.CAUGHT_UP
+            ? local.running() == GroupFacts.Running.CAUGHT_UP
             : standbyReady || host.featureLevel(view.leader()) == 0);
   }
 

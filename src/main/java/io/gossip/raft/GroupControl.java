@@ -17,7 +17,7 @@ import io.gossip.raft.model.Operation;
 import io.gossip.raft.rules.Action;
 import io.gossip.raft.rules.Action.Reason;
 import io.gossip.raft.rules.Action.Simple;
-import io.gossip.raft.rules.Body;
+import io.gossip.raft.rules.DataSet;
 import io.gossip.raft.rules.Event;
 import io.gossip.raft.rules.GroupRules;
 import io.gossip.raft.store.DurableStore;
@@ -48,7 +48,7 @@ final class GroupControl {
   private final NodeTracker nodeTracker;
   private final Reports reports;
   private final Announcer announcer;
-  private final Situation situation;
+  private final GroupObserver observer;
   private final RequestRouter router;
   private final Bootstrap bootstrap;
   private final OlderMerge merge;
@@ -63,7 +63,7 @@ final class GroupControl {
       NodeTracker nodeTracker,
       Reports reports,
       Announcer announcer,
-      Situation situation,
+      GroupObserver observer,
       RequestRouter router,
       Bootstrap bootstrap,
       OlderMerge merge,
@@ -75,7 +75,7 @@ final class GroupControl {
     this.nodeTracker = nodeTracker;
     this.reports = reports;
     this.announcer = announcer;
-    this.situation = situation;
+    this.observer = observer;
     this.router = router;
     this.bootstrap = bootstrap;
     this.merge = merge;
@@ -98,18 +98,18 @@ final class GroupControl {
     boolean seated = replica != null && replica.seated();
     boolean sole =
         replica != null ? replica.soleVoter() : view.voterNodes().equals(List.of(host.self()));
-    boolean foreign = dataId != 0 && dataId != view.group().lineage();
+    boolean foreign = dataId != 0 && dataId != view.group().dataId();
     if (replica != null && (!seated || sole || foreign)) {
       local.keep(rank(replica.finish(host), replica.log().group(), view.group()));
     }
     Action action =
-        GroupRules.decide(situation.now(), new Event.Restarted(view.group(), sole, seated));
+        GroupRules.decide(observer.facts(), new Event.Restarted(view.group(), sole, seated));
     if (action == Simple.REFUSE_TO_START) {
       throw new IllegalStateException(
           "dataId is "
               + dataId
               + ", but the data directory holds the data "
-              + view.group().lineage()
+              + view.group().dataId()
               + ". The directory is unchanged. Correct the option, or give this node another directory");
     } else if (action == Simple.ERASE) {
       local.keep(null);
@@ -159,12 +159,12 @@ final class GroupControl {
     }
     GroupView known = views.known();
     if (known == null) {
-      if (GroupRules.decide(situation.now(), new Event.Heard(view.group())) == Simple.ADOPT) {
+      if (GroupRules.decide(observer.facts(), new Event.Heard(view.group())) == Simple.ADOPT) {
         enter(view);
       }
     } else if (!known.group().equals(view.group())) {
       if (report == null) {
-        situation.heardFromOlderNode(view);
+        observer.heardFromOlderNode(view);
       }
     } else if (view.newerThan(known)) {
       advance(view);
@@ -190,7 +190,7 @@ final class GroupControl {
     if (replica <= persistence.latestReplica(view.group())) {
       return true;
     }
-    Action action = GroupRules.decide(situation.now(), new Event.Invited(replica));
+    Action action = GroupRules.decide(observer.facts(), new Event.Invited(replica));
     apply(action, view);
     changed.run();
     return action != Simple.NONE || replica == 0;
@@ -221,10 +221,10 @@ final class GroupControl {
   /** Brings this node's report up to date, and does all that is due. */
   void step(boolean groupWanted) {
     for (int i = 0; i < MAX_STEPS; i++) {
-      boolean meeting = situation.trackMeeting();
-      announcer.exceed(situation.tokenFloor());
+      boolean meeting = observer.trackMeeting();
+      announcer.exceed(observer.tokenFloor());
       announcer.update(meeting);
-      Action action = GroupRules.decide(situation.now(), new Event.Tick(groupWanted));
+      Action action = GroupRules.decide(observer.facts(), new Event.Tick(groupWanted));
       GroupView view = views.known();
       if (action == Simple.PROPOSE) {
         bootstrap.run();
@@ -259,9 +259,9 @@ final class GroupControl {
 
   private void apply(Action action, GroupView view) {
     if (action instanceof Action.Follow follow) {
-      follow(view, follow.body(), follow.reason());
+      follow(view, follow.dataSet(), follow.reason());
     } else if (action instanceof Action.Choose choose) {
-      announcer.decree(choose.verdict());
+      announcer.announceVerdict(choose.verdict());
     } else if (action instanceof Action.StartReplica start) {
       local.start(view.group(), start.number());
     } else if (action == Simple.STOP_REPLICA) {
@@ -273,19 +273,19 @@ final class GroupControl {
     }
   }
 
-  private void follow(GroupView previous, Body body, Reason reason) {
+  private void follow(GroupView previous, DataSet dataSet, Reason reason) {
     Group from = previous.group();
-    Group to = body.group();
+    Group to = dataSet.group();
     local.stop();
     DataSummary held = local.summary();
-    boolean contained = body.contains(held.history());
+    boolean contained = dataSet.contains(held.history());
     if (reason == Reason.VERDICT && !contained) {
       reportDiscard(from, held, to);
     }
     announcer.left(Math.max(held.highestToken(), from.fenceBase() + previous.index()));
     // Without a copy in memory, nothing is known about the writes on disk.
     persistence.dispensable(
-        local.holdsCopy() && contained && (body.durable() || !held.history().written()));
+        local.holdsCopy() && contained && (dataSet.durable() || !held.history().written()));
     boolean continues = from.related(to) && reason != Reason.VERDICT;
     if (reason == Reason.OLDER_NODES) {
       local.keep(merge.groupChanged(previous, to, local.spare()));
@@ -300,9 +300,9 @@ final class GroupControl {
     if (!from.related(to) || to.compareTo(from) < 0) {
       bootstrap.forget();
     }
-    situation.joined(to);
-    enter(body.view());
-    if (body.durable()) {
+    observer.joined(to);
+    enter(dataSet.view());
+    if (dataSet.durable()) {
       views.recordDurable();
     }
     if (to.succession() > from.succession()
@@ -316,22 +316,22 @@ final class GroupControl {
               : "and starts empty, because no remaining node has a copy of the data");
       host.recovered(to);
     }
-    if (host.nodes().contains(body.view().leader())) {
-      announcer.sendView(body.view().leader());
+    if (host.nodes().contains(dataSet.view().leader())) {
+      announcer.sendView(dataSet.view().leader());
     }
   }
 
   private void reportDiscard(Group from, DataSummary held, Group to) {
     host.discarded(
-        from.lineage() + "-" + from.origin(),
+        from.dataId() + "-" + from.origin(),
         (from.related(to) ? "Discarded a separate branch of the data " : "Discarded the data ")
-            + from.lineage()
+            + from.dataId()
             + " (map entries and counters: "
             + held.size()
             + ", last write: "
             + Instant.ofEpochMilli(held.lastWriteAt())
             + "). The cluster continues with the data "
-            + to.lineage()
+            + to.dataId()
             + (persistence.stores() ? ". The replaced files remain in the data directories" : ""));
   }
 }

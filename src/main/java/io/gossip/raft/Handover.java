@@ -14,8 +14,8 @@ import io.gossip.raft.model.Settings;
 import io.gossip.raft.rules.Action;
 import io.gossip.raft.rules.Action.Simple;
 import io.gossip.raft.rules.Event;
+import io.gossip.raft.rules.GroupFacts;
 import io.gossip.raft.rules.GroupRules;
-import io.gossip.raft.rules.Knowledge;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -37,7 +37,7 @@ final class Handover {
   private final Host host;
   private final Settings settings;
   private final LocalReplica local;
-  private final Situation situation;
+  private final GroupObserver observer;
   private final OlderMerge merge;
   private final Outbox outbox;
   private final NodeTracker nodeTracker;
@@ -51,7 +51,7 @@ final class Handover {
       Host host,
       Settings settings,
       LocalReplica local,
-      Situation situation,
+      GroupObserver observer,
       OlderMerge merge,
       Outbox outbox,
       NodeTracker nodeTracker,
@@ -60,7 +60,7 @@ final class Handover {
     this.host = host;
     this.settings = settings;
     this.local = local;
-    this.situation = situation;
+    this.observer = observer;
     this.merge = merge;
     this.outbox = outbox;
     this.nodeTracker = nodeTracker;
@@ -78,7 +78,7 @@ final class Handover {
   private void poll(long startedAt, long limitMillis) {
     long elapsed = host.now() - startedAt;
     GroupView view = local.effectiveView();
-    Knowledge known = situation.now();
+    GroupFacts known = observer.facts();
     boolean lastNode = nodeTracker.allLeaving() && (!nodeJoining() || elapsed >= limitMillis / 2);
     boolean stranded =
         quorum.missing()

@@ -29,7 +29,7 @@ final class OlderMerge {
   /** More entries and counters win, then the older data. */
   private static final Comparator<CopyOffer> BY_DATA =
       Comparator.comparingLong(CopyOffer::size)
-          .thenComparing(Comparator.comparingLong(CopyOffer::lineage).reversed());
+          .thenComparing(Comparator.comparingLong(CopyOffer::dataId).reversed());
 
   private record Superseded(Group group, DataCopy copy) {}
 
@@ -70,8 +70,8 @@ final class OlderMerge {
   @Nullable DataCopy groupChanged(GroupView previous, Group next, @Nullable DataCopy copy) {
     offers.clear();
     Group group = previous.group();
-    boolean related = group.lineage() == next.lineage();
-    if (!related && superseded != null && superseded.group.lineage() == next.lineage()) {
+    boolean related = group.dataId() == next.dataId();
+    if (!related && superseded != null && superseded.group.dataId() == next.dataId()) {
       DataCopy accepted = superseded.copy;
       superseded = null;
       return accepted;
@@ -100,13 +100,13 @@ final class OlderMerge {
   }
 
   private static CopyOffer describe(Group addressee, Group source, DataCopy copy) {
-    return new CopyOffer(addressee, source.lineage(), copy.state().size(), copy.position().index());
+    return new CopyOffer(addressee, source.dataId(), copy.state().size(), copy.position().index());
   }
 
   void onOffer(String from, CopyOffer offer) {
     GroupView view = local.group();
     if (view != null && view.group().equals(offer.group()) && local.leads()) {
-      if (host.durable(host.self()) && offer.lineage() != view.group().lineage()) {
+      if (host.durable(host.self()) && offer.dataId() != view.group().dataId()) {
         // Stored data is never replaced.
         outbox.send(from, new ControlMessage.CopyDeclined(view.group()));
         return;
@@ -137,38 +137,38 @@ final class OlderMerge {
     Map<String, CopyOffer> received = new TreeMap<>(offers);
     offers.clear();
     CopyOffer own = describe(group, group, copy);
-    long lineage = Collections.max(received.values(), BY_DATA).lineage();
+    long dataId = Collections.max(received.values(), BY_DATA).dataId();
     long highest = received.values().stream().mapToLong(CopyOffer::index).max().orElseThrow();
     Map.Entry<String, CopyOffer> best =
         received.entrySet().stream()
-            .filter(each -> each.getValue().lineage() == lineage)
+            .filter(each -> each.getValue().dataId() == dataId)
             .max(Comparator.comparingLong(each -> each.getValue().index()))
             .orElseThrow();
-    if (lineage != own.lineage() && BY_DATA.compare(best.getValue(), own) > 0) {
+    if (dataId != own.dataId() && BY_DATA.compare(best.getValue(), own) > 0) {
       discard(group, own.size());
-      createSuccessor(group, best.getKey(), lineage, Math.max(highest, own.index()));
+      createSuccessor(group, best.getKey(), dataId, Math.max(highest, own.index()));
     } else if (highest > own.index()) {
-      createSuccessor(group, host.self(), own.lineage(), highest);
+      createSuccessor(group, host.self(), own.dataId(), highest);
     } else {
       received.keySet().forEach(node -> outbox.send(node, new ControlMessage.CopyDeclined(group)));
     }
   }
 
-  private void createSuccessor(Group group, String voter, long lineage, long highestToken) {
+  private void createSuccessor(Group group, String voter, long dataId, long highestToken) {
     List<String> nodes = host.nodes();
     long origin = Group.originAt(host, highestToken + Group.FENCE_MARGIN);
     created.accept(
         new Group(
-            group.succession() + 1, nodes.size(), origin, host.self(), List.of(voter), lineage));
+            group.succession() + 1, nodes.size(), origin, host.self(), List.of(voter), dataId));
     nodes.forEach(announcer::sendView);
   }
 
   private void discard(Group group, long size) {
     if (size > 0) {
       host.discarded(
-          group.lineage() + "-" + group.origin(),
+          group.dataId() + "-" + group.origin(),
           "Discarded the data "
-              + group.lineage()
+              + group.dataId()
               + " (map entries and counters: "
               + size
               + "), because the cluster keeps another Raft group");

@@ -5,7 +5,7 @@ import io.gossip.raft.message.NodeReport.Service;
 import io.gossip.raft.model.Group;
 import io.gossip.raft.model.GroupView;
 import io.gossip.raft.model.Host;
-import io.gossip.raft.rules.Body;
+import io.gossip.raft.rules.DataSet;
 import io.gossip.raft.rules.GroupRules;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -13,7 +13,7 @@ import java.util.concurrent.TimeoutException;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** An operator's {@code recover}: chooses between bodies of data, and replaces a lost quorum. */
+/** An operator's {@code recover}: chooses between sets of data, and replaces a lost quorum. */
 final class RecoveryCommand {
   /** The data ID to keep, if one was named, and the succession that has lost its quorum. */
   private record Open(
@@ -23,7 +23,7 @@ final class RecoveryCommand {
   private final LocalReplica local;
   private final Quorum quorum;
   private final Announcer announcer;
-  private final Situation situation;
+  private final GroupObserver observer;
   private final Bootstrap bootstrap;
   private final Supplier<@Nullable String> problems;
   private @Nullable Open open;
@@ -33,7 +33,7 @@ final class RecoveryCommand {
       LocalReplica local,
       Quorum quorum,
       Announcer announcer,
-      Situation situation,
+      GroupObserver observer,
       Bootstrap bootstrap,
       Supplier<@Nullable String> problems) {
     this.problems = problems;
@@ -41,7 +41,7 @@ final class RecoveryCommand {
     this.local = local;
     this.quorum = quorum;
     this.announcer = announcer;
-    this.situation = situation;
+    this.observer = observer;
     this.bootstrap = bootstrap;
   }
 
@@ -53,15 +53,15 @@ final class RecoveryCommand {
     GroupView view = local.effectiveView();
     if (view == null) {
       return refuse(
-          situation.conflict().isEmpty()
+          observer.conflict().isEmpty()
               ? "Nothing to recover: this node knows of no shared data"
               : "The option dataId of this node names other data than the cluster has. Correct it, and restart the node");
     }
-    List<Body> conflict = situation.conflict();
+    List<DataSet> conflict = observer.conflict();
     List<String> ids =
         conflict.isEmpty()
-            ? List.of(Long.toString(view.group().lineage()))
-            : conflict.stream().map(body -> Situation.id(body, conflict)).toList();
+            ? List.of(Long.toString(view.group().dataId()))
+            : conflict.stream().map(dataSet -> GroupObserver.id(dataSet, conflict)).toList();
     if (keep != null && !ids.contains(keep)) {
       return CompletableFuture.failedFuture(
           new IllegalArgumentException(
@@ -84,26 +84,26 @@ final class RecoveryCommand {
                 + ids
                 + ". Choose one with 'gossip recover --keep ID'");
       }
-      Body chosen = conflict.get(ids.indexOf(keep));
+      DataSet chosen = conflict.get(ids.indexOf(keep));
       kept = chosen.group();
       if (conflict.stream()
-          .anyMatch(body -> body.pinned() && !body.group().related(chosen.group()))) {
+          .anyMatch(dataSet -> dataSet.pinned() && !dataSet.group().related(chosen.group()))) {
         return refuse(
             "Cannot keep "
                 + keep
                 + ": some nodes require other data with the option dataId. Stop them, or restart them without it");
       }
-      if (vanished(chosen) && conflict.stream().anyMatch(body -> !body.holders().isEmpty())) {
+      if (vanished(chosen) && conflict.stream().anyMatch(dataSet -> !dataSet.holders().isEmpty())) {
         return refuse(
             "Cannot keep "
                 + keep
                 + ": its voters are running, but no node has a copy of it. Restore their directories, or keep other data");
       }
-      announcer.decree(GroupRules.verdict(chosen, conflict, true));
+      announcer.announceVerdict(GroupRules.verdict(chosen, conflict, true));
     }
     open =
         new Open(
-            keep == null ? null : kept.lineage(),
+            keep == null ? null : kept.dataId(),
             kept.succession(),
             host.now() + Math.min(timeoutMillis, Integer.MAX_VALUE),
             new CompletableFuture<>());
@@ -115,11 +115,11 @@ final class RecoveryCommand {
    * After a sole voter was rolled back, its clients still follow the branch that it has lost. The
    * voter would give up its data for that branch, in which it can never be elected.
    */
-  private boolean vanished(Body body) {
-    return body.holders().isEmpty()
-        && body.service() == Service.DOWN
-        && !body.unreported()
-        && host.nodes().containsAll(body.view().voterNodes());
+  private boolean vanished(DataSet dataSet) {
+    return dataSet.holders().isEmpty()
+        && dataSet.service() == Service.DOWN
+        && !dataSet.unreported()
+        && host.nodes().containsAll(dataSet.view().voterNodes());
   }
 
   private static CompletableFuture<Group> refuse(String cause) {
@@ -136,13 +136,13 @@ final class RecoveryCommand {
     // If no copy of the chosen data is left, its successor starts empty, under a new data ID.
     boolean chosen =
         request.keep == null
-            || request.keep == view.group().lineage()
+            || request.keep == view.group().dataId()
             || (recovered
                 && view.group().startedEmpty()
                 && view.group().founder().equals(host.self()));
     // The most advanced copy may be on a node that does not follow the chosen group yet.
-    boolean united = chosen && !situation.undecided();
-    situation.declareLostUntil(united ? request.deadline : Long.MIN_VALUE);
+    boolean united = chosen && !observer.undecided();
+    observer.declareLostUntil(united ? request.deadline : Long.MIN_VALUE);
     if (request.keep == null
         ? recovered
         : united && !local.leader().isEmpty() && quorum.present(view)) {
@@ -168,7 +168,7 @@ final class RecoveryCommand {
 
   private void withdraw() {
     open = null;
-    situation.declareLostUntil(Long.MIN_VALUE);
+    observer.declareLostUntil(Long.MIN_VALUE);
     bootstrap.endCommand();
   }
 }

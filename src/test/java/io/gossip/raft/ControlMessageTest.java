@@ -58,9 +58,9 @@ class ControlMessageTest {
   }
 
   @Test
-  void lineageSurvivesTheEncodingWhateverTheFounderIsCalled() {
-    for (long lineage : new long[] {5, 9}) {
-      Group group = new Group(2, 1, 9, "a/1\n/2@0f", List.of("b"), lineage);
+  void theDataIdSurvivesTheEncodingWhateverTheFounderIsCalled() {
+    for (long dataId : new long[] {5, 9}) {
+      Group group = new Group(2, 1, 9, "a/1\n/2@0f", List.of("b"), dataId);
       ControlMessage sent = new ControlMessage.CopyDeclined(group);
       assertEquals(sent, ControlMessage.decode(sent.encode("a").done()).message());
     }

@@ -28,8 +28,9 @@ class DataConflictTest {
   }
 
   private static Map<String, Long> sizes(Node node) {
-    return node.consensus.status().conflict().bodies().stream()
-        .collect(Collectors.toMap(DataConflict.Body::id, DataConflict.Body::size));
+    return node.consensus.status().conflict().dataSets().stream()
+        .collect(
+            Collectors.toMap(DataConflict.DataSetStatus::id, DataConflict.DataSetStatus::size));
   }
 
   @ParameterizedTest
@@ -96,8 +97,10 @@ class DataConflictTest {
     cluster.write(voter, "kept", 2);
     network.run(20_000);
     Map<Boolean, String> ids =
-        voter.consensus.status().conflict().bodies().stream()
-            .collect(Collectors.toMap(body -> body.nodes().isEmpty(), DataConflict.Body::id));
+        voter.consensus.status().conflict().dataSets().stream()
+            .collect(
+                Collectors.toMap(
+                    dataSet -> dataSet.nodes().isEmpty(), DataConflict.DataSetStatus::id));
 
     String refusal = cluster.failure(voter.consensus.recover(ids.get(true), 10_000));
     assertTrue(refusal.contains("no node has a copy of it"), refusal);

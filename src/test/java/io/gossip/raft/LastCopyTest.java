@@ -150,6 +150,6 @@ class LastCopyTest {
     Node voter = cluster.startOn(backup);
     cluster.startOn(nodes.get(1).disk);
     cluster.network.run(5_000);
-    assertEquals(2, voter.consensus.status().conflict().bodies().size());
+    assertEquals(2, voter.consensus.status().conflict().dataSets().size());
   }
 }

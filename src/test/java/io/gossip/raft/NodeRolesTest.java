@@ -82,7 +82,7 @@ class NodeRolesTest {
     Node other = cluster.settled(1, 10).get(0);
     Node wrong = cluster.startAlone(null, 7, 0);
     cluster.failure(wrong.consensus.ask(INCREMENT, 5_000));
-    assertEquals(2, wrong.consensus.status().conflict().bodies().size());
+    assertEquals(2, wrong.consensus.status().conflict().dataSets().size());
     assertEquals(10, cluster.size(other));
     assertEquals(List.of(other.id), other.consensus.status().group().memberNodes());
   }

@@ -178,8 +178,8 @@ class RestartedDataTest {
     network.run(20_000);
 
     assertThat(entries(restarted)).isLessThan(ENTRIES);
-    assertThat(Objects.requireNonNull(other.consensus.status().conflict()).bodies())
-        .extracting(DataConflict.Body::size)
+    assertThat(Objects.requireNonNull(other.consensus.status().conflict()).dataSets())
+        .extracting(DataConflict.DataSetStatus::size)
         .containsExactlyInAnyOrder(1L, (long) ENTRIES);
   }
 

@@ -98,7 +98,7 @@ public final class SimulatedCluster {
   }
 
   static long dataId(Node node) {
-    return node.consensus.status().group().group().lineage();
+    return node.consensus.status().group().group().dataId();
   }
 
   static Operation onKey(Kind kind, String key) {

@@ -187,7 +187,7 @@ final class Groups {
   void observe(AppProcess process) {
     Group group = cluster.setup.raft() ? group(process) : null;
     if (group != null) {
-      long id = group.lineage();
+      long id = group.dataId();
       if (used.computeIfAbsent(process, first -> new HashMap<>()).put(id, now()) == null) {
         cluster.journal.note(process + " uses the data " + id);
       }

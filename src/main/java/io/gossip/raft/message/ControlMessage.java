@@ -593,7 +593,7 @@ public sealed interface ControlMessage {
    * Tells the leader of the group about a copy from a group that it has superseded. The size counts
    * map entries and counters, and the index includes the fence base.
    */
-  record CopyOffer(Group group, long lineage, long size, long index) implements ControlMessage {
+  record CopyOffer(Group group, long dataId, long size, long index) implements ControlMessage {
     static final int TYPE = 19;
 
     @Override
@@ -604,7 +604,7 @@ public sealed interface ControlMessage {
     @Override
     public void write(ByteWriter out) {
       group.write(out);
-      out.number(lineage).number(size).number(index);
+      out.number(dataId).number(size).number(index);
     }
 
     @Override

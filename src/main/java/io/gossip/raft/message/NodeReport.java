@@ -52,7 +52,7 @@ public record NodeReport(
   }
 
   /**
-   * A choice between bodies of data.
+   * A choice between sets of data.
    *
    * @param keep the data ID to follow
    * @param discard the origins of the groups to give up

@@ -3,15 +3,15 @@ package io.gossip.raft.model;
 import java.util.List;
 
 /**
- * Bodies of shared data that have met, and of which only an operator may choose one.
+ * Sets of shared data that have met, and of which only an operator may choose one.
  *
- * @param bodies at least two, sorted by ID
+ * @param dataSets at least two, sorted by ID
  */
-public record DataConflict(List<Body> bodies) {
+public record DataConflict(List<DataSetStatus> dataSets) {
   /**
    * The data of one Raft group.
    *
-   * @param id the data ID, with a suffix if another body has the same one
+   * @param id the data ID, with a suffix if another set of data has the same one
    * @param followed whether the reporting node uses it
    * @param serving whether its group has a quorum
    * @param size map entries and counters; -1 if no running node reports them
@@ -19,7 +19,7 @@ public record DataConflict(List<Body> bodies) {
    * @param lastWriteAt epoch milliseconds; 0 if unknown
    * @param nodes the voters of its group, and other nodes that hold a copy
    */
-  public record Body(
+  public record DataSetStatus(
       String id,
       boolean followed,
       boolean durable,

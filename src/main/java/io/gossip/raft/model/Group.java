@@ -15,10 +15,10 @@ import org.jspecify.annotations.Nullable;
  *     does not support fence bases took part in the founding
  * @param founder id of the node that proposed it
  * @param first nodes of the first voters
- * @param lineage the data ID: the origin of the group in which its data started empty
+ * @param dataId the origin of the group in which its data started empty
  */
 public record Group(
-    long succession, int nodes, long origin, String founder, List<String> first, long lineage)
+    long succession, int nodes, long origin, String founder, List<String> first, long dataId)
     implements Comparable<Group> {
   private static final Comparator<Group> ORDER =
       Comparator.comparingLong(Group::succession)
@@ -32,8 +32,8 @@ public record Group(
   /** Above any time in milliseconds, and below the current time in microseconds. */
   private static final long MIN_FENCE_BASE = 100_000_000_000_000L;
 
-  /** Older nodes need the encoding unchanged, so an inherited lineage follows the founder's id. */
-  private static final Pattern WITH_LINEAGE = Pattern.compile("(.*)/(\\d{1,18})", Pattern.DOTALL);
+  /** Older nodes need the encoding unchanged, so an inherited data ID follows the founder's id. */
+  private static final Pattern WITH_DATA_ID = Pattern.compile("(.*)/(\\d{1,18})", Pattern.DOTALL);
 
   /** A group that starts empty. */
   public Group(long succession, int nodes, long origin, String founder, List<String> first) {
@@ -50,7 +50,7 @@ public record Group(
   }
 
   public boolean startedEmpty() {
-    return lineage == origin;
+    return dataId == origin;
   }
 
   /**
@@ -79,12 +79,12 @@ public record Group(
 
   /** Whether both groups have the same data ID. */
   public boolean related(Group other) {
-    return lineage == other.lineage;
+    return dataId == other.dataId;
   }
 
   /** The group in which a restarted sole voter continues. It is ordered after this one. */
   public Group continuedBy(String voter, long newOrigin) {
-    return new Group(succession, nodes + 1, newOrigin, voter, List.of(voter), lineage);
+    return new Group(succession, nodes + 1, newOrigin, voter, List.of(voter), dataId);
   }
 
   public List<Endpoint> voters() {
@@ -93,7 +93,7 @@ public record Group(
 
   public void write(ByteWriter out) {
     out.number(succession).number(nodes).number(origin);
-    out.text(startedEmpty() ? founder : founder + "/" + lineage);
+    out.text(startedEmpty() ? founder : founder + "/" + dataId);
     out.all(first, ByteWriter::text);
   }
 
@@ -103,7 +103,7 @@ public record Group(
     if (read.founder.indexOf('/') < 0) {
       return read;
     }
-    Matcher inherited = WITH_LINEAGE.matcher(read.founder);
+    Matcher inherited = WITH_DATA_ID.matcher(read.founder);
     return inherited.matches()
         ? new Group(
             read.succession,

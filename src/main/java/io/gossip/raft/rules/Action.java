@@ -36,7 +36,7 @@ public sealed interface Action {
   record StartReplica(long number) implements Action {}
 
   /** Leave this node's group for another one. */
-  record Follow(Body body, Reason reason) implements Action {}
+  record Follow(DataSet dataSet, Reason reason) implements Action {}
 
   /** Tell all nodes which of several in-memory groups stays. */
   record Choose(Verdict verdict) implements Action {}

@@ -6,7 +6,7 @@ import io.gossip.raft.model.Group;
 /** The occasions on which {@link GroupRules} decides. */
 public sealed interface Event {
   /**
-   * Time has passed, or the knowledge has changed.
+   * Time has passed, or the facts have changed.
    *
    * @param groupWanted whether a call, a copy or another node waits for a working group
    */

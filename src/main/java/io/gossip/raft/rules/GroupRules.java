@@ -21,10 +21,10 @@ import io.gossip.raft.model.Group;
 import io.gossip.raft.model.GroupView;
 import io.gossip.raft.rules.Action.Follow;
 import io.gossip.raft.rules.Action.Reason;
-import io.gossip.raft.rules.Knowledge.Running;
-import io.gossip.raft.rules.Knowledge.Seat;
-import io.gossip.raft.rules.Knowledge.Spare;
-import io.gossip.raft.rules.Knowledge.Voters;
+import io.gossip.raft.rules.GroupFacts.Running;
+import io.gossip.raft.rules.GroupFacts.Seat;
+import io.gossip.raft.rules.GroupFacts.Spare;
+import io.gossip.raft.rules.GroupFacts.Voters;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -41,10 +41,10 @@ public final class GroupRules {
   private static final int REDUNDANT = 3;
 
   /** More entries and counters win, then the older data. */
-  private static final Comparator<Body> BY_SIZE =
-      Comparator.comparingLong(Body::size)
-          .thenComparingLong(body -> -body.group().lineage())
-          .thenComparing(Body::group);
+  private static final Comparator<DataSet> BY_SIZE =
+      Comparator.comparingLong(DataSet::size)
+          .thenComparingLong(dataSet -> -dataSet.group().dataId())
+          .thenComparing(DataSet::group);
 
   /** Which of two groups has to give way. Both sides come to the same result. */
   private enum Meeting {
@@ -58,8 +58,8 @@ public final class GroupRules {
   private GroupRules() {}
 
   /** The next thing that a node has to do. */
-  public static Action decide(Knowledge known, Event event) {
-    Body own = known.own();
+  public static Action decide(GroupFacts known, Event event) {
+    DataSet own = known.own();
     if (event instanceof Event.Heard heard) {
       // Without dataId, one wrong seed would be enough to serve another cluster's data.
       return known.self().accepts(heard.group()) ? ADOPT : NONE;
@@ -90,7 +90,7 @@ public final class GroupRules {
 
   // The start of a process
 
-  private static Action restarted(Knowledge known, Event.Restarted stored) {
+  private static Action restarted(GroupFacts known, Event.Restarted stored) {
     if (!known.self().accepts(stored.group())) {
       // A mistyped dataId must not erase writes. A directory without any is not worth an outage.
       return known.seat().history().written() ? REFUSE_TO_START : ERASE;
@@ -105,15 +105,15 @@ public final class GroupRules {
 
   // Groups that meet
 
-  private static Optional<Action> meet(Knowledge known, Body own) {
-    List<Body> diverged = new ArrayList<>();
+  private static Optional<Action> meet(GroupFacts known, DataSet own) {
+    List<DataSet> diverged = new ArrayList<>();
     // Working groups come first, so that a node does not pass through a dead one on its way.
-    List<Body> candidates =
+    List<DataSet> candidates =
         known.others().stream()
             .filter(other -> known.self().accepts(other.group()) && !discarded(known, other))
-            .sorted(Comparator.comparing(Body::service).thenComparing(Body::group).reversed())
+            .sorted(Comparator.comparing(DataSet::service).thenComparing(DataSet::group).reversed())
             .toList();
-    for (Body other : candidates) {
+    for (DataSet other : candidates) {
       Reason reason = reasonToFollow(known, own, other);
       if (reason != null) {
         return Optional.of(new Follow(other, reason));
@@ -128,7 +128,7 @@ public final class GroupRules {
     return diverged.isEmpty() ? Optional.empty() : merge(known, own, diverged);
   }
 
-  private static @Nullable Reason reasonToFollow(Knowledge known, Body own, Body other) {
+  private static @Nullable Reason reasonToFollow(GroupFacts known, DataSet own, DataSet other) {
     if (known.verdicts().stream().anyMatch(verdict -> replaces(verdict, own, other))) {
       return Reason.VERDICT;
     }
@@ -157,34 +157,34 @@ public final class GroupRules {
         : null;
   }
 
-  private static boolean discarded(Knowledge known, Body body) {
+  private static boolean discarded(GroupFacts known, DataSet dataSet) {
     return known.verdicts().stream()
-        .anyMatch(verdict -> verdict.discard().contains(body.group().origin()));
+        .anyMatch(verdict -> verdict.discard().contains(dataSet.group().origin()));
   }
 
   /** The merge of in-memory groups must not discard data that has become durable since. */
-  private static boolean replaces(Verdict verdict, Body own, Body other) {
+  private static boolean replaces(Verdict verdict, DataSet own, DataSet other) {
     return verdict.discard().contains(own.group().origin())
-        && verdict.keep() == other.group().lineage()
+        && verdict.keep() == other.group().dataId()
         && (verdict.commanded() || !own.binding());
   }
 
   /** Whether older nodes settle the meeting by the order of the groups. */
-  private static boolean ordered(Knowledge known, Body own, Body other) {
+  private static boolean ordered(GroupFacts known, DataSet own, DataSet other) {
     return (known.olderNodes() || other.unreported())
         && (own.group().related(other.group()) || !(own.binding() || other.binding()));
   }
 
   /** Whether a group was created in place of another, by a recovery or a restart. */
-  private static boolean succeeds(Body next, Body previous) {
+  private static boolean succeeds(DataSet next, DataSet previous) {
     Group group = next.group();
     return group.related(previous.group())
         ? group.compareTo(previous.group()) > 0
         : group.succession() > previous.group().succession()
-            && group.lineage() > previous.group().origin();
+            && group.dataId() > previous.group().origin();
   }
 
-  private static Meeting compare(Body own, Body other) {
+  private static Meeting compare(DataSet own, DataSet other) {
     if (!own.settled() || !other.settled()) {
       // A copy that has not been reported yet may hold the writes that seem to be missing.
       return Meeting.UNKNOWN;
@@ -200,59 +200,63 @@ public final class GroupRules {
   }
 
   /** Whether the running nodes of a group lose no write by following another. */
-  private static boolean dispensable(Body body, Body other) {
-    if (body.stopped()) {
+  private static boolean dispensable(DataSet dataSet, DataSet other) {
+    if (dataSet.stopped()) {
       // Stopped durable voters still have their data, and an empty group must not take their place.
-      return !body.durable() || succeeds(other, body);
+      return !dataSet.durable() || succeeds(other, dataSet);
     }
-    return other.contains(body) && !(other.stopped() && dispensable(other, body));
+    return other.contains(dataSet) && !(other.stopped() && dispensable(other, dataSet));
   }
 
   /**
    * Decides between groups with the same writes. A group with a leader beats its successor: a node
    * that has recovered behind a partition must not interrupt the majority and void its locks.
    */
-  private static boolean outranks(Body body, Body other) {
-    if (body.group().related(other.group())) {
-      return body.group().compareTo(other.group()) < 0
-          ? body.service() == Service.LEADING
+  private static boolean outranks(DataSet dataSet, DataSet other) {
+    if (dataSet.group().related(other.group())) {
+      return dataSet.group().compareTo(other.group()) < 0
+          ? dataSet.service() == Service.LEADING
           : other.service() != Service.LEADING;
     }
-    return body.pinned() == other.pinned()
-        ? body.group().compareTo(other.group()) > 0
-        : body.pinned();
+    return dataSet.pinned() == other.pinned()
+        ? dataSet.group().compareTo(other.group()) > 0
+        : dataSet.pinned();
   }
 
   /**
    * One node chooses among in-memory groups, because their sizes change while they are compared.
    */
-  private static Optional<Action> merge(Knowledge known, Body own, List<Body> diverged) {
-    List<Body> all =
+  private static Optional<Action> merge(GroupFacts known, DataSet own, List<DataSet> diverged) {
+    List<DataSet> all =
         Stream.concat(Stream.of(own), diverged.stream())
-            .sorted(Comparator.comparing(Body::group).reversed())
+            .sorted(Comparator.comparing(DataSet::group).reversed())
             .toList();
 
-    Optional<String> judge = all.stream().flatMap(body -> body.holders().stream()).findFirst();
+    Optional<String> judge =
+        all.stream().flatMap(dataSet -> dataSet.holders().stream()).findFirst();
     if (discarded(known, own) || !judge.equals(Optional.of(known.self().id()))) {
       return Optional.empty();
     }
-    Body kept = all.stream().reduce((a, b) -> prevails(a, b) ? a : b).orElseThrow();
+    DataSet kept = all.stream().reduce((a, b) -> prevails(a, b) ? a : b).orElseThrow();
     return Optional.of(new Action.Choose(verdict(kept, all, false)));
   }
 
   /** A recovery replaces its predecessor only if that one has stopped serving. */
-  private static boolean prevails(Body body, Body other) {
-    return (body.group().related(other.group())
-            && body.group().succession() != other.group().succession())
-        ? outranks(body, other)
-        : BY_SIZE.compare(body, other) > 0;
+  private static boolean prevails(DataSet dataSet, DataSet other) {
+    return (dataSet.group().related(other.group())
+            && dataSet.group().succession() != other.group().succession())
+        ? outranks(dataSet, other)
+        : BY_SIZE.compare(dataSet, other) > 0;
   }
 
-  /** The verdict that keeps one body and discards the others. */
-  public static Verdict verdict(Body kept, List<Body> all, boolean commanded) {
+  /** The verdict that keeps one set of data and discards the others. */
+  public static Verdict verdict(DataSet kept, List<DataSet> all, boolean commanded) {
     return new Verdict(
-        kept.group().lineage(),
-        all.stream().filter(body -> !body.equals(kept)).map(body -> body.group().origin()).toList(),
+        kept.group().dataId(),
+        all.stream()
+            .filter(dataSet -> !dataSet.equals(kept))
+            .map(dataSet -> dataSet.group().origin())
+            .toList(),
         commanded);
   }
 
@@ -261,8 +265,8 @@ public final class GroupRules {
    *
    * @param overdue whether a meeting has lasted so long that waiting for it is pointless
    */
-  public static List<Body> conflicts(Knowledge known, boolean overdue) {
-    Body own = known.own();
+  public static List<DataSet> conflicts(GroupFacts known, boolean overdue) {
+    DataSet own = known.own();
     return own == null
         ? List.of()
         : known.others().stream()
@@ -277,7 +281,7 @@ public final class GroupRules {
 
   // The local replica
 
-  private static Optional<Action> tendReplica(Knowledge known, Body own) {
+  private static Optional<Action> tendReplica(GroupFacts known, DataSet own) {
     Seat seat = known.seat();
     GroupView view = own.view();
     Endpoint latest = new Endpoint(known.self().id(), seat.latest());
@@ -313,7 +317,7 @@ public final class GroupRules {
     return removed && redundant && seat.erasable() ? Optional.of(ERASE) : Optional.empty();
   }
 
-  private static boolean firstVoter(Knowledge known, GroupView view) {
+  private static boolean firstVoter(GroupFacts known, GroupView view) {
     return view.voters().contains(new Endpoint(known.self().id(), 0)) && mayStart(known, view, 0);
   }
 
@@ -321,7 +325,7 @@ public final class GroupRules {
    * No number is used twice, and a replica is replaced only after its group has removed it. A sole
    * first voter elects itself, so it must have the group's data.
    */
-  private static boolean mayStart(Knowledge known, GroupView view, long number) {
+  private static boolean mayStart(GroupFacts known, GroupView view, long number) {
     Group group = view.group();
     boolean founds = number == 0 && group.first().size() == 1;
     return known.self().canHost()
@@ -337,7 +341,7 @@ public final class GroupRules {
   // Recovery
 
   /** Whether this node may start the successor of its group. */
-  public static boolean recoverable(Knowledge known) {
+  public static boolean recoverable(GroupFacts known) {
     Voters voters = known.voters();
     return !voters.present()
         && (voters.declaredLost() || (automatic(known) && (voters.ended() || voters.overdue())));
@@ -348,16 +352,16 @@ public final class GroupRules {
    * another group, or on successors that this node has not seen. A node that slept through a
    * rolling update would otherwise continue from its stale copy.
    */
-  private static boolean automatic(Knowledge known) {
-    Body own = known.own();
+  private static boolean automatic(GroupFacts known) {
+    DataSet own = known.own();
     return own != null
         && !own.durable()
         && known.others().stream().allMatch(other -> ordered(known, own, other))
         && (!known.voters().handedOver() || known.voters().overdue());
   }
 
-  private static boolean mayPromise(Knowledge known, Event.Proposed event) {
-    Body own = known.own();
+  private static boolean mayPromise(GroupFacts known, Event.Proposed event) {
+    DataSet own = known.own();
     Group proposed = event.proposal().group();
     GroupView lost = event.proposal().lost();
     if (proposed != null && !known.self().accepts(proposed)) {
@@ -393,7 +397,7 @@ public final class GroupRules {
 
   // Closing
 
-  private static Action closing(Knowledge known, Body own, Event.Closing event) {
+  private static Action closing(GroupFacts known, DataSet own, Event.Closing event) {
     boolean needed =
         known.seat().running() != Running.NONE
             || firstVoter(known, own.view())

@@ -26,8 +26,8 @@ import io.gossip.raft.model.Group;
 import io.gossip.raft.model.GroupView;
 import io.gossip.raft.rules.Action.Reason;
 import io.gossip.raft.rules.Action.StartReplica;
-import io.gossip.raft.rules.Knowledge.Running;
-import io.gossip.raft.rules.Knowledge.Spare;
+import io.gossip.raft.rules.GroupFacts.Running;
+import io.gossip.raft.rules.GroupFacts.Spare;
 import java.util.List;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
@@ -42,7 +42,7 @@ class DecisionTableTest {
   /** Ordered after the own group. */
   private static final Group LARGER = new Group(1, 5, 500, "y", List.of("y"));
 
-  private static final Group RECOVERED = new Group(2, 1, 300, "r", List.of("r"), OWN.lineage());
+  private static final Group RECOVERED = new Group(2, 1, 300, "r", List.of("r"), OWN.dataId());
 
   /** A situation. Deriving another from it leaves it unchanged. */
   private record Given(Consumer<Facts> setup) {
@@ -57,21 +57,21 @@ class DecisionTableTest {
     }
 
     Given does(Action expected) {
-      assertEquals(expected, GroupRules.decide(facts().knowledge(), facts().event));
+      assertEquals(expected, GroupRules.decide(facts().build(), facts().event));
       return this;
     }
 
     Given follows(Reason reason) {
-      return does(new Action.Follow(facts().other().body(), reason));
+      return does(new Action.Follow(facts().other().dataSet(), reason));
     }
 
     Given keeps(Group kept, Group discarded) {
       return does(
-          new Action.Choose(new Verdict(kept.lineage(), List.of(discarded.origin()), false)));
+          new Action.Choose(new Verdict(kept.dataId(), List.of(discarded.origin()), false)));
     }
 
     Given reportsConflicts(int count, boolean overdue) {
-      assertEquals(count, GroupRules.conflicts(facts().knowledge(), overdue).size());
+      assertEquals(count, GroupRules.conflicts(facts().build(), overdue).size());
       return this;
     }
   }
@@ -83,7 +83,7 @@ class DecisionTableTest {
   @Test
   void aRestartedNodeUsesOnlyTheExpectedData() {
     Given seated = given(f -> f.event = new Event.Restarted(OWN, false, true)).does(RESUME);
-    seated.and(f -> f.dataId = OWN.lineage()).does(RESUME);
+    seated.and(f -> f.dataId = OWN.dataId()).does(RESUME);
     seated
         .and(f -> f.dataId = 7)
         .does(REFUSE_TO_START)
@@ -118,7 +118,7 @@ class DecisionTableTest {
         met.and(f -> f.verdicts.add(verdict(LARGER, OWN, false))).follows(Reason.VERDICT);
     judged.and(f -> f.own.durable = true).does(NONE);
     judged.and(f -> f.own.pinned = true).does(NONE);
-    judged.and(f -> f.dataId = OWN.lineage()).does(NONE);
+    judged.and(f -> f.dataId = OWN.dataId()).does(NONE);
     judged.and(f -> f.verdicts.add(verdict(SMALLER, LARGER, false))).does(NONE);
     met.and(f -> f.verdicts.add(verdict(SMALLER, OWN, true))).does(NONE);
     met.and(f -> f.verdicts.add(verdict(LARGER, SMALLER, true))).does(NONE);
@@ -128,7 +128,7 @@ class DecisionTableTest {
   }
 
   private static Verdict verdict(Group kept, Group discarded, boolean commanded) {
-    return new Verdict(kept.lineage(), List.of(discarded.origin()), commanded);
+    return new Verdict(kept.dataId(), List.of(discarded.origin()), commanded);
   }
 
   @Test
@@ -361,7 +361,7 @@ class DecisionTableTest {
         given(f -> f.own = null)
             .and(f -> f.event = proposal(1, null, null, false))
             .does(PROMISE)
-            .and(f -> f.dataId = OWN.lineage())
+            .and(f -> f.dataId = OWN.dataId())
             .does(NONE);
     pinned.and(f -> f.event = proposal(2, RECOVERED, view(OWN, 10), false)).does(PROMISE);
     pinned.and(f -> f.event = proposal(2, LARGER, view(OWN, 10), false)).does(NONE);

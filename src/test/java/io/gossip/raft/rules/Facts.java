@@ -8,16 +8,16 @@ import io.gossip.raft.message.NodeReport.Verdict;
 import io.gossip.raft.model.Endpoint;
 import io.gossip.raft.model.Group;
 import io.gossip.raft.model.GroupView;
-import io.gossip.raft.rules.Knowledge.Running;
+import io.gossip.raft.rules.GroupFacts.Running;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Changeable {@link Knowledge}. By default, node a is a voter of a working in-memory group. */
+/** Changeable {@link GroupFacts}. By default, node a is a voter of a working in-memory group. */
 final class Facts {
   static final Group OWN = new Group(1, 3, 100, "a", List.of("a", "b", "c"));
 
-  /** A changeable {@link Body}. By default, it has a leader and a write of its own. */
+  /** A changeable {@link DataSet}. By default, it has a leader and a write of its own. */
   static final class Side {
     GroupView view;
     boolean durable;
@@ -49,9 +49,9 @@ final class Facts {
       holders = List.of();
     }
 
-    Body body() {
+    DataSet dataSet() {
       DataSummary data = new DataSummary(history, size, 1, 1, 1);
-      return new Body(view, durable, pinned, service, holders, data, settled, unreported);
+      return new DataSet(view, durable, pinned, service, holders, data, settled, unreported);
     }
   }
 
@@ -70,7 +70,7 @@ final class Facts {
   long latest;
   WriteHistory log = own.history;
   boolean holdsCopy = true;
-  Knowledge.Spare spare = Knowledge.Spare.NONE;
+  GroupFacts.Spare spare = GroupFacts.Spare.NONE;
   boolean erasable;
   boolean headStartOver;
 
@@ -92,13 +92,13 @@ final class Facts {
     return others.get(others.size() - 1);
   }
 
-  Knowledge knowledge() {
-    return new Knowledge(
-        new Knowledge.Self(id, dataId, canHost, attached, promised),
-        new Knowledge.Seat(running, latest, log, holdsCopy, spare, erasable, headStartOver),
-        new Knowledge.Voters(quorum, votersEnded, handedOver, overdue, declaredLost),
-        own == null ? null : own.body(),
-        others.stream().map(Side::body).toList(),
+  GroupFacts build() {
+    return new GroupFacts(
+        new GroupFacts.Self(id, dataId, canHost, attached, promised),
+        new GroupFacts.Seat(running, latest, log, holdsCopy, spare, erasable, headStartOver),
+        new GroupFacts.Voters(quorum, votersEnded, handedOver, overdue, declaredLost),
+        own == null ? null : own.dataSet(),
+        others.stream().map(Side::dataSet).toList(),
         verdicts,
         olderNodes);
   }

@@ -23,19 +23,19 @@ class GroupRulesTest {
   private static final Group RECOVERED = new Group(2, 1, 300, "c", List.of("c"), 100);
   private static final Group FOREIGN = new Group(1, 1, 400, "d", List.of("d"));
 
-  private static List<Body> bodies(Group group) {
+  private static List<DataSet> dataSets(Group group) {
     List<WriteHistory> histories = new ArrayList<>(List.of(WriteHistory.EMPTY));
     for (long index : new long[] {5, 9}) {
-      WriteHistory inherited = WriteHistory.EMPTY.writing(new Mark(group.lineage(), index, index));
+      WriteHistory inherited = WriteHistory.EMPTY.writing(new Mark(group.dataId(), index, index));
       histories.add(inherited);
       histories.add(inherited.writing(new Mark(group.origin(), 20, 20)));
     }
-    List<Body> bodies = new ArrayList<>();
+    List<DataSet> dataSets = new ArrayList<>();
     for (WriteHistory history : histories) {
       for (Service service : List.of(Service.DOWN, Service.LEADING)) {
         for (boolean durable : new boolean[] {false, true}) {
-          bodies.add(
-              new Body(
+          dataSets.add(
+              new DataSet(
                   GroupView.of(group),
                   durable,
                   false,
@@ -47,13 +47,13 @@ class GroupRulesTest {
         }
       }
     }
-    return bodies;
+    return dataSets;
   }
 
-  private static void forAllPairs(BiConsumer<Body, Body> check) {
-    List<Body> all =
+  private static void forAllPairs(BiConsumer<DataSet, DataSet> check) {
+    List<DataSet> all =
         Stream.of(FIRST, RESTARTED, RECOVERED, FOREIGN)
-            .flatMap(group -> bodies(group).stream())
+            .flatMap(group -> dataSets(group).stream())
             .toList();
     all.forEach(
         own ->
@@ -62,25 +62,25 @@ class GroupRulesTest {
                 .forEach(other -> check.accept(own, other)));
   }
 
-  private static Knowledge meeting(Body own, Body other) {
-    return new Knowledge(
-        new Knowledge.Self(own.holders().get(0), 0, true, true, 0),
-        new Knowledge.Seat(
-            Knowledge.Running.CAUGHT_UP,
+  private static GroupFacts meeting(DataSet own, DataSet other) {
+    return new GroupFacts(
+        new GroupFacts.Self(own.holders().get(0), 0, true, true, 0),
+        new GroupFacts.Seat(
+            GroupFacts.Running.CAUGHT_UP,
             0,
             own.data().history(),
             true,
-            Knowledge.Spare.NONE,
+            GroupFacts.Spare.NONE,
             false,
             true),
-        Knowledge.Voters.PRESENT,
+        GroupFacts.Voters.PRESENT,
         own,
         List.of(other),
         List.of(),
         false);
   }
 
-  private static Action decide(Body own, Body other) {
+  private static Action decide(DataSet own, DataSet other) {
     return GroupRules.decide(meeting(own, other), new Event.Tick(true));
   }
 
@@ -116,8 +116,8 @@ class GroupRulesTest {
 
   @Test
   void noMergeDiscardsAServingGroupForItsRecovery() {
-    for (Body serving : bodies(FIRST)) {
-      for (Body recovered : bodies(RECOVERED)) {
+    for (DataSet serving : dataSets(FIRST)) {
+      for (DataSet recovered : dataSets(RECOVERED)) {
         if (decide(recovered, serving) instanceof Action.Choose choose) {
           assertEquals(
               List.of((serving.service() == Service.LEADING ? RECOVERED : FIRST).origin()),

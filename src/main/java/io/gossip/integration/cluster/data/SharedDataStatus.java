@@ -72,7 +72,7 @@ final class SharedDataStatus {
     JsonObject raft =
         new JsonObject()
             .put("state", consensus.status().problem() == null ? state : "lost")
-            .put("dataId", view.group().lineage())
+            .put("dataId", view.group().dataId())
             .put("leader", host.member(leader))
             .put("durable", consensus.status().durable())
             .put("term", view.term())

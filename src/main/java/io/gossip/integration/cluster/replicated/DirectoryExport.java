@@ -64,7 +64,7 @@ public record DirectoryExport(long dataId, @Nullable String damage) {
     while (pages.hasNext()) {
       out.write(pages.next());
     }
-    return new DirectoryExport(replica.log().group().lineage(), contents.damage);
+    return new DirectoryExport(replica.log().group().dataId(), contents.damage);
   }
 
   private static Contents read(Path file, boolean allowDamaged) throws IOException {

@@ -44,7 +44,7 @@ final class RaftStats {
     RoleTimes roleTimes = consensus.status().roleTimes();
     JsonObject voting =
         new JsonObject()
-            .put("dataId", group.group().lineage())
+            .put("dataId", group.group().dataId())
             .put("leader", host.member(consensus.status().leader()))
             .put("leaderSince", consensus.status().leaderSince())
             .put("term", group.term())
@@ -83,17 +83,17 @@ final class RaftStats {
   static SharedDataConflict conflict(DataConflict conflict, RaftHost host) {
     return new SharedDataConflict(
         host.member(host.self()),
-        conflict.bodies().stream()
+        conflict.dataSets().stream()
             .map(
-                body ->
+                dataSet ->
                     new SharedDataConflict.Data(
-                        body.id(),
-                        holders(body, host),
-                        body.durable(),
-                        body.serving(),
-                        body.size(),
-                        body.bytes(),
-                        body.lastWriteAt()))
+                        dataSet.id(),
+                        holders(dataSet, host),
+                        dataSet.durable(),
+                        dataSet.serving(),
+                        dataSet.size(),
+                        dataSet.bytes(),
+                        dataSet.lastWriteAt()))
             .toList());
   }
 
@@ -101,9 +101,9 @@ final class RaftStats {
    * The members that hold this data. A stopped voter whose member has restarted with other data is
    * omitted, or it would be listed on both sides of the conflict.
    */
-  private static List<String> holders(DataConflict.Body body, RaftHost host) {
+  private static List<String> holders(DataConflict.DataSetStatus dataSet, RaftHost host) {
     List<String> running = members(host.nodes(), host);
-    return body.nodes().stream()
+    return dataSet.nodes().stream()
         .filter(node -> host.nodes().contains(node) || !running.contains(host.member(node)))
         .map(host::member)
         .sorted()

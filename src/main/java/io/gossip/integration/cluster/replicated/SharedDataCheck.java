@@ -82,7 +82,8 @@ public final class SharedDataCheck {
     // While other data is being served, the loss concerns this node and not the cluster.
     boolean servedElsewhere =
         conflict != null
-            && conflict.bodies().stream().anyMatch(body -> body.serving() && !body.followed());
+            && conflict.dataSets().stream()
+                .anyMatch(dataSet -> dataSet.serving() && !dataSet.followed());
     return servedElsewhere ? null : ownLoss(status);
   }
 

@@ -14,12 +14,12 @@ import org.jspecify.annotations.Nullable;
  * @param verdicts the choices between groups that are in force
  * @param olderNodes whether a node takes part that merges groups by their order
  */
-public record Knowledge(
+public record GroupFacts(
     Self self,
     Seat seat,
     Voters voters,
-    @Nullable Body own,
-    List<Body> others,
+    @Nullable DataSet own,
+    List<DataSet> others,
     List<Verdict> verdicts,
     boolean olderNodes) {
   /**
@@ -32,7 +32,7 @@ public record Knowledge(
    */
   public record Self(String id, long dataId, boolean canHost, boolean attached, long promised) {
     boolean accepts(Group group) {
-      return dataId == 0 || dataId == group.lineage();
+      return dataId == 0 || dataId == group.dataId();
     }
   }
 

@@ -11,9 +11,9 @@ import io.gossip.raft.model.Group;
 import io.gossip.raft.model.GroupView;
 import io.gossip.raft.model.Host;
 import io.gossip.raft.model.Settings;
-import io.gossip.raft.rules.Body;
+import io.gossip.raft.rules.DataSet;
+import io.gossip.raft.rules.GroupFacts;
 import io.gossip.raft.rules.GroupRules;
-import io.gossip.raft.rules.Knowledge;
 import io.gossip.raft.store.Persistence;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -28,8 +28,8 @@ import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Assembles the {@link Knowledge} on which {@link GroupRules} decides. */
-final class Situation {
+/** Assembles the {@link GroupFacts} on which {@link GroupRules} decides. */
+final class GroupObserver {
   /** Lets the founder's replica request votes first. */
   private static final long HEAD_START_MILLIS = 300;
 
@@ -65,7 +65,7 @@ final class Situation {
   private long tokenFloor;
   private long declaredUntil = Long.MIN_VALUE;
 
-  Situation(
+  GroupObserver(
       Host host,
       Settings settings,
       Persistence persistence,
@@ -181,19 +181,19 @@ final class Situation {
                             && !own.memberNodes().contains(node)));
   }
 
-  Knowledge now() {
+  GroupFacts facts() {
     GroupView view = local.effectiveView();
     List<Reports.Entry> all = reports.present();
-    List<Body> others = new ArrayList<>();
+    List<DataSet> others = new ArrayList<>();
     otherGroups()
         .forEach(
             (group, entries) ->
-                others.add(entries.isEmpty() ? unreported(group) : body(entries, null)));
+                others.add(entries.isEmpty() ? unreported(group) : dataSet(entries, null)));
     boolean compares = view == null || !others.isEmpty();
-    return new Knowledge(
-        new Knowledge.Self(
+    return new GroupFacts(
+        new GroupFacts.Self(
             host.self(), settings.dataId(), local.canHost(), views.attached(), views.promised()),
-        new Knowledge.Seat(
+        new GroupFacts.Seat(
             local.running(),
             view == null ? -1 : persistence.latestReplica(view.group()),
             compares ? local.summary().history() : WriteHistory.EMPTY,
@@ -201,10 +201,11 @@ final class Situation {
             local.spareState(),
             view != null && local.erasable(view),
             views.followedForMillis() >= HEAD_START_MILLIS),
-        view == null ? Knowledge.Voters.PRESENT : voters(view),
+        view == null ? GroupFacts.Voters.PRESENT : voters(view),
         view == null
             ? null
-            : body(all.stream().filter(each -> views.follows(each.view().group())).toList(), view),
+            : dataSet(
+                all.stream().filter(each -> views.follows(each.view().group())).toList(), view),
         others,
         all.stream().map(each -> each.report().verdict()).filter(Objects::nonNull).toList(),
         offering.getAsBoolean()
@@ -212,10 +213,10 @@ final class Situation {
                 .anyMatch(node -> !node.equals(host.self()) && host.older(node)));
   }
 
-  private Knowledge.Voters voters(GroupView view) {
+  private GroupFacts.Voters voters(GroupView view) {
     return quorum.present(view)
-        ? Knowledge.Voters.PRESENT
-        : new Knowledge.Voters(
+        ? GroupFacts.Voters.PRESENT
+        : new GroupFacts.Voters(
             false,
             quorum.ended(view),
             quorum.handedOver(view) || host.awaitsDescription(),
@@ -223,9 +224,9 @@ final class Situation {
             host.now() < declaredUntil);
   }
 
-  private Body unreported(Group group) {
+  private DataSet unreported(Group group) {
     GroupView view = Objects.requireNonNull(olderViews.get(group)).view;
-    return new Body(
+    return new DataSet(
         view,
         view.memberNodes().stream().anyMatch(host::durable),
         false,
@@ -237,7 +238,7 @@ final class Situation {
   }
 
   /** Combines the reports about one group. The view is given for this node's own group. */
-  private Body body(List<Reports.Entry> entries, @Nullable GroupView own) {
+  private DataSet dataSet(List<Reports.Entry> entries, @Nullable GroupView own) {
     List<NodeReport> all = entries.stream().map(Reports.Entry::report).toList();
     GroupView newest =
         entries.stream()
@@ -264,7 +265,7 @@ final class Situation {
                 .filter(Objects::nonNull)
                 .reduce(DataSummary::max)
                 .orElse(null);
-    return new Body(
+    return new DataSet(
         view,
         all.stream().anyMatch(NodeReport::durable) || (own != null && views.durable()),
         all.stream().anyMatch(NodeReport::pinned),
@@ -277,13 +278,13 @@ final class Situation {
         false);
   }
 
-  /** The bodies between which an operator must choose, this node's own first; or none. */
-  List<Body> conflict() {
+  /** The sets of data between which an operator must choose, this node's own first; or none. */
+  List<DataSet> conflict() {
     if (metAt.isEmpty()) {
       return List.of();
     }
-    Knowledge known = now();
-    Body own = known.own();
+    GroupFacts known = facts();
+    DataSet own = known.own();
     if (own == null) {
       // Only the option dataId keeps a node from following the first group that it hears of.
       return known.others();
@@ -297,17 +298,17 @@ final class Situation {
 
   /** Whether another group exists that this node may yet have to follow. */
   boolean undecided() {
-    return !GroupRules.conflicts(now(), true).isEmpty();
+    return !GroupRules.conflicts(facts(), true).isEmpty();
   }
 
   /**
-   * The ID by which an operator names a body of data: its data ID, plus its origin if that ID is
+   * The ID by which an operator names a set of data: its data ID, plus its origin if that ID is
    * ambiguous.
    */
-  static String id(Body body, List<Body> all) {
-    Group group = body.group();
+  static String id(DataSet dataSet, List<DataSet> all) {
+    Group group = dataSet.group();
     return all.stream().filter(each -> each.group().related(group)).count() > 1
-        ? group.lineage() + "-" + group.origin()
-        : Long.toString(group.lineage());
+        ? group.dataId() + "-" + group.origin()
+        : Long.toString(group.dataId());
   }
 }

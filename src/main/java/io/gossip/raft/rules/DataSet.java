@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * @param settled whether the reports are complete enough to compare the data
  * @param unreported whether only older nodes follow it, which send no reports
  */
-public record Body(
+public record DataSet(
     GroupView view,
     boolean durable,
     boolean pinned,
@@ -50,7 +50,7 @@ public record Body(
     return (data == null ? WriteHistory.EMPTY : data.history()).contains(history);
   }
 
-  boolean contains(Body other) {
+  boolean contains(DataSet other) {
     return other.data != null && contains(other.data.history());
   }
 
