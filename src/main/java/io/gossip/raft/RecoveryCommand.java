@@ -80,9 +80,7 @@ final class RecoveryCommand {
     if (!conflict.isEmpty()) {
       if (keep == null) {
         return refuse(
-            "Several bodies of data exist: "
-                + ids
-                + ". Choose one with 'gossip recover --keep ID'");
+            "Several sets of data exist: " + ids + ". Choose one with 'gossip recover --keep ID'");
       }
       DataSet chosen = conflict.get(ids.indexOf(keep));
       kept = chosen.group();
