@@ -154,7 +154,7 @@ public final class Main implements Runnable {
     Class<?> named = args.length == 0 ? null : command(args[0]);
     CommandLine line =
         named == null
-            ? new CommandLine(new Main())
+            ? CommandGroups.applyTo(new CommandLine(new Main()))
             : new CommandLine(new Named()).addSubcommand(args[0], named);
     return line.setHelpFactory(Main::help)
         .setCaseInsensitiveEnumValuesAllowed(true)
