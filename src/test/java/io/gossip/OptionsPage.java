@@ -130,7 +130,7 @@ final class OptionsPage {
   private static String prose(String javadoc) {
     return javadoc
         .replaceAll("(?m)^\\s*\\* ?", "")
-        .replaceAll("(?s)\\n@(?:throws|param|return).*", "")
+        .replaceAll("(?s)\\n@(?:throws|param|return|since).*", "")
         .replaceAll("</?p>", "")
         .replaceAll("(?s)\\{@code\\s+([^}]*)\\}", "`+$1+`")
         .replaceAll("\\{@link(?:plain)?\\s+#?([^}\\s]+)\\}", "`+$1+`")

@@ -137,6 +137,7 @@ public final class Gossip {
    * @param agreement is called once for each run of the member, on its event loop, and not at all
    *     if the member already runs or is a fake. A pool that it creates with this Vert.x instance
    *     closes after the member has released its locks
+   * @since 0.8.0
    */
   public static Future<Gossip> start(Vertx vertx, Supplier<Agreement> agreement) {
     Objects.requireNonNull(agreement, "agreement");
@@ -177,6 +178,7 @@ public final class Gossip {
    *
    * @throws IllegalStateException if this share is closed, or if the member has neither the option
    *     {@code sharedData}, nor an {@link Agreement}, nor the cluster manager
+   * @since 0.8.0
    */
   public SharedData sharedData() {
     return share.sharedData();

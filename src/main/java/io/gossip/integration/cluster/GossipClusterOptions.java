@@ -227,6 +227,8 @@ public final class GossipClusterOptions {
    * {@code disk} or only in {@code memory}. It requires MicroRaft and {@code expectNodes}, and
    * {@code disk} requires {@code dataDirectory}. The cluster manager has shared data without this
    * option, but checks the same requirements if it is set.
+   *
+   * @since 0.8.0
    */
   public GossipClusterOptions setSharedData(@Nullable String value) {
     sharedData =
@@ -234,6 +236,11 @@ public final class GossipClusterOptions {
     return this;
   }
 
+  /**
+   * Returns {@code disk} or {@code memory}, or {@code null} if the option is unset.
+   *
+   * @since 0.8.0
+   */
   public @Nullable String getSharedData() {
     return sharedData;
   }
