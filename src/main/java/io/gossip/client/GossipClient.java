@@ -39,9 +39,31 @@ import java.util.function.LongFunction;
 import java.util.function.Supplier;
 
 /**
- * A client for a peer that runs in the same Vert.x instance. Operations fail with a {@code
- * ReplyException} that has one of the codes in {@link io.gossip.bus.FailureCode}, such as
- * NOT_STARTED while no peer is running. The client is thread-safe and does not need to be closed.
+ * A client for a peer that runs in the same Vert.x instance. Most applications need only these
+ * calls:
+ *
+ * <ul>
+ *   <li><b>Tell all members:</b> {@link #event(String, JsonObject) event}, handled by {@link
+ *       #onEvent onEvent}
+ *   <li><b>Ask one member:</b> {@link #request(String, String, JsonObject) request}, handled by
+ *       {@link #onRequest onRequest}
+ *   <li><b>Ask all members:</b> {@link LiveGroup#requestAll(String, JsonObject) requestAll} of a
+ *       group, also handled by {@code onRequest}
+ *   <li><b>Know the live members:</b> {@link #group() group}
+ *   <li><b>React to each join, failure or restart:</b> {@link #onMembers onMembers}
+ *   <li><b>Publish this member's role or zone:</b> {@link #setTag setTag}
+ *   <li><b>Share a value that may be briefly outdated:</b> {@link #state state}
+ *   <li><b>Keep each key, such as a cart, on one member:</b> {@link #keyed keyed}
+ *   <li><b>Run a job on one member:</b> {@link #singleton(String, Supplier) singleton}
+ * </ul>
+ *
+ * <p>Maps, locks and counters come from {@code Gossip.sharedData()}. The other ways to call a
+ * member are for special cases. Most of the remaining methods serve operators' tools, such as the
+ * dashboard.
+ *
+ * <p>Operations fail with a {@code ReplyException} that has one of the codes in {@link
+ * io.gossip.bus.FailureCode}, such as NOT_STARTED while no peer is running. The client is
+ * thread-safe and does not need to be closed.
  */
 public interface GossipClient {
   /** Creates a client for the peer with the default address. */
@@ -100,6 +122,9 @@ public interface GossipClient {
    * the leader is elected by consensus ({@link Mandate.Agreed}). Otherwise, every candidate on the
    * member with the lowest name leads ({@link Mandate.Likely}), so each of its verticle instances
    * does. The candidacy ends with the calling verticle.
+   *
+   * <p>This call is for applications that start and stop the task themselves. To run a job on one
+   * member, use {@link #singleton(String, Supplier)}.
    *
    * @param task the task name, 1 to 240 bytes
    */
@@ -201,6 +226,9 @@ public interface GossipClient {
    * Replaces this peer's tags and returns the new tags. Fails with TOO_LARGE if they exceed the
    * size limit. A restart undoes every change of tags, unless the storage option {@code keepTags}
    * is set.
+   *
+   * <p>This call is for code that owns all tags. To keep those that other code has set, use {@link
+   * #setTag}.
    */
   Future<Map<String, String>> tags(Map<String, String> tags);
 
@@ -246,31 +274,39 @@ public interface GossipClient {
   }
 
   /**
-   * Sends a user event to all members, including this peer. Fails with TOO_LARGE if the name and
-   * payload exceed 1,024 bytes.
+   * Like {@link #event(String, JsonObject)}, for a payload that is not JSON, such as the text that
+   * a Serf agent expects.
    */
   default Future<EventHeard> event(String name, Buffer payload) {
     return event(name, bytes(payload), false);
   }
 
-  /** Sends a user event with a JSON payload, which receivers read with {@link EventHeard#json}. */
+  /**
+   * Sends a user event to the {@link #onEvent onEvent} handlers of all members, including this
+   * peer. Fails with TOO_LARGE if the name and payload exceed 1,024 bytes.
+   *
+   * <p>In a burst, events wait in a queue, and the future completes when this one has been sent.
+   * The call fails with code 429 if the queue is full, and with 503 if the peer stops first.
+   *
+   * @return the event as the members receive it
+   */
   default Future<EventHeard> event(String name, JsonObject payload) {
     return event(name, bytes(payload), false);
   }
 
   /**
-   * Sends a user event to all members, including this peer, and returns the event as they receive
-   * it. Fails with TOO_LARGE if the name and payload exceed the size limit.
-   *
-   * <p>In a burst, events wait in a queue, and the future completes when this one has been sent.
-   * The call fails with code 429 if the queue is full, and with 503 if the peer stops first.
+   * Sends a user event, for senders that need Serf's coalescing. Otherwise use {@link
+   * #event(String, JsonObject)}, which has the same limits and failures.
    *
    * @param coalesce whether events with the same name may be coalesced, so that only the latest is
    *     delivered
    */
   Future<EventHeard> event(String name, Bytes payload, boolean coalesce);
 
-  /** Registers a handler for subsequent user events. */
+  /**
+   * Registers a handler for all subsequent user events. This call is for tools that log or forward
+   * events of any name. Otherwise use {@link #onEvent}.
+   */
   Registration onEvents(Handler<EventHeard> handler);
 
   /**
@@ -297,45 +333,52 @@ public interface GossipClient {
 
   /**
    * Sends a query and returns the responses when it times out. Fails with TOO_LARGE if the query
-   * exceeds the size limit. A member whose handler fails is only missing from the result. Among
-   * vertx-gossip peers, {@link LiveGroup#requestAll(String, JsonObject)} ends sooner and reports
-   * failures.
+   * exceeds the size limit. A member whose handler fails is only missing from the result.
+   *
+   * <p>This call is for clusters with Serf agents, which cannot receive requests. Otherwise use
+   * {@link LiveGroup#requestAll(String, JsonObject)}, which ends sooner and reports failures.
    */
   Future<QueryAnswers> query(QueryRequest request);
 
   /**
-   * Sends a query and passes each response to the handler as it arrives.
+   * Like {@link #query(QueryRequest)}, and passes each response to the handler as it arrives. This
+   * call is for clusters with Serf agents. Otherwise use {@link LiveGroup#requestAll(String,
+   * JsonObject)}.
    *
    * @param request the query; its reply address is replaced
    */
   Future<QueryAnswers> query(QueryRequest request, Handler<QueryAnswers.Response> each);
 
   /**
-   * Sends a request directly to one vertx-gossip peer, which handles it with {@link #onQuery}. The
-   * request is delivered at most once and is not retried. The requests of one caller reach a member
-   * in the order in which they were sent.
-   *
-   * @return the response. Fails with NOT_FOUND if the member is not live, NOT_STARTED if it has no
-   *     such handler or refuses the connection, TOO_MANY if a queue is full, NO_ANSWER if it
-   *     departs or does not respond in time, and otherwise with the failure of its handler. The
-   *     failure is a {@link io.gossip.bus.NotDeliveredException} if the handler has certainly not
-   *     run
+   * Sends a request to one member. This call is for code that already has a {@link DirectRequest},
+   * such as a gateway to the event bus API. Otherwise use {@link #request(String, String,
+   * JsonObject)}, which has the same delivery and failures.
    */
   default Future<QueryAnswers.Response> request(DirectRequest request) {
     return Future.failedFuture(
         new UnsupportedOperationException("This client does not support direct requests"));
   }
 
-  /** Calls {@link #request(String, String, JsonObject, long)} with a timeout of five seconds. */
+  /**
+   * Sends a request to one vertx-gossip peer, which may be this one, and waits up to five seconds
+   * for the response of its {@link #onRequest onRequest} handler. The request is delivered at most
+   * once and is not retried. The requests of one caller reach a member in the order in which they
+   * were sent.
+   *
+   * @param body up to 512 KiB, like the response
+   * @return the response. Fails with NOT_FOUND if the member is not live, NOT_STARTED if it has no
+   *     such handler or refuses the connection, TOO_MANY if a queue is full, NO_ANSWER if it
+   *     departs or does not respond in time, and otherwise with the failure of its handler. The
+   *     failure is a {@link io.gossip.bus.NotDeliveredException} if the handler has certainly not
+   *     run
+   */
   default Future<JsonObject> request(String member, String name, JsonObject body) {
     return request(member, name, body, DirectRequest.DEFAULT_TIMEOUT_MILLIS);
   }
 
   /**
-   * Sends a request to one member, which may be this one, and returns the response of its {@link
-   * #onRequest} handler. Delivery and failures are as for {@link #request(DirectRequest)}.
+   * Like {@link #request(String, String, JsonObject)}, with another timeout.
    *
-   * @param body up to 512 KiB, like the response
    * @param timeoutMillis 1 to 60,000
    */
   default Future<JsonObject> request(
@@ -386,15 +429,18 @@ public interface GossipClient {
   }
 
   /**
-   * Registers a handler for queries and {@linkplain #request(DirectRequest) direct requests} with
-   * the given name. If the handler's future fails or succeeds with {@code null}, a query gets no
-   * response and a request fails. If several handlers have the same name, each call is delivered to
-   * one of them.
+   * Registers a handler for queries and requests with the given name. If the handler's future fails
+   * or succeeds with {@code null}, a query gets no response and a request fails. If several
+   * handlers have the same name, each call is delivered to one of them.
+   *
+   * <p>This call is for handlers that need the sender's name or the deadline. Otherwise use {@link
+   * #onRequest}, which answers queries too.
    */
   Registration onQuery(String name, Function<QueryHeard, Future<Bytes>> handler);
 
   /**
-   * Registers a query handler that responds with JSON. See {@link #onQuery}.
+   * Like {@link #onQuery onQuery}, for a handler that responds with JSON. Unless it needs the
+   * sender's name or the deadline, use {@link #onRequest}.
    *
    * @param handler receives the query; {@link QueryHeard#json} returns its payload, if any
    */
@@ -466,12 +512,17 @@ public interface GossipClient {
   /** Estimates the round-trip time between a member and this peer, in milliseconds. */
   Future<Double> rttMillis(String a);
 
-  /** Sends an opaque message to all other members. See {@link #message(Bytes)}. */
+  /**
+   * Like {@link #message(Bytes)}. Most applications use {@link #event(String, JsonObject)} instead.
+   */
   default Future<Void> message(Buffer payload) {
     return message(bytes(payload));
   }
 
-  /** Sends an opaque message to one member. See {@link #message(Bytes, String)}. */
+  /**
+   * Like {@link #message(Bytes, String)}. Most applications use {@link #request(String, String,
+   * JsonObject)} instead.
+   */
   default Future<Void> message(Buffer payload, String to) {
     return message(bytes(payload), to);
   }
@@ -479,14 +530,20 @@ public interface GossipClient {
   /**
    * Sends an opaque message to all other members. Delivery is best effort. Fails with TOO_LARGE if
    * the message does not fit in a packet.
+   *
+   * <p>This call is for clusters with the {@code memberlist} dialect, which has no user events.
+   * Otherwise use {@link #event(String, JsonObject)}.
    */
   Future<Void> message(Bytes payload);
 
   /**
    * Sends an opaque message of up to 1 MiB to one member. Fails with NOT_FOUND if there is no such
    * member. A peer of release 0.4.0 or later receives messages of up to 999,000 bytes in order and
-   * acknowledges them, and failures are as for {@link #request(DirectRequest)}. Other messages are
-   * not acknowledged.
+   * acknowledges them, and failures are as for {@link #request(String, String, JsonObject)}. Other
+   * messages are not acknowledged.
+   *
+   * <p>This call is for sending to a memberlist program, which cannot receive requests. Otherwise
+   * use {@link #request(String, String, JsonObject)}, which also reports the failure of a handler.
    */
   Future<Void> message(Bytes payload, String to);
 
@@ -494,10 +551,17 @@ public interface GossipClient {
    * Sends an opaque message to the other members that list the channel in their {@code channels}
    * state key. The delivered message includes the channel name. Fails with TOO_LARGE if the message
    * does not fit in a packet.
+   *
+   * <p>This call is for applications that divide their shared state into channels. Otherwise use
+   * {@link #event(String, JsonObject)}, or {@link LiveGroup#requestAll(String, JsonObject)} for the
+   * members with a tag.
    */
   Future<Void> messageToChannel(Bytes payload, String channel);
 
-  /** Registers a handler for incoming opaque messages. */
+  /**
+   * Registers a handler for incoming opaque messages. This call is for receivers of {@code message}
+   * and of memberlist's user messages. Otherwise use {@link #onEvent} or {@link #onRequest}.
+   */
   Registration onMessages(Handler<MessageHeard> handler);
 
   /** Returns the client for shared state. */

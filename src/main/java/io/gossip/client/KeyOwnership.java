@@ -28,6 +28,9 @@ import org.slf4j.LoggerFactory;
  * <p>Ownership follows this peer's view of the cluster and is not a lock. While their views differ,
  * such as just after a join or during a network partition, two members can both consider themselves
  * the owner of a key.
+ *
+ * <p>This class is for applications that shard a cache or other work themselves. To have the state
+ * of each key loaded and handed over, use {@link GossipClient#keyed}.
  */
 public final class KeyOwnership {
   private static final Logger LOG = LoggerFactory.getLogger(KeyOwnership.class);
@@ -101,7 +104,7 @@ public final class KeyOwnership {
    *
    * @param name the name of the handler
    * @return the response. Fails with NOT_FOUND if the key has no owner, and otherwise as {@link
-   *     GossipClient#request} does
+   *     GossipClient#request(String, String, JsonObject)} does
    */
   public Future<QueryAnswers.Response> request(
       String key, String name, Buffer payload, long timeoutMillis) {

@@ -103,10 +103,10 @@ public final class LiveGroup implements Registration {
   }
 
   /**
-   * Sends a {@linkplain GossipClient#request(String, String, JsonObject, long) request} to every
-   * member of this group, including this peer if it belongs to it. The call waits for {@link
-   * #ready}, and ends as soon as each member has responded or failed. At most 64 of its requests
-   * are in flight at a time. Keep the group instead of creating one for each call.
+   * Sends a {@linkplain GossipClient#request(String, String, JsonObject) request} to every member
+   * of this group, including this peer if it belongs to it. The call waits for {@link #ready}, and
+   * ends as soon as each member has responded or failed. At most 64 of its requests are in flight
+   * at a time. Keep the group instead of creating one for each call.
    *
    * @param timeoutMillis 1 to 60,000; applies to the wait for the list, and to each request
    * @return each member's response or the cause of its failure, sorted by name. The call itself
