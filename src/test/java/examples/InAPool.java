@@ -8,6 +8,7 @@ import io.gossip.node.GossipVerticle;
 import io.gossip.node.UserState;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
+import io.vertx.core.buffer.Buffer;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
@@ -30,9 +31,9 @@ public final class InAPool {
   static Future<EventHeard> talk(Vertx vertx, Consumer<String> log) {
     // tag::talk[]
     GossipClient client = GossipClient.create(vertx);
-    client.onEvents(event -> log.accept(event.name() + " " + event.payload().text()));
-    client.onQuery("version", query -> Future.succeededFuture(Bytes.ofText("1.4.2")));
-    return client.event("deploy", Bytes.ofText("v42"), false);
+    client.onEventBuffer("deploy", version -> log.accept("deploy " + version));
+    client.onRequestBuffer("version", query -> Future.succeededFuture(Buffer.buffer("1.4.2")));
+    return client.event("deploy", Buffer.buffer("v42"));
     // end::talk[]
   }
 

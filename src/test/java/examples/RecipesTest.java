@@ -11,7 +11,6 @@ import io.gossip.bus.QueryRequest;
 import io.gossip.client.GossipClient;
 import io.gossip.client.Leadership;
 import io.gossip.harness.Poll;
-import io.gossip.member.Bytes;
 import io.vertx.core.Deployable;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonObject;
@@ -190,28 +189,28 @@ class RecipesTest {
 
   @Test
   void everyInstanceCallsTheSameSingleton() throws Exception {
-    List<String> numbers =
+    List<Integer> numbers =
         members.run(
             (vertx, client) ->
                 client
                     .singleton("billing", () -> invoices(client))
                     .compose(
                         billing ->
-                            new SingletonCalls(vertx, client, billing).invoice(Bytes.EMPTY, 300))
-                    .map(Bytes::text));
+                            new SingletonCalls(vertx, client, billing)
+                                .invoice(JsonObject.of(), 300))
+                    .map(invoice -> invoice.getInteger("number")));
 
-    assertThat(numbers).doesNotHaveDuplicates().contains("12");
+    assertThat(numbers).doesNotHaveDuplicates().contains(12);
   }
 
   private static Deployable invoices(GossipClient client) {
     AtomicInteger number = new AtomicInteger();
     return context ->
         Future.succeededFuture(
-            client.onQuery(
+            client.onRequest(
                 "invoice",
                 order ->
-                    Future.succeededFuture(
-                        Bytes.ofText(Integer.toString(number.incrementAndGet())))));
+                    Future.succeededFuture(JsonObject.of("number", number.incrementAndGet()))));
   }
 
   @Test

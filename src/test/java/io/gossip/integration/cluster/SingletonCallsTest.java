@@ -6,12 +6,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import examples.SingletonCalls;
 import io.gossip.Slow;
 import io.gossip.client.GossipClient;
-import io.gossip.member.Bytes;
 import io.gossip.node.Waiting;
 import io.vertx.core.Deployable;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
+import io.vertx.core.json.JsonObject;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.Test;
@@ -40,7 +40,7 @@ class SingletonCallsTest {
               if (closed.future().isComplete()) {
                 ended.tryComplete();
               } else {
-                replies.add(caller.invoice(Bytes.ofText(String.valueOf(replies.size())), 100));
+                replies.add(caller.invoice(JsonObject.of("number", replies.size()), 100));
               }
             });
 
@@ -67,11 +67,11 @@ class SingletonCallsTest {
     Deployable billing =
         context ->
             Future.succeededFuture(
-                client.onQuery(
+                client.onRequest(
                     "invoice",
-                    query -> {
-                      handled.add(Integer.valueOf(query.payload().text()));
-                      return vertx.timer(50).map(query.payload());
+                    order -> {
+                      handled.add(order.getInteger("number"));
+                      return vertx.timer(50).map(order);
                     }));
     return new SingletonCalls(vertx, client, await(client.singleton("billing", () -> billing)));
   }
