@@ -54,6 +54,17 @@ class ReadmeTest {
   }
 
   @Test
+  void theRecommendedVertxVersionsAreTheTestedOnes() throws IOException {
+    String pom = Files.readString(Path.of("pom.xml"));
+    for (Path page : List.of(README, WrittenPage.file("compatibility"))) {
+      assertThat(page)
+          .content()
+          .contains(
+              resolved(pom, "${vertx.core.version}"), resolved(pom, "${vertx.newest.version}"));
+    }
+  }
+
+  @Test
   void everySnippetWithTheLibraryImportsTheBomAndKeepsItsLogProvider() throws IOException {
     for (Path page : Manual.pagesAndReadme()) {
       String text = Files.readString(page);
