@@ -22,8 +22,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Serves a peer's HTTP API at {@code /api/v1}, its health checks, and the dashboard at {@code /}.
- * The verticle communicates with the peer only over the event bus, and keeps running while the peer
- * is unavailable.
+ * The verticle must run in the peer's Vert.x instance, and keeps running while the peer is
+ * unavailable.
  *
  * <p>It needs its own port. To use the application's port, see {@link GossipDashboard}.
  */
