@@ -34,6 +34,7 @@ import io.gossip.wire.WireOptions;
 import io.vertx.core.Context;
 import io.vertx.core.Vertx;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.Function;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -97,7 +98,11 @@ record NodeParts(
     InboundStreams inbound =
         new InboundStreams(
             vertx, timeout, inputs, streams, counters, foreign, report.quorum()::status);
-    AdvertisedAddress advertised = new AdvertisedAddress(context, clock);
+    AdvertisedAddress advertised =
+        new AdvertisedAddress(
+            context,
+            clock,
+            Objects.requireNonNullElse(options.getAdvertiseHost(), options.getHost()));
     PacketFallback fallback =
         new PacketFallback(
             context,

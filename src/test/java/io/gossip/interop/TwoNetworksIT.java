@@ -126,6 +126,21 @@ class TwoNetworksIT {
     assertThat(get(2, "/health/ready")).contains("loopback address 127.0.1.1", "Set host to");
   }
 
+  @Test
+  void membersOnLoopbackThatHaveMetAreReadyDespiteASeedOnAnotherHost() throws Exception {
+    host(1, NOTHING);
+    agent(1, "--bind=127.0.0.1", "--join=127.0.0.1", "--join=10.42.0.2");
+    await(() -> get(1, "/health/ready"), reply -> reply.contains("loopback address 127.0.0.1"));
+    String[] second = {
+      "--name=second", "--bind=127.0.0.2", "--join=127.0.0.1", "--web=off", "--db=none"
+    };
+    ProcessBuilder program = Jar.process(folder, "agent", second);
+    program.redirectErrorStream(true).redirectOutput(folder.resolve("second.log").toFile());
+    processes.put("second", Processes.start(hosts.on("h1", program)));
+    await(() -> get(1, "/health/ready"), reply -> reply.contains("UP"));
+    assertThat(get(1, "/api/v1/health")).as(this::logs).doesNotContain("\"address\"");
+  }
+
   private void assertStableAt(String network, int size) throws Exception {
     for (int i = 1; i <= size; i++) {
       int host = i;

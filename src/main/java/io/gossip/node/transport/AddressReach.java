@@ -115,6 +115,7 @@ public final class AddressReach {
     if (event.member().self()) {
       known.suspected |= event.type() == MemberEventType.ALIVE && settled(known);
     } else if (event.member().state().present()) {
+      advertised.metMember();
       known.joinedAt = Math.min(known.joinedAt, clock.elapsed());
       if (memberLookups < MAX_LOOKUPS) {
         memberLookups++;

@@ -2,6 +2,7 @@ package io.gossip.node.transport;
 
 import io.gossip.bus.internal.AlignedTimers;
 import io.gossip.isolation.Workers;
+import io.gossip.member.HostAndPort;
 import io.gossip.member.MemberAddress;
 import io.gossip.node.stats.MonotonicClock;
 import io.gossip.node.transport.AddressChoice.Family;
@@ -39,6 +40,10 @@ public final class AdvertisedAddress {
 
   private final Context context;
   private final MonotonicClock clock;
+
+  /** Whether the options give an IP address or localhost, so that loopback is no surprise. */
+  private final boolean explicit;
+
   private final Set<Family> seedFamilies = EnumSet.noneOf(Family.class);
 
   /** The seeds that are on other hosts or cannot be resolved. */
@@ -57,8 +62,10 @@ public final class AdvertisedAddress {
   private volatile @Nullable MemberAddress address;
   private volatile boolean gone;
 
-  /** Whether {@link #seedsBeyondLoopback} has any. */
+  /** Whether {@link #seedsBeyondLoopback} keep the peer from being ready. */
   private volatile boolean stranded;
+
+  private boolean metMember;
 
   /** False for loopback and for an address of another host, such as a NAT gateway. */
   private boolean watched;
@@ -68,9 +75,15 @@ public final class AdvertisedAddress {
   private long timer = -1;
   private boolean closed;
 
-  public AdvertisedAddress(Context context, MonotonicClock clock) {
+  /**
+   * Creates an address that is not selected yet.
+   *
+   * @param written the value of {@code advertiseHost} if it is set, and otherwise of {@code host}
+   */
+  public AdvertisedAddress(Context context, MonotonicClock clock, String written) {
     this.context = context;
     this.clock = clock;
+    this.explicit = written.equalsIgnoreCase("localhost") || new HostAndPort(written, 0).literal();
   }
 
   /**
@@ -296,9 +309,23 @@ public final class AdvertisedAddress {
               } else {
                 seedsBeyondLoopback.add(seed);
               }
-              stranded = !seedsBeyondLoopback.isEmpty();
+              updateStranded();
             })
         .mapEmpty();
+  }
+
+  /** Notes that this peer lists another member as present. */
+  void metMember() {
+    metMember = true;
+    updateStranded();
+  }
+
+  /**
+   * Members that were given loopback addresses and have met are a cluster on one machine, whatever
+   * else their seeds list. With a host's name, they may be one host's share of a larger cluster.
+   */
+  private void updateStranded() {
+    stranded = !seedsBeyondLoopback.isEmpty() && !(explicit && metMember);
   }
 
   /** Moves a selected address to another of this host, at which members have reached the peer. */

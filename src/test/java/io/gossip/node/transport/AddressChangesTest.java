@@ -26,8 +26,8 @@ class AddressChangesTest {
   private final FakeLoop loop = new FakeLoop();
   private final List<String> moves = new ArrayList<>();
   private long millis;
-  private final AdvertisedAddress address =
-      new AdvertisedAddress(loop.context, new MonotonicClock(() -> 0, () -> millis * 1_000_000));
+  private final MonotonicClock clock = new MonotonicClock(() -> 0, () -> millis * 1_000_000);
+  private AdvertisedAddress address = new AdvertisedAddress(loop.context, clock, "0.0.0.0");
 
   @Test
   void aPeerWithoutANetworkTalksOnlyToItsOwnHost() {
@@ -171,6 +171,22 @@ class AddressChangesTest {
     assertTrue(address.unusable());
     address.seedResolved("b:7946", List.of(LOCAL));
     assertEquals("", address.problem());
+  }
+
+  @ParameterizedTest
+  @CsvSource({"127.0.1.1, false", "localhost, false", "own-host-name, true"})
+  void meetingAMemberEndsThatProblemUnlessAHostNameHasLedToLoopback(String written, boolean stays) {
+    address = new AdvertisedAddress(loop.context, clock, written);
+    selectLoopback();
+    address.seedResolved("b:7946", List.of(REMOTE));
+    loop.work.remove().complete(false);
+    assertTrue(address.unusable());
+
+    address.metMember();
+    assertEquals(stays, address.unusable());
+    address.seedResolved("b:7946", List.of(REMOTE));
+    loop.work.remove().complete(false);
+    assertEquals(stays, !address.problem().isEmpty());
   }
 
   @Test
