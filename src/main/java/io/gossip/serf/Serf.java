@@ -219,13 +219,9 @@ public final class Serf implements Layer, DialectRules {
   /**
    * Tells everybody something, ourselves included, and returns what they are told.
    *
+   * @param heard is given the event when its turn has come
    * @throws io.gossip.member.LimitExceeded if name and payload are too long
    */
-  public UserEvent event(String name, Bytes payload, boolean coalesce, SerfEffects out) {
-    return event(ground.door().now(), name, payload, coalesce, heard -> {}, out);
-  }
-
-  /** The same, and passes the event to {@code heard} when its turn has come. */
   public UserEvent event(
       long now,
       String name,
