@@ -48,27 +48,21 @@ final class KeyringFile {
   }
 
   private NodeKeys keys(GossipOptions options) {
-    List<Bytes> configured = given(options).keys();
+    Keyring given = given(options);
+    List<Bytes> configured = given.keys();
     // Vert.x would look in vertx.cwd and on the class path, and a missed file would be overwritten.
     if (!Files.exists(Path.of(path))) {
       if (options.getEncrypt() == null) {
         throw Rule.broken(
             "keyring", "be an existing file, unless encrypt provides its first key", path);
       }
-      return create(given(options));
+      return create(given);
     }
     String text = read();
     Keyring keyring = parse(text);
     SecretFile.restrictIfPublic(Path.of(path), LOG::warn);
     if (!keyring.keys().containsAll(configured) && unconfirmed.covers(text)) {
-      // Both texts are marked meanwhile, so that a crash leaves a keyring that can be replaced.
-      mark(List.of(text, text(given(options).toBase64())));
-      write(given(options).toBase64());
-      mark(List.of(text(given(options).toBase64())));
-      LOG.info(
-          "The configured key has replaced the one in the keyring {}, with which this peer had never met a member",
-          path);
-      return new NodeKeys(given(options), this, configured);
+      return replace(text, given);
     }
     configured.stream().filter(key -> !keyring.keys().contains(key)).forEach(this::requireRetired);
     return new NodeKeys(keyring, this, configured);
@@ -78,6 +72,18 @@ final class KeyringFile {
     // First, so that a crash cannot leave a protected keyring with a wrong key.
     mark(List.of(text(keyring.toBase64())));
     write(keyring.toBase64());
+    return new NodeKeys(keyring, this, keyring.keys());
+  }
+
+  private NodeKeys replace(String previous, Keyring keyring) {
+    String next = text(keyring.toBase64());
+    // Both texts are marked meanwhile, so that a crash leaves a keyring that can be replaced.
+    mark(List.of(previous, next));
+    write(keyring.toBase64());
+    mark(List.of(next));
+    LOG.info(
+        "The configured key has replaced the one in the keyring {}, with which this peer had never met a member",
+        path);
     return new NodeKeys(keyring, this, keyring.keys());
   }
 
