@@ -37,8 +37,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Follows what nodes report about their Raft quorum and data, so that members without a cluster
- * manager know it too. Used on the node's context only.
+ * Follows what nodes report about their Raft quorum and data, so that members without shared data
+ * know it too. Used on the node's context only.
  */
 public final class QuorumReports {
   private static final Logger LOG = LoggerFactory.getLogger("io.gossip.node.GossipNode");

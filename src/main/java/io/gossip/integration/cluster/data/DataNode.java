@@ -103,12 +103,16 @@ public final class DataNode {
 
   /** See {@code GossipClusterManager#ready}. */
   public Future<Boolean> ready() {
-    return agreement instanceof RaftAgreement own ? own.ready() : Future.succeededFuture(true);
+    return agreement instanceof RaftAgreement replicated
+        ? replicated.ready()
+        : Future.succeededFuture(true);
   }
 
   /** See {@code GossipClusterManager#decommission}. */
   public Future<Void> decommission() {
-    return agreement instanceof RaftAgreement own ? own.decommission() : Future.succeededFuture();
+    return agreement instanceof RaftAgreement replicated
+        ? replicated.decommission()
+        : Future.succeededFuture();
   }
 
   /**
@@ -128,8 +132,8 @@ public final class DataNode {
   }
 
   private Future<Void> leave(long raftMillis) {
-    if (agreement instanceof RaftAgreement own) {
-      return own.leave(raftMillis);
+    if (agreement instanceof RaftAgreement replicated) {
+      return replicated.leave(raftMillis);
     }
     return agreement == null ? Future.succeededFuture() : agreement.leave();
   }
