@@ -289,8 +289,9 @@ public final class Rejoiner implements NameGuard.Attempts {
     }
     stored.keySet().removeIf(this::accountedFor);
     reconnector.pingOverTcp(stored, out);
-    if (context.self().contested()) {
-      announceAddress(out);
+    // After a leave, this peer still lists its seeds, so no join would end its search.
+    if (context.self().contested() || (context.self().arrived() && !context.self().merged())) {
+      joinAnyMember(out);
     }
     early = seeking();
     if (early) {
@@ -481,8 +482,8 @@ public final class Rejoiner implements NameGuard.Attempts {
     }
   }
 
-  /** Repeats this peer's address, which was refused while the name's old owner seemed alive. */
-  private void announceAddress(Effects out) {
+  /** This also repeats an address that was refused while the name's old owner seemed alive. */
+  private void joinAnyMember(Effects out) {
     context.self().contested(false);
     Entry self = context.self().entry();
     for (Entry other :
