@@ -6,6 +6,7 @@ import io.gossip.protocol.Wakeup;
 import io.gossip.protocol.context.OwnWord;
 import io.gossip.protocol.context.SwimContext;
 import io.gossip.protocol.table.Entry;
+import io.gossip.protocol.table.ViewDigest;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -135,10 +136,17 @@ public final class Agreement {
     List<String> names = new ArrayList<>();
     differing.forEach(
         (name, difference) -> {
-          if (!settled(core.members().get(name), difference)) {
+          if (!settled(core.members().get(name), difference) && !inTransit(difference)) {
             names.add(name);
           }
         });
     return names;
+  }
+
+  /** Every user event changes the digest, so digests rarely match while events keep arriving. */
+  private boolean inTransit(Difference difference) {
+    ViewDigest own = core.members().digest();
+    return difference.theirs.view() == own.view()
+        && core.now() - own.changedAt() < waitMillis(core);
   }
 }

@@ -68,6 +68,18 @@ class AgreementTest {
   }
 
   @Test
+  void whileTheOwnDigestChangesOnlyAnotherMemberListIsReported() {
+    peer.core.now(peer.now);
+    peer.core.members().digest().look(peer.now, 1);
+    hear(OTHER);
+    assertEquals(List.of("n"), agreement.names());
+    hear(new Digest(OwnWord.digest(peer.core).view(), OTHER.layer()));
+    assertEquals(List.of(), agreement.names());
+    peer.core.now(peer.now + 2_000);
+    assertEquals(List.of("n"), agreement.names());
+  }
+
+  @Test
   void aMemberThatAgreesMeanwhileIsNotAsked() {
     hear(OTHER);
     hear(OwnWord.digest(peer.core));
