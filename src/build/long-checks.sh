@@ -6,7 +6,7 @@
 #   CHECK: a name from --list, or its start for all of its parts: seeds-2, seeds
 set -euo pipefail
 cd "$(dirname "$0")/../.."
-release=85e30e99
+release=cc3945b7
 out=target/long-checks
 all=(tests seeds-{1..4} soak durable-soak fuzz)
 

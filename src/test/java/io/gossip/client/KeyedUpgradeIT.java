@@ -29,7 +29,13 @@ class KeyedUpgradeIT {
   }
 
   @ParameterizedTest(name = "from {0}")
-  @CsvSource({"57812bf8, false", "52ca2b59, true", "ebda04ad, true", "85e30e99, true"})
+  @CsvSource({
+    "57812bf8, false",
+    "52ca2b59, true",
+    "ebda04ad, true",
+    "85e30e99, true",
+    "cc3945b7, true"
+  })
   void noRequestFailsAndNoUpdateIsLost(String release, boolean awaitsOwnRequests) throws Exception {
     update.run(Release.classPath(release), awaitsOwnRequests);
   }

@@ -285,7 +285,8 @@ class KubernetesIT {
     "57812bf8, gossip.yaml clustered/vertx.yaml clustered/statefulset.yaml",
     "52ca2b59, gossip.yaml clustered/vertx.yaml clustered/statefulset.yaml",
     "ebda04ad, gossip.yaml clustered/vertx.yaml clustered/statefulset.yaml",
-    "85e30e99, gossip.yaml clustered/vertx.yaml clustered/statefulset.yaml"
+    "85e30e99, gossip.yaml clustered/vertx.yaml clustered/statefulset.yaml",
+    "cc3945b7, gossip.yaml clustered/vertx.yaml clustered/statefulset.yaml member/storefront.yaml"
   })
   void theManifestsCanBeAppliedOverThoseOfAnEarlierRelease(String release, String files)
       throws Exception {

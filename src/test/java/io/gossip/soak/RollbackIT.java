@@ -35,9 +35,9 @@ class RollbackIT {
   /** A member that was forgotten and found again would have a later time. */
   private static final String PEERS = "select name || ' ' || first_seen from peers order by 1";
 
-  /** Releases 0.6.0, 0.5.0 and 0.4.0, to which the manual allows a rollback. */
+  /** Releases 0.7.0 to 0.4.0, to which the manual allows a rollback. */
   @ParameterizedTest(name = "to {0}")
-  @ValueSource(strings = {"85e30e99", "ebda04ad", "57812bf8"})
+  @ValueSource(strings = {"cc3945b7", "85e30e99", "ebda04ad", "57812bf8"})
   void aDurableClusterIsRolledBackAndUpgradedAgainUnderLoad(String release) throws Exception {
     Cluster.Template current = Cluster.Template.current(96).withDataDirectory().withPeerStore();
     // A short history makes it delete events, which fires a trigger that 0.4.0 does not know.
