@@ -82,10 +82,13 @@ product() {
 
 processor() { lscpu | sed -n 's/([A-Z]*)//g; s/^Model name: *//p' | head -1; }
 
+# The release that the changelog begins with, or "unreleased".
+release() { awk '/^## / { print $2 == "Unreleased" ? "unreleased" : "release " $2; exit }' CHANGELOG.md; }
+
 # The first line becomes the caption of the published tables.
 describe_run() {
   local system
-  printf '%s' "\`bench.sh $benchmark${options[*]:+ ${options[*]}}\`: commit $measured"
+  printf '%s' "\`bench.sh $benchmark${options[*]:+ ${options[*]}}\`: $(release), commit $measured"
   grep -oP '"system":"\K[^"]+' "$BENCH_RESULTS/samples.jsonl" | sort -u | while read -r system; do
     product "$system"
   done
