@@ -82,7 +82,7 @@ final class StateCatchUp {
   /** Whether the members found so far may all be new, and lack the state of their cluster. */
   private boolean outnumbered;
 
-  /** Whether the current comparison is the first since that was the case. */
+  /** Whether the current comparison repeats the first, because that may have missed the cluster. */
   private boolean repeating;
 
   private long returningUntil;
@@ -113,11 +113,15 @@ final class StateCatchUp {
    * absence, and would otherwise run a singleton beside its successor until the next repair.
    */
   void changed(long now, MemberChange change) {
+    // Of the members that went on without their seeds, only one joins the cluster. The others learn
+    // of it through gossip, and would keep running its singletons until the next repair.
+    if (change.type() == MemberEventType.JOIN && door.gaveUpOn(change.record().address())) {
+      compareWidely(now);
+    }
     if (change.type() != MemberEventType.ALIVE) {
       return;
     }
     if (change.record().name().equals(door.self())) {
-
       change.evidence().via().ifPresent(via -> joined(now, via));
     } else if (now < returningUntil && returnPartners > 0) {
       // The first partner may have been cut off too, or may still have counted as failed.
@@ -201,8 +205,13 @@ final class StateCatchUp {
 
   private void repeatFirst(long now) {
     outnumbered = false;
-    repeating = true;
     firstEnded = false;
+    compareWidely(now);
+  }
+
+  /** Starts a comparison that continues with the members whose state is unknown. */
+  private void compareWidely(long now) {
+    repeating = true;
     widenUntil = Long.MAX_VALUE;
     compared.clear();
     if (served.isEmpty()) {

@@ -311,6 +311,11 @@ public final class LayerDoor {
     return rules.rejoiner().search().outnumbered();
   }
 
+  /** Whether this peer has stopped waiting for a seed at this address, which never answered. */
+  public boolean gaveUpOn(MemberAddress address) {
+    return core.self().waitOver() && rules.rejoiner().outcomes().unanswered(address);
+  }
+
   /** Whether the first joins have listed members as alive that are about to be revived here. */
   public boolean awaitsRefutations(long now) {
     return rules.pushPulls().awaitsRefutations(now);

@@ -57,6 +57,23 @@ class ScenarioTest {
     }
   }
 
+  /** It depends on the seed which of them joins the cluster, and which runs the singleton. */
+  @Test
+  void newServersThatGaveUpOnTheirSeedsStopTheSingletonWhenOneOfThemJoins() {
+    Setup setup = Setup.ofDefaults(Backend.NONE, 4, false);
+    Consumer<Accidents> script =
+        accidents -> {
+          Cluster cluster = accidents.cluster();
+          List<Machine> added = List.of(cluster.add(true), cluster.add(true), cluster.add(true));
+          new StartAccidents(accidents).lateNetwork(added, 37_000);
+          cluster.time.run(45_000);
+        };
+    for (long seed = 0; seed < 20; seed++) {
+      Journal journal = StackRun.of(seed, setup, Platform.PLAIN, script).play().journal;
+      assertEquals(List.of(), journal.failures(), "seed " + seed);
+    }
+  }
+
   /** Without {@code expectNodes}, any node may create a group. Changes arrive up to 1 s late. */
   private static Cluster startWithDefaultOptions(Backend backend, int servers, long seed) {
     Setup setup =

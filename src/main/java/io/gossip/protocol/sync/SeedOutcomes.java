@@ -118,6 +118,13 @@ public final class SeedOutcomes {
         .allMatch(outcome -> outcome.conclusive() || outcome.equals(SILENT));
   }
 
+  /** Whether this is a seed's address, and may hide a running member. */
+  public boolean unanswered(MemberAddress address) {
+    return outcomes.values().stream()
+        .map(byAddress -> byAddress.getOrDefault(address, RESPONDED))
+        .anyMatch(outcome -> !outcome.conclusive());
+  }
+
   boolean hasResponded(MemberAddress address) {
     return outcomes.values().stream().anyMatch(each -> RESPONDED.equals(each.get(address)));
   }
