@@ -402,7 +402,8 @@ final class PeerDiagnosis {
       troubles.add(PeerProblems.of(Condition.STATE_FULL, "", text, advice, withoutRoom));
     }
     door.rejectedKeys(now).forEach(claim -> troubles.add(rejectedKey(claim)));
-    if (!unresolved.isEmpty() && noSeedWorks(now)) {
+    // The first lookups fail in quick succession, before a join through another seed can end.
+    if (!unresolved.isEmpty() && noSeedWorks(now) && overdue(now, startedAt)) {
       for (String seed : unresolvedSeeds()) {
         String text = "cannot resolve seed " + seed + retrying();
         troubles.add(PeerProblems.of(Condition.SEED, seed, text, "", List.of()));

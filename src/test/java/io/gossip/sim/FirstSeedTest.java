@@ -154,6 +154,17 @@ class FirstSeedTest {
   }
 
   @Test
+  void staleNamesAreNoWarningDuringASlowFirstJoin() {
+    start("a");
+    sim.partition(List.of("a"));
+    SimPeer newcomer = sim.start("d", SEEDS);
+    runWithoutProblems(3_000);
+    sim.heal();
+    runWithoutProblems(30_000);
+    assertThat(codes(newcomer)).containsExactly("seeds-missing");
+  }
+
+  @Test
   void staleNamesAreNoWarningWhileTheLastWorkingSeedRestarts() {
     start("a");
     SimPeer other = sim.start("d", SEEDS);
