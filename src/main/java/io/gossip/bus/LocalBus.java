@@ -1,6 +1,7 @@
 package io.gossip.bus;
 
 import io.gossip.bus.internal.Contexts;
+import io.gossip.bus.internal.LateMessages;
 import io.gossip.isolation.Workers;
 import io.vertx.core.Future;
 import io.vertx.core.Handler;
@@ -68,7 +69,7 @@ public final class LocalBus {
   /** Hears everything published on an address. */
   public MessageConsumer<JsonObject> listen(String address, Handler<JsonObject> handler) {
     // Vert.x 5.2 discards what a consumer throws. A dispatch reports it to the exception handler.
-    return DiscardedEvents.ignore(
+    return LateMessages.ignore(
         bus.localConsumer(
             address,
             message ->
@@ -84,7 +85,7 @@ public final class LocalBus {
    */
   public MessageConsumer<Object> serve(
       String address, Function<Object, Future<JsonObject>> server) {
-    return bus.localConsumer(address, message -> serve(message, server));
+    return LateMessages.ignore(bus.localConsumer(address, message -> serve(message, server)));
   }
 
   /**

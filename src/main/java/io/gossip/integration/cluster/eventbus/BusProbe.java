@@ -1,11 +1,13 @@
 package io.gossip.integration.cluster.eventbus;
 
+import io.gossip.bus.internal.LateMessages;
 import io.gossip.isolation.JsonFormat;
 import io.gossip.member.Bytes;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.eventbus.DeliveryOptions;
+import io.vertx.core.eventbus.Message;
 import io.vertx.core.eventbus.ReplyException;
 import io.vertx.core.eventbus.ReplyFailure;
 import io.vertx.core.spi.cluster.RegistrationListener;
@@ -58,17 +60,14 @@ public final class BusProbe {
 
   /** Starts to respond to probes. The event bus must be running. */
   public void respondAs(String id) {
-    application
-        .owner()
-        .eventBus()
-        .consumer(
-            PREFIX + id,
-            probe -> {
-              if (probe.body() instanceof String sender) {
-                repliesLost.accept(sender);
-              }
-              probe.reply(null);
-            });
+    LateMessages.ignore(application.owner().eventBus().consumer(PREFIX + id, this::respond));
+  }
+
+  private void respond(Message<Object> probe) {
+    if (probe.body() instanceof String sender) {
+      repliesLost.accept(sender);
+    }
+    probe.reply(null);
   }
 
   /** Sets what is called with the id of a node that gets no response to its probes. */
