@@ -39,6 +39,8 @@ final class AvailabilityOracle {
     List<AppProcess> running = cluster.running();
     if (cluster.copies.settled()
         && cluster.whole()
+        // The backlog of a link outlasts the loss that has caused it, and is a second fault.
+        && !cluster.network.holdsBack(PROMPT_MILLIS)
         && running.stream().allMatch(each -> cluster.writers.waited(each) < PROMPT_MILLIS)
         && faultsSince(cluster.time.now() - Copies.SETTLE_MILLIS).isEmpty()) {
       intactAt = cluster.time.now();

@@ -178,6 +178,12 @@ final class Network {
     return true;
   }
 
+  /** Whether a link between running processes holds back its messages for at least this long. */
+  boolean holdsBack(long millis) {
+    return lastArrival.entrySet().stream()
+        .anyMatch(link -> link.getKey().from.up() && link.getValue() >= time.now() + millis);
+  }
+
   /** The host of an ended process closes its links, and refuses their replacements. */
   void ended(AppProcess process) {
     for (AppProcess from : processes.values()) {
