@@ -61,6 +61,8 @@ final class FalseFindingOracle {
         switch (finding.code()) {
           case "quorum" ->
               !served(observer)
+                  // A short contact can complete the writes while the reads keep waiting.
+                  || isolatedByOthersFaults(observer, CONTACT_MILLIS)
                   || cluster.groups.diverged()
                   || otherFaults(CONTACT_MILLIS)
                   || restarts(CATCH_UP_MILLIS);
@@ -107,7 +109,7 @@ final class FalseFindingOracle {
 
   private boolean mayCatchUp(AppProcess process) {
     return !steady(process)
-        || isolatedByOthersFaults(process)
+        || isolatedByOthersFaults(process, CATCH_UP_MILLIS)
         || cluster.faults.recently(
             AFTERMATH_MILLIS,
             fault ->
@@ -118,15 +120,12 @@ final class FalseFindingOracle {
   }
 
   /** One partner behind a cut and another one paused can leave a healthy member alone. */
-  private boolean isolatedByOthersFaults(AppProcess process) {
+  private boolean isolatedByOthersFaults(AppProcess process, long millis) {
     List<Fault> faults =
-        cluster.faults.recent(CATCH_UP_MILLIS).stream()
-            .filter(each -> each.kind.separates())
-            .toList();
+        cluster.faults.recent(millis).stream().filter(each -> each.kind.separates()).toList();
     return faults.size() > 1
         && faults.stream().anyMatch(each -> each.kind == Kind.CUT)
-        && cluster.carts.oracle.sides.cutOff(
-            process, process.now() - CATCH_UP_MILLIS, process.now());
+        && cluster.carts.oracle.sides.cutOff(process, process.now() - millis, process.now());
   }
 
   private static boolean steady(AppProcess process) {
