@@ -95,6 +95,7 @@ final class Groups {
     List<AppProcess> holders = cluster.holders();
     // Nodes without data that find no node with data create a group, although data exists.
     if (cluster.faults.recently(0, each -> each.kind.separates())
+        || cluster.seedIsDown()
         || (dataStopped && holders.stream().allMatch(this::newcomer))) {
       checkNewcomers();
     }

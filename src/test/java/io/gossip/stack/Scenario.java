@@ -322,6 +322,17 @@ enum Scenario {
       Rule.KEYS_SERVED,
       Setup.ofDefaults(Backend.NONE, 1, true),
       (accidents, cluster) -> new StartAccidents(accidents).startBeforeTheOnlySeed()),
+  ONLY_SEED_IS_DOWN_WHEN_LATE_LOOKUPS_SUCCEED(
+      Rule.ONE_INSTANCE,
+      Setup.ofDefaults(Backend.MEMORY, 5, true),
+      (accidents, cluster) -> {
+        Machine seed = cluster.machines.get(0);
+        cluster.kill(seed);
+        cluster.time.run(30_000);
+        new StartAccidents(accidents).lateDns(cluster.add(true), 10_000);
+        cluster.time.run(30_000);
+        cluster.start(seed);
+      }),
   ONLY_SEED_IS_PAUSED_BEYOND_THE_WAIT(
       Rule.UPDATE_KEPT,
       Setup.ofDefaults(Backend.NONE, 3, true).withCarts(false, true),
