@@ -48,7 +48,8 @@ final class ReadAgain {
         ? new PushPull(
             exchange.join(),
             exchange.nodes().stream().map(ReadAgain::harmless).toList(),
-            exchange.userState())
+            exchange.userState(),
+            exchange.about())
         : message;
   }
 
