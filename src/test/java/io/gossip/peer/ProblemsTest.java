@@ -91,12 +91,15 @@ class ProblemsTest {
       peer.resolved(now, "nowhere:7946", List.of(), out);
       pass(peer, 1);
     }
-    assertEquals(List.of("seed nowhere:7946"), told.stream().map(Problem::id).toList());
+    assertEquals(List.of(), told, "during the time for a first join");
+    pass(peer, 4);
+    List<String> both = List.of("not-joined ", "seed nowhere:7946");
+    assertEquals(both, told.stream().map(Problem::id).toList());
     assertEquals(peer.problems(now), told.stream().map(Problem::text).toList());
     peer.resolved(now, "nowhere:7946", List.of(RIVAL), out);
     pass(peer, 1);
-    assertEquals(1, told.size(), told.toString());
-    assertEquals(List.of(), current);
+    assertEquals(both, told.stream().map(Problem::id).toList());
+    assertEquals(both.subList(0, 1), current.stream().map(Problem::id).toList());
   }
 
   @Test
