@@ -1,7 +1,7 @@
 package io.gossip.web;
 
 import io.gossip.bus.OptionRule;
-import io.gossip.web.http.Loopback;
+import io.gossip.bus.internal.Loopback;
 import io.gossip.web.http.TrustedProxies;
 import io.vertx.codegen.annotations.DataObject;
 import io.vertx.codegen.json.annotations.JsonGen;

@@ -1,7 +1,7 @@
 package io.gossip.web.auth;
 
+import io.gossip.bus.internal.Loopback;
 import io.gossip.isolation.Workers;
-import io.gossip.web.http.Loopback;
 import io.gossip.web.http.Problem;
 import io.gossip.web.http.RequestBodies;
 import io.gossip.web.http.Source;

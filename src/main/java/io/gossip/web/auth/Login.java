@@ -1,8 +1,8 @@
 package io.gossip.web.auth;
 
+import io.gossip.bus.internal.Loopback;
 import io.gossip.isolation.Workers;
 import io.gossip.web.WebOptions;
-import io.gossip.web.http.Loopback;
 import io.gossip.web.http.Source;
 import io.gossip.web.http.TrustedProxies;
 import io.gossip.web.tls.TlsFiles;

@@ -1,6 +1,7 @@
 package io.gossip.web.http;
 
 import io.gossip.bus.OptionRule;
+import io.gossip.bus.internal.Loopback;
 import io.netty.util.NetUtil;
 import java.math.BigInteger;
 import java.util.ArrayList;

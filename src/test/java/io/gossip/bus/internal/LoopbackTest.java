@@ -1,4 +1,4 @@
-package io.gossip.web.http;
+package io.gossip.bus.internal;
 
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;

@@ -1,4 +1,4 @@
-package io.gossip.web.http;
+package io.gossip.bus.internal;
 
 import io.gossip.member.HostAndPort;
 import java.net.InetAddress;
