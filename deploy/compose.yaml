@@ -1,11 +1,14 @@
 # Starts three agents and publishes the dashboard of the first at http://127.0.0.1:8080
-#   mvn package && docker compose -f deploy/compose.yaml up --build
+#   mvn package && export GOSSIP_ENCRYPT=$(java -jar target/gossip.jar keygen)
+#   docker compose -f deploy/compose.yaml up --build
 # To see failure detection in the dashboard, kill an agent:
 #   docker compose -f deploy/compose.yaml kill -s SIGKILL gossip-3
 name: gossip
 
 x-peer: &peer
   image: vertx-gossip
+  environment:
+    GOSSIP_ENCRYPT: ${GOSSIP_ENCRYPT:?set it to a key from gossip keygen}
   restart: unless-stopped
   stop_grace_period: 20s
   read_only: true

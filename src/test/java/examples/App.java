@@ -13,7 +13,6 @@ public class App {
     int port = Integer.parseInt(args[0]);
     var storage = new StorageOptions().setFile("gossip-" + port + ".db");
     var options = new GossipOptions().setPort(port).setSeeds(List.of("127.0.0.1:7946"));
-    options.setHost("127.0.0.1"); // For several machines, remove this line and change the seeds.
     var web = new WebOptions().setPort(port + 1000);
 
     Vertx vertx = Vertx.vertx();

@@ -23,6 +23,7 @@ public final class ExistingApplication {
     GossipOptions options =
         new GossipOptions()
             .setSeeds(List.of("10.0.0.1", "gossip.example:7946"))
+            .setEncrypt(System.getenv("CLUSTER_KEY"))
             .setTags(Map.of("role", "web", "zone", "a"));
     StorageOptions storage = new StorageOptions().setFile("gossip.db");
     WebOptions web = new WebOptions().setActions("token").setPort(8081);

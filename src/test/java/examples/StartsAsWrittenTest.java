@@ -66,6 +66,7 @@ class StartsAsWrittenTest {
         new ProcessBuilder(
             "unshare", "-rn", "sh", "-c", alone, "sh", java, "-cp", classPath, main, example);
     process.environment().put("HOSTNAME", host);
+    process.environment().put("CLUSTER_KEY", "MDEyMzQ1Njc4OWFiY2RlZg==");
     String output = Processes.runChecked(process.directory(folder.toFile()), SECONDS);
     return output
         .lines()

@@ -75,7 +75,7 @@ public final class Expansion {
     try {
       Object expanded = field.equals(COMMANDS) ? value : expand(field, value, type);
       if (expanded instanceof JsonObject strings) {
-        MissingKey.checkIndentation(source(field), strings);
+        MisplacedKey.checkIndentation(source(field), strings);
       }
       return expanded;
     } catch (IllegalArgumentException e) {

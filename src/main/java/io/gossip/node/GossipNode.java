@@ -110,7 +110,8 @@ public final class GossipNode {
   /**
    * Creates a node without starting it.
    *
-   * @throws IllegalArgumentException if two options conflict
+   * @throws IllegalArgumentException if two options conflict, or an address is not on loopback and
+   *     {@code encrypt} is not set
    */
   public GossipNode(Vertx vertx, GossipOptions options, NodeListener listener) {
     this(vertx, options, listener, UserState.NONE);
@@ -146,6 +147,7 @@ public final class GossipNode {
     this.clock = clock;
     this.options = new GossipOptions(options);
     this.options.checkTogether();
+    NetworkRule.checkOptions(this.options);
     this.protocol = options.toProtocolConfig();
     this.listeners.add(calls::changed);
     this.listeners.add(event -> setup.changed(event.member()));
@@ -314,6 +316,7 @@ public final class GossipNode {
                   Printable.of(name()),
                   address(),
                   known);
+              NetworkRule.notice(options).ifPresent(LOG::info);
               return Future.<Void>succeededFuture();
             });
   }
@@ -408,6 +411,10 @@ public final class GossipNode {
    *     failure
    */
   public Future<String> join(HostAndPort host) {
+    Optional<String> refusal = NetworkRule.joinRefusal(options, host);
+    if (refusal.isPresent()) {
+      return call(peer -> Future.succeededFuture(refusal.get()));
+    }
     return call(
         peer ->
             peer.join(host)

@@ -23,7 +23,17 @@ import org.jspecify.annotations.Nullable;
 @JsonGen(publicConverter = false, inheritConverter = true)
 public final class GossipOptions extends ProtocolOptions<GossipOptions> {
   public static final String DEFAULT_ADDRESS = "gossip";
+
+  /** The default host if {@code encrypt} or {@code keyring} is set. */
   public static final String DEFAULT_HOST = "0.0.0.0";
+
+  /**
+   * The value of {@code encrypt} with which a peer uses the network without a key.
+   *
+   * @since 0.9.0
+   */
+  public static final String NO_ENCRYPTION = "none";
+
   public static final int DEFAULT_PORT = 7946;
   public static final String DEFAULT_PROFILE = "lan";
   public static final String DEFAULT_DIALECT = "serf";
@@ -48,7 +58,7 @@ public final class GossipOptions extends ProtocolOptions<GossipOptions> {
 
   private String name;
   private String address = DEFAULT_ADDRESS;
-  private String host = DEFAULT_HOST;
+  private String host;
   private int port = DEFAULT_PORT;
   private String advertiseHost;
   private Integer advertisePort;
@@ -114,6 +124,9 @@ public final class GossipOptions extends ProtocolOptions<GossipOptions> {
   public JsonObject toJson() {
     JsonObject json = new JsonObject();
     GossipOptionsConverter.toJson(this, json);
+    if (!hasHost()) {
+      json.remove("host"); // Its default changes if a key is added to the JSON.
+    }
     return json;
   }
 
@@ -146,7 +159,7 @@ public final class GossipOptions extends ProtocolOptions<GossipOptions> {
 
   /**
    * Host name or IP address to listen on. {@code 0.0.0.0} and {@code ::} listen on all IPv4 and
-   * IPv6 addresses.
+   * IPv6 addresses. If {@code encrypt} or {@code keyring} is set, the default is {@code 0.0.0.0}.
    */
   public GossipOptions setHost(String value) {
     host = Rule.host("host", Objects.requireNonNull(value, "host"));
@@ -154,7 +167,11 @@ public final class GossipOptions extends ProtocolOptions<GossipOptions> {
   }
 
   public String getHost() {
-    return host;
+    return Objects.requireNonNullElse(host, mayUseNetwork() ? DEFAULT_HOST : "127.0.0.1");
+  }
+
+  boolean hasHost() {
+    return host != null;
   }
 
   /** TCP and UDP port to listen on, 0 to 65,535. 0 selects a free port. */
@@ -279,17 +296,32 @@ public final class GossipOptions extends ProtocolOptions<GossipOptions> {
   }
 
   /**
-   * Cluster encryption key: 16, 24 or 32 bytes, base64-encoded. If not set, the peer uses the keys
-   * in the {@code keyring} file, or no encryption. This secret is included in the output of {@link
-   * #toJson}.
+   * Cluster encryption key: 16, 24 or 32 bytes, base64-encoded. The value {@code none} disables
+   * encryption, so that any host can join. If neither this nor {@code keyring} is set, the peer
+   * starts only if its host, advertised host, seeds and stored members are on loopback. This secret
+   * is included in the output of {@link #toJson}.
    */
   public GossipOptions setEncrypt(String value) {
-    encrypt = Rule.key("encrypt", value);
+    boolean none = value != null && value.strip().equals(NO_ENCRYPTION);
+    encrypt = none ? NO_ENCRYPTION : Rule.key("encrypt", value);
     return this;
   }
 
   public String getEncrypt() {
     return encrypt;
+  }
+
+  /**
+   * Returns whether {@code encrypt} is a key, or {@code keyring} is set.
+   *
+   * @since 0.9.0
+   */
+  public boolean hasKey() {
+    return keyring != null || (encrypt != null && !encrypt.equals(NO_ENCRYPTION));
+  }
+
+  boolean mayUseNetwork() {
+    return encrypt != null || keyring != null;
   }
 
   /**

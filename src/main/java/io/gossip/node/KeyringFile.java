@@ -42,7 +42,7 @@ final class KeyringFile {
   }
 
   private static Keyring given(GossipOptions options) {
-    return options.getEncrypt() == null
+    return options.getEncrypt() == null || !options.hasKey()
         ? Keyring.off()
         : Keyring.ofBase64(List.of(options.getEncrypt()));
   }

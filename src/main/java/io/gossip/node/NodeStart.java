@@ -177,6 +177,7 @@ final class NodeStart {
         .compose(
             found -> {
               Remembered known = found.orElse(Remembered.NOTHING);
+              NetworkRule.checkStored(options, known.peers());
               if (options.isSigned()
                   && options.getSigningKey() == null
                   && found.equals(Optional.of(Remembered.NOTHING))) {

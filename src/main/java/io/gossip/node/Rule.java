@@ -60,7 +60,7 @@ final class Rule {
       } catch (IllegalArgumentException e) {
         throw broken(
             field,
-            "be 16, 24 or 32 bytes in base64",
+            "be 16, 24 or 32 bytes in base64, or none",
             "a string of " + value.length() + " characters");
       }
       return value.strip();

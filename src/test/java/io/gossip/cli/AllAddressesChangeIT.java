@@ -86,6 +86,7 @@ class AllAddressesChangeIT {
               "agent",
               "--name=pod-" + i,
               "--bind=" + network + i + ":" + PORT,
+              "--encrypt=none",
               "--config=" + config(dns));
       agents.add(Agent.of(hosts.on("pod-" + i, process).start()));
     }

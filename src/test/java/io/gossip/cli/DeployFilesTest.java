@@ -152,9 +152,12 @@ class DeployFilesTest {
     Optional<Path> compose = InstalledProgram.find("docker-compose");
     Assumptions.assumeTrue(compose.isPresent(), "docker-compose is not installed");
     String file = DEPLOY.resolve("compose.yaml").toString();
-    Processes.Result result =
-        Processes.run(
-            new ProcessBuilder(compose.get().toString(), "-f", file, "config", "--quiet"), 30);
+    ProcessBuilder check =
+        new ProcessBuilder(compose.get().toString(), "-f", file, "config", "--quiet");
+    assertTrue(Processes.run(check, 30).output().contains("a key from gossip keygen"));
+
+    check.environment().put("GOSSIP_ENCRYPT", "MTIzNDU2Nzg5MDEyMzQ1Ng==");
+    Processes.Result result = Processes.run(check, 30);
     assertEquals("", result.output());
     assertEquals(0, result.exitCode());
   }

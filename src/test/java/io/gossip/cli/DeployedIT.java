@@ -41,6 +41,7 @@ class DeployedIT {
   private static final Duration PATIENCE = Duration.ofSeconds(90);
   private static final Pattern KNOWN =
       Pattern.compile("is listening on .*, with (\\d+) other members known");
+  private static final String KEY = "MTIzNDU2Nzg5MDEyMzQ1Ng==";
   private static final int TERMINATED = 128 + 15;
 
   @TempDir private Path folder;
@@ -108,6 +109,8 @@ class DeployedIT {
         Container.of(image, hosts, name, root(), words)
             .volume(folder.resolve(volume[0]), volume[1])
             .mount(names, "/etc/hosts:ro");
+    assertTrue(service.getJsonObject("environment").containsKey("GOSSIP_ENCRYPT"));
+    container.environment.put("GOSSIP_ENCRYPT", KEY);
     containers.put(name, container);
     return container;
   }
@@ -184,7 +187,7 @@ class DeployedIT {
           variable.getString("name"),
           from.containsKey("fieldRef")
               ? fields.get(from.getJsonObject("fieldRef").getString("fieldPath"))
-              : "MTIzNDU2Nzg5MDEyMzQ1Ng==");
+              : KEY);
     }
     String limit = spec.getJsonObject("resources").getJsonObject("limits").getString("memory");
     container.environment.put("JAVA_TOOL_OPTIONS", "-XX:MaxRAM=" + megabytes(limit) + "m");
@@ -216,7 +219,7 @@ class DeployedIT {
     String state = "/var/lib/" + unit.get("StateDirectory");
     String runtime = "/run/" + unit.get("RuntimeDirectory");
     service.environment.putAll(Map.of("STATE_DIRECTORY", state, "RUNTIME_DIRECTORY", runtime));
-    service.environment.put("GOSSIP_ENCRYPT", "MTIzNDU2Nzg5MDEyMzQ1Ng==");
+    service.environment.put("GOSSIP_ENCRYPT", KEY);
     service
         .volume(folder.resolve("state"), state)
         .volume(folder.resolve("runtime"), runtime)

@@ -52,6 +52,7 @@ class AgreementIT {
         new GossipOptions()
             .setName(host)
             .setHost(network.address(host))
+            .setEncrypt(GossipOptions.NO_ENCRYPTION)
             .setStorage(false)
             .setSeeds(HOSTS.stream().map(network::address).toList());
     GossipClusterOptions options = new GossipClusterOptions().setGossip(gossip).setExpectNodes(2);

@@ -57,6 +57,7 @@ class ClusteredBusIT {
         new GossipOptions()
             .setName(host)
             .setHost(network.address(host))
+            .setEncrypt(GossipOptions.NO_ENCRYPTION)
             .setStorage(false)
             .setSeeds(LEFT.stream().map(network::address).toList());
     GossipClusterOptions options = new GossipClusterOptions().setGossip(gossip);

@@ -58,6 +58,7 @@ final class GossipOnHost implements Watched {
     List<String> options = new ArrayList<>();
     options.add("--name=" + name);
     options.add("--bind=" + network.address(name) + ":" + PORT);
+    options.add("--encrypt=none");
     options.add("--web=0.0.0.0:" + WEB_PORT);
     options.add("--db=" + folder.resolve(name + ".db"));
     seeds.forEach(seed -> options.add("--join=" + network.address(seed) + ":" + PORT));

@@ -403,7 +403,9 @@ class StartAndReturnIT {
     }
 
     void start(String... seeds) throws IOException {
-      JsonObject gossip = JsonObject.of("name", name(), "host", address(), "seeds", List.of(seeds));
+      JsonObject gossip =
+          JsonObject.of(
+              "name", name(), "host", address(), "encrypt", "none", "seeds", List.of(seeds));
       ProcessBuilder command =
           java(
               256,

@@ -44,6 +44,7 @@ final class Host extends ChildProcess {
             "--name=" + name,
             "--bind=" + network.address(name) + ":7946",
             "--join=" + network.address(seed),
+            "--encrypt=none",
             "--db=none",
             "--web=" + network.address(name) + ":" + WEB_PORT);
     return new Host(name, home, network, main, Map.of());

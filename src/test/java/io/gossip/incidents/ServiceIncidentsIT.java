@@ -68,7 +68,7 @@ class ServiceIncidentsIT {
     for (String name : names) {
       String address = network.address(name);
       JsonObject gossip =
-          JsonObject.of("name", name, "host", address, "storage", false)
+          JsonObject.of("name", name, "host", address, "encrypt", "none", "storage", false)
               .put("seeds", names.stream().map(network::address).toList())
               .put("tags", JsonObject.of("role", "shop"));
       JsonObject web = JsonObject.of("host", address, "port", Host.WEB_PORT);

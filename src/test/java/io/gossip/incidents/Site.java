@@ -55,7 +55,8 @@ final class Site extends ProcessCluster<Host> {
     JsonObject options =
         JsonObject.of(
             "gossip",
-            JsonObject.of("name", name, "host", address, "seeds", seeds, "storage", false),
+            JsonObject.of("name", name, "host", address, "seeds", seeds, "storage", false)
+                .put("encrypt", "none"),
             "dataDirectory",
             data,
             "expectNodes",

@@ -49,7 +49,11 @@ public final class NetworkMember {
 
   /** Takes {@code example} or {@code clustered}, a name and a seed. */
   public static void main(String[] args) throws Exception {
-    GossipOptions gossip = new GossipOptions().setName(args[1]).setSeeds(List.of(args[2]));
+    GossipOptions gossip =
+        new GossipOptions()
+            .setName(args[1])
+            .setSeeds(List.of(args[2]))
+            .setEncrypt(GossipOptions.NO_ENCRYPTION);
     NetworkMember member = args[0].equals("clustered") ? clustered(gossip) : example(gossip);
     BufferedReader in =
         new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));

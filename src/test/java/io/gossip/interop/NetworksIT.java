@@ -89,6 +89,7 @@ class NetworksIT {
         gossip(
             "agent",
             "--config=" + Path.of("conf/kubernetes.json").toAbsolutePath(),
+            "--encrypt=none",
             "--db=pod.db",
             "--join=_gossip._tcp.gossip");
     pod.environment().put("GOSSIP_NAME", "pod");
@@ -209,7 +210,13 @@ class NetworksIT {
   void anAddressThatTheSocketCannotServeIsAnError() throws Exception {
     host("a", "10.42.0.1/24", "fd42::1/64");
     ProcessBuilder agent =
-        gossip("agent", "--name=a", "--db=none", "--bind=10.42.0.1:7946", "--advertise=fd42::1");
+        gossip(
+            "agent",
+            "--name=a",
+            "--db=none",
+            "--encrypt=none",
+            "--bind=10.42.0.1:7946",
+            "--advertise=fd42::1");
     Processes.Result result = Processes.run(on("a", agent), PATIENCE_SECONDS);
     assertNotEquals(0, result.exitCode());
     assertTrue(

@@ -176,6 +176,7 @@ class TwoNetworksIT {
 
   private void agent(int number, String... options) throws Exception {
     List<String> all = new ArrayList<>(List.of("--name=h" + number, "--web=127.0.0.1:8080"));
+    all.add("--encrypt=none");
     all.add("--db=h" + number + ".db");
     all.addAll(List.of(options));
     start(number, Jar.process(folder, "agent", all.toArray(String[]::new)));

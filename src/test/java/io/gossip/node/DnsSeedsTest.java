@@ -125,6 +125,7 @@ class DnsSeedsTest {
     peers.start(
         LoopbackPeers.quick("second")
             .setSeeds(List.of(SERVICE))
+            .setEncrypt(GossipOptions.NO_ENCRYPTION)
             .setDnsServer(dns.address())
             .setRejoinMinMillis(50L)
             .setRejoinMaxMillis(200L));

@@ -178,6 +178,9 @@ final class Cluster extends ProcessCluster<NodeProcess> implements AutoCloseable
         JsonObject.of(
                 "name", name, "host", address.ip(), "port", address.port(), "storage", peerStore)
             .put("seeds", seedAddresses.map(seed -> seed.ip() + ":" + seed.port()).toList());
+    if (!address.ip().equals("127.0.0.1")) {
+      gossip.put("encrypt", "none");
+    }
     JsonObject options =
         JsonObject.of("gossip", gossip, "expectNodes", 2, "joinMillis", TIMEOUT_SECONDS * 1_000)
             .mergeIn(template.options().copy(), true);

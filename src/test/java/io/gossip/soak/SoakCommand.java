@@ -2,6 +2,7 @@ package io.gossip.soak;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -166,7 +167,10 @@ public final class SoakCommand implements Callable<Integer> {
     Cluster.Template template =
         durable || check == Check.RESTART ? tested.withDataDirectory() : tested;
     if (check == Check.SOAK) {
-      Cluster.Template release = upgradeFrom == null ? tested : current.withJar(upgradeFrom);
+      // 0.8.0 rejects "encrypt: none".
+      JsonObject withoutKey = JsonObject.of("gossip", new JsonObject().putNull("encrypt"));
+      Cluster.Template release =
+          upgradeFrom == null ? tested : current.withJar(upgradeFrom).with(withoutKey);
       Cluster.Template initial = durable && !convert ? release.withDataDirectory() : release;
       Soak.run(
           new Soak.Plan(

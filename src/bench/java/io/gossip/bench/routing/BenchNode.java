@@ -75,7 +75,12 @@ public final class BenchNode {
   }
 
   private static ClusterManager gossip(String name, String host, String seed) {
-    GossipOptions options = new GossipOptions().setName(name).setHost(host).setStorage(false);
+    GossipOptions options =
+        new GossipOptions()
+            .setName(name)
+            .setHost(host)
+            .setEncrypt(GossipOptions.NO_ENCRYPTION)
+            .setStorage(false);
     if (!host.equals(seed)) {
       options.setSeeds(List.of(seed + ":7946"));
     }

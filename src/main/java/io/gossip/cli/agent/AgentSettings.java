@@ -49,7 +49,6 @@ public record AgentSettings(
       layers.get(AgentSetting.of(option), Object.class, value -> option.applyTo(gossip, value));
     }
     layers.warnOfRemovedTags(sectionTags, gossip);
-    layers.warnIfKeyIsEmpty(gossip);
     checkRelations(gossip);
     StorageOptions storage =
         layers

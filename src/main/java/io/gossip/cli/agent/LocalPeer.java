@@ -73,9 +73,8 @@ public final class LocalPeer {
   private void answerQueries() {
     if (!settings.onQuery().isEmpty()) {
       String address = settings.gossip().getAddress();
-      scripts =
-          QueryScripts.serve(
-              vertx, address, this::name, settings.onQuery(), settings.gossip().getEncrypt());
+      String key = settings.gossip().hasKey() ? settings.gossip().getEncrypt() : null;
+      scripts = QueryScripts.serve(vertx, address, this::name, settings.onQuery(), key);
     }
   }
 

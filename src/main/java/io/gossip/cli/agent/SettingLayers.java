@@ -7,7 +7,6 @@ import io.gossip.cli.common.WrongUsage;
 import io.gossip.config.Expansion;
 import io.gossip.config.MisnamedVariables;
 import io.gossip.config.MisreadVariables;
-import io.gossip.config.MissingKey;
 import io.gossip.config.Replacement;
 import io.gossip.config.Variable;
 import io.gossip.node.GossipOptions;
@@ -35,8 +34,6 @@ public final class SettingLayers {
 
   private final Map<AgentSetting, Value> values = new EnumMap<>(AgentSetting.class);
   private JsonObject written = new JsonObject();
-  private JsonObject expanded = new JsonObject();
-  private Map<String, String> variables = Map.of();
 
   /**
    * Adds a JSON or YAML file; a field that is no setting is wrong, as it is most likely misspelt.
@@ -47,8 +44,7 @@ public final class SettingLayers {
 
   /** Adds a file whose references to variables are expanded from the given environment. */
   SettingLayers file(Path file, Map<String, String> environment) {
-    read(file, environment);
-    for (Map.Entry<String, Object> field : expanded) {
+    for (Map.Entry<String, Object> field : read(file, environment)) {
       String source = "\"" + OptionRule.shown(field.getKey()) + "\" in " + file;
       AgentSetting setting =
           AgentSetting.ofKey(field.getKey())
@@ -65,11 +61,10 @@ public final class SettingLayers {
    * empty one is not set: compose files pass on such for what nobody has set.
    */
   SettingLayers environment(Map<String, String> environment) {
-    variables = environment;
     MisreadVariables.warn(environment);
     for (AgentSetting setting : AgentSetting.values()) {
-      if (setting.shared().isSet(variables)) {
-        put(setting, setting.variable(), () -> setting.shared().read(variables).orElseThrow());
+      if (setting.shared().isSet(environment)) {
+        put(setting, setting.variable(), () -> setting.shared().read(environment).orElseThrow());
       }
     }
     return this;
@@ -131,11 +126,7 @@ public final class SettingLayers {
     return warnings;
   }
 
-  void warnIfKeyIsEmpty(GossipOptions result) {
-    MissingKey.warnIfEmpty(expanded, variables, result);
-  }
-
-  private void read(Path file, Map<String, String> environment) {
+  private JsonObject read(Path file, Map<String, String> environment) {
     Map<String, Class<?>> types = new HashMap<>();
     for (AgentSetting setting : AgentSetting.values()) {
       types.put(setting.key(), setting.shared().type());
@@ -150,7 +141,7 @@ public final class SettingLayers {
     }
     try {
       Set<String> switches = Set.of(AgentSetting.DB.key(), "storage.file");
-      expanded = new Expansion(file.toString(), environment, switches).apply(written, types);
+      return new Expansion(file.toString(), environment, switches).apply(written, types);
     } catch (IllegalArgumentException e) {
       throw new WrongUsage(e.getMessage());
     }

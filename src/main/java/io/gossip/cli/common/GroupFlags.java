@@ -1,6 +1,7 @@
 package io.gossip.cli.common;
 
 import io.gossip.member.Dialect;
+import io.gossip.node.GossipOptions;
 import io.gossip.remote.RemoteMembers;
 import io.gossip.remote.RemoteOptions;
 import io.vertx.core.json.JsonArray;
@@ -56,7 +57,12 @@ public final class GroupFlags {
   }
 
   public boolean encrypted() {
-    return encrypt != null || keyring != null;
+    return hasKeyFlag() || keyring != null;
+  }
+
+  /** A command may share the variable of an agent that runs without a key. */
+  private boolean hasKeyFlag() {
+    return encrypt != null && !encrypt.equals(GossipOptions.NO_ENCRYPTION);
   }
 
   public boolean labelled() {
@@ -80,7 +86,7 @@ public final class GroupFlags {
   /** That of the flag first, then those of the file. */
   private List<String> keys() {
     List<String> keys = new ArrayList<>();
-    if (encrypt != null) {
+    if (hasKeyFlag()) {
       keys.add(encrypt);
     }
     if (keyring != null) {

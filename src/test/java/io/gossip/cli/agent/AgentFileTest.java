@@ -185,10 +185,6 @@ class AgentFileTest {
       quoteCharacter = '`',
       textBlock =
           """
-          encrypt: ~ "encrypt" in the configuration file is empty, so gossip is not encrypted
-          encrypt: ${K:-} ~ gossip is not encrypted
-          gossip: {encrypt: null} ~ gossip is not encrypted
-          keyring: ~ "keyring" in the configuration file is empty
           tags:; keyring: keys.json ~ contains the entry "keyring"
           name: $HOSTNAME ~ $HOSTNAME is read literally; write ${HOSTNAME}
           """)
@@ -196,15 +192,23 @@ class AgentFileTest {
     assertThat(Logged.during(() -> read(text))).contains(warning);
   }
 
-  @Test
-  void warnsOfAnEmptyKeyOnlyIfNoLayerSuppliesOne() {
-    environment.put("GOSSIP_ENCRYPT", KEY);
-    assertThat(Logged.during(() -> read("encrypt:"))).doesNotContain("not encrypted");
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '~',
+      textBlock =
+          """
+          encrypt:                ~ 127.0.0.1
+          encrypt: ${K:-}         ~ 127.0.0.1
+          gossip: {encrypt: null} ~ 127.0.0.1
+          keyring:                ~ 127.0.0.1
+          tags: {encrypt: none}   ~ 127.0.0.1
+          encrypt: none           ~ 0.0.0.0
+          encrypt: ${K:-none}     ~ 0.0.0.0
+          gossip: {encrypt: none} ~ 0.0.0.0
+          """)
+  void anEmptyKeyDoesNotOpenTheNetwork(String text, String host) {
     environment.put("GOSSIP_ENCRYPT", "");
-    assertThat(Logged.during(() -> read("name: a"))).contains("GOSSIP_ENCRYPT is empty");
-    environment.put("GOSSIP_GOSSIP", "{\"encrypt\": null}");
-    assertThat(Logged.during(() -> read("gossip:; encrypt: " + KEY)))
-        .contains("is overridden by GOSSIP_GOSSIP");
+    assertThat(read(text).gossip().getHost()).isEqualTo(host);
   }
 
   @Test

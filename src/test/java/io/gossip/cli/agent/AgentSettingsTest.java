@@ -48,7 +48,7 @@ class AgentSettingsTest {
   @Test
   void hasTheDefaultsOfTheContract() {
     AgentSettings settings = AgentSettings.of(new SettingLayers().flag(AgentSetting.NAME, "a/1"));
-    assertEquals("0.0.0.0", settings.gossip().getHost());
+    assertEquals("127.0.0.1", settings.gossip().getHost());
     assertEquals(7946, settings.gossip().getPort());
     assertEquals("lan", settings.gossip().getProfile());
     assertEquals("serf", settings.gossip().getDialect());

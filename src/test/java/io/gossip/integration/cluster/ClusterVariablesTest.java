@@ -135,10 +135,10 @@ class ClusterVariablesTest {
   }
 
   @Test
-  void warnsOfMisnamedVariablesAndAnEmptyKey() {
+  void warnsOfMisnamedVariables() {
     environment.putAll(Map.of("GOSSIP_SEEDS", "a", "GOSSIP_CONFIG", "agent.json"));
-    assertThat(Logged.during(() -> read("gossip:\n  encrypt:")))
-        .contains("did you mean GOSSIP_JOIN?", "Ignoring GOSSIP_CONFIG", "not encrypted");
+    assertThat(Logged.during(() -> read("gossip: {}")))
+        .contains("did you mean GOSSIP_JOIN?", "Ignoring GOSSIP_CONFIG");
   }
 
   @ParameterizedTest

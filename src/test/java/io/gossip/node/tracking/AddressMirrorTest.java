@@ -49,7 +49,10 @@ class AddressMirrorTest {
   void whoIsSeenElsewhereLearnsIt() throws Exception {
     GossipVerticle one = peers.start("one");
     GossipOptions options =
-        LoopbackPeers.quick("two").setHost("0.0.0.0").setAdvertiseHost("127.0.0.2");
+        LoopbackPeers.quick("two")
+            .setHost("0.0.0.0")
+            .setEncrypt(GossipOptions.NO_ENCRYPTION)
+            .setAdvertiseHost("127.0.0.2");
     GossipVerticle two = peers.start(options.setSeeds(List.of("127.0.0.1:" + one.actualPort())));
     JsonObject stats =
         Waiting.until(

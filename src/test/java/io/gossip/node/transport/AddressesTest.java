@@ -65,7 +65,7 @@ class AddressesTest {
 
   @Test
   void aPeerThatListensOnAllAdvertisesOneIpv4AddressInFourBytes() throws Exception {
-    GossipVerticle a = peers.start(LoopbackPeers.quick("a").setHost("0.0.0.0"));
+    GossipVerticle a = peers.start(LoopbackPeers.quick("a").setHost("0.0.0.0").setEncrypt("none"));
     assertEquals(4, a.node().address().ip().length());
     assertFalse(a.node().address().host().equals("0.0.0.0"));
   }

@@ -2,7 +2,6 @@ package io.gossip.integration.cluster.config;
 
 import io.gossip.bus.ConfigReader;
 import io.gossip.config.Expansion;
-import io.gossip.config.MissingKey;
 import io.gossip.integration.cluster.GossipClusterOptions;
 import io.vertx.core.json.JsonObject;
 import java.net.URL;
@@ -76,7 +75,6 @@ public final class ConfigFile {
       throw new IllegalArgumentException(file + ": " + e.getMessage(), e);
     }
     GossipClusterOptions options = ClusterVariables.apply(fromFile, environment);
-    MissingKey.warnIfEmpty(json, environment, options.getGossip());
     List<String> nodeFields =
         json.fieldNames().stream()
             .filter(

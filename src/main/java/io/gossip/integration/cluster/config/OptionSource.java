@@ -34,13 +34,8 @@ public record OptionSource(String name, List<String> unread) {
                 encryption(options)));
   }
 
-  /** A keyring counts, because a peer does not start unless its keyring has a key. */
-  static boolean hasKey(GossipOptions options) {
-    return options.getEncrypt() != null || options.getKeyring() != null;
-  }
-
   private static String encryption(GossipOptions options) {
-    if (!hasKey(options)) {
+    if (!options.hasKey()) {
       return "not encrypted";
     }
     if (!options.isVerifyOutgoing()) {

@@ -2,6 +2,7 @@ package io.gossip.integration.cluster.config;
 
 import io.gossip.bus.ConfigReader;
 import io.gossip.integration.cluster.GossipClusterOptions;
+import io.gossip.node.GossipOptions;
 import io.vertx.core.json.JsonObject;
 import java.io.File;
 import java.net.URL;
@@ -94,10 +95,17 @@ final class UnreadFiles {
    */
   private boolean losesKey(URL resource) {
     JsonObject content = contentOf(() -> reader.read(resource));
-    return !OptionSource.hasKey(options.getGossip())
+    return !options.getGossip().hasKey()
         && content != null
         && content.getValue("gossip") instanceof JsonObject gossip
-        && (gossip.getValue("encrypt") != null || gossip.getValue("keyring") != null);
+        && hasKey(gossip);
+  }
+
+  /** Reads the section as written, because its variables may not be set. */
+  private static boolean hasKey(JsonObject gossip) {
+    Object encrypt = gossip.getValue("encrypt");
+    return gossip.getValue("keyring") != null
+        || (encrypt != null && !encrypt.equals(GossipOptions.NO_ENCRYPTION));
   }
 
   /** A file that is not used must not prevent the start. */
