@@ -27,7 +27,7 @@ jobs:
             bzip2 ca-certificates curl git openjdk-17-jdk-headless procps unzip
       - uses: actions/checkout@v5
         with:
-          fetch-depth: 0 # Some tests compile earlier releases.
+          fetch-depth: 0 # Some tests compile the latest release.
       - uses: mamba-org/setup-micromamba@v2
         with:
           micromamba-binary-path: /usr/local/bin/micromamba

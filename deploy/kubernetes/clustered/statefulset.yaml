@@ -4,8 +4,6 @@
 #     --from-literal=keyring="[\"$(java -jar target/gossip.jar keygen)\"]"
 #   kubectl apply --server-side -f deploy/kubernetes/clustered/statefulset.yaml
 # Use --server-side: client-side apply mishandles changes to a port that has both TCP and UDP entries.
-# Over the manifest of 0.3.0, run this first, because apply cannot remove the old strategy's defaults:
-# kubectl patch statefulset orders -p '{"spec":{"updateStrategy":{"type":"OnDelete","rollingUpdate":null}}}'
 # After the first deployment, and after restoring a snapshot, set "dataId" in the config map. A pod
 # with an empty volume then waits for the existing data instead of starting without it.
 # A change to the pod template takes effect when you run "rollout.sh orders", which is next to this file.

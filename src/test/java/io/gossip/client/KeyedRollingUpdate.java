@@ -55,12 +55,8 @@ final class KeyedRollingUpdate implements AutoCloseable {
     processes.values().forEach(Processes::kill);
   }
 
-  /**
-   * Fails if a request does, or if an update is lost.
-   *
-   * @param awaitsOwnRequests false if an old process must end its own requests before it stops
-   */
-  void run(String oldClassPath, boolean awaitsOwnRequests) throws Exception {
+  /** Fails if a request does, or if an update is lost. */
+  void run(String oldClassPath) throws Exception {
     for (String role : ROLES) {
       start("old-" + role, oldClassPath);
     }
@@ -69,9 +65,6 @@ final class KeyedRollingUpdate implements AutoCloseable {
       String name = "new-" + role;
       start(name, ChildJvm.classPath());
       await(() -> role.equals(FRONT_END) || lines("served by ").contains(name));
-      if (!awaitsOwnRequests) {
-        stopSending("old-" + role);
-      }
       stop("old-" + role);
     }
     stop("new-" + FRONT_END);

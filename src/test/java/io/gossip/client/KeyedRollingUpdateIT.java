@@ -27,6 +27,6 @@ class KeyedRollingUpdateIT {
 
   @Test
   void noRequestFailsAndNoUpdateIsLost() throws Exception {
-    update.run(ChildJvm.classPath(), true);
+    update.run(ChildJvm.classPath());
   }
 }

@@ -5,14 +5,11 @@ import io.gossip.soak.Release;
 import java.nio.file.Path;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 
-/**
- * A {@link KeyedRollingUpdate} from each earlier release with keyed services, as the manual says.
- */
+/** A {@link KeyedRollingUpdate} from the latest release, as the manual says. */
 @NoRetry
 @Timeout(value = 400, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class KeyedUpgradeIT {
@@ -28,15 +25,8 @@ class KeyedUpgradeIT {
     update.close();
   }
 
-  @ParameterizedTest(name = "from {0}")
-  @CsvSource({
-    "57812bf8, false",
-    "52ca2b59, true",
-    "ebda04ad, true",
-    "85e30e99, true",
-    "cc3945b7, true"
-  })
-  void noRequestFailsAndNoUpdateIsLost(String release, boolean awaitsOwnRequests) throws Exception {
-    update.run(Release.classPath(release), awaitsOwnRequests);
+  @Test
+  void noRequestFailsAndNoUpdateIsLost() throws Exception {
+    update.run(Release.classPath(Release.LATEST));
   }
 }

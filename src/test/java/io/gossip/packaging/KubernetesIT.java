@@ -11,6 +11,7 @@ import io.gossip.harness.Poll;
 import io.gossip.harness.Processes;
 import io.gossip.interop.InstalledProgram;
 import io.gossip.node.LoopbackPeers;
+import io.gossip.soak.Release;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import io.vertx.core.json.pointer.JsonPointer;
@@ -32,8 +33,6 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 
 /** Applies {@code deploy/kubernetes} to a real API server, with the commands in those files. */
 @Timeout(240)
@@ -276,56 +275,50 @@ class KubernetesIT {
     }
   }
 
-  /** Release 0.3.0 needs an extra step for the durable manifest, which the next test covers. */
-  @ParameterizedTest
-  @CsvSource({
-    "694f2f7, gossip.yaml",
-    "17c25d2, gossip.yaml clustered/vertx.yaml",
-    "8534ce79, gossip.yaml clustered/vertx.yaml",
-    "57812bf8, gossip.yaml clustered/vertx.yaml clustered/statefulset.yaml",
-    "52ca2b59, gossip.yaml clustered/vertx.yaml clustered/statefulset.yaml",
-    "ebda04ad, gossip.yaml clustered/vertx.yaml clustered/statefulset.yaml",
-    "85e30e99, gossip.yaml clustered/vertx.yaml clustered/statefulset.yaml",
-    "cc3945b7, gossip.yaml clustered/vertx.yaml clustered/statefulset.yaml member/storefront.yaml"
-  })
-  void theManifestsCanBeAppliedOverThoseOfAnEarlierRelease(String release, String files)
-      throws Exception {
-    applyRelease("over-" + release, release, files);
-    String current = files.replaceAll("\\S+", "-f " + GROUP + "/$0");
-    String output = kubectl("apply --server-side " + current);
+  @Test
+  void theManifestsCanBeAppliedOverThoseOfTheLatestRelease() throws Exception {
+    String files =
+        "gossip.yaml clustered/vertx.yaml clustered/statefulset.yaml member/storefront.yaml";
+    applyRelease("over-release", files);
+    assertAppliesCleanly(files);
+    applyRelease("over-shared-data", "shared-data/storefront.yaml");
+    assertAppliesCleanly("shared-data/storefront.yaml");
+  }
+
+  private static void assertAppliesCleanly(String files) throws Exception {
+    String output =
+        kubectl("apply --server-side " + files.replaceAll("\\S+", "-f " + GROUP + "/$0"));
     assertFalse(output.contains("Warning"), output);
   }
 
   @Test
-  void theDurableManifestReplacesThatOfRelease030() throws Exception {
-    applyRelease("upgrade", "8534ce79", "clustered/statefulset.yaml");
+  void theRolloutReplacesOnlyTheOutdatedPodsOfItsStatefulSet() throws Exception {
+    String rollout = "deploy/kubernetes/clustered/rollout.sh orders";
+    applyRelease("upgrade", "clustered/statefulset.yaml");
     await(ORDERS, () -> names("upgrade", "pods"));
     setReady(true, "orders-0", "orders-1", "orders-2");
-    List<String> steps =
-        Files.readAllLines(Path.of("CHANGELOG.md")).stream()
-            .map(String::strip)
-            .filter(line -> line.matches("(kubectl|deploy/kubernetes).*"))
-            .toList();
-    assertEquals(3, steps.size(), "patch, apply and roll out: " + steps);
-    assertTrue(Files.readString(Path.of(DURABLE)).contains(steps.get(0)));
 
-    assertEquals(1, cluster.shell(steps.get(1)).exitCode(), "the patch is needed");
-    Processes.Result refused = cluster.shell(steps.get(2));
+    kubectl("patch statefulset orders -p 'spec: {updateStrategy: {type: RollingUpdate}}'");
+    Processes.Result refused = cluster.shell(rollout);
     assertEquals(1, refused.exitCode(), refused.output());
-    assertTrue(refused.output().contains(steps.get(0)), refused.output());
+    run(
+        refused
+            .output()
+            .lines()
+            .filter(line -> line.startsWith("kubectl"))
+            .findFirst()
+            .orElseThrow());
 
-    run(steps.get(0));
-    run(steps.get(1));
+    assertAppliesCleanly("clustered/statefulset.yaml");
+    kubectl("rollout restart statefulset/orders");
     // Another workload's pod has the same name label, and a revision of its own.
     kubectl(
         "run other --image=other -l app.kubernetes.io/name=orders,controller-revision-hash=other");
     String other = kubectl("get pod other -o 'jsonpath={.metadata.uid}'");
-    rollOutWithReadyPods(steps.get(2), folder.resolve("upgrade.log"));
-    String withEventBus = "'jsonpath={..ports[?(@.name==\"eventbus\")].containerPort}'";
-    assertEquals(
-        "15701 15701 15701", kubectl("get pods orders-0 orders-1 orders-2 -o " + withEventBus));
+    rollOutWithReadyPods(rollout, folder.resolve("upgrade.log"));
+    assertTrue(Files.readString(folder.resolve("upgrade.log")).contains("All 3 pods of orders"));
     assertEquals(other, kubectl("get pod other -o 'jsonpath={.metadata.uid}'"));
-    assertTrue(run(steps.get(2)).startsWith("No pod of orders was replaced"));
+    assertTrue(run(rollout).startsWith("No pod of orders was replaced"));
   }
 
   private static void rollOutWithReadyPods(String command, Path log) throws Exception {
@@ -344,8 +337,8 @@ class KubernetesIT {
     }
   }
 
-  private static void applyRelease(String namespace, String release, String files)
-      throws Exception {
+  private static void applyRelease(String namespace, String files) throws Exception {
+    String release = Release.LATEST;
     assumeTrue(
         InstalledProgram.succeeds("git", "cat-file", "-e", release + "^{commit}"),
         "needs a Git clone that contains " + release);

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.gossip.NoRetry;
 import io.gossip.harness.Poll;
 import io.gossip.harness.ProcessCluster;
+import io.gossip.soak.Release;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
@@ -32,9 +33,6 @@ class CacheInvalidationIT {
 
   /** Longer than peers keep events for repair. */
   private static final long PAUSE_MILLIS = 35_000;
-
-  /** Long enough for every member to receive a summary of the history. */
-  private static final long SUMMARIES_MILLIS = 5_000;
 
   private final ProcessCluster<StorefrontProcess> cluster =
       new ProcessCluster<>(new Poll(Duration.ofMinutes(2), 50));
@@ -99,26 +97,19 @@ class CacheInvalidationIT {
     List<StorefrontProcess> older = List.of(all.get(1), all.get(3));
     cluster.stop(older, 30);
     for (StorefrontProcess server : older) {
-      server.start(all, "cc3945b7");
+      server.start(all, Release.LATEST);
     }
     awaitCluster();
 
-    // Together, these fit into the 512 times that an older member can repair.
     for (StorefrontProcess sender : all) {
       sender.get("/evict?100");
     }
     awaitKeys(all, 400, "events from both releases");
 
     burst(all.subList(0, 1));
-    awaitKeys(List.of(all.get(0), all.get(2)), 400 + BURST, "a burst among older members");
-    Thread.sleep(SUMMARIES_MILLIS);
-    for (StorefrontProcess server : older) {
-      log("%s received %s", server, counts(server).getJsonArray("keys"));
-      assertThat(server.request("/metrics", 30).get().body())
-          .as("%s ignores the summaries of the history", server)
-          .contains("gossip_up")
-          .doesNotContainPattern("gossip_drops_total\\{reason=\"(?!buffer-full).*} [1-9]");
-    }
+    awaitKeys(all, 400 + BURST, "a burst of this release");
+    burst(older.subList(0, 1));
+    awaitKeys(all, 400 + 2 * BURST, "a burst of the last release");
   }
 
   private void awaitCluster() throws InterruptedException {

@@ -5,7 +5,6 @@ import io.gossip.harness.ManualCommands;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -17,11 +16,6 @@ interface Example {
 
   /** The directory with the configuration file. */
   Path resources();
-
-  /** The directory with a file that the previous release rejects, for a second rollout. */
-  default Optional<Path> laterResources() {
-    return Optional.empty();
-  }
 
   String keyFile();
 
@@ -60,12 +54,6 @@ interface Example {
 
   /** The manual's steps after the first deployment. */
   default void afterFirstDeployment(Site site) throws IOException, InterruptedException {}
-
-  /** Starts to use what the file of {@link #laterResources} has enabled. */
-  default void afterSecondRollout(Site site) throws IOException, InterruptedException {}
-
-  /** Stops using what the previous release lacks. */
-  default void beforeRollback() {}
 
   /** The manual's steps before a running member is stopped for good. */
   default void beforeRemoving(Site site, Member member) throws IOException, InterruptedException {}

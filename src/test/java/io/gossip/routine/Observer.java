@@ -23,7 +23,7 @@ final class Observer {
     NOTHING,
     /** No member is running at first, so requests fail. */
     FAILED_REQUESTS,
-    /** A host is lost, everything is stopped, or the previous release runs. */
+    /** A host is lost, or everything is stopped or started. */
     FAILED_REQUESTS_AND_WARNINGS
   }
 

@@ -5,16 +5,13 @@ import static io.gossip.routine.Observer.Allowed.FAILED_REQUESTS_AND_WARNINGS;
 import static io.gossip.routine.Observer.Allowed.NOTHING;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Optional;
 import java.util.Random;
 
 /** Does the routine work as the manual describes it. Each step ends with three members. */
@@ -46,7 +43,6 @@ final class Operator {
     finish("the first start", FAILED_REQUESTS);
   }
 
-  /** With the previous release, the first member is not ready until the second runs. */
   void startPreviousRelease(String release) throws IOException, InterruptedException {
     startTogether(install(release, SEEDS));
     observer.awaitValues();
@@ -64,24 +60,26 @@ final class Operator {
 
   void upgrade(String release) throws IOException, InterruptedException {
     rollOut(release);
-    finish("the upgrade", FAILED_REQUESTS_AND_WARNINGS);
-    Optional<Path> later = example.laterResources();
-    if (later.isPresent()) {
-      String reconfigured = release + File.pathSeparator + later.get().toAbsolutePath();
-      rollOut(reconfigured);
-      example.afterSecondRollout(site);
-      finish("the second rollout", NOTHING);
-      rollOut(reconfigured);
-      finish("a rolling update", NOTHING);
-    }
+    finish("the upgrade", NOTHING);
   }
 
   /** Keeps the stores, so that no value is lost. */
   void rollBack(String release) throws IOException, InterruptedException {
-    example.beforeRollback();
     rollOut(release);
-    observer.awaitValues();
-    observer.review("the rollback", FAILED_REQUESTS_AND_WARNINGS);
+    finish("the rollback", NOTHING);
+  }
+
+  void startWithoutSharedData(String release) throws IOException, InterruptedException {
+    startTogether(install(release, SEEDS));
+    finish("the first start", FAILED_REQUESTS);
+  }
+
+  void enableSharedData(String release) throws IOException, InterruptedException {
+    rollOut(release);
+    example.afterFirstDeployment(site);
+    finish("enabling shared data", NOTHING);
+    rollOut(release);
+    finish("a rolling update", NOTHING);
   }
 
   private void rollOut(String release) throws IOException, InterruptedException {

@@ -15,7 +15,7 @@ import java.util.HashMap;
 
 /**
  * The production example with a second port, on which it takes orders as {@code Shop} does. It also
- * runs on a release without {@code Gossip.sharedData}, as long as it receives no order.
+ * runs without the option {@code sharedData}, as long as it receives no order.
  */
 public final class OrderingStorefront extends Storefront {
   static final int PORT = 8082;

@@ -29,7 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
 @NoRetry
 @Timeout(900)
 class RoutineIT {
-  private static final String PREVIOUS_RELEASE = System.getProperty("routine.from", "cc3945b7");
+  private static final String PREVIOUS_RELEASE = System.getProperty("routine.from", Release.LATEST);
 
   private enum Step {
     ROLLBACK,
@@ -82,6 +82,20 @@ class RoutineIT {
   @Test
   void theProductionExampleWithSharedDataSurvivesRoutineWork() throws Exception {
     live(new SharedDataExample());
+  }
+
+  @Test
+  void theProductionExampleGetsSharedDataInARollout() throws Exception {
+    SharedDataExample example = new SharedDataExample();
+    String current = current();
+    String withoutData =
+        current + File.pathSeparator + new StorefrontExample().resources().toAbsolutePath();
+    run(
+        example,
+        operator -> {
+          operator.startWithoutSharedData(withoutData);
+          operator.enableSharedData(current);
+        });
   }
 
   /** The previous release creates the cluster, so that the upgrade finds the data that it wrote. */

@@ -9,7 +9,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -18,9 +17,9 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * The application of Going to production, which gets {@code sharedData} in a second rollout. It
- * must keep the values of both other examples, a map entry for each order, the order of each lock's
- * tokens, and one running job. The operator's commands for its data are those of the manager.
+ * The application of Going to production, with {@code sharedData}. It must keep the values of both
+ * other examples, a map entry for each order, the order of each lock's tokens, and one running job.
+ * The operator's commands for its data are those of the manager.
  */
 final class SharedDataExample implements Example {
   /** A single lock could not keep up with the requests on a busy machine. */
@@ -48,12 +47,7 @@ final class SharedDataExample implements Example {
 
   @Override
   public Path resources() {
-    return storefront.resources();
-  }
-
-  @Override
-  public Optional<Path> laterResources() {
-    return Optional.of(Path.of("conf/shared-data"));
+    return Path.of("conf/shared-data");
   }
 
   @Override
@@ -176,22 +170,15 @@ final class SharedDataExample implements Example {
     return problems;
   }
 
-  /** The job is exclusive only from now on, so earlier overlaps do not count. */
+  /** Without shared data the job is not exclusive, so earlier overlaps do not count. */
   @Override
-  public void afterSecondRollout(Site site) throws IOException, InterruptedException {
+  public void afterFirstDeployment(Site site) throws IOException, InterruptedException {
     for (Member member : site.running()) {
       site.await("an order on " + member, () -> order(server(member)).status() == 200);
     }
     Files.writeString(overlaps(site), "");
     takesOrders = true;
-    if (!site.variables().containsKey("DATA_ID")) {
-      shop.afterFirstDeployment(site);
-    }
-  }
-
-  @Override
-  public void beforeRollback() {
-    takesOrders = false;
+    shop.afterFirstDeployment(site);
   }
 
   @Override

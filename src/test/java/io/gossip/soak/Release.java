@@ -19,10 +19,16 @@ import java.util.stream.Stream;
 
 /** Compiles an earlier release from the Git history, against the dependencies of this build. */
 public final class Release {
-  /**
-   * Each release runs its own version of this example, because a later one can need a later API.
-   */
-  private static final String EXAMPLE = "src/test/java/examples/Storefront.java";
+  /** The commit of 0.8.0, from which all tests of upgrades and rollbacks start. */
+  public static final String LATEST = "dc4bb6d4";
+
+  /** A release runs its own examples, because later ones can need a later API or option. */
+  private static final List<String> SOURCES =
+      List.of(
+          "src/main/java",
+          "src/main/resources",
+          "src/test/java/examples/Shop.java",
+          "src/test/java/examples/Storefront.java");
 
   private Release() {}
 
@@ -64,11 +70,7 @@ public final class Release {
 
   private static Path compile(String commit, Path root, String libraries)
       throws IOException, InterruptedException {
-    List<String> paths = new ArrayList<>(List.of("src/main/java", "src/main/resources"));
-    if (InstalledProgram.succeeds("git", "cat-file", "-e", commit + ":" + EXAMPLE)) {
-      paths.add(EXAMPLE);
-    }
-    extract(commit, root, paths);
+    extract(commit, root, SOURCES);
     Path output = root.resolve("src/main/resources");
     List<String> javac = new ArrayList<>();
     javac.add(Path.of(System.getProperty("java.home"), "bin", "javac").toString());

@@ -141,13 +141,11 @@ final class Soak {
     Cluster.log("  upgraded: %s", workload.counts());
   }
 
-  /** Sets {@code dataId} on all later nodes, unless the tested release has no such option. */
+  /** Sets {@code dataId} on all later nodes. */
   private void pinDataId() throws InterruptedException {
     Object id = assertDoesNotThrow(cluster.awaitFaultTolerance()::voting).getValue("dataId");
-    if (id != null) {
-      template = template.withDataId(Long.parseLong(id.toString()));
-      Cluster.log("New nodes start with dataId %s", id);
-    }
+    template = template.withDataId(Long.parseLong(id.toString()));
+    Cluster.log("New nodes start with dataId %s", id);
   }
 
   /** A rolling restart. Only durable nodes vote, so there is one voter until the last step. */

@@ -49,7 +49,7 @@ public final class SoakNode {
 
   private Future<?> run(String command, JsonArray args) {
     return switch (command) {
-      case "ready" -> ready();
+      case "ready" -> manager.ready();
       case "decommission" -> manager.decommission();
       case "visit" -> VisitCounter.visit(vertx, args.getString(0));
       case "services" -> {
@@ -76,17 +76,6 @@ public final class SoakNode {
       case "heap" -> Future.succeededFuture(liveHeap());
       default -> data.run(command, args);
     };
-  }
-
-  /** A release without a readiness check counts as ready once it can read the map. */
-  private Future<?> ready() {
-    try {
-      return (Future<?>) GossipClusterManager.class.getMethod("ready").invoke(manager);
-    } catch (NoSuchMethodException olderRelease) {
-      return data.readable();
-    } catch (ReflectiveOperationException e) {
-      return Future.failedFuture(e);
-    }
   }
 
   private static long liveHeap() {
