@@ -119,8 +119,22 @@ public final class Gossip {
       @Nullable StorageOptions storage,
       GossipOptions options,
       @Nullable WebOptions web) {
-    GossipClusterOptions copy =
-        new GossipClusterOptions().setStorage(storage).setGossip(options).setWeb(web);
+    return start(
+        vertx, new GossipClusterOptions().setStorage(storage).setGossip(options).setWeb(web));
+  }
+
+  /**
+   * Like {@link #start(Vertx, StorageOptions, GossipOptions, WebOptions)}, with all options of the
+   * file, including those of {@link #sharedData}:
+   *
+   * <pre>{@code
+   * Gossip.start(vertx, new GossipClusterOptions().setSharedData("memory").setExpectNodes(1))
+   * }</pre>
+   *
+   * @since 0.9.0
+   */
+  public static Future<Gossip> start(Vertx vertx, GossipClusterOptions options) {
+    GossipClusterOptions copy = new GossipClusterOptions(options);
     return share(vertx, (members, loader) -> members.accept(copy, loader));
   }
 

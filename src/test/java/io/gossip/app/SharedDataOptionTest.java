@@ -10,13 +10,18 @@ import io.gossip.config.Logged;
 import io.gossip.integration.cluster.GossipClusterManager;
 import io.gossip.integration.cluster.GossipClusterOptions;
 import io.gossip.interop.LoopbackPorts;
+import io.vertx.core.Deployable;
+import io.vertx.core.DeploymentOptions;
 import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonObject;
+import io.vertx.core.shareddata.Counter;
 import java.io.File;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterEach;
@@ -97,6 +102,32 @@ class SharedDataOptionTest {
         .hasMessageContaining("voters must be 3, was 5");
     assertThatThrownBy(() -> await(Gossip.start(vertx, config(""))))
         .hasMessageContaining("sharedData must be memory, was unset");
+  }
+
+  @Test
+  @Slow
+  void fourInstancesShareTheDataOfOptionsInCode() throws Exception {
+    GossipClusterOptions options = new GossipClusterOptions().setSharedData("memory");
+    options.setExpectNodes(1).getGossip().setPort(LoopbackPorts.next());
+    Set<Long> numbers = ConcurrentHashMap.newKeySet();
+    Deployable counting =
+        context ->
+            Gossip.start(vertx, options)
+                .compose(gossip -> gossip.sharedData().getCounter("orders"))
+                .compose(Counter::incrementAndGet)
+                .onSuccess(numbers::add);
+
+    await(vertx.deployVerticle(() -> counting::deploy, new DeploymentOptions().setInstances(4)));
+
+    assertThat(numbers).containsExactlyInAnyOrder(1L, 2L, 3L, 4L);
+  }
+
+  @Test
+  void optionsInCodeThatHaveNoEffectCauseAWarning() {
+    GossipClusterOptions options = new GossipClusterOptions(config("`dataDirectory`: `d`"));
+
+    assertThat(Logged.during(() -> Gossip.start(vertx, options).await()))
+        .containsOnlyOnce("the cluster manager uses: dataDirectory\n");
   }
 
   @Test

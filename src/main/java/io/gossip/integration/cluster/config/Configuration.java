@@ -4,9 +4,11 @@ import io.gossip.integration.cluster.Agreement;
 import io.gossip.integration.cluster.GossipClusterOptions;
 import io.gossip.web.WebOptions;
 import io.vertx.core.Vertx;
+import io.vertx.core.json.JsonObject;
 import io.vertx.core.shareddata.LocalMap;
 import io.vertx.core.shareddata.Shareable;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -15,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The settings of a member, from a file and variables or from code.
  *
- * @param nodeFields the fields of the file that configure none of the three verticles
+ * @param nodeFields the given fields that configure none of the three verticles
  * @param access the dashboard's options, even if it has no port. They are read on demand, because a
  *     wrong variable must not stop a member that has no dashboard
  * @param given false if there were no options, no file and no variables
@@ -45,11 +47,20 @@ public record Configuration(
   public static Configuration of(GossipClusterOptions options, OptionSource source) {
     return new Configuration(
         options,
-        List.of(),
+        changedNodeFields(options),
         () -> Objects.requireNonNullElseGet(options.getWeb(), WebOptions::new),
         true,
         source,
         null);
+  }
+
+  private static List<String> changedNodeFields(GossipClusterOptions options) {
+    JsonObject defaults = new GossipClusterOptions().toJson();
+    return options.toJson().stream()
+        .filter(field -> !SECTIONS.contains(field.getKey()))
+        .filter(field -> !Objects.equals(field.getValue(), defaults.getValue(field.getKey())))
+        .map(Map.Entry::getKey)
+        .toList();
   }
 
   public Configuration withAgreement(@Nullable Supplier<Agreement> own) {
