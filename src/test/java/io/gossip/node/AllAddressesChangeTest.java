@@ -94,6 +94,7 @@ class AllAddressesChangeTest {
                   .setHost(host)
                   .setStorage(true)
                   .setSeeds(List.of(SERVICE))
+                  .setEncrypt(GossipOptions.NO_ENCRYPTION)
                   .setDnsServer(dns.address())
                   .setDeadNodeReclaimMillis(1_000L)
                   .setRejoinMinMillis(100L)

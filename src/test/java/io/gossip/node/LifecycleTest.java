@@ -51,6 +51,7 @@ class LifecycleTest {
           LoopbackPeers.quick("a")
               .setPort(port)
               .setDnsServer(dns.address())
+              .setEncrypt(GossipOptions.NO_ENCRYPTION)
               .setAdvertiseHost("nowhere.test");
       GossipNode node = new GossipNode(vertx, options, event -> {});
       assertThrows(Exception.class, () -> node.start().await(10, TimeUnit.SECONDS));

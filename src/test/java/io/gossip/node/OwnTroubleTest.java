@@ -53,7 +53,10 @@ class OwnTroubleTest {
 
   @Test
   void anUnresolvableSeedIsNamed() throws Exception {
-    GossipOptions options = LoopbackPeers.quick("lost").setSeeds(List.of("nowhere.invalid:7946"));
+    GossipOptions options =
+        LoopbackPeers.quick("lost")
+            .setSeeds(List.of("nowhere.invalid:7946"))
+            .setEncrypt(GossipOptions.NO_ENCRYPTION);
     GossipVerticle peer = peers.start(options);
     JsonObject stats = stats(peer, all -> all.getJsonArray("problems", new JsonArray()).size() > 1);
     assertTrue(firstProblem(stats).startsWith("this peer cannot join the cluster through seed"));

@@ -126,6 +126,7 @@ class SeedLookupsTest {
           new GossipOptions()
               .setName("a")
               .setHost("complete.test")
+              .setEncrypt(GossipOptions.NO_ENCRYPTION)
               .setPort(0)
               .setStorage(false)
               .setDnsServer("127.0.0.1");
