@@ -129,13 +129,7 @@ class PlatformsIT {
   private void startShop(String host) throws IOException {
     String classPath =
         ChildJvm.classPath() + File.pathSeparator + Path.of("conf/production").toAbsolutePath();
-    ProcessBuilder shop =
-        ChildJvm.process(
-            "-Xmx1g",
-            "-Djdk.serialFilter=java.lang.*;java.math.*;!*",
-            "-cp",
-            classPath,
-            Shop.class.getName());
+    ProcessBuilder shop = ChildJvm.process("-Xmx1g", "-cp", classPath, Shop.class.getName());
     shop.environment()
         .putAll(
             Map.of(

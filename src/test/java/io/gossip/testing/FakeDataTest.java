@@ -93,6 +93,14 @@ class FakeDataTest {
   }
 
   @Test
+  void mapsRefuseClassesThatTheFilterDoesNotAllow() throws Exception {
+    AsyncMap<Object, Object> map = map();
+    assertThatThrownBy(() -> map.put("key", List.of(Thread.State.NEW)))
+        .hasMessageContaining("-Djdk.serialFilter='java.lang.Thread$State'");
+    assertThat(await(map.size())).isZero();
+  }
+
+  @Test
   void entriesExpireAfterTheirVerticleHasStopped() throws Exception {
     AsyncMap<Object, Object> map = map();
     await(map.put("stays", 1));

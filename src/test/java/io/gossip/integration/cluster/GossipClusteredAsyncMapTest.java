@@ -9,6 +9,10 @@ import org.junit.experimental.categories.Category;
 /** Vert.x' own tests. */
 @Category(Slow.class)
 public class GossipClusteredAsyncMapTest extends ClusteredAsyncMapTest {
+  static {
+    StoredClasses.allow();
+  }
+
   @Rule
   public final Slice slice =
       new Slice(

@@ -11,6 +11,10 @@ import org.junit.rules.ExternalResource;
 /** Vert.x' own tests. */
 @Category(Slow.class)
 public class PostgresAsyncMapTest extends ClusteredAsyncMapTest {
+  static {
+    StoredClasses.allow();
+  }
+
   @ClassRule public static final PostgresServer POSTGRES = new PostgresServer();
 
   @Rule

@@ -2,6 +2,7 @@ package io.gossip.integration.cluster;
 
 import static io.gossip.Futures.within;
 import static io.gossip.integration.cluster.PostgresNodes.eventually;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 import static org.junit.Assert.assertEquals;
 import static org.junit.Assert.assertThrows;
 import static org.junit.Assert.assertTrue;
@@ -102,6 +103,7 @@ public class SharedDataContractTest {
 
   @Before
   public void startNodes() throws Exception {
+    StoredClasses.allow();
     Managers managers = new Managers();
     for (int i = 0; i < 2; i++) {
       GossipClusterManager manager = managers.next();
@@ -134,6 +136,24 @@ public class SharedDataContractTest {
           default -> mapStep();
         }
       }
+    }
+  }
+
+  @Test
+  public void everyWriteRefusesAClassThatTheFilterDoesNotAllow() throws Exception {
+    AsyncMap<Object, Object> map = within(30, nodes.get(0).sharedData().getAsyncMap("refused"));
+    Object refused = List.of(Thread.State.NEW);
+    List<Runnable> writes =
+        List.of(
+            () -> map.put("key", refused),
+            () -> map.put(refused, "value", 1_000),
+            () -> map.putIfAbsent("key", refused),
+            () -> map.replace("key", refused),
+            () -> map.replaceIfPresent("key", "old", refused));
+    for (Runnable write : writes) {
+      assertThatIllegalArgumentException()
+          .isThrownBy(write::run)
+          .withMessageContaining("-Djdk.serialFilter='java.lang.Thread$State'");
     }
   }
 

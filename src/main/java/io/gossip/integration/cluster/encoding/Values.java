@@ -5,12 +5,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.gossip.member.Bytes;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.shareddata.ClusterSerializable;
-import java.io.ByteArrayInputStream;
-import java.io.ByteArrayOutputStream;
-import java.io.IOException;
-import java.io.ObjectInputStream;
-import java.io.ObjectOutputStream;
-import java.io.ObjectStreamClass;
 import java.lang.reflect.InvocationTargetException;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
@@ -18,8 +12,7 @@ import java.util.Objects;
 
 /**
  * Encodes map keys and values. The format is stored and must not change. Anything other than a
- * basic type or a {@link ClusterSerializable} uses Java serialization, whose filter ({@code
- * jdk.serialFilter}) applies.
+ * basic type or a {@link ClusterSerializable} uses {@link JavaValues}.
  */
 public final class Values {
   private static final byte TEXT = 1;
@@ -36,7 +29,7 @@ public final class Values {
   /**
    * Encodes a key or value.
    *
-   * @throws IllegalArgumentException if it cannot be serialized
+   * @throws IllegalArgumentException if it cannot be serialized, or has a class that is not allowed
    */
   static Bytes encode(Object value) {
     if (value instanceof String text) {
@@ -61,7 +54,7 @@ public final class Values {
               .appendBuffer(content)
               .getBytes());
     }
-    return tagged(JAVA, java(value));
+    return tagged(JAVA, JavaValues.write(value));
   }
 
   private static Bytes tagged(byte tag, byte[] content) {
@@ -71,21 +64,10 @@ public final class Values {
     return Bytes.wrap(all);
   }
 
-  private static byte[] java(Object value) {
-    ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-    try (ObjectOutputStream out = new ObjectOutputStream(bytes)) {
-      out.writeObject(value);
-    } catch (IOException e) {
-      throw new IllegalArgumentException(
-          "Cannot serialize " + value.getClass().getName() + ": " + e.getMessage(), e);
-    }
-    return bytes.toByteArray();
-  }
-
   /**
    * Decodes the result of {@link #encode}.
    *
-   * @throws IllegalStateException if its class is missing or rejects the data
+   * @throws IllegalStateException if its class is missing, is not allowed or rejects the data
    */
   @SuppressWarnings({"unchecked", "TypeParameterUnusedInFormals"})
   public static <T> T decode(Bytes bytes) {
@@ -103,7 +85,7 @@ public final class Values {
             int length = in.getInt(1);
             yield own(in.getString(5, 5 + length), in.getBuffer(5 + length, all.length));
           }
-          case JAVA -> java(Arrays.copyOfRange(all, 1, all.length));
+          case JAVA -> JavaValues.read(Arrays.copyOfRange(all, 1, all.length), loader());
           default ->
               throw new IllegalStateException(
                   "Cannot deserialize a map key or value: unknown type tag " + all[0]);
@@ -140,27 +122,6 @@ public final class Values {
         | IllegalAccessException
         | InvocationTargetException e) {
       throw new IllegalStateException("Cannot deserialize an instance of " + name, e);
-    }
-  }
-
-  private static Object java(byte[] content) {
-    try (ObjectInputStream in =
-        new ObjectInputStream(new ByteArrayInputStream(content)) {
-          @Override
-          protected Class<?> resolveClass(ObjectStreamClass type)
-              throws IOException, ClassNotFoundException {
-            try {
-              return Class.forName(type.getName(), false, loader());
-            } catch (ClassNotFoundException e) {
-              // A class loader does not find primitive types.
-              return super.resolveClass(type);
-            }
-          }
-        }) {
-      return in.readObject();
-    } catch (IOException | ClassNotFoundException e) {
-      throw new IllegalStateException(
-          "Cannot deserialize a map key or value: " + e.getMessage(), e);
     }
   }
 
