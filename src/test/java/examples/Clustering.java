@@ -12,9 +12,6 @@ import io.gossip.web.WebOptions;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.VertxOptions;
-import io.vertx.core.eventbus.EventBusOptions;
-import io.vertx.core.net.PemKeyCertOptions;
-import io.vertx.core.net.PemTrustOptions;
 import io.vertx.core.shareddata.SharedData;
 import io.vertx.pgclient.PgBuilder;
 import io.vertx.pgclient.PgConnectOptions;
@@ -69,17 +66,5 @@ final class Clustering {
     ClientBuilder<Pool> pool = PgBuilder.pool().connectingTo(database).using(vertx);
     return Gossip.start(vertx, () -> new PostgresAgreement(pool.build())).map(Gossip::sharedData);
     // end::member-postgres[]
-  }
-
-  static VertxOptions encrypted(String key, String certificate, String authority) {
-    // tag::tls[]
-    EventBusOptions bus =
-        new EventBusOptions()
-            .setSsl(true)
-            .setKeyCertOptions(new PemKeyCertOptions().setKeyPath(key).setCertPath(certificate))
-            .setTrustOptions(new PemTrustOptions().addCertPath(authority))
-            .setClientAuth(io.vertx.core.http.ClientAuth.REQUIRED);
-    return new VertxOptions().setEventBusOptions(bus);
-    // end::tls[]
   }
 }

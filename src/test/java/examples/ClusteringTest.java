@@ -21,7 +21,6 @@ import io.vertx.core.eventbus.EventBusOptions;
 import io.vertx.core.json.Json;
 import io.vertx.core.json.JsonObject;
 import io.vertx.ext.web.Router;
-import java.io.InputStream;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -93,20 +92,6 @@ class ClusteringTest {
   }
 
   @Test
-  void theBusUsesMutualTls() throws Exception {
-    String key = file("server-key.pem");
-    String certificate = file("server-cert-root-ca.pem");
-    String authority = file("root-ca/ca-cert.pem");
-    Vertx one = start(Clustering.encrypted(key, certificate, authority));
-    Vertx two = start(Clustering.encrypted(key, certificate, authority));
-    one.eventBus()
-        .consumer("who", question -> question.reply("one"))
-        .completion()
-        .await(10, TimeUnit.SECONDS);
-    assertEquals("one", ask(two));
-  }
-
-  @Test
   void exactlyOneNodeLeadsTheTask() throws Exception {
     GossipClusterManager manager = managers.next();
     EventBusOptions bus = new EventBusOptions().setHost("127.0.0.1");
@@ -150,15 +135,6 @@ class ClusteringTest {
     assertEquals(200, http.send(probe, HttpResponse.BodyHandlers.discarding()).statusCode());
     vertx.close().await(20, TimeUnit.SECONDS);
     assertEquals(503, http.send(probe, HttpResponse.BodyHandlers.discarding()).statusCode());
-  }
-
-  /** Uses the keys and certificates of Vert.x's own tests. */
-  private String file(String name) throws Exception {
-    Path copy = folder.resolve(name.replace('/', '-'));
-    try (InputStream in = Vertx.class.getResourceAsStream("/tls/" + name)) {
-      Files.copy(in, copy);
-    }
-    return copy.toString();
   }
 
   @Test

@@ -7,10 +7,7 @@ import io.vertx.core.Vertx;
 import io.vertx.core.VertxOptions;
 import io.vertx.core.eventbus.EventBusOptions;
 import io.vertx.core.eventbus.Message;
-import io.vertx.core.http.ClientAuth;
 import io.vertx.core.http.HttpServer;
-import io.vertx.core.net.PemKeyCertOptions;
-import io.vertx.core.net.PemTrustOptions;
 import io.vertx.core.shareddata.Counter;
 import io.vertx.ext.web.Router;
 import io.vertx.ext.web.RoutingContext;
@@ -20,16 +17,7 @@ public class Shop extends VerticleBase {
   private HttpServer server;
 
   public static void main(String[] args) {
-    String tls = System.getenv("TLS_DIR");
-    var identity =
-        new PemKeyCertOptions().setKeyPath(tls + "/node.key").setCertPath(tls + "/node.crt");
-    var bus =
-        new EventBusOptions()
-            .setPort(15701)
-            .setSsl(true)
-            .setClientAuth(ClientAuth.REQUIRED)
-            .setKeyCertOptions(identity)
-            .setTrustOptions(new PemTrustOptions().addCertPath(tls + "/ca.crt"));
+    var bus = new EventBusOptions().setPort(15701);
     try {
       Vertx vertx =
           Vertx.builder()

@@ -74,7 +74,7 @@ abstract class LayerRules {
   private static final Pattern BASE =
       Pattern.compile(
           "protocol\\.(?!Swim$|LayerDoor$)\\w+"
-              + "|integration\\.cluster\\.(Agreement|FencedLock|GossipClusterOptions(Converter)?)"
+              + "|integration\\.cluster\\.(Agreement|FencedLock|(GossipCluster|ClusteredBus)Options(Converter)?)"
               + "|web\\.(WebOptions(Converter)?|PasswordHash|PemIdentity)");
 
   static final String CORE = "member|message|protocol|serf|state|peer|keyed|singleton";

@@ -3,6 +3,7 @@ package io.gossip;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.gossip.integration.cluster.ClusteredBusOptions;
 import io.gossip.integration.cluster.GossipClusterOptions;
 import io.gossip.integration.config.GossipConfigOptions;
 import io.gossip.integration.discovery.DiscoveryOptions;
@@ -31,7 +32,8 @@ class OptionsPageTest {
           ResolverOptions.class,
           DiscoveryOptions.class,
           GossipConfigOptions.class,
-          GossipClusterOptions.class);
+          GossipClusterOptions.class,
+          ClusteredBusOptions.class);
 
   @Test
   void thePageIsWhatTheDataObjectsSay() throws Exception {
@@ -49,7 +51,8 @@ class OptionsPageTest {
             new ResolverOptions().toJson(),
             new DiscoveryOptions().toJson(),
             new GossipConfigOptions().toJson(),
-            new GossipClusterOptions().toJson())) {
+            new GossipClusterOptions().toJson(),
+            new ClusteredBusOptions().toJson())) {
       for (String option : json.fieldNames()) {
         assertTrue(page.contains("\n|`" + option + "`\n"), "no row for " + option);
       }

@@ -7,7 +7,8 @@ import java.util.Set;
 
 /** Finds the fields of the file that have no effect on a member without the cluster manager. */
 final class UnusedSettings {
-  private static final Set<String> OF_EVENT_BUS = Set.of("drainMillis", "maxAvoidedPercent");
+  private static final Set<String> OF_EVENT_BUS =
+      Set.of("eventBus", "drainMillis", "maxAvoidedPercent");
   private static final Set<String> OF_JOIN = Set.of("joinMillis", "startAlone", "confirmMillis");
 
   private UnusedSettings() {}

@@ -31,6 +31,7 @@ public final class DataPaths {
           "tlsCertificate",
           "tlsKey",
           "tlsPasswordFile",
+          "tlsAuthorities",
           "tlsClientAuthorities");
 
   /** The words for "off" that earlier releases used as the name of the store. */

@@ -8,6 +8,7 @@ import io.gossip.ChildJvm;
 import io.gossip.cli.NetworkNamespaces;
 import io.gossip.harness.OnHost;
 import io.gossip.harness.Poll;
+import io.gossip.integration.cluster.ClusteredBusOptions;
 import io.gossip.integration.cluster.GossipClusterOptions;
 import io.gossip.interop.InstalledProgram;
 import io.gossip.node.GossipOptions;
@@ -116,7 +117,10 @@ final class Pods implements AutoCloseable {
               .setStorage(false);
       changes.accept(gossip);
       GossipClusterOptions options =
-          new GossipClusterOptions().setGossip(gossip).setExpectNodes(hosts.size() * count / 2 + 1);
+          new GossipClusterOptions()
+              .setGossip(gossip)
+              .setEventBus(new ClusteredBusOptions().setPlain(true))
+              .setExpectNodes(hosts.size() * count / 2 + 1);
       if (i == 0) {
         options.setWeb(new WebOptions().setHost("0.0.0.0").setPort(WEB_PORT));
       }

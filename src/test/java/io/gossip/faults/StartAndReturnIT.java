@@ -17,6 +17,7 @@ import io.gossip.faults.RecordingMember.Feature;
 import io.gossip.harness.ChildProcess;
 import io.gossip.harness.Poll;
 import io.gossip.harness.ProcessCluster;
+import io.gossip.integration.cluster.eventbus.BusCertificates;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.io.File;
@@ -202,7 +203,7 @@ class StartAndReturnIT {
 
   @Test
   void theProductionFileProtectsARestartOfTheOnlySeed() throws Exception {
-    features = List.of(CLUSTERED, CONFIGURATION_FILE, PERIODIC_SAVES);
+    enable(CLUSTERED, CONFIGURATION_FILE, PERIODIC_SAVES);
     for (Node node : List.of(c, a, b)) {
       node.start(c.address());
     }
@@ -306,8 +307,15 @@ class StartAndReturnIT {
     }
   }
 
-  private void startThree(Feature... enabled) throws Exception {
+  private void enable(Feature... enabled) throws Exception {
     features = List.of(enabled);
+    if (features.contains(CONFIGURATION_FILE)) {
+      new BusCertificates(folder).add("node", 100).section("node");
+    }
+  }
+
+  private void startThree(Feature... enabled) throws Exception {
+    enable(enabled);
     for (Node node : List.of(a, b, c)) {
       node.start(a.address(), b.address(), c.address());
     }
@@ -427,6 +435,7 @@ class StartAndReturnIT {
                     "NODE_ADDRESS", address(),
                     "SEEDS", String.join(",", seeds),
                     "CLUSTER_KEY", Base64.getEncoder().encodeToString(new byte[32]),
+                    "TLS_DIR", folder.toString(),
                     "DATA_DIR", name() + "-data"));
       }
       startedAt = now();

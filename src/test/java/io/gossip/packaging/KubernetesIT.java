@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.gossip.harness.Poll;
 import io.gossip.harness.Processes;
+import io.gossip.integration.cluster.eventbus.BusCertificates;
 import io.gossip.interop.InstalledProgram;
 import io.gossip.node.LoopbackPeers;
 import io.gossip.soak.Release;
@@ -53,6 +54,7 @@ class KubernetesIT {
   static void start() throws Exception {
     assumeTrue(
         ControlPlane.installed(), "Kubernetes (kube-apiserver, kubectl, etcd) is not installed");
+    new BusCertificates(folder).add("node", 100).section("node");
     cluster = new ControlPlane(Files.createDirectory(folder.resolve("cluster")));
   }
 
@@ -496,7 +498,7 @@ class KubernetesIT {
   private static JsonObject apply(String namespace, String files) throws Exception {
     kubectl("config set-context --current --namespace=" + namespace);
     for (String command : commands(files)) {
-      String said = run(command);
+      String said = run(command.replace("--from-file=secrets", "--from-file=" + folder));
       assertFalse(said.contains("Warning"), said);
     }
     return secret(namespace);

@@ -12,6 +12,7 @@ import io.gossip.cli.common.AgentApi;
 import io.gossip.harness.Poll;
 import io.gossip.harness.Processes;
 import io.gossip.integration.cluster.GossipClusterManager;
+import io.gossip.integration.cluster.eventbus.BusCertificates;
 import io.gossip.node.LoopbackDns;
 import io.gossip.node.Waiting;
 import io.vertx.core.Future;
@@ -260,6 +261,7 @@ final class MonitoredPod {
             .replace("/etc/gossip", folder.toString())
             .replace("/var/lib/orders", folder.toString());
     Files.writeString(folder.resolve("keyring"), JsonArray.of(KEY).encode());
+    new BusCertificates(folder).add("node", 100).section("node");
     JsonObject options = new JsonObject(config);
     options.getJsonObject("gossip").put("advertiseHost", IPV6); // stands for GOSSIP_ADVERTISE
     Path file = Files.writeString(folder.resolve("cluster.json"), options.encode());

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gossip.NoRetry;
 import io.gossip.harness.ManualCommands;
+import io.gossip.integration.cluster.eventbus.BusCertificates;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
@@ -93,7 +94,10 @@ class DurabilityProceduresIT {
   void aStatefulSetScalesDownIsRestoredAndContinuesWithOnePod() throws Exception {
     Matcher config = CONFIG_MAP.matcher(Files.readString(MANIFEST));
     assertTrue(config.find());
-    cluster.options().mergeIn(new JsonObject(config.group(1)));
+    Path folder = Files.createDirectory(cluster.file("secret"));
+    new BusCertificates(folder).add("node", 100).section("node");
+    String mounted = config.group(1).replace("/etc/gossip", folder.toString());
+    cluster.options().mergeIn(new JsonObject(mounted));
     Machine fourth = cluster.add("d");
     // The headless service resolves to all pods.
     List.of(second, third, fourth).forEach(cluster::addSeed);

@@ -11,6 +11,7 @@ import io.gossip.integration.cluster.config.ConfigFile;
 import io.gossip.integration.cluster.config.Configuration;
 import io.gossip.integration.cluster.data.DataOptions;
 import io.gossip.integration.cluster.eventbus.BusProbe;
+import io.gossip.integration.cluster.eventbus.BusSecurity;
 import io.gossip.integration.cluster.eventbus.BusTls;
 import io.gossip.integration.cluster.eventbus.ContextualNodeListener;
 import io.gossip.integration.cluster.eventbus.InnerPeer;
@@ -24,7 +25,7 @@ import io.vertx.core.Deployable;
 import io.vertx.core.Future;
 import io.vertx.core.VerticleBase;
 import io.vertx.core.Vertx;
-import io.vertx.core.VertxOptions;
+import io.vertx.core.eventbus.EventBusOptions;
 import io.vertx.core.internal.VertxBootstrap;
 import io.vertx.core.internal.VertxInternal;
 import io.vertx.core.shareddata.AsyncMap;
@@ -59,6 +60,9 @@ import org.slf4j.LoggerFactory;
  * Agreement}. High availability ({@code VertxOptions.setHAEnabled}) is not supported; use {@code
  * GossipClient.singleton} instead.
  *
+ * <p>Beyond loopback, the event bus needs {@linkplain GossipClusterOptions#setEventBus mutual TLS
+ * or the choice of a plain bus}.
+ *
  * <p>The peer runs in a separate Vert.x instance, so the node remains a member when the application
  * blocks its event loops, and leaves only after its last consumer is unregistered. Each manager
  * serves one Vert.x instance.
@@ -67,13 +71,14 @@ public final class GossipClusterManager implements ClusterManager {
   private static final Logger LOG = LoggerFactory.getLogger(GossipClusterManager.class);
 
   private final Supplier<Configuration> configuration;
+  private final Supplier<@Nullable ClusteredBusOptions> busSection;
   private final List<Deployable> before = new ArrayList<>();
   private final LocalMember member = new LocalMember();
   private final Monitoring monitoring = member.monitoring();
   private volatile @Nullable Agreement agreement;
   private volatile @Nullable Transport peerTransport;
   private @Nullable Vertx application;
-  private volatile @Nullable VertxOptions vertxOptions;
+  private volatile @Nullable VertxBootstrap bootstrap;
   private @Nullable RegistrationListener selector;
   private @Nullable NodeListener listener;
   private volatile @Nullable ClusterNode node;
@@ -86,11 +91,13 @@ public final class GossipClusterManager implements ClusterManager {
    */
   public GossipClusterManager() {
     configuration = () -> ConfigFile.read(System.getenv());
+    busSection = () -> ConfigFile.eventBus(System.getenv());
   }
 
   /** Uses a copy of the given options, and ignores the environment. */
   public GossipClusterManager(GossipClusterOptions options) {
     GossipClusterOptions copy = new GossipClusterOptions(options);
+    busSection = copy::getEventBus;
     configuration =
         () -> {
           ClusterVariables.warnIfIgnored(
@@ -101,6 +108,7 @@ public final class GossipClusterManager implements ClusterManager {
 
   private GossipClusterManager(Supplier<Configuration> configuration) {
     this.configuration = configuration;
+    busSection = () -> null;
   }
 
   /** Creates a manager whose join fails with this message. */
@@ -254,9 +262,18 @@ public final class GossipClusterManager implements ClusterManager {
     }
   }
 
-  /** Vert.x passes its options to service providers, but not to a cluster manager. */
-  void vertxOptions(VertxOptions options) {
-    vertxOptions = options;
+  /**
+   * Sets up TLS for the event bus, before Vert.x creates it. Vert.x passes its options to service
+   * providers, but not to a cluster manager.
+   */
+  void prepare(VertxBootstrap starting) {
+    bootstrap = starting.options(BusSecurity.secure(starting.options(), busSection.get()));
+  }
+
+  /** Includes the changes of later service providers. */
+  private @Nullable EventBusOptions busOptions() {
+    VertxBootstrap started = bootstrap;
+    return started == null ? null : started.options().getEventBusOptions();
   }
 
   @Override
@@ -317,6 +334,7 @@ public final class GossipClusterManager implements ClusterManager {
     Vertx vertx = Objects.requireNonNull(application, "init");
     configuration.source().warnOfUnreadFiles();
     LOG.info(configuration.source().summary(configuration.options().getGossip()));
+    BusSecurity.check(configuration.options(), busOptions());
     member.registerIn(vertx, configuration.address());
     Agreement own = agreement;
     DataOptions.check(configuration.options(), own != null);
@@ -326,13 +344,13 @@ public final class GossipClusterManager implements ClusterManager {
   }
 
   private Future<Void> readCertificates(ClusterNode joined) {
-    VertxOptions options = vertxOptions;
-    if (options == null || !options.getEventBusOptions().isSsl()) {
+    EventBusOptions options = busOptions();
+    if (options == null || !options.isSsl()) {
       return Future.succeededFuture();
     }
     Vertx vertx = Objects.requireNonNull(application, "init");
     return Workers.FILES
-        .run(joined.peer().vertx(), () -> BusTls.read(vertx, options.getEventBusOptions()))
+        .run(joined.peer().vertx(), () -> BusTls.read(vertx, options))
         .onSuccess(joined.monitor()::use)
         .onFailure(
             cause -> LOG.warn("Cannot check the event bus certificate: {}", cause.toString()))

@@ -44,6 +44,7 @@ public final class GossipClusterOptions {
   private long maxQueuedBytes = DEFAULT_MAX_QUEUED_BYTES;
   private @Nullable StorageOptions storage;
   private @Nullable WebOptions web;
+  private @Nullable ClusteredBusOptions eventBus;
   private @Nullable String sharedData;
   private @Nullable String dataDirectory;
   private boolean client;
@@ -72,6 +73,7 @@ public final class GossipClusterOptions {
     maxQueuedBytes = other.maxQueuedBytes;
     setStorage(other.storage);
     setWeb(other.web);
+    setEventBus(other.eventBus);
     sharedData = other.sharedData;
     dataDirectory = other.dataDirectory;
     client = other.client;
@@ -94,7 +96,7 @@ public final class GossipClusterOptions {
    * @throws IllegalArgumentException if a field is unknown or has an invalid value
    */
   public GossipClusterOptions(JsonObject json) {
-    for (String name : List.of("gossip", "storage", "web")) {
+    for (String name : List.of("gossip", "storage", "web", "eventBus")) {
       Object section = json.getValue(name);
       if (section != null && !(section instanceof JsonObject)) {
         throw OptionRule.broken(name, "be an object", JsonText.described(section));
@@ -151,6 +153,27 @@ public final class GossipClusterOptions {
 
   public @Nullable WebOptions getWeb() {
     return web;
+  }
+
+  /**
+   * Mutual TLS for the clustered event bus, or the choice of a plain bus. If the bus listens or is
+   * advertised beyond loopback, the manager starts only with this option, with mutual TLS in the
+   * application's {@code EventBusOptions}, or with {@code encrypt: none}.
+   *
+   * @since 0.9.0
+   */
+  public GossipClusterOptions setEventBus(@Nullable ClusteredBusOptions value) {
+    eventBus = value == null ? null : new ClusteredBusOptions(value);
+    return this;
+  }
+
+  /**
+   * Returns the section {@code eventBus}, or {@code null} if it is unset.
+   *
+   * @since 0.9.0
+   */
+  public @Nullable ClusteredBusOptions getEventBus() {
+    return eventBus;
   }
 
   /**

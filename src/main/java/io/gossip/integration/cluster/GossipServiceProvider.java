@@ -11,8 +11,8 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
 
 /**
- * Internal: installs {@link GossipClusterManager} when its configuration file exists, and passes it
- * the Vert.x options.
+ * Internal: installs {@link GossipClusterManager} when its configuration file exists, and lets it
+ * secure the event bus.
  *
  * <p>Every Vert.x instance loads this class, including those of Vert.x 4, whose {@code init} method
  * takes a type that Vert.x 5 has removed. {@link FileResolverFactory} is implemented only to
@@ -42,7 +42,7 @@ public final class GossipServiceProvider implements FileResolverFactory {
       MissingFileHint.install(bootstrap, System.getenv(), MissingFileHint.providers());
     }
     if (bootstrap.clusterManager() instanceof GossipClusterManager manager) {
-      manager.vertxOptions(bootstrap.options());
+      manager.prepare(bootstrap);
     }
   }
 

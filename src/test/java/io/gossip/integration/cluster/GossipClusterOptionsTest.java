@@ -73,7 +73,7 @@ class GossipClusterOptionsTest {
           """
           port     | move it into the section gossip or web
           gosip    | did you mean gossip?
-          greeting | pass only this library's settings, whose sections are gossip, storage, web
+          greeting | pass only this library's settings, whose sections are eventBus, gossip, storage, web
           """)
   void anUnknownFieldGetsAHint(String field, String hint) {
     assertEquals(

@@ -29,9 +29,11 @@ public class GossipClusteredEventBusTest extends ClusteredEventBusTest {
 
   private final Managers managers = new Managers();
 
+  /** Some tests wrap the manager, which then cannot see that the bus is on loopback. */
   @Override
   protected ClusterManager getClusterManager() {
-    return managers.next();
+    ClusteredBusOptions plain = new ClusteredBusOptions().setPlain(true);
+    return new GossipClusterManager(managers.options().setEventBus(plain));
   }
 
   /** The original fails only the first lookup, which a node's startup probe may make. */

@@ -2,8 +2,10 @@ package io.gossip.integration.cluster.config;
 
 import io.gossip.bus.ConfigReader;
 import io.gossip.config.Expansion;
+import io.gossip.integration.cluster.ClusteredBusOptions;
 import io.gossip.integration.cluster.GossipClusterOptions;
 import io.vertx.core.json.JsonObject;
+import java.io.File;
 import java.net.URL;
 import java.nio.file.Path;
 import java.util.List;
@@ -43,17 +45,39 @@ public final class ConfigFile {
    * @throws IllegalArgumentException with the file or variable, and the cause
    */
   public static Configuration read(Map<String, String> environment) {
+    return exists()
+        ? options(location(), content(), environment)
+        : options(NO_FILE, new JsonObject(), environment);
+  }
+
+  /**
+   * Returns only the section {@code eventBus}, which is needed before Vert.x starts. That instance
+   * may not be clustered, so errors are left to {@link #read(Map)}, and a pipe is not consumed.
+   * Blocks.
+   */
+  public static @Nullable ClusteredBusOptions eventBus(Map<String, String> environment) {
+    String named = System.getProperty(PROPERTY);
+    if (named == null ? !exists() : !new File(named).isFile()) {
+      return null;
+    }
+    try {
+      JsonObject section = JsonObject.of("eventBus", content().getValue("eventBus"));
+      return new GossipClusterOptions(expanded(location(), section, environment)).getEventBus();
+    } catch (IllegalArgumentException reportedByRead) {
+      return null;
+    }
+  }
+
+  private static JsonObject content() {
     ConfigReader reader = ConfigReader.of(GossipClusterOptions.class);
     String file = System.getProperty(PROPERTY);
-    if (file != null) {
-      return options(file, reader.read(Path.of(file)), environment);
-    }
-    List<URL> found = resources();
-    if (found.isEmpty()) {
-      return options(NO_FILE, new JsonObject(), environment);
-    }
-    URL used = found.get(0);
-    return options(used.toString(), reader.read(used), environment);
+    return file != null ? reader.read(Path.of(file)) : reader.read(resources().get(0));
+  }
+
+  private static JsonObject expanded(
+      String file, JsonObject written, Map<String, String> environment) {
+    return new Expansion(file, environment, Set.of())
+        .apply(written, ConfigReader.fieldTypes(GossipClusterOptions.class));
   }
 
   /** Like {@link #read(Map)}, for JSON that takes the place of the file. */
@@ -65,9 +89,7 @@ public final class ConfigFile {
   private static Configuration options(
       String file, JsonObject written, Map<String, String> environment) {
     ClusterVariables.warnIfMisnamed(written, environment);
-    JsonObject json =
-        new Expansion(file, environment, Set.of())
-            .apply(written, ConfigReader.fieldTypes(GossipClusterOptions.class));
+    JsonObject json = expanded(file, written, environment);
     GossipClusterOptions fromFile;
     try {
       fromFile = new GossipClusterOptions(json);

@@ -1,6 +1,7 @@
 package io.gossip.integration.cluster.eventbus;
 
 import io.gossip.harness.Processes;
+import io.gossip.integration.cluster.ClusteredBusOptions;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.eventbus.EventBusOptions;
 import io.vertx.core.http.ClientAuth;
@@ -86,6 +87,17 @@ public final class BusCertificates {
         .setKeyCertOptions(
             new PemKeyCertOptions().setCertPath(certificate.toString()).setKeyPath(key.toString()))
         .setTrustOptions(trust(AUTHORITY));
+  }
+
+  /** Writes {@code NAME.crt}, {@code NAME.key} and {@code ca.crt}, and returns their paths. */
+  public ClusteredBusOptions section(String name) throws Exception {
+    install(name, name);
+    Path authority = folder.resolve("ca.crt");
+    Files.writeString(authority, pem("CERTIFICATE", certificate(AUTHORITY).getEncoded()));
+    return new ClusteredBusOptions()
+        .setTlsCertificate(folder.resolve(name + ".crt").toString())
+        .setTlsKey(folder.resolve(name + ".key").toString())
+        .setTlsAuthorities(authority.toString());
   }
 
   private static String pem(String kind, byte[] content) {
