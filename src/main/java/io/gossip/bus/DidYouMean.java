@@ -23,8 +23,19 @@ public final class DidYouMean {
     return known.stream()
         .filter(each -> like(plain, plain(each)))
         .min(
-            Comparator.comparingInt((String each) -> distance(plain, plain(each)))
+            Comparator.comparingInt((String each) -> rank(plain, plain(each)))
+                .thenComparingInt(each -> distance(plain, plain(each)))
                 .thenComparing(Comparator.naturalOrder()));
+  }
+
+  /**
+   * A shortened or extended word is less likely than one typing error, but more likely than two.
+   */
+  private static int rank(String word, String known) {
+    if (distance(word, known) <= 1) {
+      return 0;
+    }
+    return known.startsWith(word) || word.startsWith(known) ? 1 : 2;
   }
 
   /** Ignores letter case and word separators. */

@@ -1,5 +1,7 @@
 package io.gossip.config;
 
+import io.gossip.bus.OptionRule;
+import io.gossip.member.Printable;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
@@ -7,6 +9,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
 
@@ -39,6 +42,10 @@ public final class DataPaths {
 
   private static final Set<String> ON = Set.of("true", "yes", "on");
 
+  /** A scheme has several letters, unlike a Windows drive. */
+  private static final Pattern URL =
+      Pattern.compile("(?i)[a-z][a-z0-9+.-]+:/|(file|jdbc|classpath):");
+
   private DataPaths() {}
 
   /**
@@ -52,6 +59,7 @@ public final class DataPaths {
     if (text.isBlank()) {
       throw new IllegalArgumentException("must be a file name or none, was empty");
     }
+    checkSyntax(text);
     if (ON.contains(word)) {
       throw new IllegalArgumentException(
           "must be a file name or none, was %1$s; write ./%1$s for a file of that name"
@@ -94,6 +102,21 @@ public final class DataPaths {
             found);
   }
 
+  /** Rejects text that the file system would accept as a name, but that nobody means as one. */
+  static void checkSyntax(String text) {
+    String shown = Printable.of(OptionRule.shown(text));
+    if (text.chars().anyMatch(Character::isISOControl)) {
+      throw new IllegalArgumentException(
+          "must be a path without control characters, was %s; inside double quotes, write each \\ as \\\\ or /"
+              .formatted(shown));
+    }
+    if (URL.matcher(text).lookingAt()) {
+      throw new IllegalArgumentException(
+          "must be a path, not a URL, was %1$s; remove the scheme, or write ./%1$s for a path of that name"
+              .formatted(shown));
+    }
+  }
+
   static boolean isPath(String field) {
     return FIELDS.contains(field.substring(field.lastIndexOf('.') + 1));
   }
@@ -105,6 +128,7 @@ public final class DataPaths {
    * @param canBeOff whether {@link #store} will read the result
    */
   static String resolve(String field, String written, String expanded, boolean canBeOff) {
+    checkSyntax(expanded);
     boolean keyword = SettingText.off(expanded) || ON.contains(expanded.toLowerCase(Locale.ROOT));
     if (keyword && !canBeOff) {
       throw new IllegalArgumentException(

@@ -54,6 +54,11 @@ public final class Expansion {
    * @throws IllegalArgumentException with the field, the file and the cause
    */
   public JsonObject apply(JsonObject written, Map<String, Class<?>> types) {
+    try {
+      MisplacedOptions.check(written, types);
+    } catch (IllegalArgumentException e) {
+      throw new IllegalArgumentException(file + ": " + e.getMessage(), e);
+    }
     return options("", written, types);
   }
 

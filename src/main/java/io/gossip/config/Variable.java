@@ -134,6 +134,7 @@ public enum Variable {
           case OBJECT -> value instanceof JsonObject;
         };
     if (fits) {
+      checkPaths(value);
       return value;
     }
     String was = ", was " + JsonText.described(value);
@@ -188,6 +189,22 @@ public enum Variable {
       }
     }
     return options;
+  }
+
+  private void checkPaths(Object value) {
+    if (value instanceof String text && DataPaths.isPath(key)) {
+      DataPaths.checkSyntax(text);
+    } else if (value instanceof JsonObject section && kind == Kind.OBJECT) {
+      for (String field : section.fieldNames()) {
+        if (section.getValue(field) instanceof String text && DataPaths.isPath(field)) {
+          try {
+            DataPaths.checkSyntax(text);
+          } catch (IllegalArgumentException e) {
+            throw new IllegalArgumentException(field + " " + e.getMessage(), e);
+          }
+        }
+      }
+    }
   }
 
   private String text(Map<String, String> environment) {

@@ -79,7 +79,7 @@ class SharedDataOptionTest {
   @Test
   void anUnknownValueIsRefused() {
     assertThatThrownBy(() -> await(Gossip.start(vertx, config("`sharedData`: `raft`"))))
-        .hasMessageEndingWith("sharedData must be one of disk, memory, was raft");
+        .hasMessageEndingWith("sharedData must be one of disk, memory, off, was raft");
   }
 
   @Test

@@ -1,7 +1,10 @@
 package io.gossip.integration.cluster;
 
+import io.gossip.bus.ConfigReader;
 import io.gossip.bus.JsonText;
 import io.gossip.bus.OptionRule;
+import io.gossip.config.MisplacedOptions;
+import io.gossip.config.SettingText;
 import io.gossip.node.GossipOptions;
 import io.gossip.storage.StorageOptions;
 import io.gossip.web.WebOptions;
@@ -102,8 +105,13 @@ public final class GossipClusterOptions {
         throw OptionRule.broken(name, "be an object", JsonText.described(section));
       }
     }
+    MisplacedOptions.check(json, ConfigReader.fieldTypes(GossipClusterOptions.class));
+    // Other YAML readers turn an unquoted off into false.
+    boolean off = Boolean.FALSE.equals(json.getValue("sharedData"));
     GossipClusterOptionsConverter.fromJson(
-        OptionRule.typed(json, GossipClusterOptions.class), this);
+        OptionRule.typed(
+            off ? json.copy().putNull("sharedData") : json, GossipClusterOptions.class),
+        this);
   }
 
   /**
@@ -249,13 +257,15 @@ public final class GossipClusterOptions {
    * Gives a member that {@code Gossip.start} runs maps, locks and counters, which it keeps on
    * {@code disk} or only in {@code memory}. It requires MicroRaft and {@code expectNodes}, and
    * {@code disk} requires {@code dataDirectory}. The cluster manager has shared data without this
-   * option, but checks the same requirements if it is set.
+   * option, but checks the same requirements if it is set. {@code off} is the same as no value.
    *
    * @since 0.8.0
    */
   public GossipClusterOptions setSharedData(@Nullable String value) {
     sharedData =
-        value == null ? null : OptionRule.oneOf("sharedData", value, List.of("disk", "memory"));
+        value == null || SettingText.off(value.strip())
+            ? null
+            : OptionRule.oneOf("sharedData", value, List.of("disk", "memory", "off"));
     return this;
   }
 

@@ -356,6 +356,21 @@ class AgentFileTest {
         .hasMessageContaining("exceeds the limit of 100000 values");
   }
 
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          gossip: {join: [a]} | join is not an option of the section gossip; move it to the top level
+          storage: {seeds: [a]} | move it into the section gossip
+          db: file:///var/gossip.db | not a URL
+          webUsers: "C:\\new" | control characters
+          webOptions: {tlsKey: "file:///key"} | not a URL
+          """)
+  void rejectsMisplacedOptionsAndMisreadPaths(String file, String message) {
+    assertThat(assertThrows(WrongUsage.class, () -> read(file))).hasMessageContaining(message);
+  }
+
   /** Without the underscore, a path under a random directory can resemble a key and be masked. */
   private Path file() {
     return folder.resolve("_agent");

@@ -9,6 +9,7 @@ import io.gossip.integration.cluster.config.ClusterVariables;
 import io.gossip.integration.cluster.config.ConfigFile;
 import io.gossip.node.GossipOptions;
 import io.vertx.core.json.JsonObject;
+import io.vertx.core.json.pointer.JsonPointer;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -20,6 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** How the environment affects the options of the cluster manager. */
 class ClusterVariablesTest {
@@ -241,6 +243,74 @@ class ClusterVariablesTest {
     Files.copy(literal.resolve("raft.db"), volume.resolve("raft.db"));
     assertThat(read(file).getDataDirectory()).isEqualTo(volume.toString());
     assertThat(Logged.during(() -> read(file))).contains("Ignoring " + literal);
+  }
+
+  @Test
+  void sharedDataCanBeOffInTheFile() {
+    for (String off :
+        List.of("sharedData: off", "sharedData: ${MODE:-off}", "{\"sharedData\": false}")) {
+      assertThat(read(off).getSharedData()).as(off).isNull();
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          gossip: {sharedData: disk} | sharedData is not an option of the section gossip; move it to the top level
+          storage: {dataDirectory: raft} | dataDirectory is not an option of the section storage; move it to the top level
+          web: {seeds: [a]} | seeds is not an option of the section web; move it into the section gossip
+          dataDir: raft | did you mean dataDirectory?
+          dataIt: 1 | did you mean dataId?
+          """)
+  void saysWhereAnOptionBelongs(String file, String message) {
+    assertThatIllegalArgumentException()
+        .isThrownBy(() -> read(file))
+        .withMessageEndingWith(message);
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "dataDirectory",
+        "gossip.keyring",
+        "gossip.signingKey",
+        "storage.file",
+        "web.users",
+        "web.tlsKey",
+        "eventBus.tlsAuthorities"
+      })
+  void aPathIsNoUrlAndHasNoControlCharacters(String field) {
+    String file = field.replace(".", ":\n  ") + ": ";
+    assertThatIllegalArgumentException()
+        .isThrownBy(() -> read(file + "\"C:\\new\\raft\""))
+        .withMessageContainingAll(field, "control characters")
+        .withMessageNotContaining("\n");
+    assertThatIllegalArgumentException()
+        .isThrownBy(() -> read(file + "file:///var/raft"))
+        .withMessageContainingAll(field, "not a URL");
+    for (String path : List.of("C:\\new\\raft", "C:/new/raft")) {
+      JsonObject options = read(file + path).toJson();
+      assertThat(JsonPointer.from("/" + field.replace('.', '/')).queryJson(options))
+          .isEqualTo(path);
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          GOSSIP_DB | jdbc:sqlite:a.db
+          GOSSIP_KEYRING | file:///keys
+          GOSSIP_GOSSIP | {"signingKey": "https://vault/key"}
+          """)
+  void aPathInAVariableIsNoUrl(String variable, String value) {
+    environment.put(variable, value);
+    assertThatIllegalArgumentException()
+        .isThrownBy(() -> read("{}"))
+        .withMessageContainingAll(variable, "not a URL");
   }
 
   private GossipClusterOptions read(String text) {

@@ -124,10 +124,7 @@ public final class ClusterVariables {
     read(Variable.STORAGE, JsonObject.class, this::storage);
     read(Variable.DB, String.class, this::db);
     read(Variable.WEB, String.class, this::web);
-    read(
-        Variable.SHARED_DATA,
-        String.class,
-        mode -> options.setSharedData(SettingText.off(mode) ? null : mode));
+    read(Variable.SHARED_DATA, String.class, options::setSharedData);
     if (options.getWeb() != null) {
       applyAccess();
     }
