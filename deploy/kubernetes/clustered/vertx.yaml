@@ -1,6 +1,8 @@
 # Three pods of a clustered Vert.x application. See the Kubernetes page of the manual.
-# Create the cluster key once, then apply the manifest:
+# Create the event bus certificates as that page says,
+# store them with a new cluster key, and apply the manifest:
 #   kubectl create secret generic shop-gossip \
+#     --from-file=secrets/node.crt --from-file=secrets/node.key --from-file=secrets/ca.crt \
 #     --from-literal=keyring="[\"$(java -jar target/gossip.jar keygen)\"]"
 #   kubectl apply --server-side -f deploy/kubernetes/clustered/vertx.yaml
 # Use --server-side: client-side apply mishandles changes to a port that has both TCP and UDP entries.
@@ -23,6 +25,11 @@ data:
         "keyring": "/etc/gossip/keyring",
         "tags": {"zone": "${ZONE:-}", "host": "${HOST:-}"},
         "storage": false
+      },
+      "eventBus": {
+        "tlsCertificate": "/etc/gossip/node.crt",
+        "tlsKey": "/etc/gossip/node.key",
+        "tlsAuthorities": "/etc/gossip/ca.crt"
       },
       "maxDataBytes": 536870912,
       "expectNodes": 3,
