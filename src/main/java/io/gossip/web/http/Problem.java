@@ -15,14 +15,16 @@ import io.vertx.ext.web.RoutingContext;
 import io.vertx.ext.web.handler.HttpException;
 import java.util.List;
 import java.util.Locale;
+import java.util.Set;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** A failed request as {@code application/problem+json} (RFC 9457). */
 public final class Problem {
   private static final Logger LOG = LoggerFactory.getLogger("io.gossip.web.Problem");
+  private static final int NOT_FOUND = 404;
   private static final int METHOD_NOT_ALLOWED = 405;
-  private static final List<Integer> BY_ROUTER = List.of(400, 404, 406, 413, 415, 500);
+  private static final List<Integer> BY_ROUTER = List.of(400, 406, 413, 415, 500);
 
   private Problem() {}
 
@@ -30,12 +32,19 @@ public final class Problem {
   public static void answerFailuresOf(Router router) {
     router.route().failureHandler(Problem::answer);
     BY_ROUTER.forEach(status -> router.errorHandler(status, Problem::answer));
-    router.errorHandler(
-        METHOD_NOT_ALLOWED,
-        rc -> {
-          rc.response().putHeader("allow", RouteMethods.allowed(router, rc.request().path()));
-          answer(rc);
-        });
+    router.errorHandler(NOT_FOUND, rc -> answerUnrouted(router, rc));
+    router.errorHandler(METHOD_NOT_ALLOWED, rc -> answerUnrouted(router, rc));
+  }
+
+  /** Vert.x forgets a route with another method once a later guard has matched the path. */
+  private static void answerUnrouted(Router router, RoutingContext rc) {
+    Set<String> allowed = RouteMethods.allowed(router, rc.request().path());
+    if (allowed.isEmpty() || allowed.contains(rc.request().method().name())) {
+      answer(rc);
+    } else {
+      rc.response().putHeader("allow", String.join(", ", allowed));
+      send(rc, METHOD_NOT_ALLOWED, said(rc, METHOD_NOT_ALLOWED));
+    }
   }
 
   private static void answer(RoutingContext rc) {

@@ -23,15 +23,15 @@ public final class RouteMethods {
     }
   }
 
-  /** The value of the {@code Allow} header for a path. */
-  static String allowed(Router router, String path) {
+  /** The methods for the {@code Allow} header of a path, in order. */
+  static Set<String> allowed(Router router, String path) {
     Set<String> names = new TreeSet<>();
     for (Route route : router.getRoutes()) {
       if (route.methods() != null && leadsTo(route.getPath(), path)) {
         route.methods().forEach(method -> names.add(method.name()));
       }
     }
-    return String.join(", ", names);
+    return names;
   }
 
   private static boolean leadsTo(String pattern, String path) {
