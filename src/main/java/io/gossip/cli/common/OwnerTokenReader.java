@@ -3,7 +3,7 @@ package io.gossip.cli.common;
 import io.gossip.member.HostAndPort;
 import java.io.IOException;
 import java.net.InetAddress;
-import java.net.UnknownHostException;
+import java.net.NetworkInterface;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
@@ -12,9 +12,9 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
- * Reads the owner token, which an agent requires for actions that only its own user may perform.
- * The agent's response names the file, and the responder may be an impostor. Therefore only a token
- * file for that port is read, and the token is never sent to another machine.
+ * Reads the owner token, with which an agent recognizes its own user. The agent's response names
+ * the file, and the responder may be an impostor. Therefore only a token file for that port is
+ * read, and the token is never sent to another machine.
  */
 final class OwnerTokenReader {
   private static final Pattern TOKEN = Pattern.compile("[A-Za-z0-9_-]{43}\\R?");
@@ -43,8 +43,11 @@ final class OwnerTokenReader {
   }
 
   /** Host names are not resolved, because the next lookup could return another address. */
-  static boolean onThisMachine(HostAndPort agent) throws UnknownHostException {
-    return agent.host().equalsIgnoreCase("localhost")
-        || (agent.literal() && InetAddress.getByName(agent.host()).isLoopbackAddress());
+  static boolean onThisMachine(HostAndPort agent) throws IOException {
+    if (!agent.literal()) {
+      return agent.host().equalsIgnoreCase("localhost");
+    }
+    InetAddress address = InetAddress.getByName(agent.host());
+    return address.isLoopbackAddress() || NetworkInterface.getByInetAddress(address) != null;
   }
 }
